@@ -60,7 +60,7 @@ async function stop() {
   await lab.ended;
 }
 
-// The lab insists on a UI directory to serve, which is not used here.
+// The lab requires a UI directory to serve, which is not used here.
 const unused = join(project, "dist/window");
 if (!existsSync(join(unused, "index.html"))) {
   mkdirSync(unused, { recursive: true });

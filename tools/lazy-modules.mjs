@@ -10,7 +10,7 @@ export function lazySource(name, exports) {
   return `let real;\nconst load = () => (real ??= require(${JSON.stringify(name)}));\nmodule.exports = {\n${getters.join("\n")}\n};\n`;
 }
 
-/** @param {readonly string[]} names of node's own modules (with `node:`) and of packages */
+/** @param {readonly string[]} names Node's built-in modules (with `node:`) and packages */
 export function lazyModules(names) {
   return {
     name: "lazy-modules",
@@ -21,7 +21,7 @@ export function lazyModules(names) {
       );
       build.onLoad({ filter: /.*/, namespace: "lazy" }, async ({ path }) => {
         const exports = Object.keys(await import(path)).filter((key) => key !== "default" && key !== "module.exports");
-        // the real module is found from here, as the importers would find it
+        // resolve the real module from here, as its importers would
         return { contents: lazySource(path, exports), resolveDir: import.meta.dirname, loader: "js" };
       });
     },

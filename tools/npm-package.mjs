@@ -15,7 +15,7 @@ const commandText = (name) => `#!/usr/bin/env node\nrequire("../bin/${name}");\n
 const typesText = (contract) =>
   `/// <reference lib="esnext.disposable" />\n${contract}\nexport declare const startCluster: StartCluster;\n`;
 
-/** @param {readonly string[]} parts as of a launcher: modules that are scripts of their own in dist/lib */
+/** @param {readonly string[]} parts modules that are separate scripts in dist/lib, as for a launcher */
 export function writeNpmPackage(parts) {
   const { bin, exports } = manifest;
   const write = (path, text) => {

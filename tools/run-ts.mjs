@@ -1,6 +1,6 @@
 /**
- * Runs a TypeScript program of the project: `node tools/run-ts.mjs FILE [ARG ...]`. Bundled first, so start-up is
- * quick.
+ * Runs a TypeScript program of the project: `node tools/run-ts.mjs FILE [ARG ...]`. It is bundled first, so it starts
+ * quickly.
  */
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -21,7 +21,7 @@ const source = resolve(project, file);
 const folder = join(project, "node_modules", ".cache", "run-ts");
 mkdirSync(folder, { recursive: true });
 const outfile = join(folder, `${createHash("sha256").update(source).digest("hex").slice(0, 16)}-${process.pid}.mjs`);
-/** In one bundle `import.meta.url` would be the bundle's; every file is to see its own. */
+/** In a bundle, `import.meta.url` would be the bundle's URL, but each file must see its own. */
 const ownUrl = {
   name: "own-url",
   setup(bundle) {

@@ -24,7 +24,7 @@ function shortened(message) {
  * @typedef {{ passed: number, failed: Failure[], skipped: string[] }} FileOutcome
  */
 
-/** @returns {Map<string, FileOutcome>} by path within the project, of a report that vitest wrote as JSON */
+/** @returns {Map<string, FileOutcome>} the results in Vitest's JSON report, by path within the project */
 export function readReport(report, project) {
   const files = new Map();
   for (const file of JSON.parse(readFileSync(report, "utf8")).testResults) {

@@ -208,7 +208,8 @@ describe.skipIf(!isBuilt(release))(`the verdict agrees with real etcd (${needsRe
   ])("%s: %s", async (_, expected, content) => {
     const path = checks.file(content());
     const { restores, verdict } = await checks.check(path);
-    // What has the size of a copy gets every chance, so that it does not fail only for the lack of a digest.
+    // A file with the size of a database copy gets --skip-hash-check, so that it does not fail only for the lack of a
+    // digest.
     const skip = restores ? verdict.includes("--skip-hash-check") : statSync(path).size % 4096 === 0;
     expect([restores, await restoresAndStarts(path, skip ? ["--skip-hash-check"] : [])]).toEqual([expected, expected]);
   });

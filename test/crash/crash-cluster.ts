@@ -15,19 +15,19 @@ import type { CrashTrigger } from "./crash-disk.ts";
 import type { Plan } from "./plan.ts";
 import type { CrashProgram } from "./program.ts";
 
-/** So that a second of load brings what otherwise takes a day. */
+/** Low thresholds, so that a second of load triggers operations that are otherwise rare. */
 const flags = ["--snapshot-count=30", "--snapshot-catchup-entries=10", "--max-wals=2", "--max-snapshots=2"];
 /**
- * Acknowledged writes that bring a member to every point of a load; a member that is still there is killed where it is.
+ * Acknowledged writes after which every crash point under load has been reached. A member that survives them is killed.
  */
 const ENOUGH = 120;
-/** Acknowledged writes after which the leader's log no longer reaches back to a member that was away. */
+/** Acknowledged writes after which the leader's log no longer has the entries that a stopped member needs. */
 const LEFT_BEHIND = 80;
-/** For any of this: longer than a busy machine takes. */
+/** The timeout of every wait; long enough for a busy machine. */
 const PATIENCE_MS = 240_000;
 /**
- * Kills lose nothing that a file system has taken, so most clusters need no disk that takes time; some have one, for
- * the order of things is another there.
+ * A kill loses nothing that the file system has accepted, so most clusters run on a RAM disk. Some use a real disk,
+ * because its latency changes the order of events.
  */
 const MEMORY = "/dev/shm";
 
@@ -42,7 +42,10 @@ export class CrashCluster {
     readonly cluster: ClusterProcesses,
   ) {}
 
-  /** As the first round wants it: a member whose point is one of its birth comes to it as it is made. */
+  /**
+   * Starts the cluster for the first round's plan: a member with a crash point in its first start crashes during
+   * bootstrap.
+   */
   static async begin(program: CrashProgram, seed: number, plan: Plan): Promise<CrashCluster> {
     const life = new CrashCluster(
       program,
@@ -71,7 +74,10 @@ export class CrashCluster {
     return this.cluster.members.length;
   }
 
-  /** @returns whether the member came to the point of the plan @throws Error what must not be */
+  /**
+   * @returns whether the member reached the planned crash point
+   * @throws Error if an invariant is violated
+   */
   async round(plan: Plan): Promise<boolean> {
     const { members } = this.cluster;
     const { at, random } = plan;
@@ -99,7 +105,7 @@ export class CrashCluster {
     return reached;
   }
 
-  /** Ends it. @param keep its files, for whoever wants to know what happened */
+  /** Stops the cluster. @param keep keep its files for debugging */
   async end(keep = false): Promise<void> {
     this.load?.close();
     if (!keep) return this.cluster.end();
@@ -112,7 +118,7 @@ export class CrashCluster {
     return member.start(this.cluster.initialCluster, "new", flags);
   }
 
-  /** Waits until it serves clients. @throws Error how it ended instead */
+  /** Waits until the member serves clients. @throws Error with the cause if it exits instead */
   private async comesBack(member: MemberProcess): Promise<void> {
     await member.ready(PATIENCE_MS).catch(async () => {
       const { code, signal } = await member.stop();
@@ -120,7 +126,7 @@ export class CrashCluster {
     });
   }
 
-  /** Makes sure that it is dead, and that nothing but a kill was the cause. */
+  /** Kills the member, and checks that it had not exited for another reason. */
   private async kill(member: MemberProcess): Promise<void> {
     const { code, signal } = await member.stop("SIGKILL");
     if (signal !== "SIGKILL")
@@ -131,7 +137,7 @@ export class CrashCluster {
     writeFileSync(`${dataDir}.death`, JSON.stringify({ point, nth, moment }));
   }
 
-  /** Has a member do what leads it to its point. @returns whether it died there */
+  /** Triggers the operation that leads to the member's crash point. @returns whether it crashed there */
   private async comesTo(victim: MemberProcess, at: NonNullable<Plan["at"]>): Promise<boolean> {
     switch (at.occasion) {
       case "birth":
@@ -144,7 +150,7 @@ export class CrashCluster {
       case "defragmentation":
         await this.writes(LEFT_BEHIND, victim);
         await this.warn(victim, at);
-        // its death is known a moment after its connections end
+        // its exit is reported shortly after its connections close
         if (!(await defragment(victim))) await Promise.race([victim.ended(), pause(1000)]);
         break;
       case "start":
@@ -159,14 +165,14 @@ export class CrashCluster {
     return !victim.running;
   }
 
-  /** Tells a member that runs of its death. */
+  /** Sends the crash point to a running member. */
   private async warn(victim: MemberProcess, death: CrashTrigger): Promise<void> {
     this.destine(victim, death);
     process.kill(victim.pid, "SIGHUP");
     await this.until(victim, () => !existsSync(`${victim.dataDir}.death`));
   }
 
-  /** Waits for so many writes to be acknowledged, or for the end of `member`. */
+  /** Waits until `count` writes are acknowledged, or until `member` exits. */
   private writes(count: number, member?: MemberProcess): Promise<void> {
     const enough = this.ledger.acknowledged + count;
     return this.until(member, () => this.ledger.acknowledged >= enough);
@@ -180,12 +186,12 @@ export class CrashCluster {
         );
   }
 
-  /** All members have all that was acknowledged, and the same. Nobody writes now. */
+  /** Checks that all members have identical data, including every acknowledged write. No writes may be in flight. */
   private async judge(): Promise<void> {
     const { members } = this.cluster;
     const clients = members.map(({ clientUrl }) => new Client(connect(clientUrl)));
     try {
-      // each has applied what was committed
+      // wait until each member has applied all committed entries
       await Promise.all(
         clients.map((client) => client.range({ key: Buffer.from(PREFIX) }, { timeoutMs: PATIENCE_MS })),
       );
@@ -210,7 +216,7 @@ export class CrashCluster {
   }
 }
 
-/** @returns whether it was done: the member may die of it */
+/** @returns whether defragmentation completed: the member may crash during it */
 async function defragment({ clientUrl }: MemberProcess): Promise<boolean> {
   const client = new Client(connect(clientUrl));
   try {

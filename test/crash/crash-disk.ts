@@ -4,9 +4,9 @@ import { type Operation, pointOf } from "./points.ts";
 
 export interface CrashTrigger {
   readonly point: string;
-  /** at which of the calls with this name, from 1 */
+  /** which call with this name crashes, counted from 1 */
   readonly nth: number;
-  /** "amid": a write has come half way, any other call is under way */
+  /** "amid": a write is half done; any other call is in progress */
   readonly moment: "before" | "amid" | "after";
 }
 
@@ -71,7 +71,7 @@ export class CrashDisk implements Disk {
       write: (buffers, position) => {
         const half = (): Promise<void> => {
           const whole = Buffer.concat(buffers);
-          // neither a kill nor a loss of power cuts through a sector
+          // neither a kill nor a power loss tears a sector
           const end = Math.floor((position + whole.length / 2) / SECTOR) * SECTOR;
           return end <= position ? Promise.resolve() : file.write([whole.subarray(0, end - position)], position);
         };
@@ -84,7 +84,7 @@ export class CrashDisk implements Disk {
     };
   }
 
-  /** @param half does a part of it */
+  /** @param half performs part of the operation */
   private async pass<Result>(
     operation: Operation,
     path: string,

@@ -12,7 +12,7 @@ import { Wal } from "../../core/etcd/wal/wal.ts";
 import { type CrashTrigger, CrashDisk } from "./crash-disk.ts";
 
 const SEGMENT_BYTES = 8 * 1024;
-/** period of clearing away, and how long a log stays whole after a snapshot was sent */
+/** the purge interval, and how long compaction of the Raft log is deferred after a snapshot was sent */
 const SELDOM_MS = 30_000;
 const SOON_MS = 500;
 

@@ -8,7 +8,7 @@ it("members that crash at any point recover with all acknowledged writes", { tim
   const { failures, deaths, acknowledged } = await runRounds({ from: 1, count: ROUNDS, rows: 3 });
   expect(failures).toEqual([]);
   expect(acknowledged).toBeGreaterThan(ROUNDS * 10);
-  // the others were killed where they were
+  // the other members were killed at random times
   expect([...deaths.keys()].filter((point) => point !== "").length).toBeGreaterThan(ROUNDS / 3);
 });
 

@@ -9,10 +9,10 @@ import { realEtcdctl } from "../peers/harness/programs.ts";
 import { isBuilt, pinnedReleases } from "../peers/real-etcd/releases.ts";
 
 const release = pinnedReleases.find(isBuilt);
-/** Both look through all pages before they tell what is in the file. */
+/** Both tools check all pages before they report the file's contents. */
 const realCheck = release?.etcdutl ?? realEtcdctl;
 
-/** @throws Error with what is wrong */
+/** @throws Error that describes the corruption */
 export async function checkDatabase(path: string): Promise<void> {
   const database = await Database.open(nodeDisk, path, { readOnly: true });
   try {

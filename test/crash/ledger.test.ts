@@ -33,12 +33,16 @@ describe("the ledger", () => {
       "b is 0 at 4; acknowledged: deleted at 8",
     ],
     ["half a transaction", [pair("a", "2", 7), ...both("c", "3", 9)], "its twin absent"],
-    ["what nobody wrote", [...both("a", "2", 7), ...both("c", "3", 9), pair("d", "9", 11)], "nobody wrote d"],
+    [
+      "a value that no client wrote",
+      [...both("a", "2", 7), ...both("c", "3", 9), pair("d", "9", 11)],
+      "nobody wrote d",
+    ],
   ])("finds %s", (_name, pairs, text) => {
     expect(ledger.judgePairs(pairs)).toContain(text);
   });
 
-  it("knows leases that were granted and revoked", () => {
+  it("tracks granted and revoked leases", () => {
     ledger.granted(1n);
     ledger.granted(2n);
     ledger.revoked(2n, true);

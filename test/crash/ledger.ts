@@ -14,14 +14,14 @@ interface Account {
   /** the last write that was acknowledged */
   value: Value;
   revision: number;
-  /** a write without an answer: it may be there or not, and nothing was written to the key after it */
+  /** an unanswered write: it may or may not have been applied, and is the last write to the key */
   open?: { readonly value: Value };
 }
 
 export class Ledger {
   private readonly accounts = new Map<string, Account>();
   private readonly leases = new Map<bigint, boolean>();
-  /** highest revision of an answer */
+  /** highest revision in any response */
   revision = 0;
   /** writes that were acknowledged */
   acknowledged = 0;
@@ -34,7 +34,7 @@ export class Ledger {
     this.acknowledged++;
   }
 
-  /** No answer came. */
+  /** Records a write that got no response. */
   lost(key: string, value: Value): void {
     const account = this.accounts.get(key) ?? { value: undefined, revision: 0 };
     this.accounts.set(key, { ...account, open: { value } });
@@ -44,13 +44,13 @@ export class Ledger {
     this.leases.set(lease, true);
   }
 
-  /** @param surely whether an answer came */
+  /** @param surely whether the revocation was acknowledged */
   revoked(lease: bigint, surely: boolean): void {
     if (surely) this.leases.set(lease, false);
     else this.leases.delete(lease);
   }
 
-  /** What is wrong with all pairs under the prefix as a member tells them, "" where nothing is. */
+  /** Describes what is wrong with the pairs that a member returns for the prefix; "" if they are correct. */
   judgePairs(pairs: readonly KeyValue[]): string {
     const found = new Map(pairs.map((pair) => [pair.key.toString(), pair]));
     const wrong: string[] = [];

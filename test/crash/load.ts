@@ -9,10 +9,10 @@ const WRITERS = 4;
 const KEYS_EACH = 12;
 const TIMEOUT_MS = 3000;
 const LEASE_SECONDS = 100_000;
-/** revisions that stay when somebody compacts */
+/** revisions that a compaction retains */
 const KEPT = 100;
 
-/** a writer's pause after each write while it is not in a hurry, ms */
+/** a writer's pause in ms after each write, unless `hurry` is set */
 const CALM_MS = 300;
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -21,9 +21,11 @@ export class Load {
   private readonly clients: readonly Client[];
   private workers: Promise<void>[] = [];
   private going = false;
-  /** Whether clients write as fast as they can; otherwise they only go on, and leave the machine to whoever starts. */
+  /**
+   * Whether clients write as fast as they can. Otherwise they write slowly, which leaves CPU time for starting members.
+   */
   hurry = true;
-  /** the key that each writer's places stand for now */
+  /** the current key in each slot of each writer */
   private readonly keys: string[][];
   private made = 0;
 
@@ -41,7 +43,7 @@ export class Load {
     this.workers = [...this.keys.map((keys, writer) => this.write(keys, writer)), this.keepHouse()];
   }
 
-  /** Resolves when all that was asked has been answered or given up. */
+  /** Resolves when every request in flight has completed or failed. */
   async rest(): Promise<void> {
     this.going = false;
     await Promise.all(this.workers);
@@ -96,7 +98,7 @@ export class Load {
           this.ledger.compacted = revision;
         }
       } catch (error) {
-        // it may have been granted, or compacted: nobody was told
+        // the outcome of the grant or compaction is unknown
         if (!(error instanceof StatusError)) throw error;
       }
       const old = leases.length > 3 ? leases.shift() : undefined;

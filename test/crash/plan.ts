@@ -4,22 +4,22 @@ import type { CrashTrigger } from "./crash-disk.ts";
 import { type CrashCondition, points } from "./points.ts";
 
 export interface Plan {
-  /** of the cluster: a lone member has nobody to get back from what its disk did not keep */
+  /** cluster size: a single member cannot recover lost data from a peer */
   readonly members: 1 | 3;
   /** undefined: killed from outside, at a random time */
   readonly at: (CrashTrigger & { readonly occasion: CrashCondition }) | undefined;
   /** the member that crashes first */
   readonly victim: number;
-  /** how many others are killed with it: with all of them, only disks know what was acknowledged */
+  /** how many other members are killed with it; if all are, acknowledged writes survive only on disk */
   readonly others: number;
   readonly random: Random;
 }
 
-/** So many rounds in a row are for clusters of one size. */
+/** This many consecutive rounds use the same cluster size. */
 const BLOCK = 5;
 const moments = ["before", "amid", "after"] as const;
 const possible = { 1: points.filter(({ occasion }) => occasion !== "catching up"), 3: points } as const;
-/** Neighbouring seeds come to points far apart: coprime to the number of points of either list. */
+/** Maps consecutive seeds to distant crash points. Coprime to the length of both lists of points. */
 const STRIDE = 23;
 
 export function planOf(seed: number): Plan {

@@ -1,21 +1,21 @@
 /** The crash points: a member's disk calls, each named after the operation and the file. */
 
-/** What must go on for a member to come to a point. */
+/** The activity during which a member reaches a crash point. */
 export type CrashCondition =
   /** clients write */
   | "load"
   /** its database is being defragmented */
   | "defragmentation"
-  /** it comes back after so long that the leader sends its database */
+  /** it restarts so far behind that the leader sends a snapshot */
   | "catching up"
-  /** it comes back */
+  /** it restarts */
   | "start"
-  /** it has never run */
+  /** it starts for the first time */
   | "birth";
 
 export type Operation = "open" | "write" | "allocate" | "truncate" | "sync" | "rename" | "remove";
 
-/** The first that fits counts. */
+/** The first match wins. */
 const files: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\/wal\.tmp(\/[^/]*)?$/, "new log"],
   [/\/wal\/\d\.tmp$/, "next segment"],
@@ -30,10 +30,10 @@ const files: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/\/member$/, "member folder"],
 ];
 
-/** Both meta pages of a database lie before this. */
+/** Both meta pages of a database are below this offset. */
 const META_BYTES = 2 * 4096;
 
-/** @param position of a write */
+/** @param position the file offset of a write */
 export function pointOf(operation: Operation, path: string, position = Infinity): string {
   const file = files.find(([pattern]) => pattern.test(path))?.[1] ?? "other";
   const isMeta = position < META_BYTES && (file === "database" || file === "compact copy");
@@ -43,7 +43,7 @@ export function pointOf(operation: Operation, path: string, position = Infinity)
 interface Point {
   readonly occasion: CrashCondition;
   readonly name: string;
-  /** many such calls a second; otherwise one or two for each occasion */
+  /** true: called many times a second; false: once or twice each time its condition occurs */
   readonly often: boolean;
 }
 

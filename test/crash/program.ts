@@ -40,7 +40,7 @@ export class CrashProgram {
     const program = new CrashProgram(join(parent, createHash("sha256").update(script).digest("hex").slice(0, 16)));
     if (existsSync(program.folder)) return program;
     mkdirSync(parent, { recursive: true });
-    // another run may still be using that of other sources
+    // another run may still be using a bundle that was built from other sources
     for (const name of readdirSync(parent))
       if (Date.now() - statSync(join(parent, name)).mtimeMs > KEPT_MS) rmSync(join(parent, name), { recursive: true });
     const unfinished = mkdtempSync(join(parent, "new-"));
@@ -58,7 +58,7 @@ export class CrashProgram {
     return join(this.folder, "bin", "etcd");
   }
 
-  /** What a member that serves has compiled is there at once for those that start later. */
+  /** Saves the code cache of a serving member, so that later members start faster. */
   learnFrom(pid: number): void {
     if (!existsSync(join(this.folder, "lib", "etcd.cache"))) process.kill(pid, "SIGUSR2");
   }

@@ -4,9 +4,9 @@ import { type Plan, describePlan, planOf } from "./plan.ts";
 import { CrashProgram } from "./program.ts";
 
 export interface Outcome {
-  /** what to tell of each round that failed */
+  /** a report for each failed round */
   readonly failures: string[];
-  /** deaths by point; those of chance under "" */
+  /** crash counts by crash point; random kills are under "" */
   readonly deaths: Map<string, number>;
   /** writes that were acknowledged */
   acknowledged: number;
@@ -15,7 +15,7 @@ export interface Outcome {
 export interface Rounds {
   readonly from: number;
   readonly count: number;
-  /** rows side by side: a round mostly waits */
+  /** sequences that run in parallel, because a round mostly waits */
   readonly rows: number;
 }
 

@@ -14,10 +14,10 @@ import { snippets } from "../shell/corpus/snippets.ts";
 import { CASES, FUZZ_TIMEOUT_MS, SEED } from "./mutate.ts";
 import { findLeakedLine, refuseConnections, refuseListeners } from "./on-a-host.ts";
 
-/** Lines for each command. */
+/** Command lines per command. */
 const LINES = Math.ceil(CASES / 500);
 const CTRL_C_MS = 60;
-/** A busy machine is slow; what has not ended by then never would. */
+/** A command that has not exited by then is assumed to hang, even on a busy machine. */
 const END_MS = 20_000;
 
 const FILES = `mkdir -p /root/folder/inner; cd /root; printf 'b 2\\na 1\\n\\nc:3' | tee text > folder/file; : > empty; printf '\\0\\377\\376\\n' > binary
@@ -51,7 +51,7 @@ const ODD = [
 const NAMES = ["root", "m2", "etcd", "m2:text", "__proto__", "constructor"];
 const LETTERS = [..."abcdefghijklmnopqrstuvwxyzACDFLNRST0"].map((letter) => `-${letter}`);
 
-/** etcdctl is judged beside the real one, and would ask for names. */
+/** etcdctl is compared with the real one in other tests, and would make DNS queries. */
 const { etcdctl: _etcdctl, ...programs } = labPrograms;
 
 async function commandNames(): Promise<string[]> {
@@ -64,7 +64,7 @@ async function commandNames(): Promise<string[]> {
 refuseConnections();
 refuseListeners();
 
-/** @returns all that it printed */
+/** @returns all output */
 async function typed(world: SmallWorld, line: string): Promise<string> {
   const terminal = new CapturingTerminal();
   const session = new ShellSession({ world, host: world.host("m1")!, terminal, interactive: false });
@@ -100,7 +100,7 @@ function lineOf(name: string, help: string, random: Random): string {
   return `${[name, ...words.map((word) => `'${word}'`)].join(" ")} < ${pick(["text", "binary", "json", "empty"])}`;
 }
 
-/** One word of a script that works becomes another, so that programs get further than their options. */
+/** Replaces one word of a working script, so that programs get past option parsing. */
 function slipped(script: string, random: Random): string {
   const words = [...script.matchAll(/[\w./+%]+/g)];
   const { 0: word, index } = words[random.below(words.length)]!;
@@ -108,14 +108,14 @@ function slipped(script: string, random: Random): string {
   return script.slice(0, index) + from[random.below(from.length)]! + script.slice(index + word.length);
 }
 
-/** Types them all on one host. @returns those that were answered wrongly, each with that answer */
+/** Runs the lines on one host. @returns the lines with invalid output, each with that output */
 async function wronglyAnswered(linesFor: (world: SmallWorld) => AsyncIterable<string>): Promise<string[]> {
   const world = smallWorld(programs);
   const problems: string[] = [];
   try {
     for await (const line of linesFor(world)) {
       const wrong = await typed(world, line).then((said) => findLeakedLine(said, world.folder), String);
-      // what a script has as its data is no word of ours
+      // ignore these words if the script itself contains them
       if (wrong !== undefined && !/undefined|NaN/.test(line)) problems.push(`${line}  =>  ${wrong}`);
     }
   } finally {
@@ -129,7 +129,7 @@ it.each(await commandNames())("%s", { timeout: FUZZ_TIMEOUT_MS }, async (name) =
   const problems = await wronglyAnswered(async function* (world) {
     const help = (await runLines(world, `${name} --help 2>&1 </dev/null`)).out;
     for (let count = 0; count < LINES; count++) {
-      // lines remove and spoil them
+      // the fuzzed commands delete and corrupt these files
       if (count % 10 === 0) await runLines(world, FILES);
       yield lineOf(name, help, random);
     }

@@ -41,7 +41,7 @@ const VALUES = [
   "constructor",
 ];
 
-/** What is done to one line. */
+/** Mutations of a single line. */
 const SLIPS: readonly ((line: string, value: string) => string[])[] = [
   () => [],
   (line) => [line, line],
@@ -60,7 +60,7 @@ function slipped(text: string, random: Random): string {
   const at = random.below(lines.length);
   const value = VALUES[random.below(VALUES.length)]!;
   const depth = (line: string): number => line.search(/[^ -]|$/);
-  // a key of YAML gets the value in the place of all that is below it
+  // the value replaces everything that is nested under a YAML key
   if (lines[at]!.endsWith(":")) {
     const below = lines.slice(at + 1).findIndex((line) => depth(line) <= depth(lines[at]!));
     lines.splice(at, below + 1, `${lines[at]!} ${value}`);
@@ -150,7 +150,7 @@ it.each(["systemd", "kubeadm"] as const)(
       const random = seededRandom(SEED * 1_000_003 + round);
       cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
       const edits: string[] = [];
-      // manifests have most to slip on, and one that is refused hides no other
+      // manifests offer the most room for mistakes, and a rejected one does not hide the others
       for (const path of files.filter((one) => random.below(one.includes("manifests") ? 1 : 8) === 0)) {
         const before = readFileSync(join(rootOf(folder), path), "latin1");
         const after = slipped(before, random);

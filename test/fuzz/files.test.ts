@@ -34,7 +34,7 @@ async function smallWal(): Promise<ReadonlyMap<string, Buffer>> {
 }
 
 describe("the write-ahead log", () => {
-  it("any damage of a segment is repaired or refused", { timeout: FUZZ_TIMEOUT_MS }, async () => {
+  it("repairs or rejects any corruption of a segment", { timeout: FUZZ_TIMEOUT_MS }, async () => {
     const files = await smallWal();
     const names = [...files.keys()];
     await fuzz(
@@ -71,10 +71,10 @@ describe("a .snap file", () => {
     },
   });
   const isSnap = (error: unknown): boolean => error instanceof SnapError;
-  it("any bytes are a snapshot or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("decodes or rejects arbitrary bytes", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz([encodeSnapFile(snapshot)], (input) => decodeSnapFile(input, "a.snap"), isSnap),
   );
-  it("also with a valid checksum", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("decodes or rejects arbitrary bytes with a valid checksum", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       [Snapshot.encode(snapshot)],
       (data) => decodeSnapFile(SnapshotFile.encode({ crc: crc32c(data), data }), "a.snap"),
@@ -139,7 +139,7 @@ describe("a database file", () => {
   );
 });
 
-/** Headers and tables of pages are where a lie tells most: most changes go there. */
+/** Most mutations go to page headers and element tables, where corruption has the most effect. */
 function damaged(sound: Buffer, pages: number, random: Random): Buffer {
   if (random.below(6) === 0) return mutated(sound, random);
   const file = Buffer.from(sound);

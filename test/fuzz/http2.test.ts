@@ -25,7 +25,7 @@ const nothing = (): boolean => false;
 const ping = frameOf(Frame.Ping, 0, 0, Buffer.alloc(8));
 const window = frameOf(Frame.WindowUpdate, 0, 0, uint32(1000));
 
-/** In pieces of any size. */
+/** Splits the input into chunks of random size. */
 function cut(input: Buffer, random: Random, take: (piece: Buffer) => void): void {
   for (let at = 0; at < input.length;) {
     const size = 1 + random.below(60);
@@ -35,7 +35,7 @@ function cut(input: Buffer, random: Random, take: (piece: Buffer) => void): void
 }
 
 describe("HTTP/2", () => {
-  it("any bytes of a client", { timeout: FUZZ_TIMEOUT_MS }, () => {
+  it("the server handles arbitrary bytes from a client", { timeout: FUZZ_TIMEOUT_MS }, () => {
     const split = [
       frameOf(Frame.Headers, Flag.EndStream, 5, POST.subarray(0, 3)),
       frameOf(Frame.Continuation, Flag.EndHeaders, 5, POST.subarray(3)),
@@ -75,7 +75,7 @@ describe("HTTP/2", () => {
     );
   });
 
-  it("any bytes of a server", { timeout: FUZZ_TIMEOUT_MS }, () => {
+  it("the client handles arbitrary bytes from a server", { timeout: FUZZ_TIMEOUT_MS }, () => {
     const server = new Recorded();
     server.feed(headersOf(1, true), headersOf(3, true));
     for (const { stream } of server.streams.values()) {
@@ -115,7 +115,7 @@ describe("HTTP/2", () => {
     );
   });
 
-  it("any header block", { timeout: FUZZ_TIMEOUT_MS }, () => {
+  it("decodes or rejects arbitrary header blocks", { timeout: FUZZ_TIMEOUT_MS }, () => {
     const encoder = new HpackEncoder();
     const samples = [
       POST,

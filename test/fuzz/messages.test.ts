@@ -31,7 +31,7 @@ const known: GeneratorState = {
   auth: { enabled: false, tokens: [] },
 };
 
-/** Requests of KV as clients send them. */
+/** Valid KV requests. */
 const requests = Array.from({ length: 200 }, (_, index) => kvStep(new StepRandom(1, index), known))
   .flatMap((step) =>
     step.kind === "call" ? step.requests.map((request) => encodeValues(step.method.request, request)) : [],
@@ -61,10 +61,10 @@ describe("protobuf", () => {
     ),
   );
 
-  it("messages nested deeper than any stack are refused", () => {
+  it("rejects messages that are nested deeply enough to overflow the stack", () => {
     const sizes: number[] = [0];
     for (let depth = 0; depth < 20_000; depth++) sizes.push(sizes.at(-1)! + 1 + varint(sizes.at(-1)!).length);
-    // an operation that is a transaction, whose success is an operation, and so on: tags 0x22 and 0x12 in turn
+    // nested transactions, each in the success list of its parent: tags 0x22 and 0x12 alternate
     const bytes = Buffer.concat(
       sizes
         .slice(0, -1)
@@ -81,7 +81,7 @@ function varint(value: number): Buffer {
   return Buffer.from([...bytes, value]);
 }
 
-describe("the streams between members", () => {
+describe("peer streams", () => {
   const entries = [1, 2].map((index) => raftpb.Entry.create({ index, term: 1, data: Buffer.from("data") }));
   const append = raftpb.Message.create({
     type: raftpb.MessageType.MsgApp,
@@ -117,8 +117,8 @@ describe("the streams between members", () => {
     );
 });
 
-describe("gRPC's frames", () => {
-  it("any bytes are messages or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+describe("gRPC framing", () => {
+  it("decodes or rejects arbitrary bytes", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       requests.map((request) => frame(request)),
       (input, random) => {
@@ -143,7 +143,7 @@ describe("JSON", () => {
     '{"TTL":"600","ID":9223372036854775807,"unknown":[1,{"a":null}],"name":"\\u00e4\\ud83d\\ude00"}',
   ].map((text) => Buffer.from(text));
 
-  it("any body of the gateway is messages or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("decodes or rejects arbitrary gateway request bodies", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       bodies,
       async (input, random) => {
@@ -161,7 +161,7 @@ describe("JSON", () => {
     ),
   );
 
-  it("JSON nested beyond any stack is refused", async () => {
+  it("rejects JSON that is nested deeply enough to overflow the stack", async () => {
     const deep = async function* (): AsyncGenerator<string> {
       yield "[".repeat(100_000);
       yield "]".repeat(100_000);
@@ -174,7 +174,7 @@ describe("JSON", () => {
     await expect(read()).rejects.toBeInstanceOf(StatusError);
   });
 
-  it("any content of a .snap file's members is read or refused", { timeout: FUZZ_TIMEOUT_MS }, () =>
+  it("parses or rejects arbitrary membership data in a .snap file", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fuzz(
       [
         Buffer.from(

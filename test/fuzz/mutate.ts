@@ -1,14 +1,15 @@
 /** Fuzzer inputs for the decoders: random bytes, and valid input with a few mutations. */
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 
-/** Cases of each target; `FUZZ_CASES=100000` for the long form, `FUZZ_SEED` for other ones. */
+/** Cases per target. Set `FUZZ_CASES=100000` for a long run, and `FUZZ_SEED` for different cases. */
 export const CASES = Number(process.env.FUZZ_CASES ?? 2000);
 export const SEED = Number(process.env.FUZZ_SEED ?? 1);
-/** Long runs need their time. */
+/** The timeout grows with the number of cases. */
 export const FUZZ_TIMEOUT_MS = 30_000 + CASES * 20;
 
 /**
- * What one case may leave allocated outside the heap: far above any input here, far below what a lying length asks for.
+ * The limit on off-heap memory that one case may leave allocated: far above any input here, and far below what a
+ * corrupt length field would request.
  */
 const ALLOCATION_BYTES_MAX = 128 * 1024 * 1024;
 
@@ -19,8 +20,8 @@ export interface Case {
 
 /**
  * Runs `take` with inputs made from `samples`.
- * @throws Error naming the case, with its input, where `take` throws what `declared` does not know, or allocates
- *   without bound
+ * @throws Error with the case and its input, if `take` throws an error that `declared` does not accept, or allocates
+ * too much memory
  */
 export async function fuzz(
   samples: readonly Buffer[],

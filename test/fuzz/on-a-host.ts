@@ -7,10 +7,7 @@ import { vi } from "vitest";
 const OF_JAVASCRIPT =
   /Cannot (read|set) propert|Cannot (convert|mix|destructure|use 'in')|is not (a function|iterable|a constructor)|(?<!: )\bundefined\b|: undefined$|\bNaN\b|\[object |\[native code|Invalid (array|string|typed array|time value|count|code point|URL|regular expression: \/)|ERR_[A-Z]|\. Received |Maximum call stack|\bE(?!RROR)[A-Z]{4,}: \w+ \w|URI malformed|in JSON at|Unexpected (token '|end of JSON)|BigInt|(Type|Range|Syntax)Error/;
 
-/**
- * @returns the first line that is JavaScript's and not a program's, or that names `folder`, which a host knows nothing
- *   of
- */
+/** @returns the first line that contains a JavaScript error, or the path `folder`, which must be invisible on a host */
 export function findLeakedLine(said: string, folder: string): string | undefined {
   return said.split("\n").find((line) => OF_JAVASCRIPT.test(line) || line.includes(folder));
 }
@@ -18,7 +15,10 @@ export function findLeakedLine(said: string, folder: string): string | undefined
 const refusal = (code: string, syscall: string): Error =>
   Object.assign(new Error(`${syscall} refused`), { code, syscall });
 
-/** As node does before it turns to the system. @param args of `connect` or `listen`, in any of their forms */
+/**
+ * Validates the port as Node.js does before the system call.
+ * @param args the arguments of `connect` or `listen`, in any of their forms
+ */
 function checkPort(args: readonly unknown[]): void {
   const first = args.flat()[0];
   const port = typeof first === "object" ? (first as { readonly port?: unknown }).port : first;
@@ -26,7 +26,7 @@ function checkPort(args: readonly unknown[]): void {
     throw new RangeError(`Port should be >= 0 and < 65536. Received ${port}.`);
 }
 
-/** Any word may be taken for an address: in the calling file's tests nothing is dialled. */
+/** Blocks outgoing connections in the calling file's tests, because any fuzzed argument may be used as an address. */
 export function refuseConnections(): void {
   vi.spyOn(Socket.prototype, "connect").mockImplementation(function (this: Socket, ...args: unknown[]) {
     checkPort(args);
@@ -35,7 +35,7 @@ export function refuseConnections(): void {
   });
 }
 
-/** For hosts outside of a lab, whose "all addresses" would be this machine's. */
+/** Blocks listening. For hosts outside a lab, where a wildcard address would bind on the local computer. */
 export function refuseListeners(): void {
   vi.spyOn(Server.prototype, "listen").mockImplementation(function (this: Server, ...args: unknown[]) {
     checkPort(args);

@@ -52,7 +52,7 @@ const number64 = (value: number): Buffer => {
   return bytes;
 };
 
-/** A little of everything that a member of 3.6 keeps. */
+/** Writes a sample of every kind of record that a 3.6 member stores. */
 async function fill(backend: Backend): Promise<void> {
   for (let revision = 2; revision < 8; revision++) {
     const kv = KeyValue.create({
@@ -95,10 +95,10 @@ async function fill(backend: Backend): Promise<void> {
   await backend.commit();
 }
 
-/** One record that is put or taken out. */
+/** A mutation that writes or deletes one record. */
 interface Lie {
   readonly bucket: BucketName;
-  /** of those that are there; beyond them `key` */
+  /** index of an existing record; if out of range, `key` is used */
   readonly at: number;
   readonly key: Uint8Array;
   readonly change:
@@ -160,7 +160,7 @@ function tell(backend: Backend, lie: Lie): void {
   }
 }
 
-/** None of those that the language throws when something was not thought of. */
+/** Fails on JavaScript's built-in errors, which indicate an unhandled case. */
 function mustBeOurs(error: unknown): void {
   const isOurs =
     error instanceof Error &&
@@ -233,7 +233,7 @@ describe("a snapshot with invalid records", () => {
     await fc.assert(
       fc.asyncProperty(lies, fc.boolean(), async (what, bumps) => {
         const { disk, backend } = await lying(what);
-        // as in a member's snapshot: without the megabytes that the file has grown ahead
+        // as in a member's snapshot: without the file's preallocated space
         const size = backend.size();
         await backend.close();
         const database = disk.contentOf("/db").subarray(0, size);

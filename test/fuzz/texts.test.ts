@@ -18,7 +18,7 @@ import { CASES, fuzz, FUZZ_TIMEOUT_MS } from "./mutate.ts";
 const folder = mkdtempSync(join(tmpdir(), "fuzz-texts-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** None of those that the language throws when something was not thought of. */
+/** False for JavaScript's built-in errors, which indicate an unhandled case. */
 const isOurs = (error: unknown): boolean =>
   error instanceof Error &&
   ![TypeError, RangeError, ReferenceError, SyntaxError, EvalError, URIError].some((kind) => error instanceof kind);

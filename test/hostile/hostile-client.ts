@@ -43,7 +43,7 @@ export const CALL_HEADERS: readonly (readonly [string, string])[] = [
   ["te", "trailers"],
 ];
 
-/** A connection that is up. What comes back is thrown away; errors are what is expected. */
+/** Opens a connection. Incoming data is discarded, and errors are expected. */
 export function dial(port: number, options: { readonly pauses?: boolean } = {}): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, "127.0.0.1", () => {
@@ -56,7 +56,7 @@ export function dial(port: number, options: { readonly pauses?: boolean } = {}):
   });
 }
 
-/** Sends it and waits until the member ends the connection, or a moment has passed. */
+/** Sends the bytes, and waits until the member closes the connection or a short timeout expires. */
 export async function sendRaw(port: number, bytes: Buffer, waitMs = 150): Promise<void> {
   const socket = await dial(port);
   await new Promise<void>((resolve) => {
@@ -83,7 +83,7 @@ export async function stillServes(url: string): Promise<RawAnswer> {
   }
 }
 
-/** MiB in memory, where the system tells it. */
+/** Resident memory in MiB, on systems that report it. */
 export function residentMiB(pid: number): number {
   const found = /VmRSS:\s+(\d+) kB/.exec(readFileSync(`/proc/${pid}/status`, "utf8"));
   return Number(found?.[1] ?? 0) / 1024;

@@ -28,7 +28,7 @@ import {
 } from "./hostile-client.ts";
 
 const SCALE = Number(process.env.HOSTILE_SCALE ?? 1);
-/** More than any of this should ever need, less than one unbounded queue takes. */
+/** More than these tests should ever need, and less than one unbounded queue would use. */
 const MEMORY_MIB_MAX = 500 * SCALE ** 0.5;
 
 const folder = mkdtempSync(join(tmpdir(), "hostile-"));
@@ -71,7 +71,7 @@ const settings = http2Frame(4, 0, 0);
 const begin = Buffer.concat([PREFACE, settings]);
 const block = headerBlock(CALL_HEADERS);
 
-describe("garbage", () => {
+describe("malformed input", () => {
   it("random bytes on every port", async () => {
     for (const port of [member.plan.clientPort, member.plan.peerPort, metricsPort])
       await Promise.all(Array.from({ length: 30 }, () => sendRaw(port, randomBytes(random, 1 + random.below(2000)))));
@@ -160,7 +160,7 @@ describe("slow clients", () => {
     const put = Buffer.concat([Buffer.from([0x0a, 3, 98, 105, 103, 0x12, 0xc0, 0x84, 0x3d]), value]);
     expect((await connection.call("/etcdserverpb.KV/Put", framed(put))).status).toBe("0");
     connection.close();
-    // a window as large as it may be, and nobody who takes what comes
+    // the maximum flow-control window, and a client that never reads
     const wide = http2Frame(4, 0, 0, Buffer.from([0, 4, 0x7f, 0xff, 0xff, 0xff]));
     const window = http2Frame(8, 0, 0, Buffer.from([0x7f, 0, 0, 0]));
     const asks = Array.from({ length: 100 }, (_, index) =>
@@ -243,7 +243,7 @@ describe("valid requests in excess", () => {
     connection.close();
   });
 
-  it("a transaction nested deeper than any stack", async () => {
+  it("a transaction nested deeply enough to overflow the stack", async () => {
     let bytes: Buffer = Buffer.alloc(0);
     for (let depth = 0; depth < 3000; depth++) {
       const size = bytes.length;
@@ -279,7 +279,7 @@ describe("non-members on the peer port", () => {
     expect((await fetch(`${member.peerUrl}/raft/snapshot`, { method: "POST", headers, body: "x" })).status).toBe(412);
   });
 
-  it("forged and broken messages with the right cluster change nothing", async () => {
+  it("forged and malformed messages with the correct cluster ID have no effect", async () => {
     const id = (await fetch(`${member.peerUrl}/members`)).headers.get("x-etcd-cluster-id")!;
     const own = (
       JSON.parse(
@@ -304,7 +304,7 @@ describe("non-members on the peer port", () => {
       await post("/raft", Message.encode(forged));
     }
     expect(await post("/raft", randomBytes(random, 200))).toBe(400);
-    // a snapshot whose database never comes, and a length without bytes
+    // a snapshot message without its database, and a length prefix without a payload
     await post(
       "/raft/snapshot",
       encodeMessageFrame(Message.create({ type: MessageType.MsgSnap, to: BigInt(own), from: 77n, term: 1 })),

@@ -64,7 +64,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     rmSync(home, { recursive: true, force: true, maxRetries: 5 });
   });
 
-  /** As in a terminal of a machine that has neither node nor a display. @returns what it prints */
+  /** Runs a program as in a terminal on a machine without Node.js or a display. @returns its output */
   async function typed(program: string, ...args: string[]): Promise<string> {
     const env = { ...userEnvironment(home), PATH: own("path"), DISPLAY: "", WAYLAND_DISPLAY: "" };
     const quoted = (word: string): string => (onWindows ? `"${word}"` : word);
@@ -77,7 +77,10 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     return app.firstWindow({ timeout: 90_000 });
   }
 
-  /** As a file manager does it: the deb has told the desktop of its types, the others are started with the file. */
+  /**
+   * Opens a file as a file manager does: the deb registers its file types with the desktop, and the other formats get
+   * the file as an argument.
+   */
   async function doubleClick(name: string): Promise<void> {
     const [program, ...args] = asUser(isDeb ? ["gio", "open", name] : [installed.app, name]);
     await promisify(execFile)(program!, args, { cwd: home, env: userEnvironment(home) });
@@ -88,7 +91,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     return page;
   }
 
-  it("runs a line without node, passwords and jq included, and ends with its code", async () => {
+  it("runs a command line without Node.js, including passwords and jq, and returns its exit code", async () => {
     const line =
       "etcdctl put a 1 && etcdctl get a && etcdctl user add ada:word && jq -n 1+1 && etcdctl snapshot save mine.db > /dev/null; exit 7";
     await expect(
@@ -108,15 +111,15 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     ["etcd", ["--version"], /^etcd Version: 3\.7\./],
     ["etcdctl", ["version"], /^etcdctl version: 3\.7\./],
     ["etcdutl", ["snapshot", "status", "my snapshot.db"], /^[0-9a-f]+, 2, /],
-  ])("has %s without node", async (name, args, says) => {
+  ])("provides %s without Node.js", async (name, args, says) => {
     const { command, commands } = installed;
     expect(
       await (commands === undefined ? typed(command, name, ...args) : typed(join(commands, name), ...args)),
     ).toMatch(says);
   });
 
-  it("opens its window, which asks nobody outside for anything", async () => {
-    // in tests Chromium finds no name, and its log tells of every attempt
+  it("opens its window without making external requests", async () => {
+    // in tests, Chromium resolves no hostnames, and its log records every attempt
     const shipped = await openPackedApp(installed.app, ["--members=1", `--log-net-log=${own("net.json")}`], home);
     onTestFinished(() => shipped.close());
     const { page } = shipped;
@@ -124,7 +127,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     await page.getByTestId("sentence").getByText("1 of 1 member serving.").waitFor();
     await page.getByTestId("terminal-input-m1").focus();
     await page.keyboard.type("etcdctl put a 1\n");
-    // a moment later the line is there twice: drawn, and for screen readers
+    // the line soon appears twice: rendered, and for screen readers
     await page.getByTestId("terminal").getByText("OK", { exact: true }).first().waitFor();
     await shipped.close();
     const { events } = JSON.parse(readFileSync(own("net.json"), "utf8")) as NetLog;
@@ -132,21 +135,21 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   });
 
   if (isDeb)
-    it("has members, an API server and tools that call loopback alone", async () => {
+    it("its members, API server and tools connect only to loopback", async () => {
       const line =
         "systemctl start kube-apiserver; until kubectl get namespace default; do sleep 0.3; done; etcdctl put a 1";
       const traced = ["-f", "--seccomp-bpf", "-e", "trace=connect,sendto,sendmsg,sendmmsg", "-o", own("calls")];
       await typed("strace", ...traced, installed.command, "sh", "--members", "2", "-c", line);
       const calls = readFileSync(own("calls"), "utf8").match(/sa_family=AF_INET[^}]*/g)!;
       expect(calls.length).toBeGreaterThan(0);
-      // port 53: a name server on this machine would ask on
+      // port 53: a local DNS server would forward the query
       expect(calls.filter((call) => !/"(127\.[\d.]+|::1)"/.test(call) || call.includes("htons(53)"))).toEqual([]);
     });
 
-  it("opens a recording, a snapshot, saved labs and a class, and says what it cannot open", async () => {
+  it("opens a recording, a snapshot, saved labs and a class, and reports files that it cannot open", async () => {
     const recording = await start(own("lab.qrec"));
     await recording.getByTestId("node-m3").waitFor();
-    // nobody can press the buttons of the system's own dialogs: the first question is refused, the others are agreed to
+    // the test cannot click native dialogs: decline the first one and accept the rest
     const told = await app!.evaluateHandle(({ dialog }) => {
       const messages: string[] = [];
       Object.assign(dialog, {
@@ -181,7 +184,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     await doubleClick("notes.qrec");
     await expect.poll(() => told.jsonValue()).toContain("notes.qrec could not be opened");
 
-    // as macOS hands a file over
+    // the way macOS passes a file to an app
     const [again] = await Promise.all([
       app!.waitForEvent("window", { timeout: 90_000 }),
       app!.evaluate((electron, path) => electron.app.emit("open-file", new Event("open-file"), path), own("lab.qrec")),
@@ -190,13 +193,13 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   });
 
   if (isDeb)
-    it("has a valid entry in the menu, and leaves the databases of other programs alone", () => {
+    it("installs a valid menu entry, and does not claim other programs' database files", () => {
       expect(output("desktop-file-validate", "/usr/share/applications/quorum-lab.desktop")).toBe("");
       writeFileSync(own("other.db"), "SQLite format 3\0".padEnd(4096, "\0"));
       expect(output("gio", "info", "-a", "standard::content-type", own("other.db"))).toContain("sqlite");
     });
 
-  it("is removed, and the user's labs stay", async () => {
+  it("uninstalls, and keeps the user's labs", async () => {
     const labs = JSON.parse(await typed(installed.command, "lab", "list", "--json")) as readonly {
       readonly folder: string;
     }[];

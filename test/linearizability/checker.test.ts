@@ -72,20 +72,20 @@ describe("a history is linearizable", () => {
   });
 });
 
-describe("a history is refused", () => {
+describe("a history is not linearizable", () => {
   it.each([
-    ["a read of what was overwritten before it began", [put(0, 1, "a"), put(2, 3, "b"), get(4, 5, "a")]],
+    ["a stale read of an overwritten value", [put(0, 1, "a"), put(2, 3, "b"), get(4, 5, "a")]],
     ["a read that misses an acknowledged write", [put(0, 1, "a"), get(2, 3, null)]],
-    ["a read of what nobody wrote", [put(0, 1, "a"), get(2, 3, "z")]],
-    ["a read of what is written only later", [get(0, 1, "a"), put(2, 3, "a")]],
-    ["two of one expected value both done", [put(0, 1, "a"), cas(2, 9, "a", "b", true), cas(3, 8, "a", "c", true)]],
+    ["a read of a value that was never written", [put(0, 1, "a"), get(2, 3, "z")]],
+    ["a read of a value that is written only later", [get(0, 1, "a"), put(2, 3, "a")]],
     [
-      "a write that says it replaced what was replaced already",
-      [put(0, 1, "a"), put(2, 3, "b", "a"), put(4, 5, "c", "a")],
+      "two successful compare-and-swaps of the same expected value",
+      [put(0, 1, "a"), cas(2, 9, "a", "b", true), cas(3, 8, "a", "c", true)],
     ],
-    ["a deletion that found nothing where something was", [put(0, 1, "a"), remove(2, 3, false)]],
+    ["a write that returns a stale previous value", [put(0, 1, "a"), put(2, 3, "b", "a"), put(4, 5, "c", "a")]],
+    ["a delete that misses an existing key", [put(0, 1, "a"), remove(2, 3, false)]],
     [
-      "one of unknown outcome that took effect twice",
+      "an operation with an unknown outcome that took effect twice",
       [put(0, Infinity, "a"), get(1, 2, "a"), put(3, 4, "b"), get(5, 6, "a")],
     ],
   ])("%s", (_what, operations) => {
@@ -101,7 +101,7 @@ describe("a history is refused", () => {
 
 const CLIENTS = 6;
 
-/** A store with one copy; operations of several clients overlap, and some get no answer. */
+/** Simulates a single-copy store. Operations of several clients overlap, and some get no response. */
 function honest(random: Random, length: number): History<KeyInput, KeyOutput> {
   const history = new History<KeyInput, KeyOutput>();
   let value: Value = null;

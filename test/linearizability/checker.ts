@@ -10,11 +10,11 @@ import type { Operation } from "./history.ts";
 export interface Model<State, Input, Output> {
   readonly initial: State;
   /**
-   * @param output undefined: unknown, any will do. @returns the state after it, or undefined where it cannot have
-   *   happened like that
+   * @param output undefined if unknown, in which case any output is allowed
+   * @returns the next state, or undefined if the model does not allow the operation
    */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
-  /** Equal texts for equal states. */
+  /** Serializes a state; equal states give equal strings. */
   textOf(state: State): string;
 }
 
@@ -22,41 +22,42 @@ export type Verdict<State, Input, Output> =
   | { readonly kind: "linearizable"; readonly order: readonly Operation<Input, Output>[] }
   | {
       readonly kind: "violation";
-      /** the longest order that was found, its state, and those that had to come next and cannot */
+      /** the longest linearization found, its state, and the operations that must come next but cannot */
       readonly order: readonly Operation<Input, Output>[];
       readonly state: State;
       readonly stuck: readonly Operation<Input, Output>[];
     }
-  /** more steps than allowed: neither shown */
+  /** the step limit was reached without a verdict */
   | { readonly kind: "undecided" };
 
-/** A call or a return in the doubly linked list of what is left, in order of time. */
+/** A call or a return in the doubly linked list of remaining events, in time order. */
 interface Entry {
   readonly operation: number;
   readonly isCall: boolean;
-  /** of a call: its return */
+  /** for a call: its return */
   readonly match: Entry | undefined;
   previous: Entry;
   next: Entry | undefined;
 }
 
-/** One operation more in the order, and what was not tried yet as the next one. */
+/** A search frame: one more linearized operation, and the untried candidates for the next one. */
 interface Frame<State> {
   readonly state: State;
-  /** what came last; -1 at the beginning */
+  /** the last linearized operation; -1 at the start */
   readonly operation: number;
-  /** its call, where its outcome is known */
+  /** its call, if its outcome is known */
   readonly call: Entry | undefined;
-  /** those of unknown outcome that are in the order, one bit each */
+  /** bit set of the linearized operations whose outcome is unknown */
   readonly unknownDone: bigint;
   nextKnown: Entry | undefined;
   nextUnknown: number;
 }
 
 /**
- * Those of known outcome are tried first. One without is put in only where it changes the state and what follows needs
- * it there, and of two ways to the same state the one that used up fewer of them is enough.
- * @param stepsMax the search gives up after so many tries of an operation
+ * Operations with a known outcome are tried first. One with an unknown outcome is linearized only where it changes the
+ * state and the following operation needs it. Of two paths to the same state, only the one that uses fewer unknown
+ * operations is explored.
+ * @param stepsMax the search gives up after this many attempts to linearize an operation
  */
 export function check<State, Input, Output>(
   model: Model<State, Input, Output>,
@@ -74,7 +75,7 @@ export function check<State, Input, Output>(
     const { input, output, returned } = operations[at]!;
     return model.step(state, input, returned === Infinity ? undefined : output);
   };
-  /** @returns whether `at` may come next and leads where nobody has been */
+  /** @returns whether `at` can be linearized next and leads to an unvisited configuration */
   const extend = (frame: Frame<State>, at: number, call: Entry | undefined): boolean => {
     const after = step(frame.state, at);
     if (after === undefined) return false;
@@ -112,7 +113,7 @@ export function check<State, Input, Output>(
       if (extend(frame, entry.operation, entry)) known++;
       continue;
     }
-    // what returns here has to come before anything that is called later, and could not
+    // the operation that returns here must precede every later call, but could not be linearized
     const at = unknown[frame.nextUnknown];
     if (at !== undefined && operations[at]!.called < operations[entry!.operation]!.returned) {
       const taken = (frame.unknownDone >> BigInt(frame.nextUnknown)) & 1n;
@@ -146,7 +147,7 @@ function violation<State, Input, Output>(
   };
 }
 
-/** Those of known outcome, in order of time. */
+/** Lists the operations with a known outcome, in time order. */
 function listOf<Input, Output>(operations: readonly Operation<Input, Output>[]): Entry {
   const events = operations
     .flatMap(({ called, returned }, operation) => [
@@ -178,7 +179,7 @@ function flip(bits: Uint32Array, at: number): void {
   bits[at >>> 5]! ^= 1 << (at & 31);
 }
 
-/** Takes a call and its return out of the list; they remember where they were. */
+/** Unlinks a call and its return. They keep their own links, so that they can be reinserted. */
 function lift(call: Entry): void {
   unlink(call);
   unlink(call.match!);

@@ -1,18 +1,18 @@
 /** The checker's input: client operations and their results, with call and return times. */
 
 export interface Operation<Input, Output> {
-  /** who did it: for people who read a failure */
+  /** the client's name, for failure reports */
   readonly client: string;
   readonly input: Input;
-  /** undefined: nobody knows whether it was done, and with what result */
+  /** undefined: the outcome is unknown */
   output: Output | undefined;
-  /** Times of one clock, all different. */
+  /** Unique timestamps from a single clock. */
   readonly called: number;
-  /** Infinity as long as no answer came. */
+  /** Infinity until a response arrives. */
   returned: number;
 }
 
-/** Gathers operations as they begin and end. Its clock only counts, so order is all that its times tell. */
+/** Records operations as they are called and return. Its clock is a counter, so timestamps only give the order. */
 export class History<Input, Output> {
   readonly operations: Operation<Input, Output>[] = [];
   private time = 0;
@@ -34,7 +34,7 @@ export class History<Input, Output> {
     operation.returned = this.time++;
   }
 
-  /** It was certainly not done, or it was a read whose answer never came: nobody can have seen anything of it. */
+  /** Drops an operation that had no observable effect: one that definitely failed, or an unanswered read. */
   forget(operation: Operation<Input, Output>): void {
     this.operations.splice(this.operations.lastIndexOf(operation), 1);
   }

@@ -5,20 +5,20 @@
 import { type Model, type Verdict, check } from "./checker.ts";
 import type { Operation } from "./history.ts";
 
-/** A key's value; null: there is no such key. */
+/** A key's value; null if the key does not exist. */
 export type Value = string | null;
 
 export type KeyInput =
   | { readonly kind: "get"; readonly key: string }
   | { readonly kind: "put"; readonly key: string; readonly value: string }
   | { readonly kind: "delete"; readonly key: string }
-  /** puts `value` where the key has the value `expected` */
+  /** puts `value` if the key has the value `expected` */
   | { readonly kind: "cas"; readonly key: string; readonly expected: Value; readonly value: string };
 
 export interface KeyOutput {
-  /** what was there before, of a get and where a write tells it */
+  /** the value that a get returned, or the previous value if a write returned it */
   readonly found?: Value;
-  /** of a cas: whether it put; of a delete: whether there was something */
+  /** for cas: whether it succeeded; for delete: whether the key existed */
   readonly done?: boolean;
 }
 
@@ -45,7 +45,7 @@ export const keyModel: Model<Value, KeyInput, KeyOutput> = {
 
 type KeyOperation = Operation<KeyInput, KeyOutput>;
 
-/** @returns a text for each key whose history is none that one copy of it could have had */
+/** @returns a description for each key whose history is not linearizable */
 export function violationsOf(operations: readonly KeyOperation[], stepsMax?: number): string[] {
   const byKey = new Map<string, KeyOperation[]>();
   for (const operation of operations) {

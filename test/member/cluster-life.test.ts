@@ -51,7 +51,7 @@ async function withClient<T>(member: MemberProcess, work: (client: Client) => Pr
 
 const put = (client: Client, key: string, value: Buffer | string): Promise<unknown> =>
   client.put({ key: b(key), value: Buffer.from(value as string) }, { timeoutMs: 20_000 });
-/** What it is refused with; "" when it is not. */
+/** The error message of a call, or "" if it succeeds. */
 const refusal = (call: Promise<unknown>): Promise<string> =>
   call.then(
     () => "",
@@ -75,7 +75,7 @@ const membersAt = async (member: MemberProcess): Promise<readonly Member[]> =>
   (await member.call<{ members: Member[] }>("cluster/member/list", {})).members;
 const idOf = async (member: MemberProcess): Promise<string> =>
   (await member.call<{ header: { member_id: string } }>("maintenance/status", {})).header.member_id;
-/** A change of members is refused until links have been up for five seconds. */
+/** Membership changes are rejected until peers have been connected for five seconds. */
 const untilAllowed = (what: string, change: () => Promise<unknown>): Promise<void> =>
   until(what, async () => (await refusal(change())) === "");
 async function leaderOf(members: readonly MemberProcess[]): Promise<MemberProcess> {
@@ -93,7 +93,7 @@ async function leaderOf(members: readonly MemberProcess[]): Promise<MemberProces
   return found!;
 }
 
-describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
+describe.concurrent(`cluster lifecycle (${real ? "real etcd" : "ours"})`, () => {
   it("old revisions are compacted automatically after a period", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1, "--auto-compaction-mode=periodic", "--auto-compaction-retention=1s");
@@ -111,7 +111,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       await member!.said(/"msg":"completed auto periodic compaction"|"msg":"finished scheduled compaction"/);
     }));
 
-  it("requests beyond the limits that were set are refused, those below are not", () =>
+  it("rejects requests above the configured limits and accepts those below", () =>
     withCluster(async (cluster) => {
       const [member] = await start(
         cluster,
@@ -130,7 +130,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         expect(await refusal(client.txn({ success: [...range, ...range, ...range, ...range] }))).toBe(
           "etcdserver: too many operations in txn request",
         );
-        // two streams of a connection are open: the third call waits for one to end
+        // two streams are open on the connection, so the third call waits for one to close
         const watches = [client.watch(), client.watch()];
         for (const watch of watches)
           await watch.write(WatchRequest.create({ createRequest: WatchCreateRequest.create({ key: b("a") }) }));
@@ -161,7 +161,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         );
         expect(alarms).toEqual([{ memberID: await idOf(member!), alarm: "NOSPACE" }]);
         expect(await (await fetch(`${member!.clientUrl}/health`)).text()).toContain("ALARM NOSPACE");
-        // reading and deleting go on
+        // reads and deletes still work
         expect(await refusal(client.range({ key: b("fills") }))).toBe("");
         expect(await refusal(client.deleteRange({ key: b("none") }))).toBe("");
         const { header } = await client.range({ key: b("fills"), countOnly: true });
@@ -210,11 +210,11 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       const files = async (folder: string, ending: string): Promise<string[]> =>
         (await readdir(join(member!.dataDir, "member", folder))).filter((name) => name.endsWith(ending)).sort();
       await withClient(member!, async (client) => {
-        // three segments of 64 MiB each, and a bit
+        // slightly more than three segments of 64 MiB
         for (let written = 0; written < 220; written++)
           await put(client, `k${written % 3}`, Buffer.alloc(1_000_000, written));
         expect((await files("wal", ".wal")).at(-1)! > "0000000000000003").toBe(true);
-        // every thirty seconds
+        // purging runs every thirty seconds
         await until(
           "two logs and two snapshots are left",
           async () => (await files("wal", ".wal")).length <= 2 && (await files("snap", ".snap")).length <= 2,
@@ -239,10 +239,10 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         await answers[0];
         const stopped = member!.stop("SIGTERM");
         const settled = await Promise.allSettled(answers);
-        // as a lab that is closed; else it waits seven seconds for the watch
+        // as when a lab closes; otherwise the member waits seven seconds for the watch
         if (!real) member!.tell({ type: "hurry" });
-        // ours says why, and real etcd cuts the connection. Both are Unavailable to a client, which
-        // resumes its watch after that and not after an end without an error
+        // our member sends a reason, and real etcd drops the connection. A client sees Unavailable in both cases, and
+        // resumes its watch, which it would not do after a clean end of stream
         expect(
           await responses.next().then(
             ({ done }) => done,
@@ -266,7 +266,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       expect(victim.lastOutput).toMatch(/checkInitialHashKV failed/);
     }));
 
-  it("or when compaction hashes are compared, and the cluster is reported as corrupt", () =>
+  it("a compaction hash check detects a modified database, and the cluster is reported as corrupt", () =>
     withCluster(async (cluster) => {
       const flags = ["--feature-gates=CompactHashCheck=true", "--compact-hash-check-time=1s"];
       const victim = await damaged(cluster, flags);
@@ -298,7 +298,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       );
       const downgrade = (action: string, version = ""): Promise<string> =>
         refusal(member!.call("maintenance/downgrade", { action, version }));
-      // there is none, and nobody minds
+      // canceling succeeds although no downgrade is in progress
       expect(await downgrade("CANCEL")).toBe("");
       expect(await downgrade("VALIDATE", "3.5.0")).toContain("etcdserver: invalid downgrade target version");
       expect(await downgrade("VALIDATE", "x")).toContain("etcdserver: wrong downgrade target version format");
@@ -306,7 +306,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       expect(await downgrade("ENABLE", "3.6.0")).toBe("");
       const status = await member!.call<{ downgradeInfo: object }>("maintenance/status", {});
       expect(status.downgradeInfo).toEqual({ enabled: true, targetVersion: "3.6.0" });
-      // it may be at its target by now
+      // the cluster may already be at the target version
       expect(await downgrade("ENABLE", "3.6.0")).toMatch(
         /etcdserver: (cluster has a downgrade job in progress|invalid downgrade target version)/,
       );
@@ -314,7 +314,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       await until("cluster and storage are of 3.6", async () =>
         /"etcdcluster":"3\.6\.0","storage":"3\.6\.0"/.test(await versions()),
       );
-      // whoever is started now may be of 3.6: what the log said before must not count
+      // a 3.6 member may be started now, so earlier log entries must not affect the version check
       await member!.stop("SIGTERM");
       await member!.start(cluster.initialCluster, "existing");
       await member!.healthy();
@@ -341,7 +341,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
       expect(gone.lastOutput).toContain("the member has been permanently removed from the cluster");
     }));
 
-  it("learners: one by default, promoted when in sync, and what may be changed while members are missing", () =>
+  it("allows one learner, promotes it when in sync, and restricts changes while members are down", () =>
     withCluster(async (cluster) => {
       const [first] = await start(cluster, 1);
       await withClient(first!, (client) => put(client, "before", "learner"));
@@ -369,7 +369,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         first!.call("cluster/member/promote", { ID: added.member.ID }),
       );
       expect(await membersAt(first!)).toHaveLength(2);
-      // a third one is added and never starts: nobody else may come, and it may go
+      // a third member is added but never starts: adding another is rejected, and removing it is allowed
       let third = "";
       await untilAllowed("a third is added", async () => {
         third = (
@@ -386,7 +386,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
     }));
 });
 
-/** Three members, one of them stopped, whose database has another value than the others'. */
+/** Sets up three members, one of which is stopped and has a different value in its database. */
 async function damaged(cluster: ClusterProcesses, flags: readonly string[] = []): Promise<MemberProcess> {
   const members = await start(cluster, 3, ...flags);
   await withClient(members[0]!, async (client) => {

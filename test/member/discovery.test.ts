@@ -25,7 +25,7 @@ describe.skipIf(!havePeers)(`v3 discovery (${needsPeers})`, () => {
   it.each([
     ["a real etcd", true],
     ["ours", false],
-  ])("members meet at %s, and one too many is refused", async (_what, real) => {
+  ])("members discover each other through %s, and an extra member is rejected", async (_what, real) => {
     await service.startNew([real]);
     const at = service.members[0]!;
     await at.ctl("put", "/_etcd/registry/token/_config/size", "2");
@@ -43,7 +43,7 @@ describe.skipIf(!havePeers)(`v3 discovery (${needsPeers})`, () => {
     await third.start("", "new", flags);
     expect(await third.ended()).toBe(1);
     expect(third.output).toContain('"error":"failed to join discovery cluster (discovery: cluster is full)"');
-    // who has been here before asks nobody
+    // a restarted member does not contact the discovery service
     const [first] = cluster.members;
     await first!.stop("SIGKILL");
     await at.stop("SIGKILL");
@@ -68,11 +68,11 @@ describe.skipIf(!havePeers)(`v2 discovery (${needsPeers})`, () => {
   });
 
   it.each([
-    ["our members meet at a real etcd", true, [false, false]],
-    ["our members meet at ours", false, [false, false]],
-    ["our member and a real one meet at ours", false, [false, true]],
-    ["real members meet at ours", false, [true, true]],
-  ] as const)("%s, and one too many is refused", async (_what, real, kinds) => {
+    ["our members discover each other through real etcd", true, [false, false]],
+    ["our members discover each other through our etcd", false, [false, false]],
+    ["our member and a real one discover each other through our etcd", false, [false, true]],
+    ["real members discover each other through our etcd", false, [true, true]],
+  ] as const)("%s, and an extra member is rejected", async (_what, real, kinds) => {
     await service.startNew([real], ["--enable-v2=true"]);
     const at = service.members[0]!;
     const size = await fetch(`${at.clientUrl}/v2/keys/meeting/_config/size`, {

@@ -36,7 +36,7 @@ it.each([1, 3])(
     await Promise.all(cluster.members.map((member) => member.start(cluster.initialCluster, "new")));
     await Promise.all(cluster.members.map((member) => member.ready()));
     await cluster.members[0]!.puts([["a", "1"]]);
-    // what it has is its own from now on, whatever the flags say
+    // from now on the stored membership overrides the flags
     await cluster.members[0]!.stop();
     await cluster.members[0]!.start("", "new");
     await cluster.members[0]!.ready();
@@ -56,7 +56,7 @@ it("a member does not start on another member's database, as left by an interrup
   const folder = join(member.dataDir, "member/snap");
   await mkdir(folder, { recursive: true });
   await cp(join(other.dataDir, "member/snap/db"), join(folder, "db"));
-  // the second start finds the log that the first one has made
+  // the second start finds the WAL that the first one created
   for (const _ of [1, 2]) {
     await member.start(`m1=${member.peerUrl}`, "new");
     expect(await member.ended()).toBe(2);

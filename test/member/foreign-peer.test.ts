@@ -17,7 +17,7 @@ const frame = (length: bigint, body: Buffer): Buffer => {
   return Buffer.concat([head, body]);
 };
 
-/** What it may say, by name: each is said in turn. */
+/** The fake peer's responses by name. It sends each in turn. */
 const answers: Readonly<Record<string, (response: ServerResponse) => void>> = {
   "nothing, and hangs up": (response) => void response.socket?.destroy(),
   "no HTTP": (response) => void response.socket?.end("SSH-2.0-OpenSSH_9.2\r\n"),
@@ -58,7 +58,7 @@ afterEach(async () => {
 
 it("members survive any response from a peer URL", async () => {
   const [first, second, third] = [await cluster.add("m1"), await cluster.add("m2"), await cluster.add("m3")];
-  // of each kind of request every answer comes, one after the other
+  // cycle through all responses for each kind of request
   const turns = new Map<string, number>();
   stranger = createServer((request, response) => {
     request.resume();

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { missing, needs, sh, start } from "../shell/quorum-lab.ts";
 
-/** Longer than members wait for a leader. */
+/** Longer than the election timeout. */
 const ASLEEP_MS = 2500;
 
 let folder: string;
@@ -47,7 +47,7 @@ it.skipIf(missing.length > 0 || process.platform !== "linux")(
     await finished;
     const { code, out, err } = await sh("etcdctl get k --prefix --keys-only | grep -c k", "--lab", lab);
     expect(code, err).toBe(0);
-    // the last one may have been written and not told
+    // the last write may have been committed but not acknowledged
     expect([written(), written() + 1]).toContain(Number(out));
   },
 );

@@ -47,7 +47,7 @@ describe("the channel between a member and its lab", () => {
     expect(hello).toMatchObject({ pid: member!.pid });
     await put(member!, "unwatched");
     await member!.told((record) => record.kind === "state" && record.role === "leader" && record.revision === 2);
-    // what is measured is told once a second to whoever listens
+    // metrics are sent to subscribers once a second
     expect(new Set(member!.records.map(({ kind }) => kind).filter((kind) => kind !== "meters"))).toEqual(
       new Set(["state", "happening"]),
     );
@@ -56,7 +56,7 @@ describe("the channel between a member and its lab", () => {
     );
 
     member!.tell({ type: "watch", level: "on" });
-    // the word goes another way than a put: it has arrived when a put is told
+    // the IPC message and the puts use different channels: it has arrived once a put is reported
     await expect
       .poll(async () => (await put(member!, "early"), member!.records.some((record) => record.kind === "entry")))
       .toBe(true);
@@ -112,7 +112,7 @@ describe("the channel between a member and its lab", () => {
     await cluster.startNew([false]);
     const [member] = cluster.members;
     member!.tell({ type: "watch", level: "on" });
-    // node's timers may be early by a part of a millisecond
+    // Node.js timers may fire a fraction of a millisecond early
     fault(member!, { disk: { ...noDiskFault, fsyncDelayMs: 151 } });
     const begun = performance.now();
     await put(member!, "slow");
@@ -120,7 +120,7 @@ describe("the channel between a member and its lab", () => {
     await member!.told((record) => record.kind === "fsync" && record.durationMs >= 150);
   });
 
-  it("slow motion stretches the ticks", async () => {
+  it("slow motion lengthens the Raft tick interval", async () => {
     await cluster.startNew([false]);
     const [member] = cluster.members;
     fault(member!, { slowMotion: 10 });

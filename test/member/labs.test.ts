@@ -66,7 +66,7 @@ describe.skipIf(!existsSync(etcdProgram))(
 
     const b64 = (text: string): string => Buffer.from(text).toString("base64");
 
-    it("is read, watched, saved, broken and copied like any other", async () => {
+    it("supports reads, watches, snapshots, faults and cloning", async () => {
       const id = catalogue.create("secure", {
         voters: 1,
         learners: 1,
@@ -103,12 +103,12 @@ describe.skipIf(!existsSync(etcdProgram))(
           "unset ETCDCTL_CERT ETCDCTL_KEY; etcdctl --command-timeout=1s --dial-timeout=1s get x 2>&1 | tail -1",
         ),
       ).toMatch(/^Error: /);
-      // the window's keys, watch, health, snapshots, telemetry
+      // the UI's keys, watch, health, snapshots and telemetry
       const seen: (readonly string[])[] = [];
       const stop = lab.subscribe((frame) => {
         for (const change of frame.changes) if (change.type === "keys") seen.push(change.keys);
       });
-      // none named: the watch stands
+      // an empty list of keys means that the watch is established
       await expect.poll(() => seen, { timeout: 60_000 }).toEqual([[]]);
       await expect
         .poll(() => lab.snapshot().state.members.map((member) => member.raft?.role), { timeout: 60_000 })
@@ -123,7 +123,7 @@ describe.skipIf(!existsSync(etcdProgram))(
         output: expect.stringContaining("Snapshot saved at"),
       });
       expect(await lab.machine("m1").isHealthy(5000)).toBe(true);
-      // a crash, and a start
+      // crash and restart
       await lab.execute("member.kill", { host: "m1" });
       await expect.poll(() => lab.snapshot().state.members[0]?.process, { timeout: 60_000 }).toBe("killed");
       await expect(lab.execute("snapshots.save", { host: "m1", path: "/opt/none.db" })).rejects.toThrow(
@@ -135,7 +135,7 @@ describe.skipIf(!existsSync(etcdProgram))(
         found: { value: b64("2") },
       });
 
-      // a copy, at the same time, on other addresses, and apart
+      // a clone runs concurrently on other addresses, with independent data
       await expect(catalogue.clone(id, "copy")).rejects.toMatchObject({ code: "lab-running" });
       await running.pop()!.close();
       const copy = await start(await catalogue.clone(id, "copy"));

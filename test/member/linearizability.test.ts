@@ -38,14 +38,14 @@ describe("random faults on three members", () => {
     async () => {
       await cluster.startNew([false, false, false]);
       const endpoints = cluster.endpoints;
-      // the clients draw as often as they are answered: from one generator with them the seed would not decide the
-      // faults
+      // clients draw random numbers at a rate that depends on timing, so a shared generator would make the faults
+      // irreproducible
       const clients = new StormClients(endpoints, seededRandom(SEED + 1), CLIENTS);
       const watchers = endpoints.map((_, at) => new StormWatcher(endpoints, at));
       const nemesis = new Nemesis(cluster, seededRandom(SEED));
       const writes = (): number => clients.told.filter(({ wrote }) => wrote).length;
       await sleep(SECONDS * 1000);
-      // on a busy machine it goes on until it has been a storm
+      // on a busy machine, continue until the run has had enough activity
       for (
         const deadline = Date.now() + MORE_MS;
         (writes() < WRITES_MIN || nemesis.deeds.length < DEEDS_MIN) && Date.now() < deadline;
@@ -79,7 +79,7 @@ describe("random faults on three members", () => {
         throw error;
       }
       expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
-      // it was a storm
+      // check that the run had enough activity
       expect(nemesis.deeds.length).toBeGreaterThanOrEqual(DEEDS_MIN);
       expect(writes()).toBeGreaterThanOrEqual(WRITES_MIN);
       expect(Math.max(...watchers.map(({ progresses }) => progresses))).toBeGreaterThan(0);
@@ -87,7 +87,7 @@ describe("random faults on three members", () => {
   );
 });
 
-/** @returns the revision of a change that is the last of all */
+/** Makes a final write. @returns its revision */
 async function putLast(endpoints: readonly string[]): Promise<number> {
   const client = new Client(connectAll(endpoints));
   try {

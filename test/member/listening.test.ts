@@ -23,12 +23,12 @@ import { isLoopback, listening } from "./harness/listeners.ts";
 const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 const able = existsSync(etcdProgram) && process.platform === "linux";
 
-/** Where etcd's flags stand on a host: its configuration, its unit, its manifest; those of kube-apiserver. */
+/** The files on a host that hold etcd's flags (configuration, unit, manifest) and kube-apiserver's. */
 const PLACES = ["/etc/etcd/etcd.conf.yml", "/etc/systemd/system/etcd.service", "/etc/kubernetes/manifests/etcd.yaml"];
 const APISERVERS = ["/etc/systemd/system/kube-apiserver.service", "/etc/kubernetes/manifests/kube-apiserver.yaml"];
 
 it.runIf(process.platform === "linux")("detects a wildcard listener, which the tests below look for", async () => {
-  // a port that is open for as long as the kernel's tables are read: nobody is let in, as the connection is destroyed
+  // the port is open only while the kernel's tables are read, and every connection is destroyed
   const servers = await Promise.all(
     ["127.0.0.1", "::1"].map(
       (host) =>
@@ -96,8 +96,8 @@ describe.skipIf(!able)(
     }
 
     /**
-     * What people write who want it to be reached: in all files of a host that name listeners. @returns how many flags
-     * were changed
+     * Sets wildcard listen addresses in the hosts' files, as users do to allow remote access.
+     * @returns the number of changed flags
      */
     function openUp(lab: Lab): number {
       let changed = 0;
@@ -130,7 +130,7 @@ describe.skipIf(!able)(
     }
 
     it.each(LAB_TEMPLATES.filter(({ shape }) => shape.voters > 0).map(({ id }) => id))(
-      "%s: each host has its own address, and the machine's networks hear nothing",
+      "%s: each host listens on its own address, and nothing listens on an external interface",
       async (template) => {
         const lab = await make(template);
         const { voters, learners, kubernetes } = LAB_TEMPLATES.find((one) => one.id === template)!.shape;
@@ -174,8 +174,8 @@ for n in 1 2 3; do ssh m$n "systemctl is-active etcd; grep -o 'listen-client-url
       expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
     });
 
-    it("a port that the user has published leads to its host until the lab is closed", async () => {
-      // of the tests' own machine: what other machines reach is the same listener on another address
+    it("a published port forwards to its host until the lab is closed", async () => {
+      // a local address: publishing to other machines uses the same listener with a different address
       const lab = await make("single", [{ address: "127.0.0.1", port: 0, host: "m1", hostPort: 2379 }]);
       const [{ at, leadsTo }] = lab.published as [Lab["published"][number]];
       expect(leadsTo).toBe("m1:2379");
@@ -195,7 +195,7 @@ for n in 1 2 3; do ssh m$n "systemctl is-active etcd; grep -o 'listen-client-url
       expect(listening()).not.toContain(at);
     });
 
-    it("proxies listen there as members do, and an address that the host has not is refused", async () => {
+    it("proxies listen on the host's address, and cannot bind to an address that it does not have", async () => {
       const lab = await make("single");
       lab.start();
       expect(await lab.waitForLeader(60_000)).toBe(true);

@@ -41,12 +41,12 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
     }
     expect(promoted.stdout).toContain("promoted in cluster");
     expect((await etcdctl([learner.clientUrl], "get", "before")).stdout).toBe("before\nlearner\n");
-    // a quorum of two now: alone the first one cannot write
+    // the quorum is now two, so the first member cannot write alone
     await learner.stop("SIGKILL");
     expect((await etcdctl([first!.clientUrl], "--command-timeout=2s", "put", "alone", "1")).code).not.toBe(0);
   });
 
-  it("a member that is removed stops by itself with exit code 0, and its data is refused afterwards", async () => {
+  it("a removed member exits with code 0, and cannot restart with its data", async () => {
     await cluster.startNew([false, false, false]);
     const leader = await cluster.leader();
     const gone = cluster.members.find((member) => member !== leader)!;
@@ -69,7 +69,7 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
 
   it("a member whose own WAL records its removal exits without waiting for its peers", async () => {
     await cluster.startNew([false, false, false], ["--strict-reconfig-check=false"]);
-    // nobody else is sure to hear that its own removal is committed
+    // only the leader is certain to learn that its own removal is committed
     const leader = await cluster.leader();
     const { header } = await leader.call<{ header: { member_id: string } }>("maintenance/status", {});
     expect(await etcdctl([leader.clientUrl], "member", "remove", BigInt(header.member_id).toString(16))).toMatchObject({
@@ -82,12 +82,12 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
     expect(leader.lastOutput).toContain("the member has been permanently removed from the cluster");
   });
 
-  // whoever still runs at the URL answers the messages to the new member
+  // the old process at the URL responds to messages for the new member
   it.each([
     ["ours", false],
     ["a real etcd", true],
   ])(
-    "a member is removed and another added at its URL while the old process, %s, runs: the others go on",
+    "the cluster keeps running when a member is replaced at the same URL while the old process, %s, still runs",
     async (_, real) => {
       await cluster.startNew([false, false, real], ["--strict-reconfig-check=false"]);
       const [first, second, third] = cluster.members;
@@ -99,7 +99,7 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
       expect(await etcdctl(others, "member", "add", "m3", `--peer-urls=${third!.peerUrl}`)).toMatchObject({ code: 0 });
       process.kill(third!.pid, "SIGCONT");
       await third!.ended();
-      // a member that takes itself for removed ends a second later
+      // a member that believes it was removed exits a second later
       await new Promise((resolve) => setTimeout(resolve, 1500));
       expect([first!.running, second!.running]).toEqual([true, true]);
       expect((await etcdctl(others, "put", "two", "left")).stdout).toBe("OK\n");
@@ -107,7 +107,7 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
   );
 
   it("a follower that is far behind receives a snapshot and continues from it", async () => {
-    // fewer entries than the log is otherwise cut by: a snapshot on disk cuts it too
+    // fewer entries than the usual log compaction interval: a snapshot on disk also compacts the log
     const extra = ["--snapshot-count=20", "--snapshot-catchup-entries=10"];
     await cluster.startNew([false, false, false], extra);
     const leader = await cluster.leader();
@@ -122,7 +122,7 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
     await writer.stop();
     expect(leader.output).toContain("sending merged snapshot");
     expect(await missingFrom(behind.clientUrl, writer.acknowledged)).toEqual([]);
-    // what it took over is its own now: it starts again from it
+    // the received snapshot is persisted, and the member restarts from it
     await behind.stop("SIGKILL");
     await behind.start(cluster.initialCluster, "new", extra);
     await behind.ready();
@@ -132,8 +132,8 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
   it("--force-new-cluster recovers one member after the others are lost", async () => {
     await cluster.startNew([false, false, false]);
     await etcdctl(cluster.endpoints, "put", "kept", "yes");
-    // what a member does not know to be committed it drops: its database must have it, and one that is defragmented
-    // does
+    // a member drops entries that it does not know to be committed, so they must be in its database; defragmentation
+    // ensures that
     await etcdctl([cluster.members[0]!.clientUrl], "get", "kept");
     await etcdctl([cluster.members[0]!.clientUrl], "defrag");
     await Promise.all(cluster.members.map((member) => member.stop("SIGKILL")));
@@ -171,7 +171,7 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
       .toBe("after\n1\n");
   });
 
-  it("peer URLs are updated, and a second member with a used URL is refused", async () => {
+  it("updates peer URLs, and rejects a new member whose URL is in use", async () => {
     await cluster.startNew([false]);
     const [first] = cluster.members;
     const refused = await etcdctl([first!.clientUrl], "member", "add", "m2", `--peer-urls=${first!.peerUrl}`);

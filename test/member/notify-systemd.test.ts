@@ -25,7 +25,7 @@ const absent = ["python3", "systemd-notify"]
   .filter((program) => !works(program))
   .map((program) => `needs ${program}: apt-get install ${program === "python3" ? program : "systemd"}`);
 
-/** Prints "bound", then what comes, as one line. */
+/** Prints "bound", then the received datagram as one line. */
 const listener = `
 import socket, sys
 s = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
@@ -47,7 +47,7 @@ describe.skipIf(absent.length > 0)(
     });
 
     it.each([["ours", false] as const, ...(realEtcd === undefined ? [] : [["a real etcd", true] as const])])(
-      "%s says READY=1, and serves by then",
+      "%s sends READY=1 once it serves clients",
       async (_whose, real) => {
         const path = join(cluster.folder, "notify");
         const python = spawn("python3", ["-c", listener, path], { stdio: ["ignore", "pipe", "inherit"] });

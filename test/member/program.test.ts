@@ -10,7 +10,7 @@ import { missingFrom, Writer } from "../peers/harness/writer.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-describe("the program etcd", () => {
+describe("the etcd program", () => {
   let folder: string;
   beforeEach(async () => {
     folder = await mkdtemp(join(tmpdir(), "etcd-program-"));
@@ -62,12 +62,12 @@ describe("the program etcd", () => {
     expect((await run(["--memory-mlock"])).stderr).toContain("--memory-mlock is not supported by this program");
     expect(await readdir(folder)).not.toContain("member");
   });
-  it("a start that its cluster does not allow is refused", async () => {
+  it("refuses to start with an invalid cluster configuration", async () => {
     expect((await run(["--initial-cluster=b=http://localhost:2380"])).stderr).toContain(
       `couldn't find local name \\"default\\" in the initial cluster configuration`,
     );
   });
-  it("URLs of this member must be the same in both flags", async () => {
+  it("rejects advertised peer URLs that differ from those in --initial-cluster", async () => {
     const { code, stderr } = await run([
       "--name=a",
       "--initial-cluster=a=http://127.0.0.1:23801",
@@ -86,7 +86,7 @@ describe("the program etcd", () => {
     expect((await run([])).stderr).toContain("v2 http proxy has already been deprecated in 3.6");
   });
 
-  describe("files that contradict each other", () => {
+  describe("an inconsistent data directory", () => {
     let cluster: ClusterProcesses;
     beforeEach(async () => {
       cluster = await ClusterProcesses.create();

@@ -12,7 +12,7 @@ import { ourEtcd } from "../peers/harness/programs.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 
 const quorumLab = join(import.meta.dirname, "../../dist/bin/quorum-lab");
-/** A disk of its own, which goes with the process that made it. */
+/** A private mount, which disappears with the process that created it. */
 const OWN_DISKS = process.getuid?.() === 0 ? ["--mount"] : ["--map-root-user", "--mount"];
 const mayMount =
   process.platform === "linux" &&
@@ -47,7 +47,7 @@ describe.skipIf(!mayMount || missing.length > 0)(
       const acknowledged = out.match(/acknowledged/g)?.length ?? 0;
       expect(acknowledged, out).toBeGreaterThan(5);
       expect(acknowledged).toBeLessThan(200);
-      // the last one may have been written and not told
+      // the last write may have been committed but not acknowledged
       const found = Number(/found (\d+)/.exec(out)?.[1]);
       expect([acknowledged, acknowledged + 1], out).toContain(found);
       expect(out).toMatch(/^quorum-lab: EROFS: read-only file system.*\nexit 1$/m);
@@ -80,9 +80,9 @@ describe("a member with a low limit on open files", () => {
         socket.on("error", () => undefined).on("close", () => refused++);
         crowd.push(socket);
       }
-      // 200 less 150 are for clients, and one of them is ours
+      // clients get 200 - 150 descriptors, one of which this test's client uses
       await expect.poll(() => refused).toBe(300 - 49);
-      // it needs files of its own for that
+      // defragmentation needs file descriptors of its own
       await client.call(MaintenanceService.Defragment, {});
       await client.put({ key: Buffer.from("b"), value: Buffer.from("2") });
     } finally {

@@ -21,7 +21,7 @@ import { CapturingTerminal } from "../../core/userland/terminal.ts";
 const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 const CONFIG = "/etc/etcd/etcd.conf.yml";
 const PASSWORDS = ["verborgen-eins", "verborgen-zwei"];
-/** Kubernetes' own bytes of a Secret with the data password: verborgen-drei. */
+/** A Secret in Kubernetes' storage encoding, with the data `password: verborgen-drei`. */
 const SECRET = Buffer.from(
   'k8s\0\n\x0c\n\x02v1\x12\x06Secret\x12\x20\n\x04\n\x02s1\x12\x1a\n\x08password\x12\x0everborgen-drei\x1a\x00"\x00',
   "latin1",
@@ -32,7 +32,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
   let catalogue: LabCatalog;
   let id: string;
   let lab: Lab;
-  /** what must be nowhere, by what it is */
+  /** the values that must not leak, by description */
   const secrets = new Map<string, string>();
 
   beforeAll(async () => {
@@ -116,7 +116,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
     rmSync(base, { recursive: true, force: true });
   });
 
-  /** All that a recording's file would have. */
+  /** The full contents of a recording file. */
   async function recorded(): Promise<string> {
     const parts: string[] = [];
     const unpack = (packed: string): number => parts.push(gunzipSync(Buffer.from(packed, "base64")).toString());
@@ -138,7 +138,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
   }
 
   function found(text: string): string[] {
-    // a value stands in a recording in base 64, at any of three offsets
+    // a recording stores a value in base64, at any of three alignments
     const forms = (secret: string): string[] => [
       secret,
       ...[0, 1, 2].map((shift) =>
@@ -150,7 +150,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
     return [...secrets].filter(([, secret]) => forms(secret).some((form) => text.includes(form))).map(([what]) => what);
   }
 
-  it("are in no recording, which tells other values", async () => {
+  it("do not appear in a recording, although other values do", async () => {
     const text = await recorded();
     expect(text).toContain(Buffer.from("/registry/secrets/default/s1").toString("base64"));
     expect(found(`x ${Buffer.from("a: verborgen-drei, b").toString("base64")}`)).toEqual([
@@ -158,7 +158,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
     ]);
     expect(found(text)).toEqual([]);
   });
-  it("are in no log, also where everything is logged", async () => {
+  it("do not appear in logs, even at debug level", async () => {
     const folder = join(lab.folder, "journal");
     await expect
       .poll(
@@ -177,11 +177,14 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
       ),
     ).toEqual([]);
   });
-  it.skipIf(process.platform === "win32")("are in directories and files that only their user opens", async () => {
-    const others = (path: string): number => statSync(path).mode & 0o077;
-    expect(["deep", "deep/labs", `deep/labs/${id}`].map((name) => others(join(base, name)))).toEqual([0, 0, 0]);
-    await lab.close();
-    const { path } = await catalogue.save(id);
-    expect(others(path)).toBe(0);
-  });
+  it.skipIf(process.platform === "win32")(
+    "are stored in directories and files that only the owner can access",
+    async () => {
+      const others = (path: string): number => statSync(path).mode & 0o077;
+      expect(["deep", "deep/labs", `deep/labs/${id}`].map((name) => others(join(base, name)))).toEqual([0, 0, 0]);
+      await lab.close();
+      const { path } = await catalogue.save(id);
+      expect(others(path)).toBe(0);
+    },
+  );
 });

@@ -52,7 +52,7 @@ describe("discovery by DNS", () => {
     for (const name of ["a", "b", "c"]) await cluster.add(name);
     zone["_etcd-server-lab._tcp.lab.test"] = cluster.members.map(({ plan }) => record(plan.peerPort));
     const flags = ["--discovery-srv=lab.test", "--discovery-srv-name=lab"];
-    // etcd takes localhost for no address, so the members advertise the name that stands in the records
+    // etcd does not resolve localhost to an address, so the members advertise the name in the SRV records
     await Promise.all(
       cluster.members.map((member) =>
         member.start("", "new", [...flags, `--initial-advertise-peer-urls=http://localhost:${member.plan.peerPort}`]),
@@ -61,7 +61,7 @@ describe("discovery by DNS", () => {
     await Promise.all(cluster.members.map((member) => member.ready()));
     expect(cluster.members[0]!.output).toContain("got bootstrap from DNS for etcd-server");
     const deadline = Date.now() + 60_000;
-    // names come with what each member publishes of itself
+    // a name appears once the member has published its attributes
     while ((await names(cluster.members[0]!.clientUrl)).join() !== "a,b,c" && Date.now() < deadline)
       await new Promise((resolve) => setTimeout(resolve, 50));
     expect(await names(cluster.members[0]!.clientUrl)).toEqual(["a", "b", "c"]);
@@ -72,7 +72,7 @@ describe("discovery by DNS", () => {
     expect(stranger.output).toContain('cannot find local etcd member \\"d\\" in SRV records');
   });
 
-  it("no member starts without records", async () => {
+  it("a member fails to start without SRV records", async () => {
     const member = await cluster.add("a");
     await member.start("", "new", ["--discovery-srv=lab.test"]);
     expect(await member.ended()).toBe(1);

@@ -7,7 +7,7 @@ import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** The parts of opentelemetry-proto 1.5 that are looked at. */
+/** The parts of opentelemetry-proto 1.5 that the tests inspect. */
 const schema = `
 syntax = "proto3";
 message Request { repeated ResourceSpans resource_spans = 1; }
@@ -139,7 +139,7 @@ describe("distributed tracing", () => {
     expect(BigInt(put!.startTimeUnixNano)).toBeGreaterThan(before - 60_000_000_000n);
     expect(BigInt(put!.endTimeUnixNano)).toBeGreaterThanOrEqual(BigInt(put!.startTimeUnixNano));
     expect(plain(refused!.attributes)["rpc.grpc.status_code"]).toBe("3");
-    // nobody asked for a share of the others
+    // the default sampling rate is zero, so untraced calls are not exported
     expect(spans().filter(({ name }) => name === "etcdserverpb.KV/Range")).toEqual([]);
     const { resource, scopeSpans } = exported[0]!.resourceSpans[0]!;
     expect(plain(resource.attributes)).toEqual({ "service.name": "lab", "service.instance.id": "one" });

@@ -13,7 +13,7 @@ const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 const CONFIG = "/etc/etcd/etcd.conf.yml";
 
 describe.skipIf(!existsSync(etcdProgram))(
-  "a page of another site and a lab's member (npm run build)",
+  "cross-origin requests to a member (npm run build)",
   { timeout: 120_000 },
   () => {
     let folder: string;
@@ -69,7 +69,7 @@ describe.skipIf(!existsSync(etcdProgram))(
         socket.on("open", () => (socket.close(), done(true))).on("error", () => done(false));
       });
 
-    it("is refused by its origin, before anything is written", async () => {
+    it("rejects a foreign Origin header before writing anything", async () => {
       const page = { Origin: "https://page.example", "Content-Type": "text/plain" };
       expect((await put("by-page", page))[0]).toBe(403);
       expect((await ask(2379, "PUT", "/v2/keys/by-page?value=1", page))[0]).toBe(403);
@@ -83,7 +83,7 @@ describe.skipIf(!existsSync(etcdProgram))(
       const [, found] = await ask(2379, "POST", "/v3/kv/range", {}, JSON.stringify({ key: base64("by-page") }));
       expect(found).not.toContain("kvs");
     });
-    it("is refused by the name that it was rebound from", async () => {
+    it("rejects a foreign Host header (DNS rebinding)", async () => {
       for (const [port, path] of [
         [2379, "/version"],
         [2380, "/members"],
@@ -94,7 +94,7 @@ describe.skipIf(!existsSync(etcdProgram))(
       }
       expect(await joins({ Host: "page.example:2379", Origin: "http://page.example:2379" })).toBe(false);
     });
-    it("is not let in by a name that /etc/hosts gives to some other machine", async () => {
+    it("rejects a hostname that /etc/hosts maps to another machine", async () => {
       appendFileSync(lab.hosts[0]!.files.real("/etc/hosts"), `${address} Member.test\n192.0.2.1 page.example\n`);
       expect((await ask(2379, "GET", "/version", { Host: "member.test:2379" }))[0]).toBe(200);
       expect((await ask(2379, "GET", "/version", { Host: "page.example:2379" }))[0]).toBe(403);

@@ -7,7 +7,7 @@ export const project = join(import.meta.dirname, "../..");
 
 const PARTS = ["dist/api/index.js", "dist/window/index.html"];
 export const isBuilt = PARTS.every((part) => existsSync(join(project, part)));
-/** What is not built; a suite that needs it is skipped with this in its name. */
+/** The title suffix of a suite that is skipped because the build is missing. */
 export const needs = isBuilt ? "" : " (skipped: not built; npm run build)";
 
 export interface Packed {
@@ -16,7 +16,7 @@ export interface Packed {
   readonly files: readonly { readonly path: string }[];
 }
 
-/** What an outer npm or Vitest has said is not said to those of a test. */
+/** The environment for child processes, without the variables that an outer npm or Vitest has set. */
 function cleanEnvironment(): Record<string, string> {
   const env = Object.entries(process.env).filter(
     (entry): entry is [string, string] => entry[1] !== undefined && !/^(npm_|VITEST)/i.test(entry[0]),
@@ -24,7 +24,7 @@ function cleanEnvironment(): Record<string, string> {
   return Object.fromEntries(env);
 }
 
-/** @returns what it prints. @throws Error with all that it printed when it fails */
+/** @returns its output. @throws Error with all output if it fails */
 export function run(
   program: string,
   args: readonly string[],
@@ -46,7 +46,7 @@ export function run(
   }
 }
 
-/** @param home where its cache is */
+/** @param home the directory for npm's cache */
 export function npm(program: "npm" | "npx", args: readonly string[], folder: string, home: string): string {
   return run(program, args, folder, {
     npm_config_cache: join(home, "cache"),
@@ -56,13 +56,13 @@ export function npm(program: "npm" | "npx", args: readonly string[], folder: str
 }
 
 /**
- * @param home an empty folder @returns the folder in it that has the package in its node_modules, and what is in the
- *   package
+ * @param home an empty directory
+ * @returns the subdirectory in whose node_modules the package is installed, and the package's files
  */
 export function install(home: string): { readonly folder: string; readonly packed: Packed } {
   const folder = join(home, "empty");
   mkdirSync(folder);
-  // what is built is packed: nothing is built again
+  // pack the existing build without rebuilding
   const [packed] = JSON.parse(
     npm("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", home], project, home),
   ) as [Packed];
@@ -70,7 +70,7 @@ export function install(home: string): { readonly folder: string; readonly packe
   return { folder, packed };
 }
 
-/** Puts a package that the project has beside the one that was installed. */
+/** Links one of the project's dependencies next to the installed package. */
 export function linkDependency(name: string, folder: string): void {
   symlinkSync(join(project, "node_modules", name), join(folder, "node_modules", name), "junction");
 }

@@ -17,22 +17,22 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
   });
   afterAll(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
 
-  it("is small, and has nothing that only this machine could use", () => {
+  it("is small, and contains nothing specific to the build machine", () => {
     expect(packed.unpackedSize).toBeLessThan(BYTES_MAX);
     expect(packed.files.map(({ path }) => path).filter((path) => /\.(cache|map|ts)$/.test(path))).toEqual([
       "dist/api/index.d.ts",
     ]);
   });
 
-  it("brings no other package along", () => {
+  it("has no dependencies", () => {
     expect(readdirSync(join(folder, "node_modules")).filter((name) => !name.startsWith("."))).toEqual(["quorum-lab"]);
   });
 
-  it("runs a line on a cluster of its own", () => {
+  it("runs a command line on its own cluster", () => {
     expect(npm("npx", ["quorum-lab", "sh", "-c", "etcdctl put a 1 && etcdctl get a"], folder, home)).toBe("OK\na\n1\n");
   });
 
-  it("has jq, and the terms of what is in it", () => {
+  it("includes jq and the third-party licenses", () => {
     expect(
       npm(
         "npx",
@@ -46,7 +46,7 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
     );
   });
 
-  it("has the commands of the shell's library, which is loaded for them", () => {
+  it("loads the shell's command library on demand", () => {
     const line =
       "mkdir t; cd t; printf 'n\\n1\\n2\\n' > d.csv; tree | sed -n 2p; rg -l 2 .; xan count d.csv; yq -p csv '.[1].n' d.csv; echo '<li><b>a' | html-to-markdown";
     expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", line], folder, home)).toBe(
@@ -54,12 +54,12 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
     );
   });
 
-  it.each(["etcd", "etcdctl", "etcdutl"])("brings %s to whoever asks", (name) => {
+  it.each(["etcd", "etcdctl", "etcdutl"])("provides the %s command", (name) => {
     const words = name === "etcd" ? ["--version"] : ["version"];
     expect(npm("npx", ["-p", "quorum-lab", name, ...words], folder, home)).toMatch(/version: 3\.7\./i);
   });
 
-  it("has types for who imports it", () => {
+  it("includes TypeScript declarations", () => {
     writeFileSync(
       join(folder, "use.mts"),
       `import { type Cluster, startCluster } from "quorum-lab";

@@ -53,7 +53,7 @@ async function said(line: string, input = ""): Promise<string> {
   return stdout + stderr.split("\n")[0]!;
 }
 
-it("brings back an object that was deleted, and an earlier version of one", async () => {
+it("recovers a deleted object, and an earlier version of an object", async () => {
   expect(await said(`extract -f DB -k ${keyOf("gone")}`)).toMatch(
     /^apiVersion: v1\ndata:\n {2}a: precious\nkind: ConfigMap\n/,
   );
@@ -62,7 +62,7 @@ it("brings back an object that was deleted, and an earlier version of one", asyn
   expect(await said(`extract -f DB -k ${keyOf("kept")} -v 1 -o json`)).toContain('"data":{"a":"one"}');
 });
 
-it("lists, counts and sums the keys of a revision", async () => {
+it("lists, counts and checksums the keys at a revision", async () => {
   expect(await said("extract -f DB --fields key,version-count,value-size,all-versions-value-size")).toBe(
     `${keyOf("kept")} 2 62 121\n`,
   );
@@ -73,7 +73,7 @@ it("lists, counts and sums the keys of a revision", async () => {
   );
 });
 
-it("reads what it has written, also behind the line of its key", async () => {
+it("decodes its own output, even when a line with the key precedes it", async () => {
   const value = await said(
     "encode -f yaml",
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept}\ndata:\n  a: |\n    text\n",

@@ -12,7 +12,7 @@ import { outcomeOf } from "./harness/run.ts";
 const ourCtl = resolve("dist/bin/etcdctl");
 const absent = [...(havePeers ? [] : [needsPeers]), ...(existsSync(ourCtl) ? [] : ["needs dist/bin: npm run build"])];
 
-/** Arguments, and what stdin holds. */
+/** A command line and its standard input. */
 type Line = readonly [command: string, input?: string];
 
 const script: readonly Line[] = [
@@ -48,7 +48,7 @@ const script: readonly Line[] = [
   ["--user=root:rootpw role get r -w json"],
   ["--user=root:rootpw role get r -w fields"],
   ["--user=root:rootpw role get r -w table"],
-  // 3.4 says nothing about what root may do
+  // 3.4 does not print root's permissions
   ...(realMinor === "3.4" ? [] : ([["--user=root:rootpw role get root"]] as const)),
   ["--user=root:rootpw role get none"],
   ["--user=root:rootpw role list"],
@@ -70,7 +70,7 @@ const script: readonly Line[] = [
   ["--user=alice:alicepw get a c"],
   ["--user=alice:alicepw get z"],
   ["--user=alice:alicepw del z --from-key"],
-  // in 3.4 everybody may compact
+  // in 3.4 any user may compact
   ...(realMinor === "3.4" ? [] : ([["--user=alice:alicepw compaction 1"]] as const)),
   ["--user=alice:alicepw member add m9 --peer-urls=http://127.0.0.1:1"],
   ["--user=cn:x get foo"],
@@ -124,7 +124,7 @@ describe.skipIf(absent.length > 0)(
     };
 
     it(
-      "ours speaks to a real member as the real one does, and the real one to ours",
+      "our etcdctl against real etcd prints the same as the real etcdctl against our member",
       { timeout: 120_000 },
       async () => {
         const [expected, oursToReal, realToOurs] = await Promise.all([

@@ -16,7 +16,7 @@ vi.setConfig({ testTimeout: 180_000 });
 
 const ourTool = resolve("dist/bin/etcdutl");
 
-describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
+describe.skipIf(!havePeers)(`data files with users (${needsPeers})`, () => {
   const clusters: ClusterProcesses[] = [];
   const make = async (): Promise<ClusterProcesses> => {
     const cluster = await ClusterProcesses.create();
@@ -59,7 +59,7 @@ describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
     expect(await ask(member, "--user", "late:latepw", "user", "get", "late")).toContain("User: late");
   };
 
-  // what 3.6 has written 3.4 does not open: there the way is from the older to the newer only
+  // 3.4 cannot open data written by 3.6, so with 3.4 only the upgrade direction is tested
   it.each([
     ...(realMinor === "3.4" ? [] : ([["ours, opened by a real member", false]] as const)),
     ["a real one's, opened by ours", true] as const,
@@ -83,7 +83,7 @@ describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
   };
 
   it.skipIf(!existsSync(ourTool)).each([
-    // 3.6 has the tool elsewhere
+    // 3.6 moved restore to etcdutl
     ...(realMinor === "3.4" ? ([["ours", false, "real", true]] as const) : []),
     ["ours", false, "ours", false],
     ["a real member's", true, "ours", false],
@@ -113,7 +113,7 @@ describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
     },
   );
 
-  it("a member that is far behind gets users and roles with the leader's database", async () => {
+  it("a member that is far behind receives users and roles in the leader's snapshot", async () => {
     const cluster = await make();
     await cluster.startNew(
       [false, false, false],
@@ -123,7 +123,7 @@ describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {
     await late.stop("SIGKILL");
     await cluster.leader();
     await fill(first);
-    // the log in memory is cut after a hundred entries
+    // the in-memory log is compacted after a hundred entries
     const { token } = await first.call<{ token: string }>("auth/authenticate", { name: "alice", password: "alicepw" });
     const client = new Client(connect(first.clientUrl, { metadata: { token } }));
     await Promise.all(

@@ -18,7 +18,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
   afterEach(() => cluster.end());
 
   const as = (user: string, ...args: readonly string[]): readonly string[] => ["--user", user, ...args];
-  /** @returns what it printed; what went wrong where it failed */
+  /** @returns its output, or the error if it failed */
   const ask = async (member: MemberProcess, ...args: readonly string[]): Promise<string> => {
     const { code, stdout, stderr } = await etcdctl([member.clientUrl], ...args);
     if (code === 0) return stdout.trim();
@@ -56,7 +56,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
       );
       expect(await ask(member, "get", "b")).toBe("etcdserver: user name is empty");
     }
-    // a password changed through each is the password everywhere
+    // a password that is changed through any member is valid on all
     for (const [at, member] of cluster.members.entries()) {
       await ask(member, ...as("root:rootpw", "user", "delete", "bob"));
       expect(await ask(member, ...as("root:rootpw", "user", "add", `bob:pw${at}`))).toBe("User bob created");
@@ -74,7 +74,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     const [first] = cluster.members as [MemberProcess];
     await ask(first, "user", "add", "root:rootpw");
     await ask(first, "auth", "enable");
-    // 3.4 counts in another way than the later ones, and until versions are told ours counts as those do
+    // 3.4 counts differently from later versions, and our member counts as they do until the cluster version is known
     if (version.startsWith("3.4")) await cluster.decided();
     for (const maker of cluster.members) {
       const { token } = await maker.call<{ token: string }>("auth/authenticate", { name: "root", password: "rootpw" });
@@ -88,7 +88,8 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
           return `${maker.plan.name} to ${taker.plan.name}: ${response.status}`;
         };
         const wanted = `${maker.plan.name} to ${taker.plan.name}: 200`;
-        // a token names the entry before the one that made it: real members wait for no more, and may not know it yet
+        // a token contains the index of the entry before the one that created it. Real members wait only for that
+        // index, so they may not know the token yet
         if (at === 1) await expect.poll(put).toBe(wanted);
         else expect(await put()).toBe(wanted);
       }

@@ -10,7 +10,7 @@ export function hasEtcd(): boolean {
   );
 }
 
-/** @param timeoutMs then it is killed: without its server, etcdctl's txn waits for ever */
+/** @param timeoutMs kills etcdctl after this time: without a server, txn waits forever */
 export async function etcdctl(args: readonly string[], input = "", timeoutMs = 15_000): Promise<string> {
   return (await run("etcdctl", args, { env: { ...process.env, ETCDCTL_API: "3" }, input, limitMs: timeoutMs })).stdout;
 }
@@ -18,11 +18,11 @@ export async function etcdctl(args: readonly string[], input = "", timeoutMs = 1
 export interface RealEtcd {
   readonly endpoint: string;
   ctl(args: readonly string[], input?: string, timeoutMs?: number): Promise<string>;
-  /** SIGKILL by default; resolves when the process is gone */
+  /** SIGKILL by default; resolves when the process has exited */
   stop(signal?: "SIGKILL" | "SIGTERM"): Promise<void>;
 }
 
-/** @throws Error with its log when it does not answer in time */
+/** @throws Error with its log if it does not respond in time */
 export async function startEtcd(dataDir: string): Promise<RealEtcd> {
   const endpoint = `http://127.0.0.1:${await freePort()}`;
   const peer = `http://127.0.0.1:${await freePort()}`;

@@ -34,7 +34,7 @@ interface Contents {
   readonly pairs: Map<string, KeyValue>;
   readonly lastRevision: number;
   readonly hash: number;
-  /** pairs of all buckets */
+  /** key-value pairs in all buckets */
   readonly total: number;
 }
 
@@ -87,7 +87,7 @@ describe.skipIf(!hasEtcd())(title, () => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   it(
-    "reads what etcd wrote: hot copies to the same hash, and files of a killed etcd without a problem",
+    "reads real etcd's databases: hot copies have the same hash, and files of a killed etcd are consistent",
     { timeout: 180_000 },
     async () => {
       for (let life = 0; life < 2; life++) {
@@ -122,7 +122,7 @@ describe.skipIf(!hasEtcd())(title, () => {
         const left = await checkedReadOnly(killed);
         expect(left.problems).toEqual([]);
         expect(left.pairs.size).toBeGreaterThan(500);
-        // and as a base to write on
+        // the file must also be writable
         const backend = await openBackend(nodeDisk, nodeClock, killed);
         backend.put("meta", Buffer.from("ours"), Buffer.from("1"));
         await backend.commit();
@@ -136,7 +136,7 @@ describe.skipIf(!hasEtcd())(title, () => {
   );
 
   it(
-    "writes what etcd reads: status to the same hash, restored and served, and written on by etcd",
+    "writes databases that real etcd hashes identically, restores, serves and writes to",
     { timeout: 180_000 },
     async () => {
       const path = join(folder, "ours");

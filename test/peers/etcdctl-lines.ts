@@ -6,7 +6,10 @@ import { outcomeOf } from "./harness/run.ts";
 
 export type Line = string | { readonly line: string; readonly stdin: string };
 
-/** Answered alike by 3.4, 3.6 and 3.7; in this order, since each finds what the ones before it left. */
+/**
+ * Commands with the same output in 3.4, 3.6 and 3.7. The order matters, because each uses the state left by earlier
+ * ones.
+ */
 export const ALIKE: Readonly<Record<string, readonly Line[]>> = {
   "keys and values": [
     "put a 1",
@@ -41,7 +44,7 @@ export const ALIKE: Readonly<Record<string, readonly Line[]>> = {
     "put sorted/1 b",
     "put sorted/2 c",
     "put sorted/3 a",
-    // without an order the limit comes first
+    // without a sort order, the limit is applied first
     "get sorted/ --prefix --sort-by VALUE --limit 1",
     "get sorted/ --prefix --sort-by VALUE --limit 1 --order ASCEND",
     "del sorted/ --prefix",
@@ -164,10 +167,10 @@ export function masked({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome
   const settle = (text: string): string =>
     text
       .split("\n")
-      .filter((entry) => !entry.startsWith('{"level":')) // log lines carry times and places in etcd's source
+      .filter((entry) => !entry.startsWith('{"level":')) // log lines contain timestamps and etcd source locations
       .join("\n")
       .replace(/127\.0\.0\.1:\d{4,5}/g, "ADDRESS")
-      // 3.6 names the answers of a transaction as the schema does
+      // 3.6 uses the schema's field names for a transaction's responses
       .replace(
         /"Response(Range|Put|DeleteRange)":/g,
         (_, name: string) => `"response${name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)}":`,

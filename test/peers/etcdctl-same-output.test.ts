@@ -13,12 +13,9 @@ import { ALIKE, type Line, masked, ours, theirs } from "./etcdctl-lines.ts";
 import type { ProgramOutcome } from "./program-run.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
 
-/**
- * What real 3.6.14 printed, compared by hand; 3.4 prints something else. Standard error, after its log lines, and exit
- * code.
- */
+/** Output recorded from real 3.6.14, where 3.4 differs: standard error after the log lines, and the exit code. */
 const NEWER: readonly (readonly [line: Line, code: number, stdout: string, stderr: string])[] = [
-  // 3.4 says it twice
+  // 3.4 prints the error twice
   [
     "gett a",
     1,
@@ -100,7 +97,7 @@ describe.skipIf(!hasRealEtcd)(`etcdctl prints what real etcdctl prints (${WHERE_
     });
   }
 
-  it.each(NEWER)("as 3.6 does: %o", async (line, code, stdout, stderr) => {
+  it.each(NEWER)("matches 3.6: %o", async (line, code, stdout, stderr) => {
     const outcome = masked(await ours(members[0]!.clientUrl, line));
     expect({
       code: outcome.code,

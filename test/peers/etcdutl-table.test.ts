@@ -43,12 +43,12 @@ const uint64 = (value: number): Buffer => {
 
 interface Fixture {
   readonly consistentIndex: number;
-  /** absent: a file of 3.4 */
+  /** absent in a 3.4 database */
   readonly term?: number;
   readonly storageVersion?: string;
 }
 
-/** A database with eight keys, two of them deleted, and one revision more than records of keys: 11. */
+/** A database with eight keys, two of them deleted. Its revision is 11, one more than the number of key records. */
 async function makeDatabase(path: string, { consistentIndex, term, storageVersion }: Fixture): Promise<void> {
   const database = await Database.open(nodeDisk, path);
   const transaction = database.beginWrite();
@@ -101,7 +101,7 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Arguments with `@name` for a file of the folder. */
+/** In the arguments, `@name` is a file in the test directory. */
 function run(line: string, env = AS_36): Promise<ProgramOutcome> {
   return runProgram(
     etcdutl,
@@ -111,7 +111,7 @@ function run(line: string, env = AS_36): Promise<ProgramOutcome> {
   );
 }
 
-/** Without times and without the folder. */
+/** Removes timestamps and the test directory's path. */
 function told(text: string): string {
   return text
     .replaceAll(`${folder}/`, "@")
@@ -119,14 +119,14 @@ function told(text: string): string {
     .replace(/"took": "[^"]*"/g, '"took": T');
 }
 
-/** A data-dir of one member around a database; with a log where `logged` says so. */
+/** Creates a single-member data directory for a database, with a WAL if `logged` is set. */
 function dataDir(name: string, database: string): void {
   rmSync(at(name), { recursive: true, force: true });
   mkdirSync(at(`${name}/member/snap`), { recursive: true });
   copyFileSync(at(database), at(`${name}/member/snap/db`));
 }
 
-describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () => {
+describe("etcdutl commands, flags, output and exit codes match 3.6.14", () => {
   it.each<[string, number, string, string]>([
     ["version", 0, "etcdutl version: 3.6.14\nAPI version: 3.6\n", ""],
     ["snapshot status @snapshot -w protobuf", 4, "", "Error: protobuf not supported as output format\n"],
@@ -218,7 +218,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
       1,
     ],
     ["-w", "Error: flag needs an argument: 'w' in -w\nUsage:\n  etcdutl [command]\n", 1],
-  ])("%s: what is wrong, then the usage", async (line, head, code) => {
+  ])("%s: prints the error, then the usage", async (line, head, code) => {
     const outcome = await run(line);
     expect([outcome.code, outcome.stdout]).toEqual([code, ""]);
     expect(outcome.stderr.slice(0, head.length)).toBe(head);
@@ -250,7 +250,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     ]);
   });
 
-  it.each(["bash", "zsh", "fish", "powershell"])("completion %s names the sub-commands", async (shell) => {
+  it.each(["bash", "zsh", "fish", "powershell"])("completion %s lists the subcommands", async (shell) => {
     const { code, stdout } = await run(`completion ${shell}`);
     expect(code).toBe(0);
     for (const word of ["defrag", "restore", "target-version"]) expect(stdout).toContain(word);
@@ -276,7 +276,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     expect(readFileSync(at("snapshot")).equals(before)).toBe(true);
   });
 
-  it("hashkv is the same in every format, and at a revision of the past", async () => {
+  it("hashkv reports the same hash in every format, and accepts a past revision", async () => {
     const [hash, revision, compacted] = (await run("hashkv @snapshot")).stdout.trim().split(", ");
     expect([revision, compacted]).toEqual(["11", "-1"]);
     expect((await run("hashkv @snapshot -w json")).stdout).toBe(
@@ -300,7 +300,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     },
   );
 
-  it("restore checks the hash, unless told not to", async () => {
+  it("restore checks the hash, except with --skip-hash-check", async () => {
     const decimals = (bytes: Buffer): string => `[${[...bytes].join(" ")}]`;
     const [good, bad] = [readFileSync(at("snapshot")).subarray(-32), readFileSync(at("wrong-hash")).subarray(-32)];
     const refused = await run("snapshot restore @wrong-hash --data-dir @hash1");
@@ -332,7 +332,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     expect((await run("snapshot status @logged/member/snap/db")).stdout).toContain(", 111, ");
   });
 
-  it("defrag says sizes before and after", async () => {
+  it("defrag reports the size before and after", async () => {
     dataDir("defragged", "plain");
     const { code, stdout, stderr } = await run("defrag --data-dir @defragged");
     expect([code, stdout]).toEqual([0, ""]);
@@ -346,7 +346,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
     expect((await run("hashkv @defragged/member/snap/db")).stdout).toBe((await run("hashkv @plain")).stdout);
   });
 
-  it("migrate goes down and up again, refuses what it does not know, and can be forced", async () => {
+  it("migrate downgrades and upgrades the schema, rejects unsupported versions, and can be forced", async () => {
     expect((await run("snapshot restore @snapshot --data-dir @moving")).code).toBe(0);
     const migrate = async (target: string): Promise<[number | null, string]> => {
       const { code, stderr } = await run(`migrate --data-dir @moving --target-version ${target}`);
@@ -381,7 +381,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
 });
 
 describe.skipIf(realEtcdctl === undefined)(
-  `etcdutl beside the real 3.4 etcdctl (${realEtcdctl === undefined ? needsPeers : "snapshot status and restore, defrag"})`,
+  `etcdutl against etcdctl 3.4 (${realEtcdctl === undefined ? needsPeers : "snapshot status and restore, defrag"})`,
   () => {
     const real = (...args: string[]): Promise<{ stdout: string; stderr: string; code?: number }> =>
       execute(realEtcdctl!, args, { env: { ...process.env, ETCDCTL_API: "3" } }).catch(
@@ -419,7 +419,7 @@ describe.skipIf(realEtcdctl === undefined)(
       expect(await hash("by-ours")).toBe(await hash("by-real"));
     });
 
-    it("what ours has defragmented, the real one defragments again, and nothing is lost", async () => {
+    it("the real tool defragments a database that ours defragmented, without data loss", async () => {
       dataDir("both", "plain");
       await run("defrag --data-dir @both");
       expect((await real("defrag", "--data-dir", at("both"))).code).toBeUndefined();

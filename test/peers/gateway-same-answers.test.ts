@@ -130,22 +130,22 @@ const REST: readonly Request[] = [
   ["election/resign", { leader: { name: b("e"), key: b("e/1"), rev: "1", lease: "1" } }],
 ];
 
-/** Values that differ from member to member and from run to run. */
+/** Values that differ between members and between runs. */
 const OWN = new Set(["cluster_id", "member_id", "raft_term", "ID", "lease", "peerURLs", "clientURLs"]);
 
 function settled(value: unknown, name = ""): unknown {
   if (OWN.has(name)) return `some ${name}`;
-  // keys of locks and elections end with a lease of their own
+  // lock and election keys end with a generated lease ID
   if (name === "key" && typeof value === "string" && /^(?:lk|e)\//.test(Buffer.from(value, "base64").toString()))
     return "some waiter";
   if (Array.isArray(value)) return value.map((item) => settled(item, name));
   if (typeof value !== "object" || value === null) return value;
-  // 3.4 tells an error twice, and alarms without a header
+  // 3.4 reports an error in two fields, and returns alarms without a header
   const entries = Object.entries(value).filter(([key]) => key !== "error" || "result" in value || !("code" in value));
   return Object.fromEntries(entries.map(([key, item]) => [key, settled(item, key)]));
 }
 
-describe.skipIf(!hasRealEtcd)(`the JSON gateway beside etcd 3.4's (${WHERE_FROM})`, () => {
+describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHERE_FROM})`, () => {
   const folder = mkdtempSync(join(tmpdir(), "gateway-"));
   let real: RealEtcd;
   let member: MemberProcess;
@@ -188,7 +188,7 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway beside etcd 3.4's (${WHERE_FROM}
   for (const [title, requests] of Object.entries({
     "keys and transactions": KEYS,
     leases: LEASES,
-    "members, upkeep, users, locks and elections": REST,
+    "members, maintenance, users, locks and elections": REST,
   }))
     it(title, { timeout: 180_000 }, async () => {
       for (const request of requests) await both(request);
@@ -227,13 +227,13 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway beside etcd 3.4's (${WHERE_FROM}
       return lines;
     };
     const [theirs, ours] = await Promise.all(urls.map(watch));
-    // the compacted one is told of in an answer of its own, which may come before or after the event
+    // the compacted watch is canceled in a separate response, which may come before or after the event
     const inOrder = (lines: unknown[]): string[] => lines.map((line) => JSON.stringify(line)).sort();
     expect(inOrder(ours!)).toEqual(inOrder(theirs!));
     expect(ours).toHaveLength(4);
   });
 
-  it("streams go over websockets, a text for each line", { timeout: 180_000 }, async () => {
+  it("streams over WebSockets send one text message per line", { timeout: 180_000 }, async () => {
     const over = (url: string): Promise<unknown[]> =>
       new Promise((resolve, reject) => {
         const socket = new WebSocket(`${url.replace("http", "ws")}/v3/watch`);

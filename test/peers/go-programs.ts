@@ -12,14 +12,14 @@ import { fileURLToPath } from "node:url";
 export const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), ".cache"), "quorum-lab", "real-etcd");
 
 export interface GoPrograms {
-  /** the folder of go.mod and go.sum */
+  /** the directory of go.mod and go.sum */
   readonly modules: string;
-  /** of the programs, whether they are built or not */
+  /** the output directory, whether or not the programs are built */
   readonly folder: string;
 }
 
 export function pinnedIn(modules: string, name: string): GoPrograms {
-  // other pins make other programs
+  // different pins get a different cache directory
   const pins = createHash("sha256")
     .update(readFileSync(join(modules, "go.mod")))
     .update(readFileSync(join(modules, "go.sum")))
@@ -28,7 +28,7 @@ export function pinnedIn(modules: string, name: string): GoPrograms {
   return { modules, folder: join(cache, `${name}-${pins}`) };
 }
 
-/** A folder is complete as soon as it is there. */
+/** The directory is created atomically, so it is complete if it exists. */
 export const isBuilt = ({ folder }: GoPrograms): boolean => existsSync(folder);
 
 export const realCfssl = pinnedIn(fileURLToPath(new URL("real-cfssl", import.meta.url)), "cfssl");

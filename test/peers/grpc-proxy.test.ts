@@ -31,7 +31,7 @@ afterEach(async () => {
   await Promise.all(folders.splice(0).map((folder) => rm(folder, { recursive: true, force: true })));
 });
 
-/** @returns where the proxy listens, once it answers for the cluster */
+/** @returns the proxy's address, once it serves requests for the cluster */
 async function proxyOf(real: boolean, endpoints: readonly string[], ...flags: readonly string[]): Promise<string> {
   const [port] = await freePorts(1);
   const folder = await mkdtemp(join(tmpdir(), "quorum-lab-proxy-"));
@@ -67,7 +67,7 @@ async function clusterOf(real: boolean): Promise<ClusterProcesses> {
   return cluster;
 }
 
-/** One line and its input; an empty one where there is none. */
+/** Command lines and their standard input, which is empty by default. */
 const LINES: readonly (readonly [line: string, input?: string])[] = [
   ["put foo bar"],
   ["get foo"],
@@ -110,7 +110,7 @@ const LINES: readonly (readonly [line: string, input?: string])[] = [
   ["--user root:pw auth disable"],
 ];
 
-/** What differs from run to run: ids, times, addresses. */
+/** Masks IDs, times and addresses, which differ between runs. */
 function settled(text: string): string {
   return text
     .split("\n")
@@ -137,7 +137,7 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
     expect(ours).toEqual(real);
   });
 
-  it("of etcd serves our members, as ours does", { timeout: 180_000 }, async () => {
+  it("the real proxy in front of our member responds as ours does", { timeout: 180_000 }, async () => {
     const [mine, theirs] = [await clusterOf(false), await clusterOf(false)];
     const real = await outputs(await proxyOf(true, theirs.endpoints));
     const ours = await outputs(await proxyOf(false, mine.endpoints));
@@ -145,7 +145,7 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
   });
 
   it(
-    "shares watches of the real etcdctl, under a namespace, and goes on when the member is killed and comes back",
+    "coalesces watches of the real etcdctl under a namespace, and resumes them after the member restarts",
     { timeout: 120_000 },
     async () => {
       const cluster = await clusterOf(true);
@@ -169,7 +169,7 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
           if (Date.now() > deadline) throw new Error(`not all saw ${text}: ${JSON.stringify(watches)}`);
         }
       };
-      // a watch may begin after any of these: the first that all have seen is where they all are
+      // a watch may start after any of these puts: once all have seen the same one, all are established
       for (let round = 0; !watches.every(({ text }) => text !== ""); round++) {
         await member.ctl("put", "/ns/k/begin", String(round));
         await new Promise((resolve) => setTimeout(resolve, 100));
@@ -220,7 +220,8 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
           for (const client of [reader, ...clients, reader])
             expect((await client.range({ key })).kvs[0]?.value.toString(), `round ${round}`).toBe(expected);
         }
-        // whoever has given it back leaves it alone for two seconds; then somebody owns it, and says so where both look
+        // a proxy that released the key does not reacquire it for two seconds; after that, one owns it and records that
+        // in a key that both read
         for (const deadline = Date.now() + 30_000; ; await new Promise((resolve) => setTimeout(resolve, 200))) {
           for (const client of clients) await client.range({ key });
           const records = (await cluster.members[0]!.ctl("get", "own/", "--prefix", "--keys-only"))

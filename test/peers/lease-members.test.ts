@@ -60,7 +60,7 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
     ["ours leads", 0],
     ["a real one leads", 1],
   ] as const)
-    it(`are the same through every member while ${title}`, { timeout: 180_000 }, async () => {
+    it(`leases are consistent on every member while ${title}`, { timeout: 180_000 }, async () => {
       await lead(leader);
       const id = BigInt(1000 + leader);
       await clients[2]!.leaseGrant({ TTL: 500, ID: id });
@@ -84,7 +84,7 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
       }
     });
 
-  it("expire on any leader, and are deleted on all members", { timeout: 180_000 }, async () => {
+  it("leases expire under any leader, and are deleted on all members", { timeout: 180_000 }, async () => {
     for (const leader of [1, 0]) {
       await lead(leader);
       const { ID } = await clients[2]!.leaseGrant({ TTL: 2, ID: 0n });
@@ -94,7 +94,7 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
     }
   });
 
-  it("outlive their leader", { timeout: 180_000 }, async () => {
+  it("leases survive the loss of the leader", { timeout: 180_000 }, async () => {
     await lead(1);
     const { ID } = await clients[0]!.leaseGrant({ TTL: 600, ID: 0n });
     await clients[0]!.put({ key: b("kept"), lease: ID });

@@ -73,7 +73,7 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     await theirs.call(LockService.Unlock, { key });
   });
 
-  it("etcdctl waits for a lock of ours", { timeout: 180_000 }, async () => {
+  it("etcdctl waits for a lock that is held through our member", { timeout: 180_000 }, async () => {
     const { key } = await ours.call(LockService.Lock, { name: b("lock"), lease: 0n });
     const child = spawn("etcdctl", ["--endpoints", members[1]!.clientUrl, "lock", "lock", "echo", "got it"], {
       env: { ...process.env, ETCDCTL_API: "3" },

@@ -38,7 +38,7 @@ describe.skipIf(!hasEtcd())(
       await rm(root, { recursive: true, force: true });
     });
 
-    it("computes the ids that it computes, at bootstrap and at run time, and reads its buckets", async () => {
+    it("computes the same member IDs as real etcd, at bootstrap and at runtime, and reads its buckets", async () => {
       const plans = await planMembers(3);
       const etcds = plans.map((plan) => start(plan, plans, "--strict-reconfig-check=false"));
       await Promise.all(etcds.map((etcd) => etcd.ready()));
@@ -60,7 +60,7 @@ describe.skipIf(!hasEtcd())(
       });
       const seconds = Array.from({ length: Math.ceil(Date.now() / 1000) - before + 1 }, (_, index) => before + index);
       expect(seconds.map((second) => computeMemberId(["http://127.0.0.1:1"], "", second))).toContain(BigInt(member.ID));
-      // its peer port speaks the same JSON
+      // its peer port serves the same JSON
       const own = await fetch(`${plans[0]!.peerUrl}/members`).then((response) => response.text());
       const entries = parseGoJson(own) as readonly { id: bigint }[];
       expect(entries.map((entry) => entry.id)).toContain(BigInt(member.ID));
@@ -84,7 +84,7 @@ describe.skipIf(!hasEtcd())(
       }
     }, 60_000);
 
-    it("reads the membership in its .snap, and it starts from the one we write", async () => {
+    it("reads the membership in a real .snap file, and real etcd starts from ours", async () => {
       const plans = await planMembers(1);
       const first = await start(plans[0]!, plans, "--snapshot-count", "10").ready();
       for (let count = 0; count < 25; count++) await first.call("kv/put", { key: "YQ==", value: "YQ==" });
@@ -107,7 +107,7 @@ describe.skipIf(!hasEtcd())(
       expect([...decoded.removed]).toEqual([BigInt(added.member.ID)]);
       expect([decoded.version, decoded.hasCustomContent]).toEqual([expect.stringMatching(/^3\.\d+\.0$/), false]);
 
-      // another name and URL, which only our .snap knows of
+      // a different name and URL, which appear only in our .snap file
       const changed = new Map([[expected!.id, { ...expected!, name: "renamed", clientUrls: ["http://127.0.0.1:2"] }]]);
       const data = encodeV2Snapshot({ members: changed, removed: decoded.removed, version: decoded.version });
       await writeFile(path, encodeSnapFile({ ...snapshot, data }));

@@ -11,17 +11,17 @@ import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
 
-/** Gone since 3.4, or of Go's runtime there. */
+/** Metrics that were removed after 3.4, or that come from its Go runtime. */
 const GONE = [
   /^etcd_debugging_(?:mvcc_(?:delete|put|range|txn)_total|mvcc_db_total_size_in_bytes)$/,
   /^etcd_debugging_store_(?:reads|writes)_(?:failed_)?total$/,
-  // what Go's runtime told of itself then
+  // Go runtime metrics of that time
   /^go_memstats_(?:lookups_total|gc_cpu_fraction)$/,
 ];
 /** Types that 3.6 changed. */
 const RETYPED = new Set(["etcd_debugging_lease_granted_total"]);
 
-/** In the queries of etcd's dashboard and alert rules. */
+/** The metrics that etcd's dashboard and alert rules query. */
 const MIXIN = [
   "etcd_cluster_version",
   "etcd_disk_backend_commit_duration_seconds_bucket",
@@ -53,7 +53,7 @@ const MIXIN = [
 
 interface Family {
   readonly type: string;
-  /** names of labels, of any of its series */
+  /** the label names of all its series */
   readonly labels: Set<string>;
 }
 
@@ -71,7 +71,7 @@ async function familiesOf(url: string): Promise<Map<string, Family>> {
   return families;
 }
 
-describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () => {
+describe.skipIf(!hasRealEtcd)(`metrics compared with etcd 3.4's (${WHERE_FROM})`, () => {
   const folder = mkdtempSync(join(tmpdir(), "metrics-"));
   let real: RealEtcd;
   let members: MemberProcess[];
@@ -110,7 +110,7 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
 
   it("the metrics of etcd's dashboard and alert rules exist", { timeout: 120_000 }, async () => {
     let missing: string[] = MIXIN;
-    // round trips are measured every four seconds; who leads has sent to the other, and heard of it
+    // round-trip times are measured every four seconds; the leader has sent messages to its peer and received some
     while (missing.length > 0) {
       const text = (
         await Promise.all(members.map(async ({ clientUrl }) => (await fetch(`${clientUrl}/metrics`)).text()))
@@ -123,7 +123,7 @@ describe.skipIf(!hasRealEtcd)(`metrics beside etcd 3.4's (${WHERE_FROM})`, () =>
     expect(missing).toEqual([]);
   });
 
-  it("counts what was done", async () => {
+  it("counters reflect the requests that were served", async () => {
     const text = await (await fetch(`${members[0]!.clientUrl}/metrics`)).text();
     const value = (series: string): number =>
       Number(new RegExp(`^${series.replace(/[{}]/g, "\\$&")} (\\S+)$`, "m").exec(text)?.[1]);

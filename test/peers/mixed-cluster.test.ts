@@ -11,7 +11,7 @@ import { Writer, missingFrom } from "./harness/writer.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-/** Every event under a prefix as one member tells it, in its order. */
+/** Records the events under a prefix from one member, in order. */
 class Watcher {
   readonly told: string[] = [];
   private readonly client: Client;
@@ -49,7 +49,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
   });
   afterEach(() => cluster.end());
 
-  /** Membership changes are refused until links have been up for five seconds, as etcd does it. */
+  /** As in etcd, membership changes are rejected until peers have been connected for five seconds. */
   const untilDone = async (change: () => Promise<Outcome>): Promise<void> => {
     let outcome = await change();
     for (let tries = 0; outcome.code !== 0 && tries < 30; tries++) {
@@ -60,7 +60,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     expect(outcome.code).toBe(0);
   };
 
-  it("two of ours and a real one begin a cluster together; each in turn leads and takes writes", async () => {
+  it("two of our members and a real one bootstrap a cluster; each in turn leads and accepts writes", async () => {
     await cluster.startNew([false, theirs, false]);
     const watchers = cluster.members.map((member) => new Watcher(member, "w0/"));
     const writer = new Writer(cluster.endpoints);
@@ -84,7 +84,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
   // 3.4 cannot join a cluster of a later version
   const beginners = minor === "3.4" ? [theirs] : [theirs, false];
   it.each(beginners.map((first) => [first === false ? "ours" : "a real one", first] as const))(
-    "%s begins a cluster, the other kind joins and leads it, the first kind joins that, and the first member is removed",
+    "%s bootstraps, the other kind joins and leads, the first kind joins again, and the first member is removed",
     async (_first, kind) => {
       await cluster.startNew([kind]);
       await cluster.decided();
@@ -124,7 +124,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     // both keep 5000 entries for slow followers, and 3.4 has no flag for it
     const [kept, flags] = minor === "3.4" ? [5000, []] : [200, ["--snapshot-catchup-entries=200"]];
     const extra = ["--snapshot-count=100", ...flags];
-    // one of the other kind than the two that stay
+    // the other implementation than that of the two members that keep running
     const [staying, behind] = followerIsReal ? [false, theirs] : [theirs, false];
     await cluster.startNew([staying, staying, behind], extra);
     const [first, second, follower] = cluster.members;
@@ -139,7 +139,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     expect(await missingFrom(follower!.clientUrl, writer.acknowledged)).toEqual([]);
     expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
     expect(follower!.output).toMatch(/applied snapshot/);
-    // and starts again from what it got
+    // it also restarts from the received snapshot
     await follower!.stop("SIGKILL");
     await follower!.start(cluster.initialCluster, "new", extra);
     await follower!.ready();

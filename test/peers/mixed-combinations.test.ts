@@ -24,7 +24,7 @@ interface Combination {
 
 const other = (kind: Kind): Kind => (kind === "ours" ? "real" : "ours");
 
-/** All of a size that have members of both kinds. */
+/** All combinations of a given size that include both implementations. */
 function combinationsOf(size: number): Combination[] {
   return (["ours", "real"] as const).flatMap((leader) =>
     Array.from({ length: size - 1 }, (_, at) => at + 1).map((others) => ({
@@ -40,18 +40,18 @@ function chosen(): Combination[] {
   const wanted = process.env.MIXED ?? "";
   if (wanted === "all") return all;
   if (wanted !== "") return wanted.split(",").map((at) => all[Number(at)]!);
-  // one of three members and one of five
+  // one combination with three members and one with five
   return [all[1]!, all[5]!];
 }
 
 describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd }) => {
-  /** Below that many entries a follower is sent entries; above, the database. 3.4 has no flag for it. */
+  /** A follower that lags by fewer entries receives entries; otherwise, a snapshot. 3.4 has no flag for this. */
   const catchUp = minor === "3.4" ? 5000 : 500;
   const flagsOf = ({ plan }: MemberProcess): string[] => [
     "--snapshot-count=200",
     "--heartbeat-interval=100",
     "--election-timeout=1000",
-    // off by default in 3.4: a member that comes back would unseat the leader
+    // off by default in 3.4, where a rejoining member would disrupt the leader
     "--pre-vote=true",
     ...(plan.real !== false && minor === "3.4" ? [] : [`--snapshot-catchup-entries=${catchUp}`]),
   ];
@@ -67,7 +67,7 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
     await cluster.end();
   });
 
-  /** Membership changes are refused until links have been up for five seconds, as etcd does it. */
+  /** As in etcd, membership changes are rejected until peers have been connected for five seconds. */
   const untilDone = async (change: () => Promise<Outcome>): Promise<void> => {
     let outcome = await change();
     for (let tries = 0; outcome.code !== 0 && tries < 60; tries++) {
@@ -93,7 +93,7 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       const [leader, ...followers] = cluster.members;
       await cluster.lead(leader!);
 
-      // a follower of the other kind misses more than the leader keeps for it
+      // a follower of the other implementation misses more entries than the leader retains
       const behind = followers.find(({ plan }) => plan.real !== leader!.plan.real)!;
       writer = new Writer(
         endpoints().filter((url) => url !== behind.clientUrl),
@@ -111,13 +111,13 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       await behind.said(/"msg":"applied snapshot/, 60_000);
       expect(leader!.output).toMatch(/sending merged snapshot|sent merged snapshot|sent database snapshot/);
 
-      // the leader dies, another of any kind takes over, and it comes back as a follower
+      // kill the leader; any other member takes over, and the old leader rejoins as a follower
       await leader!.stop("SIGKILL");
       await writer.more(200, 60_000);
       await restart(leader!);
       await writer.more(100, 60_000);
 
-      // one of each kind is added by whoever leads, and the first follower goes
+      // the current leader adds one member of each kind, and the first follower is removed
       const [name, real] = [`m${kinds.length + 1}`, leader!.plan.real === false && etcd] as const;
       await cluster.decided();
       const added = await cluster.add(name, { real });

@@ -36,7 +36,7 @@ function base64(text: string): string {
   return Buffer.from(text).toString("base64");
 }
 
-/** Lines of key, revisions, version, lease and value, at one revision of a real etcd. */
+/** One line for each key of a real etcd at a revision: key, revisions, version, lease and value. */
 async function linesOf(etcd: EtcdProcess, revision: number): Promise<string[]> {
   const { kvs = [] } = await etcd.call<Answer>("kv/range", { ...all, revision });
   return kvs.map((kv) => {
@@ -64,7 +64,9 @@ async function hashOf(etcd: EtcdProcess, revision: number): Promise<HashAnswer> 
   return { hash: first!.HashKV.hash, compactRevision: first!.HashKV.compact_revision };
 }
 
-/** A history with overwrites, deletions and resurrections, transactions, a lease and a value larger than a page. */
+/**
+ * Writes a history with overwrites, deleted and recreated keys, transactions, a lease and a value larger than a page.
+ */
 async function write(etcd: EtcdProcess): Promise<number> {
   const random = seededRandom(20);
   await etcd.call("lease/grant", { ID: leaseId, TTL: 3600 });
@@ -93,7 +95,7 @@ async function write(etcd: EtcdProcess): Promise<number> {
 }
 
 describe.skipIf(!hasEtcd())(
-  "store and real etcd over one database (needs etcd and etcdctl: apt-get install etcd-server etcd-client)",
+  "our store and real etcd on the same database (needs etcd and etcdctl: apt-get install etcd-server etcd-client)",
   () => {
     let root: string;
     let plans: MemberPlan[];
@@ -128,7 +130,7 @@ describe.skipIf(!hasEtcd())(
       await rm(root, { recursive: true, force: true });
     });
 
-    it("read the same keys at every revision, and hash them to the same", async () => {
+    it("both read the same keys and compute the same hash at every revision", async () => {
       const { backend, lessor, store } = await open();
       try {
         expect([store.revision(), store.compactRevision(), store.keyCount()]).toEqual([
@@ -150,7 +152,7 @@ describe.skipIf(!hasEtcd())(
       }
     });
 
-    it("go on from each other's writes: ours are there for etcd, with the same hash after the same compaction", async () => {
+    it("each continues from the other's writes, with the same hash after the same compaction", async () => {
       const { backend, lessor, store } = await open();
       const random = seededRandom(21);
       lessor.grant(99n, 1000);
@@ -185,7 +187,7 @@ describe.skipIf(!hasEtcd())(
       const get = JSON.parse(await etcd.ctl("get", "", "--from-key", "--write-out=json")) as Answer;
       expect(Number(get.header.revision)).toBe(ours.revision);
 
-      // a compaction exactly at a tombstone: 3.4.23 deletes it, ours keeps it, the hash is one
+      // a compaction exactly at a tombstone: 3.4.23 deletes it and ours keeps it, but the hashes match
       await etcd.call("kv/put", { key: base64("z"), value: base64("z") });
       const tombstone = await etcd.call<Answer>("kv/deleterange", { key: base64("z") });
       const last = await etcd.call<Answer>("kv/put", { key: base64("y"), value: base64("y") });

@@ -81,7 +81,7 @@ function ask(
   });
 }
 
-/** Ids are past 2^53: taken from the text. */
+/** IDs exceed 2^53, so they are extracted from the text. */
 async function identity(real: EtcdProcess): Promise<{ clusterId: bigint; memberId: bigint }> {
   const response = await fetch(`${real.peer}/members`);
   const memberId = /"id":(\d+)/.exec(await response.text());
@@ -159,9 +159,9 @@ describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`,
     expect(indexes).toEqual(Array.from({ length: indexes.length }, (_, at) => (indexes[0] as number) + at));
     expect(follower.kinds.has(MessageType.MsgHeartbeat)).toBe(true);
     expect(follower.member.transport.activePeers()).toBe(1);
-    // appends came on their own stream, in the short form too, and the log matched: nothing was ever rejected
+    // appends arrived on their own stream, also in the compact encoding, and none was rejected, so the logs matched
     expect(follower.channels.has("msgapp")).toBe(true);
-    // a removed member hears of it, on its next dial or post
+    // a removed member learns of its removal on its next connection or POST
     await real.ctl("member", "remove", follower.member.id.toString(16));
     await until(() => {
       follower.member.transport.send([
@@ -201,7 +201,7 @@ interface Follower {
   snapshotIndex: number;
 }
 
-/** Adds a member to the real cluster of one, and plays a follower that believes everything. */
+/** Adds a member to the real single-member cluster, and acts as a follower that accepts every append. */
 async function joinAsFollower(real: EtcdProcess): Promise<Follower> {
   const { clusterId, memberId: leader } = await identity(real);
   const [port] = (await freePorts(1)) as [number];

@@ -8,7 +8,7 @@ export interface ProgramOutcome {
   readonly stderr: string;
 }
 
-/** @param stdin all that it can read; the environment is `env` and nothing else */
+/** @param stdin its standard input; `env` is its entire environment */
 export async function runProgram(
   program: Program,
   argv: readonly string[],

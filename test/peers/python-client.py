@@ -90,7 +90,7 @@ client.defragment()
 tell(list(client.list_alarms()), [alarm.alarm_type for alarm in client.create_alarm()])
 tell(refused(lambda: client.put("/p/full", "x")), [alarm.alarm_type for alarm in client.disarm_alarm()])
 tell(refused(lambda: client.put("", "x")), refused(lambda: members[0].update(["nonsense"])))
-# raft drops a change of membership, and nobody hears of it, while it has not done with the one before; after a put it has
+# Raft silently drops a membership change until the previous one is applied; a completed put shows that it was
 client.put("/p/between", "x")
 tell(refused(lambda: client.remove_member(5)))
 tell(refused(lambda: client.put("/p/x", "x", lease=77)), refused(lambda: client.put("/p/big", "v" * 1600000)))

@@ -12,7 +12,7 @@ import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-rea
 
 const run = promisify(execFile);
 const script = fileURLToPath(new URL("python-client.py", import.meta.url));
-/** A Python that has the client; the system's first, since that is where Debian puts it. */
+/** A Python interpreter that has the client. The system's is tried first, because Debian installs the client there. */
 const python = ["/usr/bin/python3", "python3"].find(
   (program) => spawnSync(program, ["-c", "import etcd3"]).status === 0,
 );
@@ -37,7 +37,7 @@ describe.skipIf(!hasRealEtcd || python === undefined)(
       rmSync(folder, { recursive: true, force: true });
     });
 
-    it("sees the same of both", { timeout: 120_000 }, async () => {
+    it("gets the same results from our member and a real one", { timeout: 120_000 }, async () => {
       const see = async (url: string): Promise<unknown[]> =>
         JSON.parse((await run(python!, [script, new URL(url).port])).stdout) as unknown[];
       const [theirs, ours] = await Promise.all([see(real.url), see(member.clientUrl)]);

@@ -41,7 +41,7 @@ const cases: readonly Case[] = [
   },
   { title: "three members", members: 3 },
   {
-    title: "all of it at once",
+    title: "all flags together",
     members: 3,
     bare: true,
     flags: [`--bump-revision=${BUMP}`, "--mark-compacted", "--skip-hash-check"],
@@ -124,7 +124,7 @@ describe.skipIf(!havePeers)(`restored by our etcdutl (${needsPeers})`, () => {
         const [first, last] = [cluster.members[0]!, cluster.members.at(-1)!];
         await first.ctl("put", "after", "restore");
         expect(await last.ctl("get", "after")).toBe("after\nrestore\n");
-        // what was restored is also there after a start of its own
+        // the restored data also survives a restart
         await last.stop("SIGKILL");
         await last.start(cluster.initialCluster, "new", [
           ...(walDir ? [`--wal-dir=${join(cluster.folder, `${last.plan.name}.wal`)}`] : []),

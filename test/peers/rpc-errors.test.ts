@@ -25,7 +25,7 @@ const nested = (success: pb.RequestOp[], failure: pb.RequestOp[] = []): pb.Reque
   pb.RequestOp.create({ requestTxn: pb.TxnRequest.create({ success, failure }) });
 const many = (count: number): pb.RequestOp[] => Array.from({ length: count }, (_, index) => range(`k${index}`));
 
-/** A method, a request, and what to call it; whatever comes back is compared. */
+/** A method, a request and a name for the case. Any response is compared. */
 type Case = readonly [
   title: string,
   method: MethodInfo<never, never> | MethodInfo,
@@ -33,7 +33,7 @@ type Case = readonly [
   options?: CallOptions,
 ];
 
-// unknown sort options are not among them: 3.4 does not check them, and the target kills it
+// unknown sort options are omitted: 3.4 does not validate them, and an unknown target crashes it
 const CASES: readonly Case[] = [
   ["range without a key", KV.Range, {}],
   ["range in the future", KV.Range, { key: b("a"), revision: 1000 }],
@@ -155,7 +155,7 @@ const GATEWAY: readonly (readonly [path: string, body: string])[] = [
   ["election/leader", '{"name":"eA=="}'],
 ];
 
-describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_FROM})`, () => {
+describe.skipIf(!hasRealEtcd)(`errors match real etcd 3.4's (${WHERE_FROM})`, () => {
   let real: RealEtcd;
   let server: MemoryServer;
   let service: ClientService;
@@ -188,12 +188,13 @@ describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_F
   for (const each of CASES)
     it(each[0], async () => {
       const [expected, answer] = [await outcome(clients[0], each), await outcome(clients[1], each)];
-      // 3.4 has no code for a deadline that passes while it works on the call, which depends on how busy it is; 3.6 has
+      // unlike 3.6, 3.4 has no status code for a deadline that expires during a call; whether that happens depends on
+      // load
       const late = (expected as { message?: string }).message === "context deadline exceeded";
       expect(answer).toEqual(late ? { code: Code.DeadlineExceeded, message: "context deadline exceeded" } : expected);
     });
 
-  it("watches that cannot be made, and those that are cancelled", async () => {
+  it("rejected and canceled watches", async () => {
     const answersOf = async (client: Client): Promise<unknown[]> => {
       const stream = client.watch();
       const create = (request: Partial<pb.WatchCreateRequest>): pb.WatchRequest =>
@@ -216,7 +217,7 @@ describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_F
     expect(await answersOf(clients[1])).toEqual(await answersOf(clients[0]));
   });
 
-  it("the JSON gateway answers alike", async () => {
+  it("the JSON gateway returns the same responses", async () => {
     const ask = async (
       base: string,
       path: string,
@@ -225,7 +226,7 @@ describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_F
       const response = await fetch(`${base}/v3/${path}`, { method: "POST", body });
       return { status: response.status, type: response.headers.get("content-type"), text: await response.text() };
     };
-    // 3.4's first gateway repeats the message as "error"; 3.6 has code and message alone
+    // 3.4's grpc-gateway v1 repeats the message as "error"; 3.6 has only code and message
     const settle = (text: string, first: number): unknown[] =>
       text
         .replace(/"(cluster_id|member_id|ID|raft_term|lease)":"\d+"/g, '"$1":"N"')
@@ -251,7 +252,8 @@ describe.skipIf(!hasRealEtcd)(`refusals as a real etcd 3.4 gives them (${WHERE_F
       expect({ path, body, status: answer.status, type: answer.type, values: settle(answer.text, firsts[1]) }).toEqual({
         path,
         body,
-        status: expected.status === 412 ? 400 : expected.status, // FailedPrecondition, which the second gateway answers with 400
+        // FailedPrecondition, which grpc-gateway v2 maps to 400
+        status: expected.status === 412 ? 400 : expected.status,
         type: expected.type,
         values: settle(expected.text, firsts[0]),
       });

@@ -25,7 +25,7 @@ export interface RealEtcd {
   stop(): Promise<void>;
 }
 
-/** Started and answering. */
+/** Starts real etcd and waits until it responds. */
 export async function startRealEtcd(flags: readonly string[] = []): Promise<RealEtcd> {
   const dir = mkdtempSync(join(tmpdir(), "real-etcd-"));
   const url = `http://127.0.0.1:${await freePort()}`;

@@ -180,7 +180,7 @@ function ask(base: string, line: string): Promise<Answer> {
   });
 }
 
-/** Indexes as distance from the first; ids, times and addresses by their kind. */
+/** Makes indexes relative to the first one, and replaces IDs, times and addresses with placeholders. */
 function comparable({ status, headers, body }: Answer, firstIndex: number): unknown {
   const relative = (text: string): string => (Number(text) === 0 ? "0" : String(Number(text) - firstIndex));
   const kept = Object.fromEntries(
@@ -211,7 +211,7 @@ function comparable({ status, headers, body }: Answer, firstIndex: number): unkn
   };
 }
 
-describe.skipIf(!hasRealEtcd)(`v2 answers as a real etcd 3.4 gives them (${WHERE_FROM})`, () => {
+describe.skipIf(!hasRealEtcd)(`v2 responses match real etcd 3.4's (${WHERE_FROM})`, () => {
   let real: RealEtcd;
   let server: MemoryServer;
   let service: ClientService;

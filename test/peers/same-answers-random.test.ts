@@ -20,7 +20,7 @@ const { DIFF_SEED, DIFF_COUNT, DIFF_KEEP, DIFF_TRACE, DIFF_ALL, REAL_ETCD } = pr
 
 const SEEDS = (DIFF_SEED ?? "1").split(",").map(Number);
 const COUNT = Number(DIFF_COUNT ?? 2500);
-/** Of a release that is not asked for by name. */
+/** The request count for a release that was not selected explicitly. */
 const SHORT_COUNT = 800;
 const SHRINKING_RUNS_MAX = 60;
 

@@ -14,16 +14,16 @@ import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-rea
 
 interface Side {
   readonly url: string;
-  /** lease ids as they were granted, by the name the script uses for them */
+  /** granted lease IDs, by their name in the script */
   readonly leases: Map<string, string>;
 }
 
 interface Line {
   readonly args: readonly string[];
   readonly stdin?: string;
-  /** remembers the lease granted under this name; `@name` stands for it in later lines */
+  /** stores the granted lease under this name; later lines refer to it as `@name` */
   readonly lease?: string;
-  /** ends it with SIGINT after it has printed so much */
+  /** sends SIGINT once the output matches */
   readonly until?: RegExp;
 }
 
@@ -95,7 +95,7 @@ const V3: Readonly<Record<string, readonly Line[]>> = {
     line("lease keep-alive --once 1234"),
   ],
   watches: [
-    // etcdctl writes an event line by line: the watches end with the last one
+    // etcdctl prints an event line by line, so the watches are stopped after its last line
     line("put w 1"),
     line("put w 2"),
     line("del w"),
@@ -168,7 +168,7 @@ const V2: readonly Line[] = [
   line("rm /none"),
   line("-o json set /j v"),
   line("-o json rm /j"),
-  // these end by themselves after one event, which they write in two pieces
+  // these exit after one event, which they print in two writes
   line("watch --after-index 1 /b"),
   line("watch -r --after-index 1 /d"),
   line("member list"),
@@ -205,7 +205,7 @@ function run(side: Side, api: "2" | "3", { args, stdin, until }: Line): Promise<
   });
 }
 
-/** Ids, times, addresses and sizes by their kind; v2 indexes as distance from the side's first. */
+/** Replaces IDs, times, addresses and sizes with placeholders, and makes v2 indexes relative to the side's first. */
 function comparable({ code, stdout, stderr }: Outcome, firstIndex: number): Outcome {
   const relative = (index: string): string => (Number(index) <= 1 ? index : String(Number(index) - firstIndex));
   const settle = (text: string): string =>
@@ -220,7 +220,7 @@ function comparable({ code, stdout, stderr }: Outcome, firstIndex: number): Outc
       .replace(/took [=]? ?[\d.]+[mµn]?s/g, "took T")
       .replace(/remaining\(\d+s\)/g, "remaining(T)")
       .replace(/"ttl":(?:59\d|600)/g, '"ttl":T')
-      // real etcd tells a lease's keys in the order of a Go map, which changes from run to run
+      // real etcd lists a lease's keys in Go map order, which differs between runs
       .replace(/"keys":\[([^\]]*)\]/g, (_, keys: string) => `"keys":[${keys.split(",").sort().join(",")}]`)
       .replace(
         /attached keys\(\[([^\]]*)\]\)/g,
@@ -242,7 +242,7 @@ function comparable({ code, stdout, stderr }: Outcome, firstIndex: number): Outc
   return { code, stdout: settle(stdout), stderr: settle(stderr) };
 }
 
-describe.skipIf(!hasRealEtcd)(`the same script, the same answers (${WHERE_FROM})`, () => {
+describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_FROM})`, () => {
   const folder = mkdtempSync(join(tmpdir(), "same-answers-"));
   let real: RealEtcd;
   let member: MemberProcess;
@@ -280,7 +280,7 @@ describe.skipIf(!hasRealEtcd)(`the same script, the same answers (${WHERE_FROM})
       for (const each of lines) await both("3", each);
     });
 
-  it("etcdctl: status and hash name the same things, and a snapshot is whole", { timeout: 180_000 }, async () => {
+  it("etcdctl: status and hash report the same fields, and a snapshot is complete", { timeout: 180_000 }, async () => {
     for (const side of sides) {
       const { stdout } = await run(side, "3", line("endpoint status -w json"));
       const [{ Status }] = JSON.parse(stdout) as [{ Status: Record<string, unknown> }];
@@ -309,7 +309,7 @@ describe.skipIf(!hasRealEtcd)(`the same script, the same answers (${WHERE_FROM})
   });
 
   it("etcdctl with API 2", { timeout: 180_000 }, async () => {
-    // written to first: etcdctl takes --after-index 0 for "from now on"
+    // write first, because etcdctl treats --after-index 0 as "from now on"
     const first = async (side: Side): Promise<number> =>
       Number((await fetch(`${side.url}/v2/keys/_begin?value=1`, { method: "PUT" })).headers.get("x-etcd-index"));
     const firsts = [await first(sides[0]), await first(sides[1])] as const;
@@ -334,7 +334,7 @@ describe.skipIf(!hasRealEtcd)(`the same script, the same answers (${WHERE_FROM})
   });
 });
 
-/** What the npm client sees, step by step; revisions counted from the first. */
+/** The npm client's results, step by step, with revisions relative to the first. */
 async function withEtcd3(options: IOptions): Promise<unknown[]> {
   const client = new Etcd3(options);
   const seen: unknown[] = [];

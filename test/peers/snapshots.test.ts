@@ -54,7 +54,7 @@ describe.skipIf(absent.length > 0)(`snapshots in both directions (${absent.join(
     await Promise.all(target.members.map((member) => member.ready()));
   };
 
-  /** What `snapshot status` says of a file, the columns that mean the same in 3.4 and 3.6: hash, revision, size. */
+  /** The columns of `snapshot status` that mean the same in 3.4 and 3.6: hash, revision and size. */
   const statusOf = async (
     tool: typeof ours,
     file: string,
@@ -92,8 +92,8 @@ describe.skipIf(absent.length > 0)(`snapshots in both directions (${absent.join(
     expect((await etcdctl(target.endpoints, "put", "after", "restore")).stdout).toBe("OK\n");
   });
 
-  // a store whose cluster version is 3.6 stays one: its log speaks of things that 3.4 cannot read, in real etcd too, so
-  // that a 3.4 member can be started of it but not beside a 3.6 one
+  // a store keeps its cluster version of 3.6, and its log then has entries that 3.4 cannot read, as in real etcd. So a
+  // 3.4 member can start from it alone, but not together with a 3.6 member
   const alone = [[false], [true]];
   for (const [made, isReal, starts] of [
     ["ours", false, alone],

@@ -121,40 +121,43 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
     it.each([
       ["ours", false],
       ["a real etcd", true],
-    ])("%s serves both etcdctl programs with certificates from its CA, and neither without", async (_name, kind) => {
-      const [endpoint] = await start([kind], () => [...mutual(server), ...mutual(server, "peer-")]);
-      for (const [at, etcdctl] of [real, ours].entries()) {
-        expect(await etcdctl([endpoint!], ...withCert(), "put", `k${at}`, "v")).toMatchObject({
-          code: 0,
-          stdout: "OK\n",
-        });
-        expect(await etcdctl([endpoint!.replace("https://", "")], ...withCert(), "get", `k${at}`)).toMatchObject({
-          code: 0,
-          stdout: `k${at}\nv\n`,
-        });
-        // each waits for its whole time: side by side
-        const refused = [
-          ["--cacert", authority.caFile],
-          [...withCert(), "--cacert", stranger.caFile],
-        ].map((by) => etcdctl([endpoint!], "--command-timeout=2s", ...by, "get", "k"));
-        expect((await Promise.all(refused)).map(({ code }) => code)).toEqual([1, 1]);
-        expect(
-          await etcdctl(
-            [endpoint!],
-            ...withCert(),
-            "--cacert",
-            stranger.caFile,
-            "--insecure-skip-tls-verify",
-            "get",
-            `k${at}`,
-          ),
-        ).toMatchObject({ code: 0 });
-      }
-      expect(members[0]!.output).toMatch(
-        /rejected connection(?: on client endpoint)?","remote-addr":"127\.0\.0\.1:\d+","server-name":"","error":"tls: client didn't provide a certificate"/,
-      );
-      expect(members[0]!.output).toMatch(/"error":"remote error: tls: bad certificate"/);
-    });
+    ])(
+      "%s accepts both etcdctl programs with a certificate from its CA, and rejects both without one",
+      async (_name, kind) => {
+        const [endpoint] = await start([kind], () => [...mutual(server), ...mutual(server, "peer-")]);
+        for (const [at, etcdctl] of [real, ours].entries()) {
+          expect(await etcdctl([endpoint!], ...withCert(), "put", `k${at}`, "v")).toMatchObject({
+            code: 0,
+            stdout: "OK\n",
+          });
+          expect(await etcdctl([endpoint!.replace("https://", "")], ...withCert(), "get", `k${at}`)).toMatchObject({
+            code: 0,
+            stdout: `k${at}\nv\n`,
+          });
+          // each waits for its full timeout, so they run in parallel
+          const refused = [
+            ["--cacert", authority.caFile],
+            [...withCert(), "--cacert", stranger.caFile],
+          ].map((by) => etcdctl([endpoint!], "--command-timeout=2s", ...by, "get", "k"));
+          expect((await Promise.all(refused)).map(({ code }) => code)).toEqual([1, 1]);
+          expect(
+            await etcdctl(
+              [endpoint!],
+              ...withCert(),
+              "--cacert",
+              stranger.caFile,
+              "--insecure-skip-tls-verify",
+              "get",
+              `k${at}`,
+            ),
+          ).toMatchObject({ code: 0 });
+        }
+        expect(members[0]!.output).toMatch(
+          /rejected connection(?: on client endpoint)?","remote-addr":"127\.0\.0\.1:\d+","server-name":"","error":"tls: client didn't provide a certificate"/,
+        );
+        expect(members[0]!.output).toMatch(/"error":"remote error: tls: bad certificate"/);
+      },
+    );
 
     it("our member uses a renewed certificate immediately", async () => {
       const pair = authority.issue("renewed");
@@ -195,7 +198,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       expect(members[0]!.output).toContain('"error":"client certificate authentication failed"');
     });
 
-    it("one TLS port speaks gRPC, the gateway, health and metrics; metrics have a port of their own too", async () => {
+    it("one TLS port serves gRPC, the gateway, health and metrics; metrics also have a separate port", async () => {
       const [metricsPort] = await freePorts(1);
       const [endpoint] = await start([false], () => [
         ...mutual(server),
@@ -217,7 +220,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
         for await (const chunk of response) text += String(chunk);
         return { status: response.statusCode ?? 0, text };
       };
-      // the white-list is for plaintext alone
+      // the host whitelist applies only to plaintext connections
       expect(await get(endpoint!, "/health")).toEqual({ status: 200, text: '{"health":"true","reason":""}' });
       expect((await get(endpoint!, "/v3/kv/put", '{"key":"Zm9v","value":"YmFy"}')).text).toContain('"revision":"2"');
       expect((await real([endpoint!], ...withCert(), "get", "foo")).stdout).toBe("foo\nbar\n");
@@ -235,7 +238,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       ]);
       let moved = "";
       for (const [at, endpoint] of endpoints.entries()) {
-        // on a busy machine an election may come between
+        // on a busy machine an election may intervene
         const leads = async (): Promise<boolean> => {
           const status = (await real([endpoint], ...withCert(), "endpoint", "status", "-w", "fields")).stdout;
           const [id, leader] = ["MemberID", "Leader"].map((field) =>
@@ -264,7 +267,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       expect([...new Set(hashes)]).toEqual([expect.stringMatching(/^\d+$/)]);
     });
 
-    it("also with automatically generated certificates", async () => {
+    it("our members and real ones form one cluster with automatically generated certificates", async () => {
       const endpoints = await start([true, false, false], () => ["--auto-tls", "--peer-auto-tls"]);
       for (const etcdctl of [real, ours]) {
         expect(

@@ -22,7 +22,7 @@ const real = (argv: readonly string[], input: string): Promise<ProgramOutcome> =
  */
 const PATIENT = ["--timeout=30s", "--total-timeout=60s"];
 
-/** Arguments, and what stdin holds. */
+/** A command line and its standard input. */
 type Line = readonly [command: string, input?: string];
 
 const script: readonly Line[] = [
@@ -35,7 +35,7 @@ const script: readonly Line[] = [
   ["auth enable"],
   ["user add"],
   ["user add root:rootpw"],
-  // one that is there gets the new password
+  // an existing user gets the new password
   ["user add root:again"],
   ["user add root:rootpw"],
   ["user add x", "xpw\n"],
@@ -139,12 +139,12 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2's auth, user and role (${
         ["--endpoints", endpoint!, ...PATIENT, ...command.split(" ")],
         input,
       );
-      // an index is a revision in ours; and the real one minds that its input is no terminal
+      // our index is a revision; and the real etcdctl complains that its input is not a terminal
       const failure = stderr
         .replace(/^stty: .*\n/gm, "")
         .replaceAll(endpoint!, "ENDPOINT")
         .replace(/ \[\d+\]$/gm, " [N]");
-      // a real v2 tree tells a directory's nodes in any order
+      // the real v2 store lists a directory's nodes in any order
       const told = /\bls\b/.test(command)
         ? stdout
             .split(/(?<=\n)/)
@@ -156,7 +156,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2's auth, user and role (${
     return said;
   };
 
-  it("ours speaks to a real member as the real one does, and either to ours", async () => {
+  it("both etcdctl programs print the same output against a real member and against ours", async () => {
     const expected = await runScript(real, true);
     expect(await runScript(ours, true)).toEqual(expected);
     expect(await runScript(real, false)).toEqual(expected);

@@ -16,7 +16,7 @@ vi.setConfig({ testTimeout: 180_000 });
 
 const env = { ETCDCTL_API: "2" };
 
-/** @returns what it prints */
+/** @returns its output */
 async function v2(program: "ours" | "real", ...args: string[]): Promise<string> {
   if (program === "real") return (await run(realEtcdctl!, args, { env: { ...process.env, ...env } })).stdout;
   const { code, stdout, stderr } = await runProgram(etcdctl, args, "", env);
@@ -29,7 +29,7 @@ interface Case {
   readonly tool: "ours" | "real";
   readonly starter: "ours" | "real";
   readonly snap: boolean;
-  /** keys of v2 beside those of v3; 3.6 refuses to start where a log of 3.4 has any */
+  /** write v2 keys as well as v3 keys; 3.6 refuses to start if a 3.4 WAL contains any */
   readonly v2Keys: boolean;
 }
 
@@ -46,7 +46,7 @@ for (const source of ["ours", "real"] as const)
           v2Keys: source === "ours" ? starter === "ours" : starter === "real",
         });
 
-/** The real tool of 3.4 keeps the cluster version of a .snap, 3.6, in the copy, and 3.4 stops at it. */
+/** The real 3.4 tool copies the cluster version of a .snap file, 3.6, which 3.4 then refuses to start with. */
 const isRefused = ({ source, tool, starter, snap }: Omit<Case, "v2Keys">): boolean =>
   source === "ours" && tool === "real" && starter === "real" && snap;
 
@@ -95,7 +95,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2 backups (${needsPeers} 3.
         for (const name of ["x", "d/y", "d/z"])
           expect(await v2("real", "--endpoints", member.clientUrl, "get", `/${name}`)).toBe(`of ${name}\n`);
       await member.ctl("put", "after", "backup");
-      // it is a cluster of one that comes up again by itself
+      // it is a single-member cluster that restarts without further flags
       await member.stop("SIGTERM");
       await member.start(`restored=${member.peerUrl}`, "new", ["--enable-v2=true"]);
       await member.ready();
@@ -105,7 +105,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2 backups (${needsPeers} 3.
   );
 
   it.each([true, false])(
-    "what a lone member has acknowledged before it was killed is in the copy (--with-v3=%o)",
+    "the copy has every write that a single member acknowledged before it was killed (--with-v3=%o)",
     async (withV3) => {
       const from = await make();
       await from.startNew([false], ["--enable-v2=true"]);

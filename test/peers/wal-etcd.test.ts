@@ -91,7 +91,7 @@ async function openRepaired(
 }
 
 describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () => {
-  it("under load until kill -9 are read by ours: every acknowledged put, the snapshot, and byte-equal when encoded again", async () => {
+  it("after kill -9 under load, have all acknowledged puts and the snapshot, and re-encode exactly", async () => {
     const etcd = await single(["--snapshot-count", "100"]);
     await putMany(etcd, 400, "value");
     const more = putMany(etcd, 2000, "later").catch(() => undefined);
@@ -128,7 +128,7 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
       snapshot.metadata.index,
     );
 
-    // each record through our encoder gives the same file
+    // re-encoding every record with our encoder reproduces the file
     const name = (await readdir(walDir)).find((each) => each.endsWith(".wal")) as string;
     const file = await nodeDisk.open(join(walDir, name), "read");
     const decoder = new RecordDecoder([file]);
@@ -142,7 +142,7 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
     expect(Buffer.concat(encoder.take()).equals(bytes.subarray(0, decoder.lastOffset))).toBe(true);
   });
 
-  it("are taken over by our writer and then by real etcd again", async () => {
+  it("can be appended to by our writer, and then by real etcd again", async () => {
     const etcd = await single(["--snapshot-count", "100000"]);
     await putMany(etcd, 50, "value");
     await etcd.kill();
@@ -180,7 +180,7 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
   });
 });
 
-describe.skipIf(!hasEtcd34())(`a log that ours wrote from the first byte (${whereFrom})`, () => {
+describe.skipIf(!hasEtcd34())(`a WAL written entirely by our code (${whereFrom})`, () => {
   it("with several segments starts a real etcd: same member, same cluster, same keys", async () => {
     const [client, peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`) as [string, string];
     const nodeID = 0x1234567890abcdefn;

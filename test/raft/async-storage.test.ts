@@ -19,7 +19,7 @@ function append(from: bigint, term: number, prev: readonly [index: number, term:
   return Message.create({ type: MessageType.MsgApp, from, to: S1, term, index: prev[0], logTerm: prev[1], entries });
 }
 
-/** Takes the storage work of all pending Readys. */
+/** Collects the storage messages of all pending Readys. */
 function takeWork(member: Member): Message[] {
   const work: Message[] = [];
   while (member.raw.hasReady()) {
@@ -47,7 +47,7 @@ describe("durability", () => {
     });
     raw.step(append(S2, 1, [0, 0], 1));
     const [write] = raw.ready().messages;
-    // Term and vote are as before: no hard state to write again.
+    // Term and vote are unchanged, so no hard state is written.
     expect(write).toMatchObject({ term: 0, vote: 0n, commit: 0, entries: [{ index: 1 }] });
     expect(write!.responses.map(({ type, to }) => [type, to])).toEqual([
       [MessageType.MsgAppResp, S2],
@@ -55,7 +55,7 @@ describe("durability", () => {
     ]);
   });
 
-  test("a leader commits by others' writes before its own, and applies only what its own storage holds", () => {
+  test("a leader can commit before its own write completes, but applies only entries in its own storage", () => {
     const group = new Group(idsTo(3), ASYNC);
     group.elect(S1);
     group.propose(S1, "x");
@@ -105,7 +105,7 @@ describe("in-flight writes", () => {
     const [second] = takeWork(member);
     raw.step(append(S2, 3, [0, 0], 1, 1));
     const [third] = takeWork(member);
-    // The first write is done. Its entries are those of the log again, but the second write will yet overwrite them.
+    // The first write has completed. Its entries match the log again, but the second write will still overwrite them.
     member.storage.append(first!.entries);
     respond(member, first!);
     expect(raw.status().unstableOffset).toBe(1);

@@ -6,7 +6,7 @@ import type { Case } from "./data-driven.ts";
 
 export class ConfChangeScript {
   private membership: Membership = { configuration: EMPTY_CONFIGURATION, progress: new Map() };
-  /** Goes up with every step, failed ones too, so that newcomers can be told apart. */
+  /** Incremented at every step, including failed ones, so that newly added members can be distinguished. */
   private lastIndex = 0;
 
   /** @returns the membership after the step, or why it was refused */

@@ -43,12 +43,12 @@ for (const { name, module, files, cases, player } of DIRECTORIES) {
       .sort()
       .map((file) => parseCases(`${name}/${file}`, readFileSync(join(directory, file), "utf8")));
 
-    test("are all there", () => {
+    test("has every upstream file and case", () => {
       expect({ files: parsed.length, cases: parsed.flat().length }).toEqual({ files, cases });
     });
 
     for (const steps of parsed) {
-      // State runs through a file, so its cases are played in order, each by its own test.
+      // The cases of a file share state, so they run in order, one test each.
       const played = player();
       for (const step of steps) {
         test(`${step.file}:${step.line} ${step.directive}`, () => {

@@ -31,7 +31,7 @@ describe("a data-driven file", () => {
     ]);
   });
 
-  test("is refused by file and line where it has no output, or one that does not end", () => {
+  test("is rejected with file and line if an output is missing or unterminated", () => {
     expect(() => parseCases("f", "a\nb\n")).toThrow("f:1: no ---- after the directive");
     expect(() => parseCases("f", "\na\n----\n----\nb\n")).toThrow("f:2: output is not closed by a pair of ----");
   });

@@ -12,17 +12,17 @@ export interface Argument {
 
 export interface Case {
   readonly file: string;
-  /** Line of the directive, from 1. */
+  /** The directive's line number, counted from 1. */
   readonly line: number;
   readonly directive: string;
   readonly command: string;
   readonly args: readonly Argument[];
   readonly input: string;
-  /** As it stands in the file, each line ended by a newline. */
+  /** Verbatim from the file, with a newline after each line. */
   readonly expected: string;
 }
 
-/** @throws Error naming file and line where the text is not in the format */
+/** @throws Error with the file and line of a syntax error */
 export function parseCases(file: string, text: string): Case[] {
   const lines = text.split("\n");
   if (lines.at(-1) === "") lines.pop();

@@ -10,7 +10,7 @@ import { Group, idsTo, type GroupConfig } from "./group.ts";
 const [S1, S2, S3] = [1n, 2n, 3n] as const;
 const GUARDED: GroupConfig = { preVote: true, checkQuorum: true };
 
-/** A leader's heartbeats reach everyone, `count` times. */
+/** Delivers `count` rounds of a leader's heartbeats to all members. */
 function heartbeats(group: Group, leader: bigint, count = 1): void {
   for (let done = 0; done < count; done++) {
     group.tick(leader);
@@ -61,8 +61,8 @@ describe("election timeouts", () => {
   });
 });
 
-describe("thesis 4.2.3: a member that is cut off and comes back", () => {
-  test("with pre-vote never raises its term, nor unseats the leader", () => {
+describe("thesis 4.2.3: a partitioned member that rejoins", () => {
+  test("with pre-vote, does not increase its term or disrupt the leader", () => {
     const group = ledByFirst(GUARDED);
     group.isolate(S3);
     group.tick(S3, 200);
@@ -76,7 +76,7 @@ describe("thesis 4.2.3: a member that is cut off and comes back", () => {
     expect([group.leaders(), group.term(S1), group.role(S3)]).toEqual([[S1], 1, "StateFollower"]);
   });
 
-  test("with check-quorum alone, its requests are ignored for the lease until its answer to a heartbeat unseats the leader", () => {
+  test("with check-quorum only, is ignored during the lease until its heartbeat response deposes the leader", () => {
     const group = ledByFirst({ checkQuorum: true });
     group.isolate(S3);
     group.tick(S3, 10);
@@ -92,7 +92,7 @@ describe("thesis 4.2.3: a member that is cut off and comes back", () => {
     expect([group.leaders(), group.term(S1)]).toEqual([[], 3]);
   });
 
-  test("without either it unseats the leader at once", () => {
+  test("with neither, makes the leader step down immediately", () => {
     const group = ledByFirst({});
     group.isolate(S3);
     group.elect(S3);
@@ -101,7 +101,7 @@ describe("thesis 4.2.3: a member that is cut off and comes back", () => {
     expect([group.leaders(), group.term(S1)]).toEqual([[S3], 3]);
   });
 
-  test("a removed member that does not know cannot disrupt (4.2.2)", () => {
+  test("a member that is unaware of its removal cannot disrupt the leader (4.2.2)", () => {
     const group = ledByFirst(GUARDED);
     group.isolate(S3);
     group.raw(S1).proposeConfChange({ type: 1, nodeId: S3, context: undefined, id: 0n });
@@ -167,12 +167,12 @@ describe("check-quorum", () => {
     const group = ledByFirst(GUARDED);
     heartbeats(group, S1, 10);
     group.isolate(S1);
-    // What it heard before counts once more.
+    // Earlier responses still count for one more check.
     group.tick(S1, 20);
     expect(group.raw(S1).basicStatus().softState).toEqual({ lead: NONE, role: "StateFollower" });
   });
 
-  test("one that hears from a quorum stays, with the rest cut off", () => {
+  test("a leader that hears from a quorum stays leader while the other members are partitioned", () => {
     const group = ledByFirst(GUARDED, 5);
     group.isolate(4n);
     group.isolate(5n);
@@ -203,7 +203,7 @@ describe("forgetting a leader", () => {
 });
 
 describe("leadership transfer", () => {
-  test("goes to an up-to-date member at once, lease and pre-vote notwithstanding", () => {
+  test("to an up-to-date member is immediate, and bypasses the leader lease and pre-vote", () => {
     const group = ledByFirst(GUARDED);
     heartbeats(group, S1);
     group.raw(S1).transferLeader(S2);
@@ -231,7 +231,7 @@ describe("leadership transfer", () => {
     expect([group.leaders(), group.node(S3).applied]).toEqual([[S3], ["missed"]]);
   });
 
-  test("is given up after an election timeout, and the leader goes on", () => {
+  test("is aborted after an election timeout, and the leader keeps leading", () => {
     const group = ledByFirst({});
     group.isolate(S3);
     group.raw(S1).transferLeader(S3);
@@ -269,7 +269,7 @@ describe("leadership transfer", () => {
 });
 
 describe("a candidate with a committed configuration change that it has not applied", () => {
-  test("does not campaign until it has", () => {
+  test("does not campaign until it has applied the change", () => {
     const group = ledByFirst({ asyncStorageWrites: true });
     group.raw(S1).proposeConfChange({ type: 3, nodeId: 9n, context: undefined, id: 0n });
     group.settle();
@@ -279,7 +279,7 @@ describe("a candidate with a committed configuration change that it has not appl
       group.handleReady();
       group.deliver();
       for (const member of group.members.values()) {
-        // Everything is written; what is committed stays to be applied.
+        // Complete all writes, but leave the committed entries unapplied.
         while (member.work.some(({ type }) => type === MessageType.MsgStorageAppend)) {
           const kept = member.work.filter(({ type }) => type !== MessageType.MsgStorageAppend);
           const writes = member.work.filter(({ type }) => type === MessageType.MsgStorageAppend);

@@ -23,8 +23,8 @@ function flood(group: Group, count: number, bytes = 10): void {
   group.handleReady();
 }
 
-describe("the window to a follower", () => {
-  test("lets no more messages out than its count; each acknowledgement lets one more", () => {
+describe("a follower's in-flight window", () => {
+  test("limits the number of messages; each acknowledgment frees one slot", () => {
     const group = led(2, { maxInflightMsgs: 4 });
     flood(group, 10);
     expect(appends(group).length).toBe(4);
@@ -40,7 +40,7 @@ describe("the window to a follower", () => {
     expect(group.commit(S2)).toBe(11);
   });
 
-  test("counts payload bytes: the message that reaches the bound still goes", () => {
+  test("counts payload bytes, and still sends the message that reaches the limit", () => {
     const group = led(2, { maxSizePerMsg: 0, maxInflightBytes: 25 });
     flood(group, 10);
     expect(appends(group).length).toBe(3);
@@ -65,7 +65,7 @@ describe("the window to a follower", () => {
     expect(group.commit(S2)).toBe(6);
   });
 
-  test("to one that is being probed is one message, until it answers", () => {
+  test("allows one message to a follower in the probe state, until it responds", () => {
     const group = led(2);
     group.raw(S1).reportUnreachable(S2);
     flood(group, 5);
@@ -78,7 +78,7 @@ describe("the window to a follower", () => {
     for (const outcome of ["acknowledged", "reported", "failed"] as const) {
       const group = led(2);
       const { raw, storage } = group.node(S1);
-      // A learner that is far away: its part is played here.
+      // A remote learner, whose responses the test supplies.
       raw.proposeConfChange({ type: 3, nodeId: 3n, context: undefined, id: 0n });
       group.settle();
       flood(group, 3);
@@ -99,13 +99,13 @@ describe("the window to a follower", () => {
   });
 });
 
-/** What member 3 answers the leader. */
+/** Sends the leader a response from member 3. */
 function answer(group: Group, type: number): Message {
   return Message.create({ type, to: S1, from: 3n, term: group.term(S1) });
 }
 
 describe("message size", () => {
-  test("bounds the entries of one message, but lets one always go", () => {
+  test("limits the entries in a message, but always allows one", () => {
     const size = Entry.size(Entry.create({ term: 1, index: 2, data: Buffer.alloc(10) }));
     for (const [max, counts] of [
       [0, [1, 1, 1, 1, 1]],
@@ -130,7 +130,7 @@ describe("message size", () => {
 });
 
 describe("the quota for uncommitted bytes", () => {
-  test("drops proposals past it until what is pending is applied; one always passes, empty ones too", () => {
+  test("drops proposals above the limit until entries are applied, except the first and empty ones", () => {
     const group = led(3, { maxUncommittedEntriesSize: 20 });
     group.raw(S1).propose(Buffer.alloc(100));
     expect(() => group.raw(S1).propose(Buffer.alloc(1))).toThrow("raft proposal dropped");
@@ -159,7 +159,7 @@ describe("the quota for uncommitted bytes", () => {
     expect(group.raw(S2).status().uncommittedSize).toBe(0);
   });
 
-  test("takes a batch as a whole or not at all", () => {
+  test("accepts or drops a batch as a whole", () => {
     const group = led(1, { maxUncommittedEntriesSize: 20 });
     const batch = [1, 2, 3].map((byte) => Entry.create({ data: Buffer.alloc(10, byte) }));
     group.raw(S1).propose(Buffer.alloc(1));
@@ -172,8 +172,8 @@ describe("the quota for uncommitted bytes", () => {
   });
 });
 
-describe("pages of committed entries", () => {
-  test("hold no more encoded bytes than allowed and come one after the other", () => {
+describe("pagination of committed entries", () => {
+  test("limits the encoded size of each page, and delivers pages in order", () => {
     const size = Entry.size(Entry.create({ term: 1, index: 2, data: Buffer.alloc(10) }));
     const group = led(1, { maxCommittedSizePerReady: 2 * size });
     const { raw, storage } = group.node(S1);
@@ -188,7 +188,7 @@ describe("pages of committed entries", () => {
     expect(pages).toEqual([2, 2, 1]);
   });
 
-  test("wait for the applier when storage work is asynchronous", () => {
+  test("waits for the apply thread with asynchronous storage writes", () => {
     const size = Entry.size(Entry.create({ term: 1, index: 2, data: Buffer.alloc(10) }));
     const group = led(1, { maxCommittedSizePerReady: 2 * size, asyncStorageWrites: true });
     const member = group.node(S1);

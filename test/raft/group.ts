@@ -34,12 +34,12 @@ export interface Member {
   /** Payloads applied, in order; configuration changes as their context. */
   readonly applied: string[];
   readonly readStates: ReadState[];
-  /** Handed out and not yet written or applied (asynchronous storage writes). */
+  /** Storage messages that are not yet written or applied (asynchronous storage writes). */
   readonly work: Message[];
   crashed: boolean;
 }
 
-/** A log by its terms from index 1; what else a member had on disk. */
+/** A member's durable state. The log is given as the terms of its entries, from index 1. */
 export interface Disk {
   readonly terms?: readonly number[];
   readonly hardState?: HardState;
@@ -47,15 +47,19 @@ export interface Disk {
 
 export class Group {
   readonly members = new Map<bigint, Member>();
-  /** Under way, in order of sending. */
+  /** Messages in flight, in send order. */
   readonly network: Message[] = [];
   /** Drops messages as they are sent. */
   loses: (message: Message) => boolean = () => false;
-  /** While false, storage threads do not work by themselves. */
+  /** While false, the storage threads do not run automatically. */
   writes = true;
   private readonly cuts = new Set<string>();
 
-  /** @param ids voters @param config of every member @param disks what members start with */
+  /**
+   * @param ids the voters
+   * @param config the configuration of every member
+   * @param disks the members' initial durable state
+   */
   constructor(
     readonly ids: readonly bigint[],
     private readonly config: GroupConfig = {},
@@ -65,7 +69,7 @@ export class Group {
   }
 
   /**
-   * A member that knows of the first ones, as all do before their first entry; with an empty log unless told otherwise.
+   * Adds a member with the initial membership, as every member has before its first entry. Its log is empty by default.
    */
   add(id: bigint, disk: Disk = {}): Member {
     const confState = ConfState.create({ voters: [...this.ids] });
@@ -133,7 +137,7 @@ export class Group {
     this.cuts.clear();
   }
 
-  /** The process dies; only what is in storage survives. Messages from and to it are lost. */
+  /** Crashes a member: only its storage survives, and messages from and to it are lost. */
   crash(id: bigint): void {
     this.node(id).crashed = true;
     this.node(id).work.length = 0;
@@ -141,7 +145,7 @@ export class Group {
     this.network.splice(0, this.network.length, ...rest);
   }
 
-  /** Starts it again from its storage. What is applied starts over too. */
+  /** Restarts a member from its storage. Its state machine is reset too. */
   restart(id: bigint): void {
     const member = this.node(id);
     member.raw = this.start(id, member.storage);
@@ -149,7 +153,7 @@ export class Group {
     member.crashed = false;
   }
 
-  /** Handles all Readys, putting what is sent on the network. @returns whether there was any */
+  /** Handles all Readys, and puts their messages on the network. @returns whether there were any */
   handleReady(): boolean {
     let busy = false;
     for (const member of this.members.values()) {
@@ -161,7 +165,7 @@ export class Group {
     return busy;
   }
 
-  /** Delivers what is on the network now, or what of it `wanted` picks. @returns how many messages */
+  /** Delivers the messages in flight that `wanted` selects, or all of them. @returns their number */
   deliver(wanted: (message: Message) => boolean = () => true): number {
     const taken = this.network.filter(wanted);
     const rest = this.network.filter((message) => !wanted(message));
@@ -170,7 +174,7 @@ export class Group {
     return taken.length;
   }
 
-  /** Until nothing moves any more. */
+  /** Runs until no Readys or messages remain. */
   settle(): void {
     for (let round = 0; round < 1000; round++) {
       const busy = this.handleReady();
@@ -179,13 +183,13 @@ export class Group {
     throw new Error("the group does not settle");
   }
 
-  /** Elects `id`, whatever it takes short of chance. */
+  /** Elects `id` deterministically. */
   elect(id: bigint): void {
     this.raw(id).campaign();
     this.settle();
   }
 
-  /** Writes or applies the next piece of work of a member with asynchronous storage writes. */
+  /** Processes the next append or apply message of a member with asynchronous storage writes. */
   workOff(member: Member): void {
     const work = member.work.shift();
     if (work === undefined) return;
@@ -267,7 +271,8 @@ export class Group {
     try {
       member.raw.step(message);
     } catch (error) {
-      // A proposal that finds no leader, an answer from someone removed: the driver's business, not the network's.
+      // A proposal without a leader, or a response from a removed member, is an error for the caller, not for the
+      // network.
       if (!(error instanceof RaftError)) throw error;
     }
   }

@@ -23,7 +23,7 @@ import {
 import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import type { InteractionOutput } from "./interaction-output.ts";
 
-/** Asked for a snapshot, it gives the state as applied so far, not one made earlier. */
+/** Returns a snapshot of the currently applied state, rather than one that was created earlier. */
 class InteractionStorage extends MemoryStorage {
   readonly history: Snapshot[];
   constructor(first: Snapshot) {
@@ -41,7 +41,7 @@ export class InteractionNode {
   readonly appendWork: Message[] = [];
   readonly applyWork: Message[] = [];
 
-  /** @param start the state to begin with; index 0 for none */
+  /** @param start the initial state; index 0 for none */
   constructor(
     readonly config: Omit<RaftConfig, "storage" | "random" | "logger">,
     start: Snapshot,
@@ -49,7 +49,7 @@ export class InteractionNode {
   ) {
     this.storage = new InteractionStorage(start);
     if (!isEmptySnapshot(start)) this.storage.applySnapshot(start);
-    // Files never rely on chance: they campaign, or set the timeout.
+    // The test files never rely on randomness: they campaign explicitly, or set the timeout.
     this.raw = new RawNode({ ...config, storage: this.storage, logger: output, random: () => 0 });
   }
 
@@ -72,7 +72,7 @@ export class InteractionNode {
     return sent;
   }
 
-  /** Works off one write. @returns its responses */
+  /** Processes one append message. @returns its responses */
   processAppend(): Message[] {
     return this.process(this.appendWork, "no append work to perform", (work) => {
       const { term, vote, commit } = work;
@@ -81,7 +81,7 @@ export class InteractionNode {
     });
   }
 
-  /** Works off one batch of committed entries. @returns its responses */
+  /** Applies one batch of committed entries. @returns its responses */
   processApply(): Message[] {
     return this.process(this.applyWork, "no apply work to perform", (work) => this.apply(work.entries));
   }

@@ -34,12 +34,12 @@ interface Recipient {
 export class InteractionGroup {
   readonly output = new InteractionOutput();
   readonly nodes: InteractionNode[] = [];
-  /** Under way between nodes, in the order sent. */
+  /** Messages in flight between nodes, in send order. */
   readonly network: Message[] = [];
 
   /**
-   * @returns what the step prints, as the file should have it
-   * @throws InvariantError which no file expects
+   * @returns the step's output, in the file's format
+   * @throws InvariantError, which no file expects
    */
   run(step: Case): string {
     this.output.take();
@@ -94,7 +94,7 @@ export class InteractionGroup {
     for (const message of messages) this.network.push(message);
   }
 
-  /** Ready, delivery and storage threads, round by round, until a round finds nothing to do. */
+  /** Runs Readys, message delivery and storage threads in rounds, until a round has no work. */
   stabilize(nodes: readonly InteractionNode[]): void {
     const { output } = this;
     let busy = true;
@@ -140,7 +140,7 @@ export class InteractionGroup {
   }
 }
 
-/** Messages to and from storage threads, and to oneself, are never lost. */
+/** Messages to and from storage threads, and from a node to itself, are never dropped. */
 function isFor(message: Message, id: bigint, type: number | undefined, drop: boolean): boolean {
   if (message.to !== id || (type !== undefined && message.type !== type)) return false;
   return !drop || (message.from !== message.to && !isStorageThread(message.from) && !isStorageThread(message.to));
@@ -158,7 +158,7 @@ function valueOf(step: Case, key: string): string | undefined {
   return step.args.find((arg) => arg.key === key)?.values[0];
 }
 
-/** A command that takes nodes: several get a header each and are indented. */
+/** Runs a command on the given nodes. With several nodes, each one's output gets a header and is indented. */
 function forEachNode(header: string, work: (group: InteractionGroup, node: InteractionNode) => void): Handler {
   return (group, step) => {
     const ids = bareWords(step).map(Number);

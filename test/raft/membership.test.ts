@@ -27,7 +27,7 @@ function configurationOf(group: Group, id: bigint = S1): string {
 }
 
 describe("adding and removing one member", () => {
-  test("a newcomer with an empty log is caught up and counts for the quorum", () => {
+  test("a new member with an empty log catches up and counts toward the quorum", () => {
     const group = led(1);
     group.propose(S1, "before");
     group.settle();
@@ -83,7 +83,7 @@ describe("adding and removing one member", () => {
     expect(group.raw(S2).status().pendingConfIndex).toBe(2);
   });
 
-  test("a member that is updated, and one with id 0, change nothing", () => {
+  test("updating a member, or a change with ID 0, has no effect", () => {
     const group = led(2);
     group.raw(S1).proposeConfChange(changeOf("u2"));
     group.settle();
@@ -119,7 +119,7 @@ describe("learners", () => {
     expect([group.leaders(), configurationOf(group, S3)]).toEqual([[S3], "voters=(1 2 3)"]);
   });
 
-  test("vote when asked: they may have been promoted without knowing", () => {
+  test("vote when requested, because they may be unaware of their promotion", () => {
     const group = led(3);
     group.add(S4);
     group.raw(S1).proposeConfChange(changeOf("l4"));
@@ -136,7 +136,7 @@ describe("learners", () => {
 });
 
 describe("joint configurations", () => {
-  test("several changes go through one and are left automatically", () => {
+  test("are entered for multiple changes, and left automatically", () => {
     const group = led(3);
     for (const id of [S4, 5n]) group.add(id);
     group.raw(S1).proposeConfChange(changeOf("v4 v5 r2 r3"));
@@ -176,7 +176,7 @@ describe("joint configurations", () => {
     expect(configurationOf(group)).toBe("voters=(1 4 5)");
   });
 
-  test("are left by the next leader when the one who entered dies", () => {
+  test("are left by the next leader if the leader that entered them crashes", () => {
     const group = led(3);
     group.raw(S1).proposeConfChange(changeOf("v4 l3"));
     group.loses = ({ entries }) => entries.some(({ type, data }) => type === 2 && data === undefined);
@@ -217,7 +217,7 @@ describe("joint configurations", () => {
 
 describe("a leader that removes itself", () => {
   test.each([false, true])(
-    "(step down on removal: %s) sees the change committed and takes no more proposals",
+    "(step down on removal: %s) commits the change and accepts no more proposals",
     (stepDownOnRemoval) => {
       const group = led(3, { stepDownOnRemoval });
       group.raw(S1).proposeConfChange(changeOf("r1"));

@@ -19,7 +19,7 @@ for (const asyncStorageWrites of [false, true]) {
   const storage = asyncStorageWrites ? "asynchronous" : "synchronous";
 
   describe(`with ${storage} storage writes`, () => {
-    describe("figure 7: a leader of term 8 finds a follower's log", () => {
+    describe("figure 7: a leader of term 8 repairs its followers' logs", () => {
       const LEADER = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
       const FOLLOWERS = {
         a: [1, 1, 1, 4, 4, 5, 5, 6, 6],
@@ -30,7 +30,7 @@ for (const asyncStorageWrites of [false, true]) {
         f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
       };
 
-      test("in all six forms at once, and makes each equal to its own", () => {
+      test("with all six logs at once", () => {
         const logs = Object.fromEntries([LEADER, ...Object.values(FOLLOWERS)].map((terms, at) => [at + 1, terms]));
         const group = new Group(idsTo(7), { asyncStorageWrites }, disks(7, logs));
         group.elect(S1);
@@ -38,7 +38,7 @@ for (const asyncStorageWrites of [false, true]) {
         for (const id of group.ids) expect(group.terms(id)).toEqual([...LEADER, 8]);
       });
 
-      test.each(Object.entries(FOLLOWERS))("in form (%s), alone against it", (_form, terms) => {
+      test.each(Object.entries(FOLLOWERS))("with log (%s) alone", (_form, terms) => {
         const group = new Group(idsTo(3), { asyncStorageWrites }, disks(7, { 1: LEADER, 2: terms, 3: [] }));
         group.elect(S1);
         expect(group.terms(S2)).toEqual([...LEADER, 8]);
@@ -48,8 +48,8 @@ for (const asyncStorageWrites of [false, true]) {
 
     describe("figure 8: an entry of an earlier term on a majority", () => {
       /**
-       * Up to (c): S1, back as leader of term 4, has brought its entry of term 2 to S3, but nothing of term 4 to
-       * anyone.
+       * Runs up to (c): S1, leader again in term 4, has replicated its term 2 entry to S3, but no term 4 entry to any
+       * member.
        */
       function untilC(): Group {
         const group = new Group(
@@ -62,16 +62,16 @@ for (const asyncStorageWrites of [false, true]) {
         group.loses = ({ type, to }) => type === MessageType.MsgApp && to !== S2;
         group.settle();
         expect([group.terms(S1), group.terms(S2), group.commit(S1)]).toEqual([[1, 2], [1, 2], 0]);
-        // (b) S1 crashes; S5 is elected for term 3 by S3 and S4 and takes another entry, which reaches nobody.
+        // (b) S1 crashes; S3 and S4 elect S5 for term 3, and S5 appends a different entry that it does not replicate.
         group.crash(S1);
         group.raw(S5).campaign();
         group.loses = ({ type }) => type === MessageType.MsgApp;
         group.settle();
         expect([group.leaders(), group.terms(S5), group.terms(S3)]).toEqual([[S5], [1, 3], [1]]);
-        // (c) S5 crashes; S1 comes back, is elected for term 4 and sends on its entry of term 2.
+        // (c) S5 crashes; S1 restarts, is elected for term 4 and continues to replicate its term 2 entry.
         group.crash(S5);
         group.restart(S1);
-        // Its first probe of S3 carries term 4 and is refused; what matters is what S3 takes.
+        // Its first probe of S3 has a term 4 entry and is rejected; only the entries that S3 accepts matter.
         group.loses = ({ type, entries, to }) =>
           type === MessageType.MsgApp &&
           (to === S4 || (entries.some(({ term }) => term === 4) && !(to === S3 && group.terms(S3).length < 2)));
@@ -82,7 +82,7 @@ for (const asyncStorageWrites of [false, true]) {
         return group;
       }
 
-      test("(c) is not committed by counting", () => {
+      test("(c) is not committed by counting replicas", () => {
         const group = untilC();
         group.tick(S1);
         group.settle();
@@ -148,7 +148,7 @@ for (const asyncStorageWrites of [false, true]) {
         expect(group.leaders()).toEqual([S1]);
       });
 
-      test("a candidate that hears of a leader of its term follows it", () => {
+      test("a candidate becomes a follower on a message from a leader of its term", () => {
         const group = new Group(idsTo(3), { asyncStorageWrites });
         group.isolate(S3);
         group.elect(S1);
@@ -160,7 +160,7 @@ for (const asyncStorageWrites of [false, true]) {
         expect([group.role(S3), group.term(S3), group.terms(S3)]).toEqual(["StateFollower", 1, [1]]);
       });
 
-      test("a leader that hears of a later term steps down", () => {
+      test("a leader steps down when it sees a higher term", () => {
         const group = new Group(idsTo(3), { asyncStorageWrites });
         group.elect(S1);
         group.isolate(S1);
@@ -174,14 +174,14 @@ for (const asyncStorageWrites of [false, true]) {
       });
     });
 
-    describe("5.4.1: who may be elected", () => {
+    describe("5.4.1: the election restriction", () => {
       test.each([
         { candidate: [1, 1], voter: [1], wins: true, why: "a longer log of the same term" },
         { candidate: [1], voter: [1, 1], wins: false, why: "a shorter log of the same term" },
         { candidate: [2], voter: [1, 1, 1], wins: true, why: "a shorter log of a later term" },
         { candidate: [1, 1, 1], voter: [2], wins: false, why: "a longer log of an earlier term" },
         { candidate: [1, 2], voter: [1, 2], wins: true, why: "an equal log" },
-      ])("one with $why: $wins", ({ candidate, voter, wins }) => {
+      ])("a candidate with $why: $wins", ({ candidate, voter, wins }) => {
         for (const preVote of [false, true]) {
           const group = new Group(idsTo(2), { asyncStorageWrites, preVote }, disks(3, { 1: candidate, 2: voter }));
           group.elect(S1);
@@ -190,7 +190,7 @@ for (const asyncStorageWrites of [false, true]) {
       });
     });
 
-    test("5.4.3: every later leader has every committed entry, whoever is elected after whatever crash", () => {
+    test("5.4.3: every later leader has every committed entry, after any crash and election", () => {
       const group = new Group(idsTo(5), { asyncStorageWrites });
       const acknowledged: string[] = [];
       for (let round = 0; round < 12; round++) {
@@ -201,7 +201,7 @@ for (const asyncStorageWrites of [false, true]) {
         const [dead, alone, ...able] = group.ids.map((_, at) => BigInt(((round * 2 + at * 3) % 5) + 1));
         group.crash(dead!);
         group.isolate(alone!);
-        // Who was away longest may lack an entry and lose; somebody able can always win.
+        // The member that was down longest may lack an entry and lose, but some eligible member can always win.
         for (const id of [...able, ...able])
           if (!group.leaders().some((leader) => able.includes(leader))) group.elect(id);
         for (const leader of group.leaders()) {
@@ -224,7 +224,7 @@ for (const asyncStorageWrites of [false, true]) {
       for (const id of group.ids) expect(group.node(id).applied).toEqual(longest);
     });
 
-    test("6: a member that rejoins with a later term unseats a leader once, and the group goes on", () => {
+    test("6: a member that rejoins with a higher term forces one election, and the group continues", () => {
       const group = new Group(idsTo(3), { asyncStorageWrites });
       group.elect(S1);
       group.isolate(S3);

@@ -42,7 +42,7 @@ export function runQuorumStep(step: Case): string {
     compare(jointCommittedIndex({ voters: pair.voters, outgoing: pair.voters }, acked), "via self-joint quorum");
     for (const id of first) {
       const own = acked(id) ?? 0;
-      // Who is behind the committed index anyway may fall back further without changing it.
+      // A member that is already behind the committed index can fall further behind without changing it.
       if (own === 0 || own >= result) continue;
       for (const lower of [own - 1, 0]) {
         compare(

@@ -20,7 +20,7 @@ function randomFrom(seed: number): (n: number) => number {
 
 class Walk {
   readonly group: Group;
-  /** What anybody ever committed, by index, with the payload. */
+  /** Every entry that any member has committed, by index, with its payload. */
   private readonly committed = new Map<number, string>();
   private readonly leaderOf = new Map<number, bigint>();
   private readonly trace: string[] = [];
@@ -41,7 +41,7 @@ class Walk {
     return this.trace.join("\n");
   }
 
-  /** Everything works again: one leader, one log, everything applied. */
+  /** Heals all faults, and checks for one leader, identical logs, and all entries applied. */
   recover(): void {
     const { group } = this;
     group.heal();
@@ -80,7 +80,7 @@ class Walk {
       group.loses = () => seen++ % 4 === lost;
     } else if (choice < 94) {
       const again = group.network[random(group.network.length || 1)];
-      // Responses of the own storage never come twice.
+      // Responses from a member's own storage are never duplicated.
       if (again !== undefined && again.from !== again.to && again.from < 100n) group.network.push(again);
     } else if (choice < 96) group.cut(member.id, BigInt(random(5)) + 1n);
     else if (choice < 98) group.heal();
@@ -106,13 +106,14 @@ class Walk {
     for (const { id, raw, storage, crashed } of this.group.members.values()) {
       if (crashed) continue;
       const { hardState, softState, applied } = raw.basicStatus();
-      // Election safety: one leader a term.
+      // Election safety: at most one leader per term.
       if (softState.role === "StateLeader") {
         const known = this.leaderOf.get(hardState.term) ?? id;
         if (known !== id) throw new Error(`term ${hardState.term} has leaders ${known} and ${id}`);
         this.leaderOf.set(hardState.term, id);
       }
-      // State machine safety, and with it log matching and leader completeness: one entry an index for good.
+      // State machine safety, and with it log matching and leader completeness: the committed entry at an index never
+      // changes.
       const last = Math.min(applied, storage.lastIndex());
       if (last < storage.firstIndex()) continue;
       for (const entry of storage.entries(storage.firstIndex(), last + 1, Infinity)) {

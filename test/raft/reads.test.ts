@@ -67,7 +67,7 @@ describe("a quorum-confirmed read", () => {
     expect(answers(group, S1)).toEqual(["early@1"]);
   });
 
-  test("needs nobody else in a group of one", () => {
+  test("needs no messages in a single-member group", () => {
     const group = led(1);
     group.raw(S1).readIndex(Buffer.from("alone"));
     group.settle();
@@ -82,7 +82,7 @@ describe("a quorum-confirmed read", () => {
   });
 });
 
-describe("a read by lease", () => {
+describe("a lease-based read", () => {
   const LEASED: GroupConfig = { readOnly: "lease-based", checkQuorum: true };
 
   test("is answered at once, without a message", () => {
@@ -96,7 +96,7 @@ describe("a read by lease", () => {
     expect(answers(group, S3)).toEqual(["far@1"]);
   });
 
-  test("needs check-quorum, which keeps the lease", () => {
+  test("requires check-quorum, which maintains the lease", () => {
     expect(() => new Group(idsTo(1), { readOnly: "lease-based" })).toThrow(
       "CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased",
     );

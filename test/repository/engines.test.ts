@@ -14,17 +14,17 @@ const FETCH_ELECTRON = ["@electron-internal/extract-zip", "@electron/get"];
 const KNOWN = [
   "electron",
   ...FETCH_ELECTRON,
-  // never run: nothing native is packed
+  // never run, because no native modules are packaged
   "@electron/rebuild",
   "node-abi",
-  // of knip, which every `npm test` runs
+  // a dependency of knip, which every `npm test` runs
   "strip-json-comments",
 ];
 
 const lowestMajor = (range: string): number =>
   Math.min(...range.split("||").map((one) => Number(/\d+/.exec(one)?.[0] ?? 0)));
 
-it("only known packages ask for a later Node than the project does", () => {
+it("only known packages require a later Node than the project does", () => {
   const { packages } = JSON.parse(readFileSync("package-lock.json", "utf8")) as Lock;
   const ours = lowestMajor(packages[""]!.engines!.node!);
   const later = Object.entries(packages).filter(([, { engines }]) => lowestMajor(engines?.node ?? "*") > ours);

@@ -40,7 +40,9 @@ const tool = async (name: string): Promise<unknown> =>
 const { launcherText, CACHE_HEAD_BYTES } = (await tool("launcher.mjs")) as Launchers;
 const { bundleScript } = (await tool("bundle.mjs")) as Bundles;
 
-/** The form in which the build writes a program: the function that node's own loader would make of a module. */
+/**
+ * The format in which the build writes a program: the wrapper function that Node's loader would put around a module.
+ */
 const script = (body: string): string => `(function(exports,require,module,__filename,__dirname){${body}\n})`;
 const says = (word: string): string =>
   script(`const say=()=>"${word}";process.stdout.write(say()+process.argv.slice(2).join(" "));`);
@@ -77,7 +79,8 @@ function make(source: string, options: { server?: boolean; frugal?: boolean; par
 }
 
 /**
- * The source of `p`, changed to another of the same length, with the cache's checksum of it put right: V8 cannot tell.
+ * Replaces the source of `p` with another of the same length, and updates the cache's checksum so that V8 cannot detect
+ * it.
  */
 function swapSource(source: string, path = cache()): void {
   expect(source.length).toBe(readFileSync(join(folder, "lib/p.js")).length);
@@ -97,15 +100,15 @@ afterEach(() => {
 });
 
 describe("a program's code cache", () => {
-  test("is used where it fits", () => {
+  test("is used if it matches the source", () => {
     make(says("one"));
     expect(run()).toBe("one");
-    // only code that came from the cache can still say what the source no longer says
+    // only cached code can still print the text that the source no longer contains
     swapSource(says("two"));
     expect(run()).toBe("one");
   });
 
-  test("is used with parts of their own", () => {
+  test("is also used for separately loaded parts", () => {
     make(script('process.stdout.write(require("part").word+require("part").times);'), { parts: ["part"] });
     write(
       "lib/part.js",
@@ -116,20 +119,20 @@ describe("a program's code cache", () => {
     expect(run()).toBe("x1");
   });
 
-  test("of another source is ignored, though it has the same length", () => {
+  test("is ignored if it belongs to a different source of the same length", () => {
     make(says("one"));
     writeFileSync(join(folder, "lib/p.js"), says("two"));
     expect(run()).toBe("two");
   });
 
-  test("of another build of node is ignored, though V8 would take it", () => {
+  test("is ignored if it comes from a different Node build, even if V8 would accept it", () => {
     make(says("one"));
     swapSource(says("two"));
     write("other-node.cjs", "process.execPath = __filename;");
     expect(run(undefined, { nodeArgs: ["--require", join(folder, "other-node.cjs")] })).toBe("two");
   });
 
-  test("that is damaged anywhere is ignored", () => {
+  test("is ignored if any part is corrupt", () => {
     make(says("one"));
     const whole = readFileSync(cache());
     const step = Math.max(1, Math.floor(whole.length / 4));
@@ -145,7 +148,7 @@ describe("a program's code cache", () => {
     }
   });
 
-  test("with right checksums that is no cache of V8's, or of another V8, is ignored", () => {
+  test("is ignored if its checksums match but it is not a cache from this V8", () => {
     make(says("one"));
     const whole = readFileSync(cache());
     const withData = (data: Buffer): void => {
@@ -154,7 +157,7 @@ describe("a program's code cache", () => {
       writeFileSync(cache(), Buffer.concat([head, data]));
     };
     const data = whole.subarray(CACHE_HEAD_BYTES);
-    // V8's head: magic number, hash of its version, of the source, of the flags
+    // V8's header: magic number, and hashes of the version, the source and the flags
     for (const field of [0, 4, 8, 12]) {
       const foreign = Buffer.from(data);
       foreign.writeUInt32LE((foreign.readUInt32LE(field) ^ 1) >>> 0, field);
@@ -167,7 +170,7 @@ describe("a program's code cache", () => {
     expect(run()).toBe("one");
   });
 
-  test("may be absent, a folder, or made under other flags than node is started with", () => {
+  test("may be missing, be a directory, or have been created with different Node flags", () => {
     make(says("one"));
     expect(run(undefined, { nodeArgs: ["--no-opt", "--max-lazy"] })).toBe("one");
     rmSync(cache());
@@ -243,7 +246,7 @@ describe.skipIf(!built.every((name) => existsSync(join(lib, `${name}.cache`))))(
 );
 
 describe("a program", () => {
-  test("runs through a symlink, from any folder, out of folders that cannot be written, and leaves nothing there", () => {
+  test("runs through a symlink, from any directory and from a read-only installation, and writes nothing", () => {
     make(says("one "));
     const link = join(folder, "link");
     symlinkSync(join(folder, "bin", "p"), link);
@@ -254,7 +257,7 @@ describe("a program", () => {
     expect(readFileSync(cache()).equals(before)).toBe(true);
   });
 
-  test.skipIf(process.platform === "win32")("that is a server has one arena of the C library, as in a lab", () => {
+  test.skipIf(process.platform === "win32")("uses a single malloc arena if it is a server, as in a lab", () => {
     make(script("process.stdout.write(String(process.env.MALLOC_ARENA_MAX))"), { server: true });
     const env = { PATH: dirname(process.execPath) };
     expect(spawnSync(join(folder, "bin", "p"), { encoding: "utf8", env }).stdout).toBe("1");
@@ -270,7 +273,7 @@ describe("a program", () => {
     expect(nodeFlagsOf(program)).toEqual(flags);
   });
 
-  test("does not keep a signal from a program that is still being loaded", () => {
+  test("does not swallow a signal that arrives while it is loading", () => {
     write(
       "lib/p.js",
       script(
@@ -305,8 +308,8 @@ describe("strict mode", () => {
   });
 });
 
-describe("modules that a start does not need", () => {
-  test("are loaded when something of theirs is first used", async () => {
+describe("lazily loaded modules", () => {
+  test("are loaded when one of their exports is first used", async () => {
     const contents = `import { Worker } from "node:worker_threads"; import * as dgram from "node:dgram"; import { join } from "node:path";
       const has = (name) => process.moduleLoadList.includes("NativeModule " + name);
       const before = [has("worker_threads"), has("dgram")];

@@ -51,7 +51,7 @@ const blocks: Readonly<Record<string, () => string>> = {
     ),
 };
 
-it.each(["commands", "compatibility", "drills"])("docs/%s.md says what programs say", async (name) => {
+it.each(["commands", "compatibility", "drills"])("docs/%s.md matches the programs' output", async (name) => {
   const path = join(root, "docs", `${name}.md`);
   const page = readFileSync(path, "utf8");
   const made = page.replace(

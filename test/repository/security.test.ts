@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 
 const root = join(import.meta.dirname, "../..");
 
-it("every claim about security has the test that it names", () => {
+it("every security claim cites an existing test", () => {
   const page = readFileSync(join(root, "docs/security.md"), "utf8");
   const rows = page
     .split("\n")

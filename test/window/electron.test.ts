@@ -80,7 +80,7 @@ describe.skipIf(electronPath === undefined)(
       );
     };
 
-    test("opens isolated and shows a led cluster, with the settings that a browser has stored, and stores its own there", async () => {
+    test("opens with context isolation, shows a cluster with a leader, and shares the browser's settings", async () => {
       const settings = join(folder, "copy/data/quorum-lab/window.json");
       mkdirSync(dirname(settings), { recursive: true });
       writeFileSync(settings, JSON.stringify({ version: 1, theme: "dark", view: "log" }));

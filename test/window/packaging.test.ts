@@ -13,7 +13,7 @@ interface BuilderConfig {
 describe("the packaged app", () => {
   const config = parse(readFileSync(resolve("electron-builder.yml"), "utf8")) as BuilderConfig;
 
-  test("nothing of node_modules, and so none of just-bash's optional runtimes, is packed", () => {
+  test("does not package node_modules, including just-bash's optional runtimes", () => {
     expect(config.files).toContain("!node_modules/**");
   });
 
@@ -26,7 +26,7 @@ describe("the packaged app", () => {
     expect(page).toContain(`macOS ${Number.parseInt(config.mac.minimumSystemVersion, 10)} or later`);
   });
 
-  test("the entry that Electron starts is the one that the build makes", () => {
+  test("the build produces Electron's entry point", () => {
     const { main } = JSON.parse(readFileSync(resolve("package.json"), "utf8")) as { main: string };
     expect(main).toBe("dist/electron/main.mjs");
   });
@@ -64,7 +64,7 @@ describe("the app's options", () => {
     ["open a.qrec", ["a.qrec"]],
     ["start --open a.qrec", ["a.qrec"]],
     ["--disable-gpu file:///tmp/a%20b.db", ["/tmp/a b.db"]],
-  ])("%s names files", (line, files) => {
+  ])("%s is parsed as file arguments", (line, files) => {
     expect(readOptions(["app", ...line.split(" ")], 1).files).toEqual(files);
   });
 });
@@ -96,7 +96,7 @@ describe("a command line of the installed app", () => {
     expect(meant(line)).toEqual({ name: "quorum-lab", args: line.split(" ") });
   });
 
-  test("may name one of etcd's programs, also behind what an AppImage adds", () => {
+  test("may name an etcd program, even after the arguments that an AppImage adds", () => {
     expect(meant("--no-sandbox etcdctl get a")).toEqual({ name: "etcdctl", args: ["get", "a"] });
   });
 });

@@ -29,7 +29,7 @@ function makeArchive(app, file, fast) {
   ]);
 }
 
-/** Made with the system's tools. For the others electron-builder fetches its own. */
+/** Built with the system's tools. For the other formats, electron-builder downloads its own. */
 const OWN = { deb: makeDeb, "tar.gz": makeArchive };
 
 const { values, positionals } = parseArgs({

@@ -10,7 +10,7 @@ import { isPrimitive, readPackage } from "./read-package.mjs";
 
 /** For a new Kubernetes release, move this version to the end of EARLIER. v0.N belongs to Kubernetes 1.N. */
 const NEWEST = "v0.38.0";
-/** For what has since been removed. Kubernetes 1.17 was the first with etcd 3.4. */
+/** Earlier releases, for types and fields that have since been removed. Kubernetes 1.17 was the first with etcd 3.4. */
 const EARLIER = `v0.17.5 v0.20.6 v0.21.1 v0.22.5 v0.23.16 v0.24.3 v0.25.9 v0.26.9 v0.27.4 v0.28.15 v0.29.15 v0.30.14
   v0.31.14 v0.32.13 v0.33.13 v0.34.13 v0.35.12 v0.36.8 v0.37.4`.split(/\s+/);
 

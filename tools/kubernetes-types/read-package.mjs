@@ -30,7 +30,7 @@ const SPECIALS = {
 /** @param {string} type without `[]` and `map[]` */
 export const isPrimitive = (type) => SCALARS.has(type) || Object.values(SPECIALS).includes(type);
 
-/** Of meta/v1, with their own JSON form. No object has them; if one ever does, the generator fails. */
+/** meta/v1 types with their own JSON form. No object has them; if one ever does, the generator fails. */
 const UNSUPPORTED = new Set(["Duration", "GroupVersion"]);
 
 /** @param {string} source @returns {Map<string, { label: string, type: string, name: string, no: number }[]>} */

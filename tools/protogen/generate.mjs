@@ -1,6 +1,6 @@
 /**
  * Generates core/base/proto/gen/*.ts from core/base/proto/schema/*.proto: `npm run generate`; `--check` only compares.
- * One emitter for all messages. The bytes are those of gogo's Go code: fields in ascending order, proto3 scalars
+ * One emitter handles all messages. The encoding matches gogo/protobuf's: fields in ascending order, proto3 scalars
  * left out at zero, proto2 `required` ones always written.
  */
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
@@ -45,7 +45,7 @@ for (const file of files) {
 
 whole.resolveAll();
 
-/** All types of a file by the name under which the schema may use them. */
+/** All types of a file, by the name that the schema uses for them. */
 function declared(file) {
   const types = new Map();
   const visit = (thing, path) => {
@@ -186,7 +186,7 @@ function emitMessage(file, type, scope, proto2) {
     );
   }
   const zeros = fields.map((f) => `${f.key}: ${zero(f, file)}`).join(", ");
-  // spreading nothing costs as much as the object itself, and each message that is read begins so
+  // an empty spread costs as much as creating the object, and every decoded message is created this way
   lines.push(
     "  ],",
     `  create: (init) => (${fields.length === 0 ? "{ ...init }" : `init === undefined ? { ${zeros} } : { ${zeros}, ...init }`}),`,

@@ -21,7 +21,7 @@ const CHANGING: ReadonlySet<string> = new Set([
 ]);
 /** Fields that are never indexed, even by intermediaries (7.1.3). */
 const SECRET: ReadonlySet<string> = new Set(["authorization", "cookie", "set-cookie", "token"]);
-/** A longer value would push everything else out of the table. */
+/** A longer value would evict all other entries from the table. */
 const TABLED_VALUE_BYTES_MAX = 512;
 /** Size of the cache of encoded constant blocks. */
 const CONSTANTS_KEPT = 64;

@@ -2,7 +2,7 @@
 import { FRAME_HEADER_BYTES } from "./protocol.ts";
 
 const FIRST_BYTES = 512;
-/** A buffer that grew larger than this is not kept for the next turn. */
+/** A buffer that has grown beyond this size is not reused. */
 const KEPT_BYTES_MAX = 256 * 1024;
 
 export class Output {

@@ -156,7 +156,7 @@ export class Sender {
     if (!blocked) this.pump();
   }
 
-  /** Sends what the windows and the socket allow. */
+  /** Sends as much as the flow-control windows and the socket allow. */
   pump(): void {
     const { round } = this;
     while (round.length > 0 && this.window > 0 && !this.blocked && this.output.length < GATHERED_BYTES_MAX) {

@@ -8,7 +8,7 @@ export interface Timer {
 export interface Clock {
   /** Wall time, milliseconds since 1970. May jump. */
   now(): number;
-  /** Milliseconds from an arbitrary start, with fractions; never goes back. */
+  /** Milliseconds from an arbitrary start, with fractions; never decreases. */
   monotonic(): number;
   /** Calls `fire` once after `delayMs`. */
   after(delayMs: number, fire: () => void): Timer;

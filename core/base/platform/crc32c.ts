@@ -1,6 +1,6 @@
 /**
  * CRC-32C (Castagnoli, reflected polynomial 0x82f63b78): the checksum of the WAL's records, of .snap files and of
- * etcd's Hash and HashKV. Eight bytes a step through eight tables ("slicing by 8").
+ * etcd's Hash and HashKV. Processes eight bytes at a time with eight tables ("slicing by 8").
  */
 
 const slices = buildSlices();

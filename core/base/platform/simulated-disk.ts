@@ -109,7 +109,7 @@ export class SimulatedDisk implements Disk {
     this.nameChanges = [];
   }
 
-  /** Content as a reader would see it. */
+  /** A file's content as a read would return it. */
   contentOf(path: string): Buffer {
     const inode = this.inodeAt(path, "read");
     const content = Buffer.alloc(inode.size);

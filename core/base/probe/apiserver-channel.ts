@@ -180,7 +180,7 @@ export interface CacheFact {
    * "filling": listing; "watching": receiving etcd events; "cut off": its etcd watch has failed, and so has relisting
    */
   readonly state: "filling" | "watching" | "cut off";
-  /** why it was cut off; "" otherwise */
+  /** why it was disconnected; "" otherwise */
   readonly failure: string;
   /** number of clients and controllers that watch it */
   readonly streams: number;

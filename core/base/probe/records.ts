@@ -107,7 +107,7 @@ export interface FsyncRecord {
   readonly kind: "fsync";
   readonly at: number;
   readonly durationMs: number;
-  /** highest log index made durable by it */
+  /** highest log index that it made durable */
   readonly index: number;
 }
 
@@ -150,7 +150,7 @@ export interface HeldMessageRecord {
   readonly term: number;
   readonly logTerm: number;
   readonly index: number;
-  /** term and first key of each entry it carries, as many as can be shown */
+  /** term and first key of each entry in it, up to the display limit */
   readonly entries: readonly { readonly term: number; readonly operation: string; readonly key: string }[];
   readonly entryCount: number;
   readonly commit: number;
@@ -221,7 +221,7 @@ export interface WatcherFact {
   /** the client's user agent, such as grpc-node-js/1.9 */
   readonly program: string;
   readonly key: string;
-  /** "" for one key; AA== (one zero byte) for everything from the key on */
+  /** "" for a single key; AA== (one zero byte) for all keys greater than or equal to the key */
   readonly rangeEnd: string;
   /** as requested; 0 means from now */
   readonly startRevision: number;

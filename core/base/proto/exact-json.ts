@@ -12,7 +12,7 @@ export interface JsonField {
 export type JsonValue = { readonly at: number } & (
   | { readonly type: "null" }
   | { readonly type: "boolean"; readonly value: boolean }
-  /** as written */
+  /** the number's source text */
   | { readonly type: "number"; readonly text: string }
   | { readonly type: "string"; readonly value: string }
   | { readonly type: "array"; readonly items: readonly JsonValue[] }
@@ -267,7 +267,7 @@ export class JsonSplitter {
     this.start = 0;
   }
 
-  /** @returns "here": the value ends with this character; "before": it ended before it */
+  /** @returns "here" if the value ends with this character; "before" if it ended before it */
   private step(char: string): "here" | "before" | undefined {
     switch (this.expecting) {
       case "value or ]":

@@ -82,7 +82,7 @@ export class Deframer {
     }
   }
 
-  /** True between two messages. */
+  /** True when no message is partially read. */
   get idle(): boolean {
     return this.head === undefined && this.body === undefined;
   }

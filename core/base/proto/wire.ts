@@ -61,7 +61,7 @@ export interface Codec<T> {
   write(message: T, writer: Writer): void;
   /**
    * Decodes all of `bytes`. Fields of type bytes are views of it, not copies.
-   * @throws WireError truncated, malformed, or an integer past its bound
+   * @throws WireError if the input is truncated or malformed, or an integer is out of range
    */
   decode(bytes: Uint8Array): T;
   read(reader: Reader, end: number): T;
@@ -262,7 +262,7 @@ export class Reader {
   skip(key: number, end: number, message: { readonly name: string; readonly fields: readonly FieldInfo[] }): void {
     const start = this.position;
     const wireType = key % 8;
-    const no = Math.floor(key / 8) | 0; // 32 bits, as Go keeps it
+    const no = Math.floor(key / 8) | 0; // truncated to 32 bits, as in Go
     const name = message.name.slice(message.name.lastIndexOf(".") + 1);
     if (wireType === 4) throw new WireError(`proto: ${name}: wiretype end group for non-group`, start);
     if (no <= 0) throw new WireError(`proto: ${name}: illegal tag ${no} (wire type ${key})`, start);
@@ -326,7 +326,7 @@ export function sizeInt(value: number): number {
 export function sizeBig(value: bigint): number {
   wide[0] = value;
   const high = halves[HIGH]!;
-  // seven bits a byte
+  // seven bits per byte
   return high === 0 ? sizeUint(halves[LOW]!) : Math.ceil((64 - Math.clz32(high)) / 7);
 }
 
@@ -342,7 +342,7 @@ export function sizeString(value: string): number {
 /** An empty bytes value, shared. */
 export const EMPTY: Buffer = Buffer.alloc(0);
 
-/** Completes a generated codec with the parts that are the same for all. */
+/** Adds the methods that all codecs share to a generated codec. */
 export function codec<T>(core: {
   name: string;
   fields: readonly FieldInfo[];

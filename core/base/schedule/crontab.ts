@@ -11,7 +11,7 @@ export interface CronJob {
   readonly reboot: boolean;
   readonly user: string;
   readonly command: string;
-  /** what follows the first % of a command, with the others as line breaks; "" when there is none */
+  /** the text after the command's first %, with further % signs as newlines; "" if there is none */
   readonly input: string;
   readonly environment: Readonly<Record<string, string>>;
 }

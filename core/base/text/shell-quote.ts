@@ -1,4 +1,4 @@
-/** A word that the shell reads back as exactly `text`. */
+/** Quotes `text` as a single shell word. */
 export function quote(text: string): string {
   return /^[A-Za-z0-9_@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -9,7 +9,7 @@ export interface CertificateNames {
   readonly dnsNames: readonly string[];
   /** in their shortest form */
   readonly ipAddresses: readonly string[];
-  /** lower-case hex, two digits a byte */
+  /** lowercase hex, two digits per byte */
   readonly serial: string;
 }
 

@@ -44,7 +44,7 @@ export function derExtensions(extensions: readonly Extension[]): Buffer {
   );
 }
 
-/** @param list as derExtensions wrote it. @throws DerError */
+/** @param list in the format of derExtensions. @throws DerError */
 export function readExtensions(list: Buffer): Extension[] {
   return readDer(readDer(list)[0]!.content).map(({ content }) => {
     const parts = readDer(content);

@@ -19,7 +19,10 @@ interface SelfSigned {
 
 const DAY_MS = 24 * 3600 * 1000;
 
-/** @param hosts addresses and names without ports. @param years of 365 days */
+/**
+ * @param hosts addresses and names without ports
+ * @param years the validity, in years of 365 days
+ */
 export function selfSigned(hosts: readonly string[], years: number, now: Date): SelfSigned {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-521" });
   const notAfter = new Date(now.getTime() + years * 365 * DAY_MS);

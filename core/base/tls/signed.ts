@@ -77,7 +77,7 @@ export function signCertificate(what: CertificateBody, signer: Signer): Buffer {
 }
 
 export interface Attribute {
-  /** challengePassword or unstructuredName; the dotted form of others */
+  /** challengePassword or unstructuredName; for other attributes, the dotted OID */
   readonly name: string;
   readonly value: string;
 }

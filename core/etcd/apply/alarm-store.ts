@@ -25,7 +25,7 @@ export class AlarmStore {
     }
   }
 
-  /** @param type NONE: all */
+  /** @param type NONE lists all alarms */
   list(type: number): AlarmMember[] {
     return [...this.raised.values()].filter((alarm) => type === AlarmType.NONE || alarm.alarm === type);
   }

@@ -33,7 +33,7 @@ export function requestCost(request: Pick<InternalRaftRequest, "put" | "txn" | "
   return request.leaseGrant !== undefined ? LEASE_BYTES : 0;
 }
 
-/** The costlier of the two branches. */
+/** The cost of the more expensive branch. */
 function txnCost(txn: TxnRequest): number {
   return Math.max(branchCost(txn.success), branchCost(txn.failure));
 }

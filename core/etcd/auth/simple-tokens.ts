@@ -13,7 +13,7 @@ const SWEEP_MS = 1000;
 
 interface Token {
   readonly username: string;
-  /** monotonic ms */
+  /** expiry time, monotonic ms */
   endsAt: number;
 }
 

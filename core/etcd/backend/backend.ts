@@ -93,7 +93,7 @@ export interface Backend extends BackendReader {
 }
 
 export interface BackendOptions {
-  /** default 100 */
+  /** the commit interval; default 100 */
   readonly batchIntervalMs?: number;
   /** default 10000 */
   readonly batchLimit?: number;

@@ -32,7 +32,7 @@ const TURN_MS = 4;
 const WRITES_PER_CLOCK_CHECK = 50;
 /** Bytes hashed or scanned before yielding to the event loop. */
 const BYTES_PER_TURN = 1024 * 1024;
-/** Pairs that `entries` reads ahead. */
+/** The number of key-value pairs that `entries` reads ahead. */
 const ENTRIES_AHEAD = 256;
 const nothing: Buffer = Buffer.alloc(0);
 
@@ -384,7 +384,7 @@ class BatchingBackend implements Backend {
     old.close().catch((error: unknown) => this.fail(error));
   }
 
-  /** From now on reads see the last commit of `database`. */
+  /** Switches reads to the last commit of `database`. */
   private readFrom(database: Database): void {
     this.reader.rollback();
     this.database = database;

@@ -137,7 +137,7 @@ export class Bucket implements CursorSource {
     leaf.putAt(found, Item.pair(key, value, 0));
   }
 
-  /** @returns whether there was such a pair */
+  /** @returns whether the key existed */
   delete(key: Uint8Array): boolean {
     this.pages.mustBeWritable();
     const found = this.find(key);

@@ -65,7 +65,7 @@ export function* problemsInSteps(
   return problems;
 }
 
-/** All problems at once. */
+/** Collects all problems in a list. */
 export function problemsOf(database: Database): string[] {
   const transaction = database.beginRead();
   try {
@@ -102,7 +102,7 @@ class CheckWalk {
     }
   }
 
-  /** One bucket's tree, then the buckets nested in it. */
+  /** Checks one bucket's tree, then its nested buckets. */
   *bucket(root: number, visitor?: ContentVisitor): Findings {
     for (const { rootPage } of yield* this.tree(root, visitor)) yield* this.bucket(rootPage);
   }

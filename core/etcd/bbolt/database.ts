@@ -22,7 +22,7 @@ export interface DatabaseOptions {
   readonly lock?: HeldLock;
   /** Write the freelist at each commit; default false, as etcd does on Linux. */
   readonly storesFreelist?: boolean;
-  /** of a new file; default 4096 */
+  /** the page size of a new file; default 4096 */
   readonly pageSize?: number;
   /** bytes of pages kept in memory; default 4 MiB */
   readonly pageCacheBytes?: number;

@@ -23,7 +23,7 @@ export class Freelist {
   private readonly lengthByEnd = new Map<number, number>();
   private readonly startsByLength = new Map<number, Set<number>>();
   private readonly pending = new Map<number, PendingPages>();
-  /** which transaction allocated a page, for those that some open reader might not see */
+  /** the transaction that allocated each page, for pages that an open reader might not see */
   private readonly allocatedBy = new Map<number, number>();
   private readonly freeOrPending = new PageSet();
   private freeTotal = 0;

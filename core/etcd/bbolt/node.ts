@@ -41,7 +41,7 @@ export class Item {
     return new Item(key, 0, key.length, value, 0, value.length, flags, 0, undefined);
   }
 
-  /** An entry for a page whose first entry is `first`; undefined: an empty root, which no branch will hold. */
+  /** A branch entry for a page whose first entry is `first`; undefined for an empty root, which has no parent. */
   static toPage(first: Item | undefined, pgid: number): Item {
     const data = first?.keyData ?? nothing;
     return new Item(data, first?.keyStart ?? 0, first?.keyEnd ?? 0, nothing, 0, 0, 0, pgid, undefined);
@@ -149,7 +149,7 @@ export class Node implements Block {
     this.shrunk = true;
   }
 
-  /** Bytes that it would take on a page. */
+  /** Its serialized size in bytes. */
   size(): number {
     let size = PAGE_HEADER_BYTES;
     for (const item of this.items) size += item.bytes;
@@ -186,7 +186,7 @@ export class Node implements Block {
     return parts;
   }
 
-  /** @param length of the image: whole pages, or `size()` for an inline bucket */
+  /** @param length the length of the result: whole pages, or `size()` for an inline bucket */
   encode(id: number, overflow: number, length: number): Page {
     const { items, leaf } = this;
     const count = items.length;

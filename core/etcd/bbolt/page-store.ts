@@ -24,7 +24,7 @@ export class PageStore {
   ) {}
 
   /**
-   * @param hwm first page number that does not exist in the caller's snapshot
+   * @param hwm the high water mark of the caller's snapshot
    * @throws BboltError bbolt.page_damaged, bbolt.tree_damaged; DiskError
    */
   get(id: number, hwm: number): Page {

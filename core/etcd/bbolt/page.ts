@@ -151,7 +151,7 @@ export class Page implements Block {
 /** The location of a page, for error messages. */
 export interface PageOrigin {
   readonly path: string;
-  /** of the page's first byte in the file */
+  /** the file offset of the page */
   readonly offset: number;
 }
 

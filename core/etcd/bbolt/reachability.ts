@@ -51,7 +51,7 @@ export async function reachablePages(file: DiskFile, path: string, meta: Meta): 
   return reached;
 }
 
-/** All of 2..hwm-1 that is not in `reached`. */
+/** The pages from 2 to hwm-1 that are not in `reached`. */
 export function* unreachedSpans(reached: PageSet, hwm: number): IterableIterator<Span> {
   for (let id = 2; id < hwm;) {
     if (reached.has(id)) {

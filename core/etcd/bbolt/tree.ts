@@ -176,7 +176,7 @@ export function freeTree(root: Node | Page, pages: TreePages, depth = 0): void {
   else pages.free(root.id, root.overflow + 1);
 }
 
-/** @returns whether it was there */
+/** @returns whether the key existed */
 export function deleteFrom(root: Node, key: Uint8Array, pages: TreePages): boolean {
   const leaf = leafFor(root, key, pages);
   const found = leaf.search(key);

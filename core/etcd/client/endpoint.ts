@@ -8,7 +8,7 @@ import { socketPathOf } from "../../base/platform/confinement/sockets.ts";
 type Address = { readonly host: string; readonly port: number } | { readonly path: string };
 
 export interface Endpoint {
-  /** as the user wrote it */
+  /** the endpoint as the user wrote it */
   readonly written: string;
   /** `:authority` of the calls */
   readonly authority: string;

@@ -15,7 +15,7 @@ const RESPONSES_WAITING_MAX = 64;
 /** Responses up to this size, such as snapshot chunks, are assembled without growing the buffer. */
 const FIRST_BODY_BYTES = 64 * 1024;
 
-/** A stream that was opened, and the connection it is on. */
+/** An open stream and its connection. */
 export interface Opened {
   readonly session: Http2Session;
   readonly stream: Stream;
@@ -47,7 +47,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
     private readonly open: (timeoutMs: number | undefined, handler: StreamHandler) => Opened | Promise<Opened>,
   ) {}
 
-  /** Opens the stream; with a request, sends it and closes this side. */
+  /** Opens the stream. If a request is given, sends it and half-closes the stream. */
   start(request: Request | undefined): void {
     const { timeoutMs, signal } = this.options;
     if (signal !== undefined) {

@@ -22,7 +22,7 @@ interface LeasedKey {
   /** the revision of the ownership record */
   readonly revision: number;
   header: ResponseHeader;
-  /** undefined: there is no such key */
+  /** undefined: the key does not exist */
   kv: KeyValue | undefined;
   /** this proxy's in-flight writes, which reads wait for */
   writing: Promise<void> | undefined;

@@ -32,7 +32,7 @@ const DENIED = new EtcdError("PermissionDenied").message;
 
 type Get = (options: CallOptions) => Promise<unknown>;
 
-/** @returns undefined: healthy */
+/** @returns the failure, or undefined if healthy */
 async function readFails(get: Get): Promise<string | undefined> {
   try {
     await get({ timeoutMs: GET_MS });

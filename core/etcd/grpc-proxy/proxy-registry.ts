@@ -22,7 +22,7 @@ import type { KeepAlives } from "./keep-alives.ts";
 import type { Kv } from "./kv.ts";
 import type { UpstreamWatches } from "./upstream-watches.ts";
 
-/** At most one attempt a second, as in etcd. */
+/** At most one attempt per second, as in etcd. */
 const RETRY_MS = 1000;
 
 export interface Registration {

@@ -29,7 +29,7 @@ type AnyMethod = MethodInfo<never, never> | MethodInfo;
 const REDIAL_MS = 100;
 
 export interface ProxyParts {
-  /** to the members */
+  /** the channel to the members */
   readonly channel: Channel;
   readonly kv: Kv;
   readonly cached: CachedKv;

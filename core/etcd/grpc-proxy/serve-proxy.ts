@@ -57,7 +57,7 @@ export interface MemberOptions {
 export interface ProxyOptions {
   /** host:port */
   readonly listenAddress: string;
-  /** of the listener; absent: plaintext */
+  /** the listener's TLS settings; absent: plaintext */
   readonly tls?: TlsInfo;
   /** an additional URL that serves metrics and health checks */
   readonly metricsUrl?: string;

@@ -10,7 +10,7 @@ import type { KeyNamespace } from "./key-namespace.ts";
 export interface UpstreamWatchOptions {
   readonly key: Buffer;
   readonly rangeEnd: Buffer;
-  /** 0: from now on */
+  /** 0: start at the current revision */
   readonly startRevision: number;
   /** token and hasleader; watchers with equal metadata share a stream */
   readonly metadata: Readonly<Record<string, string>>;

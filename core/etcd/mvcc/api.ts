@@ -22,7 +22,7 @@ export interface RangeOptions {
 
 export interface RangeResult {
   readonly kvs: KeyValue[];
-  /** keys in the range, before the limit */
+  /** the number of keys in the range, ignoring the limit */
   readonly count: number;
   /** the store's revision at the time of reading */
   readonly revision: number;
@@ -75,7 +75,7 @@ export interface KvHash {
 export interface WatchRequestOptions {
   readonly key: Buffer;
   readonly rangeEnd: Buffer;
-  /** 0 = from now */
+  /** 0: start at the current revision */
   readonly startRevision: number;
   readonly noPut: boolean;
   readonly noDelete: boolean;
@@ -115,7 +115,7 @@ export interface WatchNotice {
   readonly events: readonly Event[];
   /** the store's revision when the notice was created */
   readonly revision: number;
-  /** > 0: the start revision was compacted; the watcher is gone */
+  /** > 0: the start revision was compacted, and the watcher is canceled */
   readonly compactRevision: number;
 }
 
@@ -137,7 +137,7 @@ export interface WatchStream {
    * nothing is queued; otherwise undefined.
    */
   progressAll(): number | undefined;
-  /** The same for one watcher (periodic progress notice). */
+  /** Like `progressAll`, for one watcher (periodic progress notification). */
   progress(id: number): number | undefined;
   close(): void;
 }

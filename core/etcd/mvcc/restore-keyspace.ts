@@ -12,7 +12,7 @@ import { isRevision, isTombstone, mainOf, subOf } from "./revision.ts";
 export interface RestoredKeyspace {
   readonly keyspace: Keyspace;
   readonly revision: number;
-  /** -1: never */
+  /** -1: never compacted */
   readonly compactRevision: number;
   /** the revision of a compaction that was started but not finished; 0: none */
   readonly unfinishedCompaction: number;

@@ -30,11 +30,11 @@ import { StoreTransaction } from "./write-transaction.ts";
 export interface StoreOptions {
   readonly backend: Backend;
   readonly clock: Clock;
-  /** already restored from the same backend: restoring the store attaches keys */
+  /** must already be restored from the same backend, because restoring the store attaches keys to leases */
   readonly leases: LeaseAttachments;
   /** records a compaction deletes at a time; default 1000 */
   readonly compactionBatchLimit?: number;
-  /** default 10 */
+  /** the pause between compaction batches; default 10 */
   readonly compactionPauseMs?: number;
   /** bytes of decoded pairs kept in memory; default 8 MiB */
   readonly valueCacheBytes?: number;

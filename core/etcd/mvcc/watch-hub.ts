@@ -176,7 +176,7 @@ export class WatchHub {
     for (const stream of [...this.streams]) stream.close();
   }
 
-  /** @returns whether there is more to do now */
+  /** @returns whether more work can be done immediately */
   private catchUp(): boolean {
     this.endCompacted();
     const current = this.history.revision();

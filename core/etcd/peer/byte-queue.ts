@@ -16,7 +16,7 @@ export class ByteQueue {
     this.total += chunk.length;
   }
 
-  /** Caller checks `length` first. */
+  /** The caller must check `length` first. */
   take(count: number): Buffer {
     const first = this.chunks[0];
     this.total -= count;
@@ -36,7 +36,7 @@ export class ByteQueue {
     return piece;
   }
 
-  /** Everything left. */
+  /** Takes all remaining bytes. */
   takeAll(): Buffer {
     return this.take(this.total);
   }

@@ -69,7 +69,7 @@ export class MsgAppDecoder implements StreamDecoder {
   private term = 0;
   private index = 0;
   private step: Step = "type";
-  /** bytes the step needs */
+  /** the number of bytes that the next parsing step needs */
   private needed = 1;
   /** encoded bytes of the message so far */
   private bytes = 0;

@@ -1,7 +1,7 @@
 /** A bounded queue that passes one peer's messages to Raft in order, one at a time. */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 
-/** etcd's buffer of received messages, and of proposals waiting for a leader */
+/** the size of etcd's buffers for received messages, and for proposals that wait for a leader */
 const QUEUE_MAX = 4096;
 
 export class ReceiveQueue {

@@ -16,7 +16,7 @@ export class FakeMember {
   readonly databases = new Map<number, Buffer>();
   readonly removedIds = new Set<bigint>();
   removedNotices = 0;
-  /** streams set up so far, both halves counted */
+  /** the number of streams established so far, counting both directions */
   streams = 0;
   readonly lines: string[] = [];
   process: (message: Message) => Promise<void> | void = () => undefined;

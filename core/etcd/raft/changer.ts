@@ -92,7 +92,7 @@ function refuse(text: string): never {
   throw new RaftError("raft.conf_change_invalid", text);
 }
 
-/** A membership being rewritten. */
+/** A mutable copy of a membership configuration. */
 class Draft {
   readonly voters: Set<bigint>;
   readonly outgoing: Set<bigint>;

@@ -44,7 +44,7 @@ export function messageTypeName(type: number): string {
   return MESSAGE_NAMES.get(type) ?? String(type);
 }
 
-/** "∞" for the index that an empty majority commits. */
+/** Prints "∞" for the committed index of an empty majority. */
 export function describeIndex(index: number): string {
   return index === Infinity ? "∞" : String(index);
 }
@@ -189,7 +189,9 @@ export function describeProgress(progress: DescribedProgress): string {
   return text;
 }
 
-/** A bar chart of what voters have acknowledged: the longer the bar, the more voters are behind that one. */
+/**
+ * A bar chart of the voters' acknowledged indexes. A bar's length is the number of voters that are behind that voter.
+ */
 export function describeQuorum({ voters, outgoing }: JointVoters, acked: AckedIndex): string {
   const ids = voters.union(outgoing).ids;
   if (ids.length === 0) return "<empty majority quorum>";

@@ -41,7 +41,7 @@ export class Progress {
     return new Progress(next, new Inflights(limits.maxMessages, limits.maxBytes), isLearner);
   }
 
-  /** The same follower in another role: a copy that shares the window. */
+  /** A copy with a different learner flag, which shares the in-flight window. */
   withLearner(isLearner: boolean): Progress {
     const copy = new Progress(this.next, this.inflights, isLearner);
     copy.match = this.match;

@@ -169,7 +169,7 @@ export class RaftState {
     this.announce("follower");
   }
 
-  /** Votes for itself in the next term. */
+  /** Increments the term and votes for itself. */
   becomeCandidate(): void {
     if (this.role === "StateLeader") throw new InvariantError("invalid transition [leader -> candidate]");
     this.reset(this.term + 1);

@@ -4,7 +4,7 @@ import { MessageType } from "../../base/proto/gen/raftpb.ts";
 import type { RaftLogger } from "./logger.ts";
 import type { RaftStorage } from "./storage.ts";
 
-/** No node: an unknown leader, an unused vote. */
+/** No node: the leader is unknown, or no vote was cast. */
 export const NONE = 0n;
 /** The recipient of MsgStorageAppend: the local worker that writes entries, hard state and snapshots (2^64-1). */
 export const APPEND_THREAD = 0xffff_ffff_ffff_ffffn;

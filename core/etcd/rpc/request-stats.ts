@@ -23,7 +23,7 @@ export class RequestStats {
     private readonly warningMs: number,
   ) {}
 
-  /** Monotonic ms, for `ended`. */
+  /** The current monotonic time in ms, to pass to `ended`. */
   now(): number {
     return performance.now();
   }

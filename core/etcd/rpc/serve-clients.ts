@@ -85,7 +85,7 @@ export interface ServeOptions extends ClientListenOptions {
   readonly visitors?: BrowserAccessRules;
 }
 
-/** What is served on one address, in plaintext or over TLS. */
+/** The protocols that one address serves, in plaintext or over TLS. */
 export interface ServedTraffic {
   readonly traffic: Traffic;
   readonly secure: boolean;

@@ -160,7 +160,7 @@ export interface EtcdServer extends MemberFacts {
   linearizable(context: RequestContext): Promise<void>;
   /** The Raft node's status as etcd shows it in /debug/vars, with IDs in hex. */
   raftStatus(): Readonly<Record<string, unknown>>;
-  /** Numbers for /metrics and /debug/vars that only the server knows; names are etcd's. */
+  /** The values for /metrics and /debug/vars that only the server has, under etcd's names. */
   metrics(): Iterable<MetricSample>;
 }
 

@@ -61,7 +61,7 @@ export interface MemberOptions {
   /** --auth-token: "simple", "jwt,...", or "" */
   readonly authToken: string;
   readonly bcryptCost: number;
-  /** of simple tokens; 0: 300 */
+  /** the TTL of simple tokens; 0: 300 */
   readonly authTokenTtlSeconds: number;
 
   readonly warningApplyMs: number;
@@ -80,7 +80,7 @@ export type AutoCompaction =
 /** Oldest cluster version that a member can join. */
 export const MIN_CLUSTER_VERSION = "3.0.0";
 
-/** Ticks of an election timeout. */
+/** The election timeout in ticks. */
 export function electionTicks(options: MemberOptions): number {
   return Math.floor(options.electionMs / options.heartbeatMs);
 }

@@ -135,7 +135,7 @@ export class Snapshotter {
     return bytes;
   }
 
-  /** Seconds, for the meters. */
+  /** The current time in seconds, for metrics. */
   private now(): number {
     return (this.options.clock?.monotonic() ?? 0) / 1000;
   }

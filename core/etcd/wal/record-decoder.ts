@@ -82,7 +82,7 @@ export class RecordDecoder {
     return this.offset;
   }
 
-  /** File being read, or the last one. */
+  /** The file being read, or the last one. */
   get path(): string {
     return this.segments[Math.min(this.at, this.segments.length - 1)]?.file.path ?? "";
   }

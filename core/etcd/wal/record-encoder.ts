@@ -39,7 +39,7 @@ export class RecordEncoder {
     this.append(type, length, () => codec.write(message, this.writer));
   }
 
-  /** @param data undefined: a record without data, which is not the same as empty data */
+  /** @param data undefined for a record without data, which differs from one with empty data */
   encodeBytes(type: number, data: Buffer | undefined): void {
     if (data) {
       this.append(type, data.length, () => this.writer.buffer.set(data, this.writer.position));

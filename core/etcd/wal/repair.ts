@@ -45,7 +45,7 @@ export async function repairWal(disk: Disk, directory: string): Promise<WalRepai
   }
 }
 
-/** @returns end of the last valid record when the one after it is torn */
+/** @returns the end offset of the last valid record, if the next record is torn */
 function findTear(file: DiskFile): number | undefined {
   const decoder = new RecordDecoder([file]);
   try {

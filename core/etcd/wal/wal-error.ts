@@ -27,7 +27,7 @@ export class WalError extends Error {
   override readonly name = "WalError";
   /** file or directory */
   readonly path: string;
-  /** byte in the file at which the record in question starts */
+  /** the file offset of the affected record */
   readonly offset: number | undefined;
   readonly expected: string | undefined;
   readonly found: string | undefined;

@@ -7,12 +7,12 @@ function tryRead<T>(read: () => T, otherwise: T): T {
   try {
     return read();
   } catch {
-    // the process has ended meanwhile
+    // the process has exited in the meantime
     return otherwise;
   }
 }
 
-/** This process and all that descend from it. */
+/** This process and all its descendants. */
 function family(root: number): Set<number> {
   const parents = new Map<number, number>();
   for (const name of readdirSync("/proc").filter((one) => /^\d+$/.test(one))) {

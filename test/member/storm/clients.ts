@@ -25,11 +25,11 @@ const TIMEOUT_MS = 2000;
 
 export type StormOperation = Operation<KeyInput, KeyOutput>;
 
-/** What an answer said of the store as a whole. */
+/** The store revision in a response header. */
 export interface ObservedRevision {
   readonly operation: StormOperation;
   readonly revision: number;
-  /** the operation made this revision */
+  /** the operation created this revision */
   readonly wrote: boolean;
 }
 

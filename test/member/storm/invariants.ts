@@ -6,8 +6,8 @@ import type { StormOperation, ObservedRevision } from "./clients.ts";
 import type { ObservedEvent } from "./watchers.ts";
 
 /**
- * Every acknowledged write is in the history, at the revision that its answer named; and nothing is that nobody asked
- * for.
+ * Every acknowledged write is in the history at the revision in its response, and the history has no write that no
+ * client requested.
  */
 export function lostOrPhantomWrites(
   told: readonly ObservedRevision[],
@@ -37,8 +37,8 @@ export function lostOrPhantomWrites(
 }
 
 /**
- * The store's revision never goes back: who asks after an answer came is told at least its revision, and a later one
- * for a write.
+ * The revision never decreases: a request that is sent after a response gets at least that response's revision, and a
+ * write gets a higher one.
  */
 export function revisionOrderViolations(told: readonly ObservedRevision[]): string[] {
   const byCall = [...told].sort((left, right) => left.operation.called - right.operation.called);

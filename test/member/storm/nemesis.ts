@@ -14,7 +14,7 @@ import type { ClusterProcesses } from "../../peers/harness/cluster-processes.ts"
 import type { MemberProcess } from "../../peers/harness/member-process.ts";
 
 export class Nemesis {
-  /** what was done, in order */
+  /** the injected faults, in order */
   readonly deeds: string[] = [];
   private stopped = false;
   private readonly running: Promise<void>;
@@ -24,7 +24,7 @@ export class Nemesis {
     private readonly random: Random,
   ) {
     this.running = this.run();
-    // told by stop()
+    // stop() reports the error
     this.running.catch(() => undefined);
   }
 
@@ -45,7 +45,7 @@ export class Nemesis {
       () => this.badLinks(),
       () => this.slowDisk(),
     ];
-    // every deed comes once before any comes again
+    // inject every kind of fault once before repeating any
     for (
       let round = shuffled(deeds, this.random);
       !this.stopped;

@@ -19,7 +19,7 @@ export interface ObservedEvent {
 
 export class StormWatcher {
   readonly events: ObservedEvent[] = [];
-  /** what it was told that must not be */
+  /** the violations that it observed */
   readonly wrong: string[] = [];
   resumed = 0;
   progresses = 0;
@@ -29,7 +29,7 @@ export class StormWatcher {
   private readonly running: Promise<void>;
   private readonly clients: readonly Client[];
 
-  /** @param first the endpoint that it begins at */
+  /** @param first the endpoint to connect to first */
   constructor(
     endpoints: readonly string[],
     private readonly first: number,
@@ -73,7 +73,7 @@ export class StormWatcher {
   }
 
   private async follow(client: Client): Promise<void> {
-    // a leaderless member lets go
+    // a member without a leader closes the stream
     const stream = client.watch({ metadata: { hasleader: "true" } });
     this.cancel = () => stream.cancel();
     if (this.stopped) stream.cancel();
@@ -100,7 +100,7 @@ export class StormWatcher {
         const last = events.at(-1)?.kv?.modRevision;
         if (last !== undefined) this.next = last + 1;
         else if (!created && !canceled) {
-          // every event up to that revision has been told before
+          // all events up to that revision have already been delivered
           this.progresses++;
           this.next = Math.max(this.next, header!.revision + 1);
         }
@@ -120,7 +120,7 @@ export class StormWatcher {
   }
 }
 
-/** All that one member tells from the first revision to `revision`. */
+/** All events that one member returns, from the first revision to `revision`. */
 export async function wholeHistory(endpoint: string, revision: number): Promise<readonly ObservedEvent[]> {
   const watcher = new StormWatcher([endpoint], 0);
   try {

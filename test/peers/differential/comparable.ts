@@ -15,7 +15,7 @@ export interface Comparable {
   readonly bodies: readonly Values[];
 }
 
-/** Names of the ids. */
+/** Replaces generated IDs with symbolic names. */
 function masked(value: Value, side: Side): Value {
   if (typeof value === "bigint") {
     if (value === 0n) return value;
@@ -96,22 +96,20 @@ export function comparable(step: Step, answer: RawAnswer, side: Side): Comparabl
   return { http, status: answer.status, message, bodies };
 }
 
-/** Sixteen letters and the index of the log. */
+/** Sixteen letters and the Raft index. */
 const SIMPLE_TOKEN = /^[A-Za-z]{16}\.\d+$/;
 
-/** Made from maps of Go, or by ids of the moment. */
+/** Sorts lists that come from Go maps, or are ordered by generated IDs. */
 function sorted(body: Values, name: string): Values {
   const list = body[name] as readonly Value[] | undefined;
   return list === undefined ? body : { ...body, [name]: [...list].sort((a, b) => (show(a) < show(b) ? -1 : 1)) };
 }
 
 const SORT_FIELDS = ["key", "version", "create_revision", "mod_revision", "value"] as const;
-/** Up to so many, Go's sort is an insertion sort, and so keeps the order of equals. */
+/** Up to this length, Go uses insertion sort, which is stable. */
 const STABLE_MAX = 12;
 
-/**
- * Go's sort does not keep the order of equals; here they stand by key, and those that a limit cut in two go by number.
- */
+/** Go's sort is unstable, so ties are ordered by key here. Ties that a limit splits are compared only by count. */
 function settleTies(request: Values, body: Values): Values {
   const field = SORT_FIELDS[Number(request.sort_target ?? 0n)] ?? "key";
   const kvs = body.kvs as readonly Values[] | undefined;
@@ -147,7 +145,7 @@ function settleTxn(request: Values, body: Values): Values {
   return { ...body, responses: settled };
 }
 
-/** Seconds that pass between the two questions; more than that is a difference. */
+/** The tolerance for seconds that pass between the two requests; a larger gap counts as a difference. */
 const SECONDS_OF_A_RUN = 300n;
 
 function settleTimeToLive(body: Values): Values {
@@ -161,14 +159,14 @@ function settleTimeToLive(body: Values): Values {
 
 function settleStatus(body: Values, side: Side): Values {
   const settled: Record<string, Value | undefined> = { ...body };
-  if (body.errors !== undefined) settled.errors = [...(body.errors as readonly string[])].sort(); // of a map of Go
+  if (body.errors !== undefined) settled.errors = [...(body.errors as readonly string[])].sort(); // comes from a Go map
   for (const name of ["dbSize", "dbSizeInUse"])
     settled[name] = ((body[name] as bigint | undefined) ?? 0n) > 0n ? "some" : "none";
   for (const name of ["raftIndex", "raftAppliedIndex"]) settled[name] = (body[name] as bigint) - side.firstIndex;
   return settled;
 }
 
-/** Databases differ in their pages; what holds of every snapshot does not. */
+/** The databases' pages differ, so only the properties common to all snapshots are compared. */
 function settleSnapshot(bodies: readonly Values[]): Values {
   const blobs = bodies.map(({ blob }) => blob as Buffer);
   const hash = createHash("sha256");

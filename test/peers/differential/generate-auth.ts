@@ -17,7 +17,7 @@ const call = (method: MethodInfo<never, never> | MethodInfo, request: Values, to
   ...(token === undefined ? {} : { token }),
 });
 
-/** The password that a user has, for the most part. */
+/** Usually the user's correct password. */
 const passwordOf = (dice: StepRandom, user: string): string =>
   dice.chance(0.1) ? dice.pick(["", "wrong"]) : `pw-${user.length}`;
 
@@ -52,7 +52,7 @@ export function authStep(dice: StepRandom, known: GeneratorState): Step {
   ])();
 }
 
-/** Of somebody who has logged in; more often than not of one who may do everything. */
+/** The token of an authenticated user; most often of one with full permissions. */
 export function aToken(dice: StepRandom, known: GeneratorState): string | undefined {
   const { enabled, tokens } = known.auth;
   if (!enabled || tokens.length === 0 || dice.chance(0.05)) return undefined;
@@ -70,7 +70,7 @@ function changePassword(dice: StepRandom): Values {
   return { name: Buffer.from(name, "latin1"), password: passwordOf(dice, name) };
 }
 
-/** 3.4 takes permissions of any range, 3.6 refuses those that are none. */
+/** 3.4 accepts permissions on any range; 3.6 rejects invalid ranges. */
 function keys(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   if (known.target !== "3.4") return { key, range_end: anEnd(dice, key, known) };

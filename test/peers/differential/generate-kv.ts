@@ -22,7 +22,7 @@ export function range(dice: StepRandom, known: GeneratorState): Values {
   if (dice.chance(0.4)) {
     request.sort_order = BigInt(dice.below(3));
     request.sort_target = BigInt(dice.below(5));
-    // 3.4 does not look at them, and dies of an unknown target
+    // 3.4 does not validate these, and crashes on an unknown target
     if (known.target !== "3.4" && dice.chance(0.05))
       request[dice.pick(["sort_order", "sort_target"])] = dice.pick([5n, 99n, -1n]);
   }
@@ -62,7 +62,7 @@ function compare(dice: StepRandom, known: GeneratorState): Values {
   if (dice.chance(0.02)) request.result = 9n;
   if (dice.chance(0.02)) request.target = 9n;
   if (dice.chance(0.25)) request.range_end = anEnd(dice, key, known);
-  // now and then what is compared does not fit the target, or two are given
+  // occasionally the compared value does not match the target, or two values are given
   const given = dice.chance(0.05) ? dice.list(2, () => dice.below(5)) : [target];
   for (const one of given) {
     if (one === 0) request.version = dice.pick([0n, 1n, 2n, 3n, -1n, 2n ** 63n - 1n]);
@@ -95,11 +95,11 @@ function txn(dice: StepRandom, known: GeneratorState, depth = nestingMax(known))
   };
 }
 
-/** 3.4 does not see the puts of a nested transaction when there is no space, nor what it must not touch. */
+/** 3.4 ignores nested transactions when it checks for puts under a NOSPACE alarm, and when it checks permissions. */
 const nestingMax = (known: GeneratorState): number =>
   known.target === "3.4" && (known.alarms.size > 0 || known.auth.enabled) ? 0 : 3;
 
-/** Around the most operations that a transaction may have: 128, counted down through the levels. */
+/** A transaction near the operation limit of 128, which is counted down through the nesting levels. */
 function crowded(dice: StepRandom, known: GeneratorState): Values {
   const many = (count: number): Values[] =>
     Array.from({ length: count }, (_, index) => ({
@@ -124,7 +124,7 @@ function compact(dice: StepRandom, known: GeneratorState): Values {
   return { revision: dice.chance(0.6) ? near : aRevision(dice, known), physical: dice.chance(0.5) };
 }
 
-/** A put whose request is just as long as it may be, or longer. */
+/** A put at or above the request size limit. */
 function big(dice: StepRandom): Values {
   return {
     key: Buffer.from("big"),

@@ -27,7 +27,7 @@ const call = (method: MethodInfo<never, never> | MethodInfo, ...requests: Values
 
 export function leaseStep(dice: StepRandom, known: GeneratorState): Step {
   return dice.weighted<() => Step>([
-    // no lease that could expire while the run lasts: members do not keep the same time
+    // no lease may expire during the run, because the members' timers differ
     [
       5,
       () =>
@@ -76,8 +76,7 @@ function watch(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   const request: Record<string, Value> = { key, range_end: anEnd(dice, key, known) };
   if (dice.chance(0.5)) request.start_revision = aRevision(dice, known);
-  // 3.4 takes a negative one for one that was compacted, and drops deletions that stand right at a compaction, which
-  // 3.6 keeps
+  // 3.4 treats a negative revision as compacted, and drops deletions at the compaction revision, which 3.6 keeps
   const start = (request.start_revision as bigint | undefined) ?? 0n;
   if (known.target === "3.4" && (start < 0n || start === BigInt(known.compacted)))
     request.start_revision = BigInt(known.compacted + 1);
@@ -109,7 +108,7 @@ export function clusterStep(dice: StepRandom, known: GeneratorState): Step {
       : dice.pick([0n, 1234n, 2n ** 64n - 1n]);
   return dice.weighted<() => Step>([
     [3, () => call(Cluster.MemberList, { linearizable: dice.chance(0.5) })],
-    // never a voter: it would be without a majority
+    // never add a voting member: the cluster would lose quorum
     [
       2,
       () =>
@@ -121,7 +120,7 @@ export function clusterStep(dice: StepRandom, known: GeneratorState): Step {
     [1, () => call(Cluster.MemberAdd, { peerURLs: [dice.pick(URLS.slice(2, 7))] })],
     [2, () => call(Cluster.MemberRemove, { ID: id() })],
     [1, () => call(Cluster.MemberPromote, { ID: id() })],
-    // with good URLs only: real members die of others; in 3.4 a learner becomes a voter of it
+    // valid URLs only, because real members crash on others; in 3.4 an update turns a learner into a voting member
     [
       1,
       () =>
@@ -139,7 +138,7 @@ export function maintenanceStep(dice: StepRandom, known: GeneratorState): Step {
     [3, () => call(Maintenance.Status, {})],
     [3, () => call(Maintenance.HashKV, { revision: aRevision(dice, known) })],
     [1, () => call(Maintenance.Alarm, { action: 0n, memberID: memberID(), alarm: BigInt(dice.below(3)) })],
-    // 3.4 forgets permissions while there is an alarm, and one alarm when another ends
+    // 3.4 skips permission checks while an alarm is active, and forgets one alarm when another is disarmed
     [
       known.target === "3.4" && (known.auth.enabled || known.alarms.size > 0) ? 0 : 0.7,
       () => call(Maintenance.Alarm, { action: 1n, memberID: memberID(), alarm: BigInt(1 + dice.below(2)) }),

@@ -11,7 +11,7 @@ const PATHS = [
 ];
 const RANGE = Buffer.from("0a0161", "hex");
 
-/** What is wrong with these bytes both say in the same words: gogo's. */
+/** Malformed messages for which both members return gogo/protobuf's error text. */
 const BROKEN = [
   "0a",
   "0a05",
@@ -105,7 +105,7 @@ export function rawStep(dice: StepRandom, known: GeneratorState): Step {
           ]),
         }),
     ],
-    // 3.4 dies of a version that is no text
+    // 3.4 crashes on a version that is not valid text
     [
       1,
       () =>

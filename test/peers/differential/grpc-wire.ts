@@ -7,13 +7,13 @@ import { type ClientHttp2Session, connect, type ClientHttp2Stream, type Incoming
 export interface RawAnswer {
   readonly httpStatus: number;
   readonly contentType: string;
-  /** of the trailers, wherever they stood; "none" where the stream ended without */
+  /** from the trailers or a trailers-only response; "none" if the stream ended without a status */
   readonly status: string;
   readonly message: string;
   readonly bodies: readonly Buffer[];
 }
 
-/** One message with its prefix. */
+/** Adds the gRPC length prefix to a message. */
 export function framed(body: Buffer, flags = 0): Buffer {
   const head = Buffer.alloc(5);
   head[0] = flags;
@@ -21,7 +21,7 @@ export function framed(body: Buffer, flags = 0): Buffer {
   return Buffer.concat([head, body]);
 }
 
-/** Messages that are whole. */
+/** Splits a byte stream into complete messages. */
 export class Unframer {
   private rest: Buffer = Buffer.alloc(0);
   push(chunk: Buffer): Buffer[] {
@@ -61,7 +61,7 @@ export class Connection {
     });
   }
 
-  /** Sends `wire` (frames and all), closes its side, and gathers the answer. */
+  /** Sends `wire` (already framed), half-closes the stream, and collects the response. */
   call(path: string, wire: Buffer, headers: Readonly<Record<string, string>> = {}): Promise<RawAnswer> {
     return new Promise((resolve) => {
       const stream = this.open(path, headers);

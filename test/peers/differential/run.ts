@@ -29,26 +29,26 @@ export interface Plan {
   readonly ours: Command;
   /** only these steps; undefined: all */
   readonly keep?: readonly number[];
-  /** hears of a difference; the run goes on after it where that is true */
+  /** called for each difference; the run continues if it returns true */
   readonly each?: (difference: Difference) => boolean;
-  /** tells each step and its answers */
+  /** logs each step and its responses */
   readonly trace?: (line: string) => void;
 }
 
 export interface Difference {
-  /** index of the step at which it showed */
+  /** index of the step at which it appeared */
   readonly at: number;
-  /** what was done there: a shrunk run must fail at the same */
+  /** the kind of that step: a shrunk run must fail at the same kind */
   readonly kind: string;
   readonly text: string;
 }
 
-/** Steps between two looks at the watch streams. */
+/** Steps between comparisons of the watch streams. */
 const LOOK_EVERY = 40;
-/** Real etcd looks after watchers that are behind every 100 ms. */
+/** Real etcd syncs unsynced watchers every 100 ms. */
 const CATCHING_UP_MS = 250;
 const ANSWER_MS = 3000;
-/** Only what differs takes so long. */
+/** The timeout for the members to agree. Only an actual difference waits this long. */
 const SAME_MS = 20_000;
 
 export async function run(plan: Plan): Promise<Difference | undefined> {
@@ -110,7 +110,7 @@ class Run {
     return text === undefined ? undefined : { at: this.plan.count, kind: "last look", text };
   }
 
-  /** Whatever was asked: in the end both hold the same, revision for revision. */
+  /** After any sequence of requests, both members must have the same data at every revision. */
   private async lastState(): Promise<string | undefined> {
     const { auth } = this.known;
     const token = auth.enabled ? { token: "root" } : {};
@@ -128,7 +128,7 @@ class Run {
     const { known } = this;
     const step = this.choose(dice);
     const token = aToken(dice, known);
-    // with authentication enabled 3.4 asks nobody who he is here, and would do alone what 3.6 refuses
+    // with authentication enabled, 3.4 does not authenticate these calls, and would execute what 3.6 rejects
     const open =
       known.target === "3.4" &&
       known.auth.enabled &&
@@ -153,7 +153,7 @@ class Run {
     ])();
   }
 
-  /** @returns what differs */
+  /** @returns a description of the difference, if any */
   private async take(step: Step): Promise<string | undefined> {
     if (step.kind === "watch") return this.takeWatch(step);
     if (step.kind === "close watch") {
@@ -183,7 +183,7 @@ class Run {
     );
   }
 
-  /** Takes in what later steps build on, and the ids that each member made. */
+  /** Records the state that later steps depend on, and the IDs that each member generated. */
   private learn(step: Step, theirs: RawAnswer, mine: RawAnswer): void {
     if (step.kind !== "call" || theirs.status !== "0" || mine.status !== "0") return;
     const { method } = step;
@@ -254,8 +254,8 @@ class Run {
   }
 
   /**
-   * One that reads history does so in its own time, and a compaction may come first; it tells nothing of its progress
-   * until then.
+   * An unsynced watcher reads history asynchronously, so a compaction may overtake it. It reports no progress until it
+   * is synced.
    */
   private async watchersCaughtUp(): Promise<void> {
     await pause(Math.max(0, this.lastHistoryWatchAt + CATCHING_UP_MS - performance.now()));
@@ -267,7 +267,7 @@ class Run {
     return true;
   }
 
-  /** Compares what came on the watch streams since the last look, waiting a while for what is on its way. */
+  /** Compares the watch responses since the last comparison, and waits briefly for those in flight. */
   private async look(): Promise<string | undefined> {
     for (const [number, theirs] of this.real.watches) {
       const mine = this.ours.watch(number);
@@ -286,8 +286,8 @@ class Run {
   }
 
   /**
-   * What a stream told, watcher by watcher: how events are gathered into responses is a matter of the moment, and so is
-   * the revision told with them; their order is not.
+   * A stream's events by watcher. Their batching into responses and the header revisions depend on timing; their order
+   * does not.
    */
   private transcript(bodies: readonly Buffer[], side: Side): string {
     const byWatcher = new Map<string, string[]>();
@@ -313,7 +313,7 @@ class Run {
   }
 }
 
-/** Whether what is under way on the watch streams would be disturbed. */
+/** Whether the step would interfere with watch responses in flight. */
 function looksFirst(step: Step): boolean {
   return (
     step.kind === "watch" || step.kind === "close watch" || (step.kind === "call" && step.method.name === "Compact")

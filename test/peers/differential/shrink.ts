@@ -13,7 +13,7 @@ export async function shrink(plan: Plan, found: Difference, runsMax: number): Pr
   let keep = (plan.keep ?? Array.from({ length: plan.count }, (_, index) => index)).filter(
     (index) => index <= found.at,
   );
-  // one of chance would use up all attempts, which takes ten minutes
+  // a difference that is not reproducible would use up all attempts, which takes ten minutes
   if ((await run({ ...plan, keep }))?.kind !== found.kind)
     return { keep, difference: { ...found, text: `${found.text}\nIt did not come again.` } };
   let difference = found;

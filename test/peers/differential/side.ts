@@ -14,9 +14,9 @@ export type Command = readonly [program: string, ...args: string[]];
 
 export interface OpenWatch {
   readonly stream: ClientHttp2Stream;
-  /** bodies in the order in which they came */
+  /** message bodies in arrival order */
   readonly bodies: Buffer[];
-  /** of the trailers, once the member ended it */
+  /** from the trailers, once the member has closed the stream */
   status: string | undefined;
 }
 
@@ -28,8 +28,8 @@ interface Versions {
 }
 
 /**
- * A young member decides the version of its cluster, and its storage follows a moment later. After that nothing changes
- * by itself.
+ * A new member decides the cluster version, and its storage version follows shortly. After that, its state changes only
+ * on request.
  */
 function isSettled({ etcdserver, etcdcluster, storage = etcdcluster }: Versions): boolean {
   return etcdcluster === etcdserver.replace(/\d+$/, "0") && storage === etcdcluster;
@@ -56,7 +56,7 @@ export class Side {
     private readonly said: () => string,
   ) {}
 
-  /** Started and answering. */
+  /** Starts a member and waits until it responds. */
   static async start(name: "real" | "ours", [program, ...leading]: Command): Promise<Side> {
     const folder = mkdtempSync(join(tmpdir(), `same-answers-${name}-`));
     const [clientPort, peerPort] = await freePorts(2);
@@ -91,13 +91,13 @@ export class Side {
     return new Side(name, url, peerUrl, new Connection(url), child, folder, () => said);
   }
 
-  /** @throws Error with what it wrote, where the member has ended */
+  /** @throws Error with the member's output if it has exited */
   mustLive(): void {
     if (this.child.exitCode !== null || this.child.signalCode !== null)
       throw new Error(`the ${this.name} member ended:\n${this.said()}`);
   }
 
-  /** The request as this member must be asked: ids it made stand where the symbols stood. */
+  /** Replaces the placeholders in a request with the IDs that this member generated. */
   resolve(values: Values): Values {
     const made = values["$made"];
     if (made !== undefined) throw new Error("a symbol is no message");

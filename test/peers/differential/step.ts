@@ -5,19 +5,19 @@ import type { Value, Values } from "./values.ts";
 
 type AnyMethod = MethodInfo<never, never> | MethodInfo;
 
-/** Stands in a request for an id that each member made itself. */
+/** A placeholder in a request for an ID that each member generated itself. */
 const madeLease = (index: number): Values => ({ $made: "lease", index });
 export const madeMember = (index: number): Values => ({ $made: "member", index });
 
 export type Step =
-  /** one request, or several on a stream whose side is closed at once */
+  /** one request, or several on a stream that is half-closed immediately */
   | {
       readonly kind: "call";
       readonly method: AnyMethod;
       readonly requests: readonly Values[];
-      /** of the user who asks */ readonly token?: string;
+      /** the calling user's auth token */ readonly token?: string;
     }
-  /** bytes instead of messages; frames and all */
+  /** raw bytes, including the framing, instead of messages */
   | {
       readonly kind: "raw";
       readonly path: string;
@@ -32,26 +32,26 @@ export type Step =
 /** Minor version of the real member. */
 export type Target = "3.4" | "3.6" | "3.7";
 
-/** What both members have told so far. */
+/** The state known from both members' responses so far. */
 export interface GeneratorState {
   readonly target: Target;
   revision: number;
   compacted: number;
-  /** leases and learners whose ids the members made */
+  /** leases and learners whose IDs the members generated */
   madeLeases: number;
   madeMembers: number;
-  /** of each watch stream: ids that were created, and whether one of them waits for a revision to come */
+  /** for each watch stream: the created watch IDs, and whether a watcher waits for a future revision */
   readonly streams: { ids: number[]; waitsForFuture: boolean }[];
-  /** "member/kind" of those that are raised */
+  /** the active alarms, as "member/kind" */
   readonly alarms: Set<string>;
   readonly auth: {
     enabled: boolean;
-    /** users who have logged in since it was enabled */
+    /** users who have authenticated since authentication was enabled */
     tokens: string[];
   };
 }
 
-/** Chance with the words that generators want. */
+/** A random source with helpers for the generators. */
 export class StepRandom {
   private readonly random: Random;
   constructor(seed: number, index: number) {
@@ -66,7 +66,7 @@ export class StepRandom {
   pick<T>(from: readonly T[]): T {
     return from[this.random.below(from.length)]!;
   }
-  /** one of the makers, by weight */
+  /** calls one of the generators, chosen by weight */
   weighted<T>(makers: readonly (readonly [weight: number, make: T])[]): T {
     let left = this.random.float() * makers.reduce((sum, [weight]) => sum + weight, 0);
     for (const [weight, make] of makers) if ((left -= weight) < 0) return make;
@@ -103,8 +103,8 @@ const KEYS: readonly Buffer[] = [
 export const aKey = (dice: StepRandom): Buffer => (dice.chance(0.01) ? Buffer.alloc(0) : dice.pick(KEYS));
 
 /**
- * Of every kind; but where permissions are asked for none that lies before its key, for that etcd answers as its tree
- * happens to stand.
+ * Any kind of range end. With permission checks, it is never below the key, because etcd's result then depends on the
+ * shape of its interval tree.
  */
 export function anEnd(dice: StepRandom, key: Buffer, known: GeneratorState): Buffer {
   const end = anyEnd(dice, key);
@@ -155,7 +155,7 @@ export function aRevision(dice: StepRandom, known: GeneratorState): bigint {
 
 const LEASES = [1n, 2n, 3n, 4n, 5n, 6n, 0x7fff_ffff_ffff_ffffn, -7n, 2n ** 53n + 1n];
 
-/** One that both know by the same id: what hangs on it goes into hashes. */
+/** A lease with the same ID on both members, because the lease IDs of keys are part of the hash. */
 export const aNamedLease = (dice: StepRandom): bigint => dice.pick(LEASES);
 
 export function aLease(dice: StepRandom, known: GeneratorState): Value {

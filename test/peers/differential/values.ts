@@ -39,7 +39,7 @@ function encodeOne(field: FieldInfo, value: Value): Buffer {
   }
 }
 
-/** Zeros of proto3 are left out, as Go's marshallers do, except in oneofs. */
+/** Omits proto3 zero values, as Go's marshalers do, except in oneofs. */
 export function encodeValues(codec: Codec<never> | Codec<unknown>, values: Values): Buffer {
   const parts: Buffer[] = [];
   for (const field of codec.fields) {
@@ -58,7 +58,7 @@ function isZero(value: Value): boolean {
   );
 }
 
-/** @throws Error where the bytes are no message */
+/** @throws Error if the bytes are not a valid message */
 export function decodeValues(codec: Codec<never> | Codec<unknown>, bytes: Buffer): Values {
   const found: Record<string, Value> = {};
   let position = 0;
@@ -112,7 +112,7 @@ function decodeOne(field: FieldInfo, raw: bigint | Buffer): Value {
   }
 }
 
-/** A record as one line: bytes as escaped text, long ones by length and ends. */
+/** Formats a record as one line. Bytes are escaped, and long values are shown by their length, start and end. */
 export function show(value: Value | undefined): string {
   if (Buffer.isBuffer(value)) return JSON.stringify(shorten(value.toString("latin1")));
   if (Array.isArray(value))

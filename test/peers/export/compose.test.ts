@@ -161,7 +161,7 @@ it.skipIf(!isBuilt(release) || !isBuilt(older) || process.platform !== "linux")(
     ]);
     expect([failed.code, new Set(ids).size]).toEqual([1, 4]);
     expect(await containers.run(m2)).toMatchObject({ code: 1, stderr: expect.stringContaining("If a restore failed") });
-    // It has never started, so only the restore of the others tells that snapshot.db is outdated.
+    // It has never started, so only the other members' restore shows that snapshot.db is outdated.
     expect(await containers.run(m3)).toMatchObject({ code: 1, stderr: expect.stringContaining("m3 has no data") });
     expect(await clusterIdOf(m2, restore, backup)).toBe(ids[0]);
     for (const member of [m1, m2]) containers.start(member);

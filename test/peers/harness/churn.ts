@@ -41,7 +41,7 @@ export class Churn {
       try {
         await this.one();
         this.done++;
-        // without a breath it would take all the time of the processors that the members need
+        // without a pause, the workload would starve the members of CPU time
         await new Promise((resolve) => setTimeout(resolve, 3));
       } catch (error) {
         if (!(error instanceof StatusError)) throw error;

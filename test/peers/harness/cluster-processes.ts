@@ -8,7 +8,7 @@ import { etcdctl } from "./programs.ts";
 
 export class ClusterProcesses {
   readonly members: MemberProcess[] = [];
-  /** the etcd that ours are which are added from now on */
+  /** the etcd version that our members emulate if added from now on */
   compatibleWith = "3.7";
 
   private constructor(
@@ -16,12 +16,15 @@ export class ClusterProcesses {
     private readonly lab: boolean,
   ) {}
 
-  /** @param lab its members have channels to this process @param where its folder is made */
+  /**
+   * @param lab whether its members have IPC channels to this process
+   * @param where the parent of its temporary directory
+   */
   static async create(lab = false, where = tmpdir()): Promise<ClusterProcesses> {
     return new ClusterProcesses(await mkdtemp(join(where, "quorum-lab-cluster-")), lab);
   }
 
-  /** @param like on the ports of a member that has ended */
+  /** @param like a stopped member whose ports to reuse */
   async add(
     name: string,
     { like, ...kind }: { readonly real?: boolean | string; readonly lab?: boolean; readonly like?: MemberProcess } = {},
@@ -40,8 +43,8 @@ export class ClusterProcesses {
   }
 
   /**
-   * Plans and starts a new cluster: ours and real members with the same call. @param kinds true: a real etcd; text:
-   * that program of one
+   * Configures and starts a new cluster of our members, real ones, or both.
+   * @param kinds for each member: true for the installed etcd, or the path of a real etcd
    */
   async startNew(kinds: readonly (boolean | string)[], extra: readonly string[] = []): Promise<void> {
     for (const [at, real] of kinds.entries()) await this.add(`m${at + 1}`, { real, lab: this.lab });
@@ -58,8 +61,8 @@ export class ClusterProcesses {
   }
 
   /**
-   * Waits until the members have agreed on their version. Before that nobody can join; and with one added who is
-   * silent, they never do.
+   * Waits until the cluster version is decided. No member can join before that, and it is never decided while an added
+   * member is unreachable.
    */
   async decided(timeoutMs = 60_000): Promise<void> {
     const deadline = Date.now() + timeoutMs;
@@ -72,8 +75,8 @@ export class ClusterProcesses {
   }
 
   /**
-   * Waits until all others know of a member that was added. One that starts asks whoever answers first for the list of
-   * members, and ends when it does not stand there; a member that was just restarted may be behind.
+   * Waits until all other members know of an added member. A joining member takes the member list from the first peer
+   * that responds, and exits if it is not listed; a peer that was just restarted may be behind.
    */
   async knows(added: MemberProcess, timeoutMs = 60_000): Promise<void> {
     const deadline = Date.now() + timeoutMs;
@@ -85,7 +88,7 @@ export class ClusterProcesses {
     }
   }
 
-  /** The member that leads, as the members say themselves. */
+  /** The leader, as reported by the members. */
   async leader(timeoutMs = 60_000): Promise<MemberProcess> {
     const deadline = Date.now() + timeoutMs;
     for (;;) {
@@ -101,10 +104,7 @@ export class ClusterProcesses {
     }
   }
 
-  /**
-   * Hands the lead to a member. On a busy machine a transfer may run out of time, or somebody else be elected
-   * meanwhile.
-   */
+  /** Transfers leadership to a member. On a busy machine a transfer may time out, or another member may be elected. */
   async lead(wanted: MemberProcess): Promise<void> {
     for (let tries = 0; tries < 20; tries++) {
       const leader = await this.leader();
@@ -114,7 +114,7 @@ export class ClusterProcesses {
     throw new Error(`${wanted.plan.name} does not come to lead`);
   }
 
-  /** Ends all processes and removes their files. */
+  /** Stops all processes and removes their files. */
   async end(): Promise<void> {
     await Promise.all(this.members.map((member) => member.stop()));
     await rm(this.folder, { recursive: true, force: true });

@@ -5,7 +5,7 @@
 import { Client, Credentials, type User, authenticated, connect } from "../../../core/etcd/client/index.ts";
 import type { MemberProcess } from "./member-process.ts";
 
-/** Waits until all members have applied what the one that is furthest has. @returns that revision */
+/** Waits until all members have applied the highest revision of any member. @returns that revision */
 async function commonRevision(clients: readonly Client[], timeoutMs: number): Promise<number> {
   const deadline = Date.now() + timeoutMs;
   for (;;) {
@@ -22,8 +22,8 @@ async function commonRevision(clients: readonly Client[], timeoutMs: number): Pr
 }
 
 /**
- * One line for each member, "revision compacted hash": all equal where nothing diverged. Nobody may write meanwhile.
- * `etcdctl endpoint hashkv` of each will not do: a member hashes what it has applied so far, and a follower may be
+ * Returns "revision compacted hash" for each member; the lines are equal unless members diverged. No writes may be in
+ * flight. `etcdctl endpoint hashkv` is not enough: a member hashes what it has applied so far, and a follower may be
  * behind.
  */
 export async function memberHashes(

@@ -8,7 +8,7 @@ import type { ProbeRecord } from "../../../core/base/probe/records.ts";
 import { nodeFlagsOf } from "../../../core/hosts/member/node-flags.ts";
 import { etcdctlWith, ourEtcd, realEtcd } from "./programs.ts";
 
-/** Generous: a machine may be busy with other things, and nothing is measured by it. */
+/** Generous, because the machine may be busy and no test measures this time. */
 const PATIENCE_MS = 60_000;
 
 export interface MemberPlan {
@@ -16,21 +16,21 @@ export interface MemberPlan {
   readonly folder: string;
   readonly clientPort: number;
   readonly peerPort: number;
-  /** a real etcd in place of ours: the installed one, or the program of this path */
+  /** run real etcd instead of ours: true for the installed one, or a path */
   readonly real?: boolean | string;
-  /** the etcd that ours is; absent: 3.7. A real one is what it is */
+  /** the etcd version that ours emulates; default 3.7. Ignored for real etcd */
   readonly compatibleWith?: string;
-  /** with a channel to this process, as a lab has one */
+  /** with an IPC channel to this process, as in a lab */
   readonly lab?: boolean;
 }
 
 export class MemberProcess {
   private child: ChildProcess | undefined;
-  /** everything it wrote, of all its lives */
+  /** its output from all runs */
   output = "";
-  /** where its present life begins in `output` */
+  /** the offset in `output` at which the current run begins */
   private born = 0;
-  /** what it told over its channel */
+  /** the IPC messages that it sent */
   readonly words: MemberMessage[] = [];
 
   constructor(readonly plan: MemberPlan) {}
@@ -55,7 +55,7 @@ export class MemberProcess {
     return this.child !== undefined && this.child.exitCode === null && this.child.signalCode === null;
   }
 
-  /** @param initialCluster NAME=URL, comma separated; "": discovery names the members */
+  /** @param initialCluster comma-separated NAME=URL pairs; "" to use discovery */
   async start(initialCluster: string, state: "new" | "existing", extra: readonly string[] = []): Promise<void> {
     const flags = [
       `--name=${this.plan.name}`,
@@ -88,17 +88,17 @@ export class MemberProcess {
     child.stderr!.on("data", take);
   }
 
-  /** Says something over the channel. */
+  /** Sends an IPC message. */
   tell(word: LabMessage): void {
     this.child!.send(word);
   }
 
-  /** Ends the channel, as a lab that dies does. */
+  /** Closes the IPC channel, as a crashed lab does. */
   hangUp(): void {
     this.child!.disconnect();
   }
 
-  /** All records that it has told. */
+  /** All telemetry records that it has sent. */
   get records(): ProbeRecord[] {
     return this.words.flatMap((word) => (word.type === "records" ? word.records : []));
   }
@@ -119,14 +119,14 @@ export class MemberProcess {
     }
   }
 
-  /** What it wrote in its present life, or in its last. */
+  /** The output of the current or most recent run. */
   get lastOutput(): string {
     return this.output.slice(this.born);
   }
 
-  /** Waits until it serves clients, in this life. */
+  /** Waits until the current run serves clients. */
   ready(timeoutMs = PATIENCE_MS): Promise<void> {
-    // 3.4 says it in other words
+    // 3.4 logs a different message
     return this.writes(
       /ready to serve client requests|serving insecure client requests|serving client traffic insecurely/,
       () => this.lastOutput,
@@ -134,7 +134,7 @@ export class MemberProcess {
     );
   }
 
-  /** Waits for a line in what it writes from now on, or has written in any of its lives. */
+  /** Waits for a matching line in the output of any run, past or future. */
   said(pattern: RegExp, timeoutMs = PATIENCE_MS): Promise<void> {
     return this.writes(pattern, () => this.output, timeoutMs);
   }
@@ -148,7 +148,7 @@ export class MemberProcess {
     }
   }
 
-  /** Waits until it answers for a whole cluster. */
+  /** Waits until it reports that the cluster is healthy. */
   async healthy(timeoutMs = PATIENCE_MS): Promise<void> {
     const deadline = Date.now() + timeoutMs;
     for (;;) {
@@ -163,12 +163,12 @@ export class MemberProcess {
     }
   }
 
-  /** Its id, as etcdctl takes it. */
+  /** Its member ID, in etcdctl's format. */
   async id(): Promise<string> {
     return BigInt(/"MemberID" : (\d+)/.exec(await this.ctl("endpoint", "status", "-w", "fields"))![1]!).toString(16);
   }
 
-  /** The real etcdctl against this member alone. @returns what it printed. @throws Error when it fails */
+  /** Runs the real etcdctl against this member only. @returns its output. @throws Error if it fails */
   ctl(...args: readonly string[]): Promise<string> {
     return this.ctlWith("", ...args);
   }
@@ -179,7 +179,7 @@ export class MemberProcess {
     return stdout;
   }
 
-  /** Many keys, one after the other over one connection: a program for each would take the test's time. */
+  /** Writes many keys sequentially over one connection, because a process for each would be too slow. */
   async puts(pairs: Iterable<readonly [key: string, value: string]>): Promise<void> {
     const client = new Client(connect(this.clientUrl));
     try {
@@ -189,7 +189,7 @@ export class MemberProcess {
     }
   }
 
-  /** A call of the JSON gateway, "kv/range". @throws Error with the answer when it is an error */
+  /** Calls the JSON gateway, such as "kv/range". @throws Error with the response if the call fails */
   async call<T>(path: string, body: object): Promise<T> {
     const response = await fetch(`${this.clientUrl}/v3/${path}`, { method: "POST", body: JSON.stringify(body) });
     const text = await response.text();
@@ -197,7 +197,7 @@ export class MemberProcess {
     return JSON.parse(text) as T;
   }
 
-  /** Ends it with a signal. @returns exit code and signal, as the system tells them */
+  /** Stops it with a signal. @returns the exit code and signal */
   async stop(signal: NodeJS.Signals = "SIGKILL"): Promise<{ code: number | null; signal: NodeJS.Signals | null }> {
     const child = this.child;
     if (child === undefined) return { code: null, signal: null };
@@ -209,7 +209,7 @@ export class MemberProcess {
     return { code: child.exitCode, signal: child.signalCode };
   }
 
-  /** Waits until it ends by itself. */
+  /** Waits until it exits on its own. */
   async ended(): Promise<number | null> {
     const child = this.child!;
     if (this.running) await once(child, "exit");

@@ -10,9 +10,9 @@ import { type Server, createServer } from "node:net";
 const FIRST = 10_100;
 const COUNT = 9000;
 
-/** Held until the end: a name in Linux's abstract name space goes away with its process. */
+/** Held until exit: a name in Linux's abstract socket namespace is released with its process. */
 const claims: Server[] = [];
-/** Where this process looks next: processes begin at different places. */
+/** The next port to try. Each process starts at a different offset. */
 let next = (process.pid * 64) % COUNT;
 
 export async function freePorts(count: number): Promise<number[]> {

@@ -9,9 +9,7 @@ const project = fileURLToPath(new URL("../../..", import.meta.url));
 
 let built: Promise<string> | undefined;
 
-/**
- * Path of our `etcd` as it is built, which is done first where a source has changed since; or what `OUR_ETCD` names.
- */
+/** The path of our built `etcd`, which is rebuilt first if a source has changed. `OUR_ETCD` overrides it. */
 export function ourEtcd(): Promise<string> {
   if (process.env.OUR_ETCD !== undefined) return Promise.resolve(process.env.OUR_ETCD);
   built ??= run(process.execPath, [join(project, "tools/build.mjs"), "--if-stale"]).then(() =>
@@ -27,16 +25,13 @@ function installed(name: string): string | undefined {
     .find(existsSync);
 }
 
-/**
- * Real programs, undefined where they are not installed. `PEER_ETCD` and `PEER_ETCDCTL` name others, of a later
- * version.
- */
+/** The real programs, or undefined if not installed. `PEER_ETCD` and `PEER_ETCDCTL` select a later version. */
 export const realEtcd = process.env.PEER_ETCD ?? installed("etcd");
 export const realEtcdctl = process.env.PEER_ETCDCTL ?? installed("etcdctl");
 export const needsPeers = "needs etcd and etcdctl: apt-get install etcd-server etcd-client";
 export const havePeers = realEtcd !== undefined && realEtcdctl !== undefined;
 
-/** Version of the real etcd, "3.4"; "" where there is none. */
+/** The real etcd's minor version, such as "3.4"; "" if it is not installed. */
 export const realMinor =
   realEtcd === undefined
     ? ""
@@ -53,7 +48,7 @@ export function etcdctl(endpoints: readonly string[], ...args: readonly string[]
   return etcdctlWith("", endpoints, ...args);
 }
 
-/** The same, with something to read: a transaction. */
+/** Like `etcdctl`, with standard input, such as a transaction. */
 export async function etcdctlWith(
   input: string,
   endpoints: readonly string[],

@@ -8,14 +8,14 @@ import { isBuilt, needsRelease, pinnedReleases } from "../real-etcd/releases.ts"
 import { havePeers, needsPeers, realEtcd, realMinor } from "./programs.ts";
 
 export interface RealEtcd {
-  /** "3.4" of the installed one, "3.7.4" */
+  /** such as "3.7.4"; "3.4" for the installed one */
   readonly version: string;
   /** "3.7" */
   readonly minor: string;
   /** path of its program, for `MemberPlan.real` */
   readonly etcd: string;
   readonly present: boolean;
-  /** for the name of a test: where it comes from */
+  /** how to install it, for test titles */
   readonly needs: string;
 }
 
@@ -31,7 +31,7 @@ const pinned: readonly RealEtcd[] = pinnedReleases.map((release) => ({
   version: release.version,
   minor: release.version.split(".", 2).join("."),
   etcd: release.etcd,
-  // these tests ask with the installed etcdctl
+  // these tests use the installed etcdctl as their client
   present: havePeers && isBuilt(release),
   needs: needsRelease(release),
 }));
@@ -45,9 +45,9 @@ function realEtcds(ownChoice: readonly string[]): readonly RealEtcd[] {
 }
 
 /**
- * The same tests with each real etcd; those of one that is not there are skipped, by name.
- * @param title what stands before its version
- * @param choice "installed", "3.7.4": where REAL_ETCD does not say otherwise
+ * Runs the same tests against each real etcd. Tests for a missing one are skipped, and their title names it.
+ * @param title the title's text before the version
+ * @param choice the default selection, such as "installed" or "3.7.4"; REAL_ETCD overrides it
  */
 export function describeWithEach(title: string, choice: readonly string[], tests: (real: RealEtcd) => void): void {
   for (const real of realEtcds(choice))

@@ -7,13 +7,13 @@ import { fileURLToPath } from "node:url";
 
 export interface RunOptions {
   readonly cwd?: string;
-  /** all of it; this process's unless it is given */
+  /** the complete environment; defaults to this process's */
   readonly env?: NodeJS.ProcessEnv;
-  /** all that it can read; without this it reads /dev/null */
+  /** standard input; defaults to /dev/null */
   readonly input?: string;
-  /** then it is killed, with all that it has started */
+  /** after this time, it is killed with all its descendants */
   readonly limitMs?: number;
-  /** of input and outputs */
+  /** the encoding of input and output */
   readonly encoding?: "utf8" | "latin1";
 }
 
@@ -24,7 +24,7 @@ export interface RunRequest extends RunOptions {
 }
 
 export interface RunResult {
-  /** null: a signal ended it */
+  /** null if a signal killed it */
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
   readonly stdout: string;
@@ -51,12 +51,12 @@ function startStarter(): ChildProcess {
   return child;
 }
 
-/** The starter keeps this process alive only while an answer is awaited. */
+/** The helper process keeps this one alive only while a response is pending. */
 function holdWhileWaiting(): void {
   for (const handle of [starter, starter?.channel]) handle?.[waiting.size > 0 ? "ref" : "unref"]();
 }
 
-/** However it ends. @throws it could not be started */
+/** Resolves for any exit code or signal. @throws if the program could not be started */
 export async function runUntilExit(
   program: string,
   args: readonly string[],
@@ -83,7 +83,7 @@ export async function runUntilExit(
   return answer;
 }
 
-/** The same without the signal, as outcomes of two programs are compared. */
+/** Like `runUntilExit` without the signal, for comparing the outcomes of two programs. */
 export async function outcomeOf(
   program: string,
   args: readonly string[],
@@ -93,7 +93,7 @@ export async function outcomeOf(
   return { code, stdout, stderr };
 }
 
-/** @throws an Error with the fields of `Ended`, unless it ends with 0 */
+/** @throws an Error with the fields of `Ended`, unless it exits with 0 */
 export async function run(program: string, args: readonly string[], options?: RunOptions): Promise<RunResult> {
   const ended = await runUntilExit(program, args, options);
   if (ended.code === 0) return ended;

@@ -7,7 +7,7 @@ const ends = new Set();
 process.on(
   "message",
   (/** @type {import("./run.ts").RunRequest} */ { id, program, args, cwd, env, input, limitMs, encoding }) => {
-    // a group of its own, so that all of it can be ended, and no terminal that it could ask
+    // a separate process group, so that all descendants can be killed and none can prompt on a terminal
     const detached = limitMs !== undefined && process.platform !== "win32";
     const child = spawn(program, args, {
       cwd,
@@ -23,7 +23,7 @@ process.on(
       try {
         process.kill(detached ? -pid : pid, "SIGKILL");
       } catch {
-        // it has just ended by itself
+        // it has just exited
       }
     };
     ends.add(end);
@@ -31,7 +31,7 @@ process.on(
     const said = { stdout: "", stderr: "" };
     for (const name of ["stdout", "stderr"])
       child[name].setEncoding(encoding).on("data", (text) => (said[name] += text));
-    // one that asks nothing may be gone before it is told
+    // a program that does not read its input may exit before the write
     child.stdin?.on("error", () => undefined).end(input, encoding);
     child.on("close", (code, signal) => {
       clearTimeout(limit);

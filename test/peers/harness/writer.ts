@@ -6,7 +6,7 @@ import { Http2Channel } from "../../../core/etcd/client/http2-channel.ts";
 import { KVService, PutRequest, RangeRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { StatusError } from "../../../core/base/proto/errors.ts";
 
-/** Writes a second, of all workers together, while nobody waits for any. */
+/** Total writes per second while no test is waiting for writes. */
 const EASY_PACE = 250;
 
 export class Writer {
@@ -14,9 +14,9 @@ export class Writer {
   private stopped = false;
   private readonly channels: Http2Channel[];
   private readonly workers: Promise<void>[] = [];
-  /** as many are waited for */
+  /** the number of writes that a test is waiting for */
   private goal = 0;
-  /** answers that were errors: whether those keys are there is open */
+  /** failed writes, whose keys may or may not exist */
   failures = 0;
 
   constructor(
@@ -27,7 +27,7 @@ export class Writer {
     for (let worker = 0; worker < workerCount; worker++) this.workers.push(this.work(worker));
   }
 
-  /** Resolves when `count` keys more were acknowledged than at the time of the call. */
+  /** Resolves when `count` more keys have been acknowledged. */
   async more(count: number, timeoutMs = 30_000): Promise<void> {
     const goal = this.acknowledged.length + count;
     this.goal = Math.max(this.goal, goal);
@@ -66,7 +66,7 @@ export class Writer {
   }
 }
 
-/** All keys that a member has, read from itself alone. */
+/** All keys on a member, from a serializable read. */
 async function keysOf(endpoint: string): Promise<Set<string>> {
   const channel = new Http2Channel(endpoint);
   try {

@@ -19,7 +19,7 @@ const PAGE = 4096;
 
 const real = (...argv: readonly string[]): Promise<ProgramOutcome> =>
   outcomeOf(join(release.folder, "bbolt"), argv, { env: {}, encoding: "latin1" });
-/** What flags are for is said in our own words. */
+/** Ignores flag descriptions, which are worded differently in our help. */
 const plain = ({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome => ({
   code,
   stdout,
@@ -32,10 +32,10 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
   let hash: number;
   let whileItRuns: ProgramOutcome;
   const at = (name: string): string => join(cluster.folder, name);
-  /** Words that end in .db are files of this test. */
+  /** Arguments that end in .db are files in the test directory. */
   const words = (line: string): string[] => line.split(" ").map((word) => (word.endsWith(".db") ? at(word) : word));
 
-  /** Both say the same, and make the same out.db. @returns what they said */
+  /** Checks that both tools print the same output and write the same out.db. @returns the output */
   async function same(line: string): Promise<ProgramOutcome> {
     const made: (Buffer | undefined)[] = [];
     const outcomes: ProgramOutcome[] = [];
@@ -49,7 +49,7 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
     return outcomes[0]!;
   }
 
-  /** The first page of a type in the real one's list. */
+  /** The first page of a type in the real tool's page list. */
   async function pageOf(file: string, type: RegExp): Promise<number> {
     const rows = (await real("pages", at(file))).stdout.split("\n");
     return Number.parseInt(rows.find((row) => type.test(row))!);
@@ -77,7 +77,7 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
   });
   afterAll(() => cluster.end());
 
-  it.each(["member.db", "listed.db"])("bbolt reads %s alike", async (file) => {
+  it.each(["member.db", "listed.db"])("both bbolt tools print the same output for %s", async (file) => {
     const lines = [
       "buckets",
       "info",
@@ -96,7 +96,7 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
       expect((await same(line.includes(" F ") ? line.replace("F", file) : `${line} ${file}`)).code).toBe(0);
   });
 
-  it("bbolt refuses alike", async () => {
+  it("both bbolt tools report the same errors", async () => {
     for (const line of [
       "buck member.db",
       "buckets",
@@ -137,18 +137,18 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
       expect((await same(line)).code).toBe(0);
   });
 
-  it("bbolt finds the pages that a surgery has lost, and the rebuilt freelist has them", async () => {
+  it("bbolt finds the pages that a surgery command leaked, and the rebuilt freelist includes them", async () => {
     await same(`surgery clear-page listed.db --pageId ${await pageOf("listed.db", /leaf +\d+ +\d/)} --output out.db`);
     copyFileSync(at("out.db"), at("cleared.db"));
     expect((await same("check cleared.db")).stdout).toMatch(/unreachable unfreed\n\d errors found\n$/);
     await runProgram(bbolt, words("surgery freelist abandon cleared.db --output abandoned.db"));
-    // which of the free pages the list is written to is left to each
+    // each tool may write the freelist to a different free page
     await runProgram(bbolt, words("surgery freelist rebuild abandoned.db --output rebuilt.db"));
     expect(await pageOf("rebuilt.db", /freelist/)).toBeGreaterThan(1);
     for (const file of ["abandoned.db", "rebuilt.db"]) expect((await same(`check ${file}`)).stdout).toBe("OK\n");
   });
 
-  it("where a page is overwritten and the real bbolt crashes, ours names it, and scan-keys has the other keys", async () => {
+  it("reports an overwritten page that crashes real bbolt, and scan-keys lists the other keys", async () => {
     const id = await pageOf("member.db", /branch/);
     writeFileSync(at("broken.db"), readFileSync(at("member.db")).fill(0, id * PAGE, (id + 1) * PAGE));
     expect((await real("check", at("broken.db"))).code).toBe(2);
@@ -161,8 +161,8 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
     expect(stderr).toContain(`Reading page ${id} failed`);
   });
 
-  // the pinned modules do not have the two dump tools: the texts are what those of etcd 3.6 print
-  it("etcd-dump-db has the member's own hash, and reads what is in its buckets", async () => {
+  // the pinned modules do not include the two dump tools, so the expected output is that of etcd 3.6's
+  it("etcd-dump-db prints the member's hash, and decodes its buckets", async () => {
     const said = async (line: string): Promise<string> =>
       Buffer.from((await runProgram(etcdDumpDb, words(line))).stdout, "latin1").toString();
     expect(await said(`hash ${member.dataDir}`)).toBe(`db path: ${member.dataDir}/member/snap/db\nHash: ${hash}\n`);

@@ -9,11 +9,11 @@ import { SUITE_FROM, buildSuite } from "../e2e-suite.ts";
 import { type GoPrograms, isBuilt, oldEtcd, realCfssl } from "../go-programs.ts";
 import { allReleases } from "./releases.ts";
 
-/** @returns why there are no programs, or undefined */
+/** @returns why the programs could not be built, or undefined */
 function build(programs: GoPrograms): string | undefined {
   const { modules, folder } = programs;
   mkdirSync(dirname(folder), { recursive: true });
-  // a build that is cut short, or another one at the same time, leaves no half folder behind
+  // an interrupted or concurrent build must not leave an incomplete directory
   const unfinished = mkdtempSync(`${folder}.`);
   try {
     // `tool` means all programs that go.mod names; without cgo, as etcd's own releases are

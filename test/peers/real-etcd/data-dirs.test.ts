@@ -33,8 +33,8 @@ async function withClient<T>(member: MemberProcess, work: (client: Client) => Pr
 }
 
 /**
- * Overwrites, deletions, transactions, a lease with keys, a user with a role, and a compaction in the midst of it.
- * @param by who does it
+ * Writes overwrites, deletions, transactions, a lease with keys and a user with a role, and compacts midway.
+ * @param by the name of the writer
  */
 function fill(member: MemberProcess, by: string): Promise<void> {
   return withClient(member, async (client) => {
@@ -60,7 +60,7 @@ function fill(member: MemberProcess, by: string): Promise<void> {
   });
 }
 
-/** All that a member tells of its data. */
+/** Everything that a member reports about its data. */
 function picture(member: MemberProcess): Promise<unknown> {
   return withClient(member, async (client) => {
     const line = ({ key, value, createRevision, modRevision, version, lease }: KeyValue): string =>
@@ -96,12 +96,12 @@ function picture(member: MemberProcess): Promise<unknown> {
 }
 
 /**
- * What both `etcdutl` print of a file, each command by itself; also where both refuse, as a member that was killed may
- * lack its last batch.
+ * The output of both `etcdutl` programs for a file, command by command. Includes errors that both report, because a
+ * killed member may not have committed its last batch.
  */
 async function bothSay(release: Release, database: string): Promise<void> {
   const status = ["snapshot", "status", database];
-  // 3.6's own hashkv ends with a panic where a key has a lease; 3.7 draws tables with other lines
+  // real 3.6's hashkv panics if a key has a lease; 3.7 draws tables with different borders
   const [hashes, table] = release.version.startsWith("3.6.")
     ? [[], [[...status, "--write-out=table"]]]
     : [
@@ -122,7 +122,7 @@ async function bothSay(release: Release, database: string): Promise<void> {
   }
 }
 
-/** What it ends with, where it refuses to start. */
+/** The error with which the member refuses to start. */
 async function refusal(member: MemberProcess): Promise<unknown> {
   await member.start(`${member.plan.name}=${member.peerUrl}`, "new", flags);
   await member.ended();
@@ -144,7 +144,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
     });
     afterEach(() => cluster.end());
 
-    /** Another program goes on where the last one was killed. */
+    /** Starts the next program on the data directory of the killed one. */
     const next = (real: string | false, compatibleWith = cluster.compatibleWith): MemberProcess => {
       const member = new MemberProcess({ ...cluster.members[0]!.plan, real, compatibleWith });
       cluster.members.push(member);
@@ -179,9 +179,9 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
       await cluster.members.at(-1)!.stop("SIGTERM");
       if (!isSince37(release.version)) return;
 
-      // what a 3.7 has written is refused by a 3.6, in the same words
+      // 3.6 rejects data that 3.7 wrote, with the same error in both implementations
       if (isBuilt(newest36)) expect(await refusal(next(false, "3.6"))).toEqual(await refusal(next(newest36.etcd)));
-      // a 3.7 does without the files of its snapshots
+      // 3.7 does not need its .snap files
       for (const kind of [false, release.etcd] as const) {
         for (const name of await readdir(dirname(database)))
           if (name.endsWith(".snap")) await rm(join(dirname(database), name));
@@ -193,7 +193,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
     });
 
     it.skipIf(!isBuilt(release))(
-      "keeps the version of a key that was deleted and put again, when ours is killed in the midst of a compaction",
+      "keeps the version of a deleted and recreated key when our member is killed during a compaction",
       async () => {
         await cluster.startNew([false], ["--compaction-batch-limit=3", "--compaction-sleep-interval=1h"]);
         const [ours] = cluster.members as [MemberProcess];

@@ -47,5 +47,7 @@ describe.each([
 
   it("saves a snapshot when the cluster version is lowered, long before the snapshot count is reached", () =>
     savesSnapshot(false));
-  it.skipIf(!isBuilt(real))(`and so does a real one (${needsRelease(real)})`, () => savesSnapshot(real.etcd));
+  it.skipIf(!isBuilt(real))(`a real member also saves a snapshot (${needsRelease(real)})`, () =>
+    savesSnapshot(real.etcd),
+  );
 });

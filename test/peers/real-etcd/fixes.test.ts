@@ -110,7 +110,7 @@ function fixes(real: string | false): void {
   });
 
   it("a transaction that failed on a range's revision also fails on a member where no client waits for it", async () => {
-    // the database is not written in between: the next life takes all from the log
+    // no backend commit happens in between, so the restarted member replays everything from the WAL
     await start("--backend-batch-interval=1h");
     const future = pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: b("a"), revision: 1000 }) });
     await expect(client.txn({ success: [put("a"), future] })).rejects.toThrow("future revision");
@@ -129,7 +129,7 @@ function fixes(real: string | false): void {
       "X-Server-Version": "3.7.0",
       "X-Min-Cluster-Version": "3.0.0",
     };
-    /** Sends the start of a request that claims a gigabyte. @returns the status line */
+    /** Sends the start of a request that declares a length of one gigabyte. @returns the status line */
     const claim = async (path: string, start: Buffer): Promise<string> => {
       const socket = dial(member.plan.peerPort, "127.0.0.1").on("error", () => undefined);
       const lines = Object.entries({ ...headers, Host: "127.0.0.1", "Content-Length": 2 ** 30 }).map(
@@ -151,7 +151,7 @@ function fixes(real: string | false): void {
     await member.said(/"new-storage-version":"3\.6\.0"/);
   });
 
-  it("addresses of IPv6 are equal however they are written, and clients are served on a Unix socket", async () => {
+  it("IPv6 addresses are compared in canonical form, and clients are served on a Unix socket", async () => {
     const socket = `unix://${join(cluster.folder, "clients.sock")}`;
     await start(
       "--initial-advertise-peer-urls=http://[::1]:2380",
@@ -162,7 +162,7 @@ function fixes(real: string | false): void {
   });
 
   it.skipIf(!hasOpenssl)(
-    `a revoked client stays out where HTTP has a port of its own (GHSA-3wh4-j44w-pg92), and a handshake has its limit (GHSA-6vch-q96h-7gc3) (${needsOpenssl})`,
+    `a revoked client is rejected with a separate HTTP port (GHSA-3wh4-j44w-pg92), and TLS handshakes time out (GHSA-6vch-q96h-7gc3) (${needsOpenssl})`,
     async () => {
       const authority = new TestCa(cluster.folder);
       const [server, revoked] = [authority.issue("server"), authority.issue("revoked")];
@@ -183,7 +183,7 @@ function fixes(real: string | false): void {
         `put a 1 --cacert=${authority.caFile} --cert=${certFile} --key=${keyFile}`;
       expect(await ctl(as(server), url)).toBe("OK\n");
       expect(await ctl(as(revoked), url)).toContain("Error: context deadline exceeded");
-      // where gRPC has the port to itself, etcd leaves the limit to that library: two minutes
+      // on a gRPC-only port, etcd uses the gRPC library's timeout of two minutes
       if (real === false) await closed;
       silent.destroy();
     },

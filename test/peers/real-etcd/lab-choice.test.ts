@@ -1,4 +1,4 @@
-/** Who decides that a lab runs real etcd, and how long its processes live. Uses the built quorum-lab. */
+/** Tests how a lab is configured to run real etcd, and the lifetime of its processes. Uses the built quorum-lab. */
 import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -33,7 +33,7 @@ describe.skipIf(!isBuilt(release) || !existsSync(program) || process.platform !=
     });
     afterEach(() => rmSync(base, { recursive: true, force: true }));
 
-    it("names what is wrong with a choice, and creates no lab", async () => {
+    it("reports an invalid value, and creates no lab", async () => {
       expect(await run("lab", "create", "b", "--etcd", ".")).toContain("has no etcd, etcdctl, etcdutl");
       expect(await run("lab", "create", "b", "--etcd", "m4=bin")).toContain("this lab has no host m4");
       expect(JSON.parse(await run("lab", "list", "--json"))).toMatchObject([{ id: "a", realEtcd: [{ hosts: [] }] }]);
@@ -52,7 +52,7 @@ describe.skipIf(!isBuilt(release) || !existsSync(program) || process.platform !=
       expect(await run("lab", "set-etcd", "a", "--etcd", "bin")).toBe(`a now runs real etcd ${release.version}\n`);
     });
 
-    it("starts no other etcd when the directory has gone", async () => {
+    it("does not fall back to another etcd when the directory is missing", async () => {
       rmSync(join(base, "bin"));
       const output = await run("sh", "--lab", "a", "-c", "systemctl start etcd; journalctl -u etcd; etcdctl version");
       expect(output).toContain(`real etcd ${release.version} is no longer in ${join(base, "bin")}`);

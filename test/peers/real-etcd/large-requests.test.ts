@@ -21,7 +21,7 @@ describe(`large requests (${needsRelease(release)})`, () => {
     await cluster?.end();
   });
 
-  /** @returns the revision with all of them; every other key has the lease */
+  /** Writes the keys, and attaches every other one to the lease. @returns the final revision */
   async function fill(client: Client, lease: bigint): Promise<number> {
     const put = (at: number): pb.RequestOp => {
       const key = Buffer.from(`/large/${(at * 7919) % KEYS}`);

@@ -15,14 +15,14 @@ import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** Its tools wait for ever, and say so. */
+/** Its tools wait indefinitely for a lock, and log that they are waiting. */
 const release = pinnedReleases.find(({ version }) => version.startsWith("3.6."))!;
-/** A program that does not wait has written by then. */
+/** A program that ignored the lock would have written by then. */
 const A_WHILE_MS = 700;
 
 const aWhile = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, A_WHILE_MS));
 
-/** What `etcdutl` of the one or the other says; it ends when it had its turn. */
+/** Runs our `etcdutl` or the real one. Resolves with its output after it has acquired the lock and finished. */
 function runUtl(
   real: boolean,
   argv: readonly string[],
@@ -35,7 +35,7 @@ function runUtl(
   });
 }
 
-/** Names under which a process has files of the data-dir open; one that was replaced behind its back is "(deleted)". */
+/** The paths of a process's open files in the data directory. A file that was replaced is marked "(deleted)". */
 function openFiles(member: MemberProcess): string[] {
   const folder = `/proc/${member.pid}/fd`;
   const names = readdirSync(folder).map((fd) => {
@@ -67,7 +67,7 @@ describe.skipIf(!isBuilt(release))(isBuilt(release) ? `etcd ${release.version}` 
     ["a real one", "ours", true, false],
     ["ours", "ours", false, false],
   ])(
-    "%s waits for the data-dir of %s, and goes on with all that was acknowledged",
+    "%s waits for the data directory lock of %s, and then has all acknowledged writes",
     async (_waiter, _holder, waiterIsReal, holderIsReal) => {
       const holder = await started(holderIsReal);
       await holder.ready();
@@ -95,7 +95,7 @@ describe.skipIf(!isBuilt(release))(isBuilt(release) ? `etcd ${release.version}` 
       await holder.ready();
       await holder.puts([["a", "1"]]);
       const tool = runUtl(!holderIsReal, ["defrag", `--data-dir=${holder.dataDir}`]);
-      // its own is a new file: whoever waits for the old one's lock gets it now
+      // the holder now uses a new file, so a process that waits for the old file's lock acquires it
       await aWhile();
       await aWhile();
       await holder.call("maintenance/defragment", {});
@@ -106,7 +106,7 @@ describe.skipIf(!isBuilt(release))(isBuilt(release) ? `etcd ${release.version}` 
       await holder.stop("SIGKILL");
       const { code, stderr } = await tool;
       expect(stderr).toContain("waiting for etcd to close and release its lock on");
-      // the real one never sees that its file was replaced: it has to fail then
+      // the real tool does not notice that its file was replaced, so it must fail
       expect(code === 0).toBe(holderIsReal);
     },
   );

@@ -59,7 +59,7 @@ socket-options:
 name: m2
 `;
 
-/** @param release absent: ours */
+/** @param release the real release; ours by default */
 function oddMember(minor: EtcdMinor, release?: Release): void {
   let folder: string;
   let member: ChildProcess;
@@ -121,7 +121,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     expect(log).not.toContain("socket-options");
   });
 
-  it("warns of limits", () => {
+  it("warns about an excessive request limit and a too short progress notify interval", () => {
     expect(logged("exceeded recommended request limit")).toMatchObject({
       level: "warn",
       "max-request-size": "20 MB",
@@ -135,7 +135,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   });
 
   if (release === undefined)
-    it("says what a flag is called in 3.7", () => {
+    it("reports a flag's new name in 3.7", () => {
       expect(logged("these flags were removed in etcd 3.7")).toMatchObject({
         "--experimental-initial-corrupt-check": "--feature-gates=InitialCorruptCheck=true",
       });
@@ -147,14 +147,14 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     expect((await ctl("endpoint status")).stdout).toContain(", 18 EB, ");
   });
 
-  it("takes headers of nearly a megabyte", async () => {
+  it("accepts headers of nearly one megabyte", async () => {
     const large = { "x-large": "~".repeat(1_000_000) };
     expect((await client.range({ key }, { metadata: large })).count).toBe(1);
     expect((await fetch(`${url}/version`, { headers: large })).status).toBe(200);
     expect((await fetch(`${url}/version`, { headers: { ...large, "x-more": "~".repeat(60_000) } })).status).toBe(431);
   });
 
-  it("counts a failure as a message, and keeps the gauge of an alarm that is over", async () => {
+  it("counts a failed call as a sent message, and keeps the gauge of a disarmed alarm at 0", async () => {
     await expect(client.compact({ revision: 1000 })).rejects.toThrow("future revision");
     expect(await metric('grpc_server_msg_sent_total{grpc_method="Compact"')).toBe(1);
     const { ACTIVATE, DEACTIVATE } = pb.AlarmRequest_AlarmAction;
@@ -171,7 +171,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   });
 
   const ended = minor === "3.6" ? "Unavailable" : "Canceled";
-  it(`counts a keep-alive stream that its client ends as ${ended}`, async () => {
+  it(`counts a keep-alive stream that the client closes as ${ended}`, async () => {
     const stream = client.leaseKeepAlive();
     await stream.write({ ID: 1n });
     await stream.responses[Symbol.asyncIterator]().next();
@@ -187,9 +187,9 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
       ["tcp://AT", "address tcp://AT: too many colons in address"],
       ["[http://AT]", "address [http://AT]: missing port in address"],
       ["127.0.0.1:99999", "address 99999: invalid port"],
-    ])("etcdctl says why it cannot dial %s", async (...texts) => {
+    ])("etcdctl reports why it cannot dial %s", async (...texts) => {
       const [endpoint, reason] = texts.map((text) => text.replace("AT", new URL(url).host));
-      // on a busy machine the time may be over before anything was dialled
+      // on a busy machine the timeout may expire before the first dial
       await expect
         .poll(async () => (await ctl("get a --command-timeout=50ms", endpoint)).stderr)
         .toContain(`dial tcp: ${reason}\\""}\nError: context deadline exceeded\n`);
@@ -197,11 +197,11 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   }
 
   if (minor === "3.7") {
-    it("renews leases quickly unless it is told not to", async () => {
+    it("enables FastLeaseKeepAlive by default", async () => {
       expect(await metric('etcd_server_feature_enabled{name="FastLeaseKeepAlive"')).toBe(1);
     });
 
-    it("measures requests, and what it sends to watchers", async () => {
+    it("exports metrics for requests and watch responses", async () => {
       await client.deleteRange({ key: Buffer.from("none") });
       await client.txn({});
       await expect(client.range({ key, revision: 1000 })).rejects.toThrow("future revision");
@@ -240,7 +240,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
       );
     });
 
-    it("etcdctl --auth-jwt-token signs calls and streams, whatever --user says", async () => {
+    it("etcdctl --auth-jwt-token authenticates calls and streams, and overrides --user", async () => {
       for (const line of ["user add root:r", "user grant-role root root", "auth enable"])
         expect((await ctl(line)).code).toBe(0);
       const { token } = await client.call(pb.AuthService.Authenticate, { name: "root", password: "r" });
@@ -254,6 +254,6 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
 
 for (const minor of ETCD_MINORS) {
   const release = newestOf(minor);
-  describe(`our member with odd settings, as a ${minor}`, () => oddMember(minor));
+  describe(`our member with unusual settings, as ${minor}`, () => oddMember(minor));
   describe.skipIf(!isBuilt(release))(`a real one (${needsRelease(release)})`, () => oddMember(minor, release));
 }

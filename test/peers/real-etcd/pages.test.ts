@@ -10,8 +10,8 @@ import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 vi.setConfig({ testTimeout: 180_000 });
 
 /**
- * Without paths that lack a slash at their end: Go 1.26 redirects them with 307, Go before that, and the published
- * programs, with 301.
+ * Omits paths that lack their trailing slash: Go 1.26 redirects them with 307, but earlier versions and the published
+ * binaries use 301.
  */
 const PATHS = [
   ..."/ /config /config/local/log /debug /debug/ /debug/vars /debug/vars/ /debug/requests /debug/events /debug/pprof/ /debug/pprof/cmdline /debug/pprof/symbol /debug/pprof/nosuch".split(
@@ -25,17 +25,17 @@ const PATHS = [
 const METHODS = ["GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "PATCH"];
 const HEADERS = ["content-type", "allow", "x-content-type-options", "access-control-allow-origin", "location"];
 
-/** by flags */
+/** keyed by the member's flags */
 const pagesOfOurs = new Map<string, Readonly<Record<string, string>>>();
 
 describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))(
-  "a member's pages (%s)",
+  "a member's HTTP endpoints (%s)",
   (_needs, release) => {
     const clusters: ClusterProcesses[] = [];
     beforeEach(() => void clusters.splice(0));
     afterEach(() => Promise.all(clusters.map((cluster) => cluster.end())));
 
-    /** What each page answers: status and headers; the text where it is short and of no version or time. */
+    /** Each endpoint's status and headers, and its body if that is short and contains no version or time. */
     async function pagesOf(real: string | false, flags: readonly string[]): Promise<Readonly<Record<string, string>>> {
       const cluster = await ClusterProcesses.create();
       clusters.push(cluster);
@@ -76,7 +76,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
 
     it.skipIf(!isBuilt(release)).each([[[]], [["--enable-pprof"]]])("are the same with %s", async (flags) => {
       const real = await pagesOf(release.etcd, flags);
-      // ours answers each of them alike
+      // our member's responses are the same for every release
       const name = flags.join(" ");
       const ours = pagesOfOurs.get(name) ?? (await pagesOf(false, flags));
       pagesOfOurs.set(name, ours);

@@ -40,5 +40,5 @@ export const pinnedReleases: readonly Release[] = allReleases.filter(({ version 
 /** @param minor "3.6" */
 export const newestOf = (minor: string): Release => allReleases.find(({ version }) => version.startsWith(`${minor}.`))!;
 
-/** For the name of a test that is skipped. */
+/** The title suffix that explains why a test is skipped. */
 export const needsRelease = (release: Release): string => `needs etcd ${release.version}: npm run real-etcd`;

@@ -35,8 +35,8 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
     };
 
     it.skipIf(!isBuilt(release)).each([
-      ["of ours, by their tools, starts a real member", false, theirs, release.etcd],
-      ["of a real member, by our tools, starts the next", release.etcd, ours, false],
+      ["of our member, restored with the real tools, starts a real member", false, theirs, release.etcd],
+      ["of a real member, restored with our tools, starts the next member", release.etcd, ours, false],
     ] as readonly [string, string | false, { readonly etcdctl: Tool; readonly etcdutl: Tool }, string | false][])(
       "%s",
       async (_title, from, tools, to) => {

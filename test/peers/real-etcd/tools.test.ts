@@ -30,15 +30,18 @@ const OF_TODAY = [
   "version",
 ];
 
-/** Tables keep the lines that they had in every release of ours: their cells are compared. */
+/** Our tables keep the borders that all our releases have used, so only their cells are compared. */
 function cells(outcome: ProgramOutcome): ProgramOutcome {
   const rows = Buffer.from(outcome.stdout, "latin1").toString().replaceAll("│", "|").split("\n");
   const stdout = rows.filter((row) => !/^(?:[┌├└]─|\+-)/.test(row)).join("\n");
-  // how full a database's pages are depends on when it was committed
+  // page utilization depends on when the database was committed
   return masked({ ...outcome, stdout: stdout.replace(/(?<="(?:leader|dbSize\w*)" ?: ?)\d+|\d+ kB|\d+%/gi, "N") });
 }
 
-/** Titles, commands, and flags with their types and defaults: the words about them are ours. */
+/**
+ * Extracts headings, commands, and flags with their types and defaults. The descriptions are worded differently in our
+ * help.
+ */
 function layout({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome {
   const bones = (text: string): string =>
     text
@@ -53,7 +56,7 @@ const real = (program: string, argv: readonly string[]): Promise<ProgramOutcome>
   outcomeOf(program, argv, { env: {} });
 
 describe.skipIf(!isBuilt(release))(
-  `the tools beside those of etcd ${release.version} (${needsRelease(release)})`,
+  `our tools compared with those of etcd ${release.version} (${needsRelease(release)})`,
   () => {
     const clusters: ClusterProcesses[] = [];
     beforeAll(async () => {
@@ -67,8 +70,8 @@ describe.skipIf(!isBuilt(release))(
     });
     afterAll(() => Promise.all(clusters.map((cluster) => cluster.end())));
 
-    it.each(Object.entries({ ...ALIKE, "what came after 3.4": OF_TODAY }))(
-      "each with a member of its own kind: %s",
+    it.each(Object.entries({ ...ALIKE, "features added after 3.4": OF_TODAY }))(
+      "same output against a member of the same implementation: %s",
       async (title, lines) => {
         const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
         for (const line of lines) {
@@ -78,7 +81,8 @@ describe.skipIf(!isBuilt(release))(
           ]);
           expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(judge) });
         }
-        // two of the five last a second, and each ends with an entry: the logs are equally long only afterwards
+        // two of the five leases expire after a second, and each expiry appends an entry: only then are the logs
+        // equally long
         if (title === "leases")
           for (const url of [realUrl!, ourUrl!])
             await expect
@@ -90,7 +94,7 @@ describe.skipIf(!isBuilt(release))(
     it.each([
       ["etcdctl", etcdctl, release.etcdctl, ["options", "get --bogus", "help bogus", "bogus", "lease", "completion"]],
       ["etcdutl", etcdutl, release.etcdutl, ["defrag", "bogus", "version"]],
-    ])("%s has the same commands and flags, laid out alike", async (_name, program, path, others) => {
+    ])("%s has the same commands, flags and help layout", async (_name, program, path, others) => {
       const compare = async (argv: readonly string[]): Promise<string> => {
         const judge = await real(path, argv);
         expect.soft({ argv, ...layout(await runProgram(program, argv)) }).toEqual({ argv, ...layout(judge) });

@@ -67,7 +67,7 @@ async function withoutQuorum(cluster: ClusterProcesses, real: string | false): P
   caller.abort();
   for (const change of changes) expect(await change).toBe("1 context canceled");
 
-  // and none of it happens when there is a leader again
+  // none of these requests takes effect once a leader is elected again
   await other.start(cluster.initialCluster, "new", FLAGS);
   await other.ready();
   await one.healthy();
@@ -78,7 +78,7 @@ async function withoutQuorum(cluster: ClusterProcesses, real: string | false): P
 }
 
 async function stopping(cluster: ClusterProcesses, real: string | false): Promise<void> {
-  // with the usual timeouts: an election on a busy machine would lose a put
+  // use the default timeouts: an election on a busy machine would lose a put
   await cluster.startNew([real, real]);
   const [one, other] = cluster.members;
   const watch = async (leavesOnGoaway: boolean): Promise<() => Promise<pb.WatchResponse>> => {
@@ -101,7 +101,7 @@ async function stopping(cluster: ClusterProcesses, real: string | false): Promis
   for await (const text of overHttp.body!.pipeThrough(new TextDecoderStream()))
     if ((heard += text).includes(btoa("late"))) break;
   expect(heard).toContain(btoa("late"));
-  // etcd says GOAWAY only when its HTTP is done
+  // etcd sends GOAWAY only after its HTTP server has shut down
   await expect(leaving().then(leaving)).rejects.toMatchObject({ code: Code.Unavailable });
   await other!.puts([["a", "later"]]);
   expect((await staying()).events[0]!.kv!.value.toString()).toBe("later");
@@ -122,6 +122,7 @@ async function hardTimes(real: string | false): Promise<void> {
 it.concurrent("a member answers probes before it has a quorum, times out requests without a leader, and notifies watchers during shutdown", () =>
   hardTimes(false));
 for (const release of ["3.6", "3.7"].map(newestOf))
-  it.skipIf(!isBuilt(release)).concurrent(`and so does a real one (${needsRelease(release)})`, () =>
-    hardTimes(release.etcd),
+  it.skipIf(!isBuilt(release)).concurrent(
+    `a real member behaves the same without a quorum, without a leader and during shutdown (${needsRelease(release)})`,
+    () => hardTimes(release.etcd),
   );

@@ -15,7 +15,7 @@ const release = newestOf("3.7");
 const FILES =
   "mkdir backups; echo yesterday > backups/old.db; ln -s backups/old.db latest.db; ln -s backups there; : > empty.db";
 const LINES = [
-  // a limit cuts a write short, as a nearly full disk does
+  // a file size limit truncates a write, as a nearly full disk does
   "trap '' XFSZ; ulimit -f 9; etcdctl snapshot save cut.db",
   "etcdctl snapshot save backups",
   "etcdctl snapshot save backups/",
@@ -30,7 +30,7 @@ const LINES = [
 ];
 
 describe.skipIf(!isBuilt(release))(
-  `wrong files for snapshots, beside etcd ${release.version} (${needsRelease(release)})`,
+  `snapshot commands with invalid files, compared with etcd ${release.version} (${needsRelease(release)})`,
   () => {
     let cluster: ClusterProcesses;
     beforeAll(async () => {
@@ -46,7 +46,7 @@ describe.skipIf(!isBuilt(release))(
       const files = readdirSync(cwd, { recursive: true, withFileTypes: true }).map(
         (one) => `${one.name}${one.isSymbolicLink() ? "@" : ""}`,
       );
-      // on ext4 etcd can seek in a folder and fails to read it; on tmpfs the seek fails
+      // on ext4, etcd can seek in a directory and then fails to read it; on tmpfs the seek fails
       const error = /^Error: .*/m
         .exec(stderr)?.[0]
         .replace("seek backups: invalid argument", "read backups: is a directory");

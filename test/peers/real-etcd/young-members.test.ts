@@ -45,7 +45,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
       expect(await valueOf(real, "k")).toBe("real");
     });
 
-    it.skipIf(!isBuilt(release))("begins a cluster with a real one", async () => {
+    it.skipIf(!isBuilt(release))("bootstraps a cluster with a real member", async () => {
       await cluster.startNew([false, release.etcd]);
       for (const member of cluster.members) await member.puts([[member.plan.name, "wrote"]]);
       for (const member of cluster.members)

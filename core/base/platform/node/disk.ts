@@ -189,7 +189,7 @@ export const programDisk: Disk = {
   remove: (path) => guarded("unlink", path, () => rm(path, { recursive: true, force: true })),
   syncDirectory: (path) =>
     guarded("fsync", path, async () => {
-      if (process.platform === "win32") return; // directories cannot be opened there; NTFS journals its entries
+      if (process.platform === "win32") return; // Windows cannot open directories, and NTFS journals directory entries
       const handle = await open(path, constants.O_RDONLY);
       try {
         await handle.sync();

@@ -4,7 +4,7 @@
  */
 import { createServer, type RequestListener, type Server, type ServerOptions } from "node:http";
 
-/** Longest wait for a request's headers, ms; etcd's ReadHeaderTimeout. */
+/** The timeout for reading a request's headers, in ms; etcd's ReadHeaderTimeout. */
 const HEADERS_TIMEOUT_MS = 300_000;
 
 export function handoffServer(options: ServerOptions, serve: RequestListener): Server {

@@ -1,4 +1,4 @@
-/** What an entry of the log carries (etcd api, etcdserverpb/raft_internal.proto).
+/** The payload of a Raft log entry (etcd api, etcdserverpb/raft_internal.proto).
  * Generated from schema/internalpb.proto by tools/protogen; do not edit. */
 import { codec, readDelimited, sizeBig, sizeDelimited, sizeString, sizeUint, type Codec } from "../wire.ts";
 import * as etcdserverpb from "./etcdserverpb.ts";

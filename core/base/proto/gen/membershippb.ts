@@ -1,4 +1,4 @@
-/** Membership changes as they stand in the log since 3.5 (etcd api, membershippb).
+/** Membership changes as stored in the Raft log since 3.5 (etcd api, membershippb).
  * Generated from schema/membershippb.proto by tools/protogen; do not edit. */
 import { codec, readDelimited, sizeBig, sizeDelimited, sizeString, type Codec } from "../wire.ts";
 

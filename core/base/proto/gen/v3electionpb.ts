@@ -1,4 +1,4 @@
-/** Elections kept by the server (etcd server/etcdserver/api/v3election).
+/** The server-side election service (etcd server/etcdserver/api/v3election).
  * Generated from schema/v3electionpb.proto by tools/protogen; do not edit. */
 import { EMPTY, codec, readDelimited, sizeBig, sizeBytes, sizeDelimited, sizeInt, type Codec, type MethodInfo } from "../wire.ts";
 import * as etcdserverpb from "./etcdserverpb.ts";

@@ -1,4 +1,4 @@
-/** Locks kept by the server (etcd server/etcdserver/api/v3lock).
+/** The server-side lock service (etcd server/etcdserver/api/v3lock).
  * Generated from schema/v3lockpb.proto by tools/protogen; do not edit. */
 import { EMPTY, codec, readDelimited, sizeBig, sizeBytes, sizeDelimited, type Codec, type MethodInfo } from "../wire.ts";
 import * as etcdserverpb from "./etcdserverpb.ts";

@@ -12,7 +12,7 @@ const HEAD_BYTES = 4;
 
 export class KeyRun {
   length = 0;
-  /** low <= key < high; NONE: to the end */
+  /** low <= key < high; NONE: unbounded */
   low: Entry = NONE;
   high: Entry = NONE;
   /** length of the prefix common to all keys between the fences */

@@ -72,7 +72,7 @@ export class KeyTable {
     return this.arena.words[2 * entry + KEY_LENGTH]!;
   }
 
-  /** Four bytes of its key as a number, with zeros past its end. */
+  /** Four bytes of the entry's key as a number, zero-padded past its end. */
   bytesAt(entry: Entry, at: number): number {
     return at < this.keyLength(entry) ? this.arena.view.getUint32(8 * entry + KEY + at) : 0;
   }

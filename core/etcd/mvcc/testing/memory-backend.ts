@@ -106,7 +106,7 @@ export class MemoryBackend implements Backend {
     return Promise.resolve();
   }
 
-  /** A second backend with the same content, as a crash after a commit or a copy to another member would leave. */
+  /** A second backend with the same content, as after a crash that follows a commit, or a copy to another member. */
   clone(): MemoryBackend {
     const copy = new MemoryBackend();
     for (const name of bucketNames) for (const { key, value } of this.entries(name)) copy.put(name, key, value);

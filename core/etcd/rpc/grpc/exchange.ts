@@ -34,7 +34,7 @@ export class Exchange implements BidirectionalCall {
   private timer: NodeJS.Timeout | undefined;
   private controller: AbortController | undefined;
   private abortReason: StatusError | undefined;
-  /** handler was started */
+  /** whether the handler has started */
   private running = false;
   private headersSent = false;
   /** the status has been written, or the stream is gone */
@@ -61,7 +61,7 @@ export class Exchange implements BidirectionalCall {
     this.route.counters.started++;
   }
 
-  /** To be called once, when the wire is ready. */
+  /** Must be called once, when the transport is ready. */
   begin(): void {
     const { handler } = this.route;
     if (handler.kind === "bidirectional") this.run(handler.handle(this));
@@ -119,7 +119,7 @@ export class Exchange implements BidirectionalCall {
     return true;
   }
 
-  /** The client closed its side. */
+  /** The client half-closed the stream. */
   endInput(): void {
     this.inputEnded = true;
     if (this.over) return;
@@ -140,7 +140,7 @@ export class Exchange implements BidirectionalCall {
       );
   }
 
-  /** The stream is gone: reset by the client, or its connection lost. */
+  /** The client reset the stream, or its connection was lost. */
   lost(): void {
     if (this.over) return;
     this.settle(Code.Canceled);
@@ -226,7 +226,7 @@ export class Exchange implements BidirectionalCall {
     } else this.wire.answer(packed, packed !== message);
   };
 
-  /** Compressed as the request was; an empty message never is, as with grpc-go. */
+  /** Compresses the message if the request was compressed. As in grpc-go, an empty message is never compressed. */
   private packed(message: Buffer): Buffer {
     return this.admission.gzip && message.length > 0 ? gzipSync(message) : message;
   }

@@ -4,7 +4,7 @@
  */
 
 export interface KeepaliveLimits {
-  /** shortest time between a client's pings, ms (etcd: grpc-keepalive-min-time, 5 s) */
+  /** minimum interval between a client's pings, ms (etcd: grpc-keepalive-min-time, 5 s) */
   readonly minTimeMs: number;
   /** ping an idle connection after this long, ms (grpc-keepalive-interval, 2 h); 0 = never */
   readonly intervalMs: number;
@@ -26,7 +26,7 @@ export interface KeepaliveConnection {
 
 /** Early pings tolerated before the connection is closed. */
 const STRIKES_MAX = 2;
-/** Without an open stream a client may ping only this often, ms. */
+/** The minimum interval between pings from a client without an open stream, in ms. */
 const IDLE_PING_MS = 2 * 3_600_000;
 /** The longest delay that setTimeout accepts, ms. */
 const TIMER_MAX_MS = 2_147_483_647;
@@ -44,12 +44,12 @@ export class PingGuard {
     if (limits.intervalMs > 0) this.wait(limits.intervalMs, () => this.check());
   }
 
-  /** Something was read, at this monotonic time. */
+  /** Records that data was read at this monotonic time. */
   heard(nowMs: number): void {
     this.lastHeardAt = nowMs;
   }
 
-  /** The client pinged. */
+  /** Handles a ping from the client. */
   pinged(): void {
     const now = performance.now();
     this.lastHeardAt = now;

@@ -9,7 +9,7 @@ export interface Wire {
    * drains
    */
   message(bytes: Buffer, compressed: boolean): boolean;
-  /** Headers, the only message and the status OK, all at once. */
+  /** Sends the headers, the only message and the OK status together. */
   answer(bytes: Buffer, compressed: boolean): void;
   /** Sends the status: in trailers, or in the headers if none were sent yet. Must be the last call. */
   finish(code: Code, message: string, headersSent: boolean): void;

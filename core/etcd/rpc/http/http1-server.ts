@@ -236,7 +236,7 @@ function isSecure(socket: object): boolean {
   return (socket as { readonly encrypted?: boolean }).encrypted === true;
 }
 
-/** An empty list allows all, as "*" does. */
+/** An empty list allows everything, as "*" does. */
 function allows(list: readonly string[], name: string): boolean {
   return list.length === 0 || list.includes("*") || list.includes(name);
 }

@@ -61,7 +61,7 @@ function labelText(labels: Readonly<Record<string, string>>): string {
   return `{${quoted.join(",")}}`;
 }
 
-/** As Go prints floats: with an exponent of two digits from a million on, and below a ten-thousandth. */
+/** Formats as Go does: with a two-digit exponent at or above 1e6 and below 1e-4. */
 function numberText(value: number): string {
   if (value === Infinity) return "+Inf";
   if (value === -Infinity) return "-Inf";

@@ -17,7 +17,7 @@ function waiterKey(name: Buffer, lease: bigint): Buffer {
   return Buffer.concat([name, Buffer.from(`/${idHex(lease)}`)]);
 }
 
-/** The lease given, or a fresh one. */
+/** The requested lease, or a newly granted one. */
 export async function sessionLease(server: EtcdServer, lease: bigint, context: RequestContext): Promise<bigint> {
   if (lease !== 0n) return lease;
   return (await server.leases.grant(pb.LeaseGrantRequest.create({ TTL: SESSION_TTL_SECONDS }), context)).ID;

@@ -17,7 +17,7 @@ import { checkRange } from "../checks/range-put-delete.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { fillHeader } from "./header.ts";
 
-/** Keys in the first chunk, before it is known how large they are. */
+/** The number of keys in the first chunk, before their size is known. */
 const FIRST_CHUNK_KEYS = 10;
 const NUL = Buffer.from([0]);
 

@@ -42,7 +42,7 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: Wa
     context.signal.addEventListener("abort", close, { once: true });
     try {
       const pump = session.pump();
-      // a client that has closed its side (the gateway does so at the end of a body) still gets its events
+      // a client that has half-closed the stream (as the gateway does at the end of a body) still gets its events
       await Promise.race([pump, serve(session, stream.requests).then(() => pump)]);
     } finally {
       clearInterval(timer);

@@ -65,7 +65,7 @@ export class V2AuthStore {
     return withRootRole(parseUser(kept.text));
   }
 
-  /** Whether it is the user's password. */
+  /** Checks the user's password. */
   async isPassword(user: User, password: string): Promise<boolean> {
     const digest = createHash("sha256").update(password).digest();
     const known = this.known.get(user.password);

@@ -36,7 +36,7 @@ export interface NodeView {
   readonly expiration?: string;
   readonly ttl?: number;
   readonly nodes?: readonly NodeView[];
-  /** absent in a stored event: the event's own index */
+  /** absent in a stored event, where it is the event's index */
   readonly modifiedIndex?: number;
   readonly createdIndex?: number;
 }

@@ -39,7 +39,7 @@ export class Ticker {
     return this.tickedAt;
   }
 
-  /** The first tick comes a whole interval from now. */
+  /** The first tick fires one full interval from now. */
   start(): void {
     this.stop();
     this.due = this.clock.monotonic() + this.intervalMs;

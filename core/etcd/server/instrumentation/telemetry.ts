@@ -156,7 +156,7 @@ export class Telemetry {
     if (this.channel !== undefined) this.pushState();
   }
 
-  /** Something in the state changed. */
+  /** Marks the state as changed. */
   touch(): void {
     if (this.channel === undefined || this.stateDirty) return;
     const age = this.clock.monotonic() - this.stateSentAt;

@@ -33,7 +33,7 @@ export interface PeerHttpHost {
   hashKv(revision: number): Promise<PeerHashKv>;
   /** Waits until all entries committed here are applied. @returns false on timeout */
   caughtUp(timeoutMs: number): Promise<boolean>;
-  /** as the primary lessor. @returns TTL. @throws EtcdError LeaseNotFound; NotPrimary */
+  /** Renews a lease as the primary lessor. @returns the TTL. @throws EtcdError LeaseNotFound; NotPrimary */
   renewLease(id: bigint): Promise<number> | number;
   /** undefined if there is no such lease. @throws NotPrimary */
   leaseTimeToLive(id: bigint, keys: boolean): LeaseTimeToLiveResponse | undefined;

@@ -12,7 +12,7 @@ export function parseVersion(text: string | undefined): Version | undefined {
   return parts === null ? undefined : { major: Number(parts[1]), minor: Number(parts[2]), patch: Number(parts[3]) };
 }
 
-/** Below 0, 0 or above 0, as for sorting. */
+/** Returns a negative number, zero or a positive number, like a sort comparator. */
 export function compareVersions(a: Version, b: Version): number {
   return a.major - b.major || a.minor - b.minor || a.patch - b.patch;
 }
@@ -36,7 +36,7 @@ export function sameMinor(a: Version, b: Version): boolean {
   return a.major === b.major && a.minor === b.minor;
 }
 
-/** One minor below: the only version that a cluster can be downgraded to. */
+/** The previous minor version, the only one that a cluster can be downgraded to. */
 export function downgradeTargetOf(version: Version): Version {
   return { major: version.major, minor: version.minor - 1, patch: 0 };
 }

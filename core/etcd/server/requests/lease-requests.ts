@@ -56,7 +56,7 @@ export class LeaseRequests {
     );
   }
 
-  /** As the primary lessor. @throws NotPrimary; EtcdError LeaseNotFound */
+  /** Renews a lease as the primary lessor. @throws NotPrimary; EtcdError LeaseNotFound */
   async renewHere(id: bigint): Promise<number> {
     try {
       return await this.parts.state.lessor.renew(id);

@@ -7,7 +7,7 @@ import type { Member } from "../../membership/member.ts";
 /** A link counts as healthy once it has been up for this long, ms. */
 const HEALTH_INTERVAL_MS = 5000;
 
-/** Since when the link to a member has been up, monotonic ms; undefined while it is down. */
+/** When the connection to a member became active, in monotonic ms; undefined while it is down. */
 export type ActiveSince = (id: bigint) => number | undefined;
 
 function quorum(count: number): number {

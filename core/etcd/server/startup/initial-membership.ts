@@ -291,7 +291,7 @@ async function checkCompatible({ options, calls, log }: JoiningParts, others: re
   if (!compatible) throw new BootstrapError("incompatible with current running cluster");
 }
 
-/** As Go prints a cluster. */
+/** Formats a cluster as Go prints it. */
 function printRunning({ clusterId, members }: RunningCluster): string {
   return `{ClusterID:${idHex(clusterId)} Members:[${members.map((member) => `&${formatMember(member)}`).join(" ")}] RemovedMemberIDs:[]}`;
 }

@@ -14,7 +14,7 @@ export interface UrlMatchParts {
   readonly log: Log;
 }
 
-/** for all URLs of one comparison together */
+/** the total timeout for resolving all URLs of one comparison */
 export const RESOLVE_DEADLINE_MS = 30_000;
 const RETRY_MS = 1000;
 

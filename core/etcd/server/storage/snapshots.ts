@@ -102,7 +102,7 @@ export class Snapshots {
     this.forced = true;
   }
 
-  /** After each batch of applied entries. */
+  /** Called after each batch of applied entries. */
   onApplied(): void {
     const { index } = this.applying;
     const due = index - this.diskIndex > this.parts.snapshotCount || (this.forced && index > this.diskIndex);
