@@ -5,6 +5,7 @@
 import { open } from "node:fs/promises";
 import { basename } from "node:path";
 import { type ChangesFrame, CommandError, type LabBackend } from "../../contract/backend.ts";
+import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { KeyChangeLog } from "../../contract/key-change-log.ts";
 import type { CommandName, Commands } from "../../contract/protocol.ts";
 import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording-file.ts";
@@ -27,9 +28,26 @@ export async function openRecordingFile(path: string): Promise<RecordingBackend>
   }
 }
 
+type ServedCommands = Pick<
+  Commands,
+  "recording.span" | "recording.read" | `recording.keys.${"list" | "get" | "history" | "read"}` | "view.look"
+>;
+
 export class RecordingBackend implements LabBackend {
   private readonly state: LabState;
   private readonly keys: PastKeys;
+
+  private readonly handlers: Handlers<ServedCommands> = {
+    "recording.span": () => ({ segments: this.recording.segments, bytes: this.recording.bytes }),
+    "recording.read": ({ segment }) => ({
+      packed: Buffer.from(this.recording.packedSegment(segment)).toString("base64"),
+    }),
+    "recording.keys.list": (args) => this.keys.list(args),
+    "recording.keys.get": (args) => this.keys.get(args),
+    "recording.keys.history": (args) => this.keys.history(args),
+    "recording.keys.read": (args) => this.keys.read(args),
+    "view.look": () => null,
+  };
 
   constructor(readonly recording: OpenedRecording) {
     const { state } = recording.keys[0]!;
@@ -47,30 +65,11 @@ export class RecordingBackend implements LabBackend {
   }
 
   async execute(name: CommandName, args: unknown): Promise<unknown> {
-    switch (name) {
-      case "recording.span":
-        return {
-          segments: this.recording.segments,
-          bytes: this.recording.bytes,
-        } satisfies Commands["recording.span"]["reply"];
-      case "recording.read": {
-        const { segment } = args as Commands["recording.read"]["args"];
-        return {
-          packed: Buffer.from(this.recording.packedSegment(segment)).toString("base64"),
-        } satisfies Commands["recording.read"]["reply"];
-      }
-      case "recording.keys.list":
-        return this.keys.list(args as Commands["recording.keys.list"]["args"]);
-      case "recording.keys.get":
-        return this.keys.get(args as Commands["recording.keys.get"]["args"]);
-      case "recording.keys.history":
-        return this.keys.history(args as Commands["recording.keys.history"]["args"]);
-      case "recording.keys.read":
-        return this.keys.read(args as Commands["recording.keys.read"]["args"]);
-      case "view.look":
-        return null;
-      default:
-        throw new CommandError("recorded", "this is a recording: there is no live cluster");
-    }
+    if (!this.serves(name)) throw new CommandError("recorded", "this is a recording: there is no live cluster");
+    return dispatch(this.handlers, name, args);
+  }
+
+  private serves(name: CommandName): name is keyof ServedCommands {
+    return Object.hasOwn(this.handlers, name);
   }
 }
