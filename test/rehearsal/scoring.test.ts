@@ -138,7 +138,10 @@ it("members that were restored differently, in a static pod without Kubernetes",
   copyFileSync(await applicationSnapshot(files, "other"), run.lab.machine("m3").files.real("/root/other.db"));
   const bumped = "snapshot.db --bump-revision 1000000000 --mark-compacted";
   await restore(bumped, bumped, "snapshot.db");
-  await fails({ "same-data": "the revisions differ: 1000000004 on m1 and m2; 4 on m3" });
+  await fails({
+    "same-data": "the revisions differ: 1000000004 on m1 and m2; 4 on m3",
+    revision: "on m3 is at revision 4",
+  });
   await restore(bumped, bumped, bumped.replace("snapshot.db", "other.db"));
   await fails({ "same-data": "the data differs" });
 });
