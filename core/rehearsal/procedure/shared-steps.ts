@@ -40,7 +40,7 @@ export const JOIN = [
 ];
 
 export function promote({ profile }: ProcedureInput): string {
-  const commands = 'retry works "$CLIENT_URL" && retry promote';
+  const commands = 'retry promote && retry works "$CLIENT_URL"';
   return profile.learners.length === 0 ? commands : `if [[ $ROLES = *voter* ]]; then ${commands}; fi`;
 }
 

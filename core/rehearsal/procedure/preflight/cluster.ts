@@ -2,8 +2,10 @@
 import { sh } from "./script.ts";
 
 /**
- * A member "works" if it has a leader and is not older than the backup: one that has bootstrapped an empty cluster has a
- * leader too. Hashes are compared at the highest revision, which works while clients write, and else at the current one.
+ * A member "works" if it has a leader, votes, and is not older than the backup: a learner never gives up on its last
+ * leader, and a member that has bootstrapped an empty cluster has a leader too.
+ *
+ * Hashes are compared at the highest revision, which works while clients write, and else at the current one.
  * The first fails if the cluster was compacted at that very revision: a member then refuses, or answers with the hash
  * that it computed during the compaction, unless it has restarted since.
  */
@@ -14,8 +16,8 @@ listens() { local at=\${1#*://}; at=\${at//[][]/}; timeout 3 bash -c ': < "/dev/
 read_status() { STATUS=$(listens "$1" && ask "$1" endpoint status -w fields 2> /dev/null); }
 status() { sed -n "s/^\"$1\" : //p" <<< "$STATUS"; }
 works() {
-  read_status "$1" && [ "$(status Leader)" != 0 ] && [ "$(status Revision)" -ge "$BACKUP_REVISION" ] ||
-    refuse "$1 does not answer, has no leader, or is older than the backup."
+  read_status "$1" && [ "$(status Leader)" != 0 ] && [ "$(status IsLearner)" != true ] && [ "$(status Revision)" -ge "$BACKUP_REVISION" ] ||
+    refuse "$1 does not answer, has no leader, does not vote, or is older than the backup."
 }
 find_working() { local url; WORKING=(); for url in "\${VOTERS[@]}"; do [ "$url" != "$1" ] && works "$url" 2> /dev/null && WORKING+=("$url"); done; [ -n "$WORKING" ]; }
 voter_count() { ask "$1" member list | grep -c ', false$'; }
