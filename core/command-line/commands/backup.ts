@@ -158,7 +158,7 @@ For the cluster: members, learners (both as in --initial-cluster), unit, owner, 
     ...COMMON,
   },
   examples: [
-    "backup rehearse snapshot.db --scenario lost-quorum",
+    "backup rehearse snapshot.db --scenario total-loss",
     "backup rehearse snapshot.db --auto --runbook runbook.md",
   ],
 };

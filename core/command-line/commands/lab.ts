@@ -124,6 +124,7 @@ export const lab: CommandGroup = {
       name: "lab export",
       synopsis: "NAME DIR --to TARGET",
       summary: "Write a lab's cluster and data for real etcd",
+      description: "The lab must have been started at least once.",
       operands: { min: 2, max: 2, expected: "the name of a lab and a directory", complete: ["labs", "directories"] },
       options: {
         to: { value: "TARGET", choices: ["compose", "kubernetes"], help: "what will run the cluster" },
