@@ -55,7 +55,7 @@ export function replaceMember(input: ProcedureInput): Step[] {
       title: "Finish",
       why: "A `CORRUPT` alarm outlasts the member that caused it. Once you trust the cluster, delete the old data on this host.",
       actions: broken(
-        "cluster_is_whole",
+        "all_work",
         'if ask "$VOTERS" alarm list | grep CORRUPT; then ask "$VOTERS" alarm disarm; fi',
         start!,
         "finish",

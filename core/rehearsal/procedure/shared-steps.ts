@@ -73,8 +73,8 @@ export function finish(input: ProcedureInput, place: Places["members"]): Step {
       "Copy it to your backup storage. Once you trust the cluster, delete " +
       `${code(HOST_DIRECTORY)} and the ${code(`*${BEFORE}*`)} and ${code("*.abandoned*")} directories: they hold all your data.`,
     actions: [
-      ...place("cluster_is_whole && finish"),
       ...placesOf(input).anyVoter('mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/after-recovery.db"'),
+      ...place("all_work && finish"),
     ],
     verify: CHECKS_ITSELF,
     backOut: { text: "The recovery cannot be backed out after this step.", actions: [] },

@@ -39,6 +39,7 @@ agree() {
   done
   have_same_hash "$highest" "$@" 2> /dev/null || have_same_hash 0 "$@"
 }
+all_work() { local url; for url in "\${VOTERS[@]}"; do works "$url" || return; done; }
 cluster_is_whole() {
   agree "\${VOTERS[@]}" && ask "$VOTERS" member list -w table &&
   { [ "$(voter_count "$VOTERS")" = \${#VOTERS[@]} ] || refuse "The cluster does not have the runbook's \${#VOTERS[@]} voting members."; }
