@@ -35,19 +35,19 @@ describe("finding the command", () => {
     expect(inputOf(line)).toMatchObject({ command: { name }, operands });
   });
 
-  it.each([
+  it.each<[string, string | undefined]>([
     ["help", undefined],
     ["-h", undefined],
     ["nonsense --help", undefined],
     ["lab --help", "lab"],
     ["backup help", "backup"],
     ["backup help size", "backup size"],
-    ...COMMANDS.flatMap(({ name }) => [
+    ...COMMANDS.flatMap(({ name }): [string, string][] => [
       [`help ${name}`, name],
       [`${name} --help`, name],
     ]),
   ])("shows help for '%s'", (line, name) => {
-    expect(parseCommandLine(split(line!))).toMatchObject({ kind: "help", topic: name && { name } });
+    expect(parseCommandLine(split(line))).toMatchObject({ kind: "help", topic: name && { name } });
   });
 
   it("gives an option the same form in every command, because options can precede the command", () => {
