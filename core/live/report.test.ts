@@ -48,7 +48,10 @@ function expiring(days: number, lifetimeDays = 365): Observation {
 it("passes every rule on a healthy cluster", () => {
   const { available, verdict, findings, members } = reportOf(expiring(31));
   expect(findings.map(({ rule, status }) => [rule, status])).toEqual(RULE_IDS.map((rule) => [rule, "passed"]));
-  expect(verdict).toBe("Healthy. 3 of 3 voting members are working; the cluster tolerates 1 more failure.");
+  expect(verdict).toBe(
+    "Healthy. 3 of 3 voting members are working; the cluster tolerates 1 more failure. " +
+      "etcd can take minutes to notice a link that silently drops packets.",
+  );
   expect([available, members.map(({ name }) => name)]).toEqual([true, ["m1", "m2", "m3"]]);
 });
 

@@ -9,7 +9,7 @@ import { clusterId, endpoints, leader, quorum } from "./rules/availability.ts";
 import { certificates } from "./rules/certificates.ts";
 import { data } from "./rules/data.ts";
 import { backendCommit, peerLatency, walFsync } from "./rules/latency.ts";
-import { elections, metricsSources, peerLinks } from "./rules/peers.ts";
+import { elections, LINKS_ARE_LATE, metricsSources, peerLinks } from "./rules/peers.ts";
 import { lag, memberLists, members } from "./rules/replication.ts";
 import { alarms, fragmentation, quota } from "./rules/space.ts";
 import { version, versionSkew } from "./rules/versions.ts";
@@ -105,8 +105,11 @@ function verdictOf(cluster: Cluster, findings: readonly Finding[]): string {
     return `Available, with ${plural(warnings.length, "warning")} (${rules}). ${majority.message}`;
   }
   const gaps = gapsOf(cluster, findings);
-  if (majority.status === "passed" && gaps.length === 0) return `Healthy. ${majority.message}`;
-  return `Healthy as far as checked. ${majority.message}${gaps.length > 0 ? ` Not checked: ${gaps.join(", ")}.` : ""}`;
+  const reliesOnLinks = findings.some(({ rule, status }) => rule === "peer-links" && status === "passed");
+  const caveat = reliesOnLinks ? ` ${LINKS_ARE_LATE}` : "";
+  if (majority.status === "passed" && gaps.length === 0) return `Healthy. ${majority.message}${caveat}`;
+  const unchecked = gaps.length > 0 ? ` Not checked: ${gaps.join(", ")}.` : "";
+  return `Healthy as far as checked. ${majority.message}${unchecked}${caveat}`;
 }
 
 /** The rules that compare members, and so miss nothing in a cluster of one. */

@@ -45,8 +45,9 @@ of the lab's data, so keep this directory private and out of version control.`,
     `## Replace a member\n\n${replace}`,
     `## Restore a backup
 
-This **deletes the data of all members** and starts a new cluster from \`backup.db\`, but first restores the backup on
-trial and starts etcd on it. Run the block as a whole. It stops at the first line that fails; remove the cause, and run
+Copy the backup that you want to \`backup.db\` in this directory.
+The block **deletes the data of all members** and starts a new cluster from that file, but first restores the backup on
+trial and starts etcd on it. Run it as a whole. It stops at the first line that fails; remove the cause, and run
 all of it again. The revision bump makes clients that watch, such as a Kubernetes API server, reload their caches.
 
 ${parts.restore}`,

@@ -9,6 +9,8 @@ import { linkBetween, pairsOf } from "../links.ts";
 const WINDOW_MS = 15 * 60_000;
 const DAY_MS = 86_400_000;
 const CHANGES_MAX = 3;
+/** etcd keeps a peer active until its TCP connections fail. */
+export const LINKS_ARE_LATE = "etcd can take minutes to notice a link that silently drops packets.";
 
 export function metricsSources(cluster: Cluster): Result {
   const unread = cluster.answers.flatMap((answer) =>
@@ -56,7 +58,11 @@ export function peerLinks(cluster: Cluster): Result | undefined {
   const unknown = links.filter(({ state }) => state === "unknown").map(({ names }) => `${names}: not checked`);
   if (unknown.length > 0)
     return { ...notChecked(subject, "the metrics of all members but one"), evidence: unknown, threshold };
-  return { status: "passed", message: `${links.length} of ${plural(links.length, "link")} connected.`, threshold };
+  return {
+    status: "passed",
+    message: `${links.length} of ${plural(links.length, "link")} connected. ${LINKS_ARE_LATE}`,
+    threshold,
+  };
 }
 
 /** The counter covers the life of the process, so only a count that no even spread can explain proves a burst. */

@@ -120,7 +120,7 @@ export function members(cluster: Cluster): Result {
   if (voters.length % 2 === 0)
     return warning(
       `${count}: an even number tolerates no more failures than one member fewer.`,
-      repair ?? promote ?? (() => "Add or remove one member."),
+      repair ?? promote ?? (() => (voters.length === 2 ? "Add a third member." : "Add or remove one member.")),
     );
   if (promote === undefined) return { ...details, status: "passed", message: `${count}.` };
   const message = `${count}; a learner does not count toward the quorum.`;
