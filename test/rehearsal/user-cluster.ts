@@ -46,7 +46,7 @@ export async function userSnapshot(
 }
 
 /** With authentication enabled, and the user root. */
-export const AUTH_BUCKETS = {
+const AUTH_BUCKETS = {
   auth: { authEnabled: "\x01", authRevision: "\0\0\0\0\0\0\0\x04" },
   authUsers: { root: Buffer.from(User.encode(User.create({ name: Buffer.from("root"), roles: ["root"] }))) },
   authRoles: { root: Buffer.from(Role.encode(Role.create({ name: Buffer.from("root") }))) },

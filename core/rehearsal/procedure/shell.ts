@@ -41,8 +41,3 @@ export function on(host: string, ...commands: readonly string[]): Action {
 export function moveAside(path: string, to: string): string {
   return `{ [ ! -e ${quote(path)} ] ||\n  mv -T --backup=numbered ${quote(path)} ${quote(to)}; }`;
 }
-
-/** Tries `command` until `isDone` succeeds, for a minute. */
-export function retry(isDone: string, command: string): string {
-  return `for try in $(seq 30); do\n  ${isDone} && break\n  ${command} || sleep 2\ndone &&\n${isDone}`;
-}
