@@ -64,7 +64,6 @@ function restoreCommands(
       peerUrls: quote(member.peerUrls.join(",")),
       initialCluster: quote(initialCluster(members)),
       backup: { revision, hasDigest: digest === "valid" },
-      bump: false,
     }),
     ...(service.form !== "manifest" && service.user !== "" ? [`chown -R ${quote(service.user)}: ${directories}`] : []),
   ].join(" &&\n");

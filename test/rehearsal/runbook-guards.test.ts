@@ -176,7 +176,6 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
       /space: \d MiB/,
     );
     await guards.wrongHost(...edit("s/--name=/--force-new-cluster &/"), /force-new-cluster: it is set/);
-    await guards.wrongHost(`touch -d '2 days ago' ${WORK}/recovery`, "finish", /unfinished: a recovery/);
     const twin = `${UNITS}/etcd3.service`;
     await guards.wrongHost(
       `cp ${unit} ${twin} && touch /var/run/enabled/etcd3`,
@@ -246,8 +245,9 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
       "etcdctl --endpoints 127.0.0.1:1 put a b && etcdctl --endpoints 127.0.0.1:1 snapshot save other.db",
     );
     await operator.preflightAll();
-    await guards.refuses("Total loss", /The backup is not restored here yet/, "Stop every member");
+    await guards.refuses("Total loss", /No restored copy waits here/, "Stop every member");
 
+    await guards.refuses("Total loss", /The backup was not copied here/, "Restore the backup");
     copyFileSync(cluster.hosts.path(WORKSTATION, `${HOME}/other.db`), path);
     await guards.refuses("Total loss", /The backup is empty or from another cluster/);
     copyFileSync(`${path}.right`, path);
@@ -255,7 +255,7 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     writeFileSync(path, bytes.with(-1, bytes.at(-1)! ^ 1));
     await guards.refuses("Total loss", /expected sha256/);
     truncateSync(path, 16384);
-    await guards.refuses("Total loss", /REFUSED: The backup is (damaged|empty)/);
+    await guards.refuses("Total loss", /REFUSED: The backup is (damaged|empty)|snapshot missing hash/);
     copyFileSync(`${path}.right`, path);
     await operator.follow(operator.steps("Total loss", "Copy the backup"));
     await cluster.etcdctl(
@@ -265,6 +265,8 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     await guards.refuses("Total loss", /not the file that was copied/, "Restore the backup");
 
     await operator.follow(operator.steps("Total loss", "Restore the backup"));
+    // The file that is left from this restore does not count for another.
+    await guards.refuses("Total loss", /not copied here since the last restore/, "Restore the backup");
     await guards.refuses("Total loss", /etcd has not stopped: process \d+/, "Replace the old data");
     await guards.refuses("Total loss", /The old data is not replaced here yet/, "Start every member");
     await cluster.stopMember(0);
@@ -280,7 +282,7 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     await operator.paste(
       actions.with(2, {
         ...actions[2]!,
-        commands: actions[2]!.commands.replace(/--bump-revision=\d+ --mark-compacted/, ""),
+        commands: actions[2]!.commands.replace(/--bump-revision=\S+ --mark-compacted/, ""),
       }),
     );
     await operator.follow(steps.slice(3, -1));
@@ -290,6 +292,20 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     guards
       .expect(await operator.refusal([{ ...steps.at(-1)!, actions: steps.at(-1)!.verify }]))
       .toMatch(/10.20.0.3:2379 is at revision 2, and not at 1000000002/);
+  });
+
+  guardTest("if a second restore would return to revisions that clients have seen", plainUnits, async (guards) => {
+    const { operator, expect } = guards;
+    const { cluster } = operator;
+    await operator.preflightAll();
+    await operator.follow(operator.steps("Total loss"));
+    await cluster.etcdctl(0, "put after restore");
+    await guards.refuses("Total loss", /Set BUMP=3000000000 on every member/);
+    await guards.run(`rm ${WORK}/last-restore`);
+    await guards.refuses("Total loss", /Set BUMP=2000000000 on every member/);
+    for (const host of operator.allHosts) await guards.run("BUMP=3000000000", host);
+    await operator.follow(operator.steps("Total loss"));
+    expect(await cluster.etcdctl(2, "get before -w fields")).toContain('"Revision" : 3000000002');
   });
 
   guardTest("if the survivor or the broken member is wrong", plainUnits, async (guards) => {
@@ -339,6 +355,10 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     await guards.refuses("Lost quorum", /The member at \S+ still runs/, "Make the survivor");
     await cluster.stopMember(1);
     await operator.follow([operator.step("Lost quorum", "Make the survivor")]);
+    // The connection drops before the flag is removed.
+    await guards.run("set_setting force-new-cluster true");
+    guards.expect(await operator.preflightAll([guards.host])).toMatch(/unfinished +force-new-cluster/);
+    await guards.refuses("Lost quorum", /force-new-cluster is still set/, "Clear the alarms");
     const early = operator.step("Lost quorum", "Stop the other members");
     guards
       .expect(await guards.unchanged(() => operator.refusal([{ ...early, actions: early.backOut }])))
@@ -371,7 +391,14 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     await operator.preflightAll();
     await guards.refuses("Replace a member", /have different data/);
     operator.chosen = 2;
-    await operator.follow(operator.steps("Replace a member"));
+    await guards.refuses("Replace a member", /A majority can be wrong/);
+    await guards.run("ACCEPT=majority", operator.allHosts[2]);
+    const steps = operator.steps("Replace a member");
+    await operator.follow(steps.slice(0, -1));
+    // A back-out of the next incident would otherwise bring back the corrupt data.
+    for (const title of ["Lost quorum", "Replace a member"])
+      await guards.refuses(title, /A recovery is in progress here/);
+    await operator.follow(steps.slice(-1));
     await cluster.etcdctl(2, "put writes work");
     expect(await cluster.value(2, "key")).toBe("original-value");
   });

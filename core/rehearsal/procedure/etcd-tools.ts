@@ -1,7 +1,6 @@
 /** etcdctl and etcdutl, as a member's host runs them. */
 import { code } from "../../base/text/markdown.ts";
 import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal.ts";
-import { BUMP_FLAGS } from "../../findings/restore.ts";
 import { continued, quote } from "./shell.ts";
 import type { BackupFacts } from "./step.ts";
 
@@ -18,7 +17,7 @@ interface RestoreOptions {
   readonly peerUrls: string;
   readonly initialCluster: string;
   readonly backup: Pick<BackupFacts, "revision" | "hasDigest">;
-  readonly bump: boolean;
+  readonly bump?: string;
 }
 
 /** Restores one member. The runbook recognizes a restored cluster by the member IDs that the token gives. */
@@ -28,7 +27,10 @@ export function restoreCommand(options: RestoreOptions): string {
     `${tool} snapshot restore ${snapshot} --data-dir=${dataDir}${walDir === undefined ? "" : ` --wal-dir=${walDir}`}`,
     `--name=${name} --initial-advertise-peer-urls=${peerUrls}`,
     `--initial-cluster=${options.initialCluster} --initial-cluster-token=${clusterToken(backup)}`,
-    [...(bump ? [BUMP_FLAGS] : []), ...(backup.hasDigest ? [] : ["--skip-hash-check"])].join(" "),
+    [
+      ...(bump === undefined ? [] : [`--bump-revision=${bump} --mark-compacted`]),
+      ...(backup.hasDigest ? [] : ["--skip-hash-check"]),
+    ].join(" "),
   );
 }
 

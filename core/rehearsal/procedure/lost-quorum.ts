@@ -22,9 +22,9 @@ export function lostQuorum(input: ProcedureInput): Step[] {
         "Run `can_be_survivor` on each voting member, and **choose the one with the highest revision**. The block refuses " +
         "a member that is empty, from another cluster or older than the backup. If all are refused, follow [Total loss](#total-loss).",
       actions: survivor(
-        "quorum_is_lost && can_be_survivor && can_edit_settings",
+        "is_new_recovery && quorum_is_lost && can_be_survivor && can_edit_settings",
         "stop_etcd",
-        '{ [ -e "$WORK/recovery" ] || keep_data cp -a; } && touch "$WORK/survivor"',
+        'keep_data cp -a && touch "$WORK/survivor"',
       ),
       verify: CHECKS_ITSELF,
       backOut: {
@@ -40,7 +40,7 @@ export function lostQuorum(input: ProcedureInput): Step[] {
         "disconnected until you have run this on it.**",
       actions: others(
         `{ ! works "$CLIENT_URL" 2> /dev/null || accepted quorum || refuse "$NAME has a quorum."; }`,
-        "stop_etcd",
+        '{ [ -e "$WORK/survivor" ] || is_new_recovery; } && stop_etcd',
       ),
       verify: CHECKS_ITSELF,
       backOut: {
@@ -79,7 +79,7 @@ export function lostQuorum(input: ProcedureInput): Step[] {
       actions: others(...JOIN, promote(input)),
       verify: {
         expect: `All members have equal hashes and one member list. ${orReadLog(input)}`,
-        actions: survivor("retry cluster_is_whole"),
+        actions: survivor("is_not_forced && retry cluster_is_whole"),
       },
       backOut: {
         text: "Stop them. The survivor then has no quorum, so go on backing out to step 2.",

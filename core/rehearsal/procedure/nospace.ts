@@ -4,16 +4,17 @@ import { orReadLog, preflightStep } from "./shared-steps.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
 
 const OLD_SETTINGS = '"$WORK/settings.before-quota"';
+/** Also where nothing is changed, because a block that was interrupted may have left the member stopped. */
+const START = 'start_etcd && retry works "$CLIENT_URL"';
 
 export function nospace(input: ProcedureInput): Step[] {
   const { members, learners } = input.profile;
   const { voters, anyVoter } = placesOf(input);
-  const restart = (change: string): string =>
+  const whileStopped = (change: string): string =>
     [
       // Fewer than three members lose their quorum in any restart.
       `${members.length > 2 ? "others_have_quorum && " : ""}stop_etcd`,
       change,
-      'start_etcd && retry works "$CLIENT_URL"',
     ].join(" &&\n  ");
   return [
     preflightStep(
@@ -28,7 +29,7 @@ export function nospace(input: ProcedureInput): Step[] {
       actions: anyVoter(
         '{ has_alarm NOSPACE || refuse "The cluster reports no NOSPACE alarm."; }',
         "has_no_alarm CORRUPT",
-        'mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/before-compaction.db"',
+        'mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/before-compaction-$(date +%Y%m%d-%H%M%S).db"',
         "compact",
       ),
       verify: CHECKS_ITSELF,
@@ -53,13 +54,15 @@ export function nospace(input: ProcedureInput): Step[] {
         "If any member's database still takes more than 90% of the quota, the block doubles `--quota-backend-bytes` and restarts the " +
         "member. Otherwise it changes nothing. etcd suggests at most 8 GiB. `quorum-lab backup size` shows what takes the space.",
       actions: voters(
-        `if ! has_room; then\n  can_edit_settings && mkdir -p -m 700 "$WORK" && cp -p "$(settings_file)" ${OLD_SETTINGS} &&\n  ${restart("set_setting quota-backend-bytes $((2 * QUOTA))")}\nfi`,
+        `if ! has_room; then\n  can_edit_settings && mkdir -p -m 700 "$WORK" && cp -p "$(settings_file)" ${OLD_SETTINGS} &&\n  ${whileStopped("set_setting quota-backend-bytes $((2 * QUOTA))")}\nfi`,
+        START,
       ),
       verify: { expect: `The member has a leader. ${orReadLog(input)}`, actions: [] },
       backOut: {
         text: "Put the old settings back. The cluster then refuses writes again.",
         actions: voters(
-          `if [ -e ${OLD_SETTINGS} ]; then\n  ${restart(`put_settings_back ${OLD_SETTINGS} && rm ${OLD_SETTINGS}`)}\nfi`,
+          `if [ -e ${OLD_SETTINGS} ]; then\n  ${whileStopped(`put_settings_back ${OLD_SETTINGS} && rm ${OLD_SETTINGS}`)}\nfi`,
+          START,
         ),
       },
     },

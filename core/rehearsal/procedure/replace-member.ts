@@ -24,7 +24,7 @@ export function replaceMember(input: ProcedureInput): Step[] {
       why:
         "The block refuses unless the other members have a quorum without it, and equal data." +
         (stop === "" ? "" : " It also stops this host's control plane, which may have cached the wrong data."),
-      actions: broken("can_join", "stop_etcd", stop!),
+      actions: broken("is_new_recovery && can_join && is_the_broken_one", "stop_etcd", stop!),
       verify: CHECKS_ITSELF,
       backOut: { text: "Start it again, unless the next step has begun.", actions: broken("start_etcd", start!) },
     },

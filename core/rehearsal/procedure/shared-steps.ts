@@ -51,7 +51,7 @@ export function clearAlarms(place: Places["anyVoter"]): Step {
     title: "Clear the alarms",
     why: "Alarms are part of the data, and etcd refuses writes while it has one. `CORRUPT` means that the members disagreed, so this copy may be the wrong one.",
     actions: place(
-      "etcdctl alarm list",
+      "is_not_forced && etcdctl alarm list",
       "if has_alarm NOSPACE; then compact && etcdctl defrag --cluster --command-timeout=10m; fi",
       "etcdctl alarm disarm",
       "etcdctl lease grant 5 && has_no_alarm",
@@ -74,7 +74,7 @@ export function finish(input: ProcedureInput, place: Places["members"]): Step {
       `${code(HOST_DIRECTORY)} and the ${code(`*${BEFORE}*`)} and ${code("*.abandoned*")} directories: they hold all your data.`,
     actions: [
       ...placesOf(input).anyVoter('mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/after-recovery.db"'),
-      ...place("all_work && finish"),
+      ...place("is_not_forced && all_work && finish"),
     ],
     verify: CHECKS_ITSELF,
     backOut: { text: "The recovery cannot be backed out after this step.", actions: [] },

@@ -15,7 +15,7 @@ const CHECKSUM = `${HOST_DIRECTORY}/snapshot.sha256`;
 /** In the data directory, so that it can be moved into place. etcdutl refuses a directory that has anything in it. */
 const RESTORED = '"$DATA_DIR/restored"';
 const EXPECTED = '"$WORK/expected-revision"';
-const IS_RESTORED = `{ [ -e ${EXPECTED} -a -d ${RESTORED} ] || refuse "The backup is not restored here yet."; }`;
+const IS_RESTORED = `{ [ -e ${EXPECTED} -a -d ${RESTORED} ] || refuse "No restored copy waits here: it was not made, or is in place already."; }`;
 
 function copyBackup({ profile, backup }: ProcedureInput): Step {
   const hosts = [...new Set(profile.members.map(({ host }) => host))];
@@ -50,10 +50,10 @@ function restore(input: ProcedureInput): Step {
       "Nothing is stopped or replaced yet. The revision bump makes clients discard their caches, instead of missing changes." +
       (backup.hasDigest ? "" : " This backup has no digest, so the restore cannot check it."),
     actions: voters(
-      `${discard} && snapshot=$WORK/snapshot.db`,
-      `{ [ "$(sha256sum < "$snapshot" | cut -c-64)" = "$(cut -c-64 "$WORK/snapshot.sha256")" ] ||\n  refuse "The backup here is not the file that was copied."; }`,
+      `is_new_recovery && backup_was_copied && ${discard} && snapshot=$WORK/snapshot.db`,
       'is_of_this_cluster "$snapshot" "The backup"',
       '{ revision=$(revision_of "$snapshot") || refuse "The backup is damaged."; }',
+      `bump=\${BUMP:-${REVISION_BUMP}} && is_above_all_revisions $((revision + bump))`,
       restoreCommand({
         tool: restoreTool(minorVersion(profile)),
         snapshot: '"$snapshot"',
@@ -62,9 +62,9 @@ function restore(input: ProcedureInput): Step {
         peerUrls: '"$PEER_URLS"',
         initialCluster: '"$INITIAL_CLUSTER"',
         backup,
-        bump: true,
+        bump: '"$bump"',
       }),
-      `echo $((revision + ${REVISION_BUMP})) > ${EXPECTED}`,
+      `echo $((revision + bump)) > ${EXPECTED} && rm "$WORK/snapshot.sha256"`,
     ),
     verify: CHECKS_ITSELF,
     backOut: { text: "Remove the restored copy.", actions: voters(discard) },

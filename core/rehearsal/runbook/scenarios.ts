@@ -25,7 +25,7 @@ function rebuild({ profile }: RunbookInput): string {
     profile.service.form === "manifest"
       ? "Install the same Kubernetes version, and put back `/etc/kubernetes` and the kubelet's configuration. Do not run a full `kubeadm init` or `kubeadm join`."
       : "Install the same etcd version, and put back its unit, settings and certificates.";
-  return `If a host is lost, rebuild it first, with the same name and address. ${how}`;
+  return `If a host is lost, rebuild it first, with the same name and address. ${how} **Do not start etcd there**: without data, it can bootstrap a new cluster.`;
 }
 
 function introduction(scenario: Scenario, input: RunbookInput): string[] {
@@ -46,7 +46,7 @@ function introduction(scenario: Scenario, input: RunbookInput): string[] {
       return [
         "For a member whose data is lost or corrupt, while the others keep serving. **No backup is needed, and nothing is lost.** " +
           `If a restart helps, you need none of this. ${rebuild(input)}`,
-        "With `alarm:CORRUPT`, the broken member is the one whose hash differs from the others' in `etcdctl endpoint hashkv --cluster`. Step 2 refuses any other.",
+        "With `alarm:CORRUPT`, the broken member is the one whose hash differs from the others' in `etcdctl endpoint hashkv --cluster`. Step 2 refuses any other, and asks you to confirm that the majority is right.",
       ];
     case "nospace":
       return ["The database has reached its quota, so etcd serves only reads and deletions. No current key is lost."];

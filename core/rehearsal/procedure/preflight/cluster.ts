@@ -74,6 +74,10 @@ can_join() {
   ! ask_others member list | grep ', true$' | grep -vF "\${PEER_URLS%%,*}," || accepted learners ||
     refuse "etcd allows one learner by default. Promote or remove this one first."
 }
+is_the_broken_one() {
+  ! works "$CLIENT_URL" 2> /dev/null || agree "$WORKING" "$CLIENT_URL" &> /dev/null || accepted majority ||
+    refuse "$NAME works, but its data differs from the others'. A majority can be wrong: members that started without data form a new cluster. Read some keys from both sides. If $NAME is right, follow Lost quorum with ACCEPT=quorum. If not, set ACCEPT=majority here, and paste this again."
+}
 leave() { local entry; entry=$(own_entry) && { [ -z "$entry" ] || ask_others member remove "\${entry%%,*}"; }; }
 add_learner() { local entry; entry=$(own_entry) && { [ -n "$entry" ] || ask_others member add --learner --peer-urls="$PEER_URLS" -- "$NAME"; }; }
 joining_cluster() {
@@ -83,7 +87,7 @@ joining_cluster() {
 }
 quorum_is_lost() {
   local url listening=0 answering=0; accepted quorum && return
-  ! find_working || refuse "The cluster has a quorum: $WORKING has a leader. Replace the broken members instead." || return
+  ! find_working || refuse "The cluster has a quorum: $WORKING has a leader. Replace the broken members instead. But if those members started without data, they are a new cluster: set ACCEPT=quorum on every member, and go on." || return
   for url in "\${VOTERS[@]}"; do listens "$url" && listening=$((listening + 1)) && read_status "$url" && answering=1; done
   [ "$answering" = 1 ] || [ $((2 * listening)) -le \${#VOTERS[@]} ] || refuse "A majority of the members runs, but none answers etcdctl, so the cluster may have a quorum."
 }

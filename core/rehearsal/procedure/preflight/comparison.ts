@@ -74,7 +74,9 @@ compare_service() {
   compare wal-dir "$(setting wal-dir)" "$WAL_DIR" "$NAME:"
   option=$(setting advertise-client-urls)
   [[ -z $option || $option = *'$('* || ,$option, = *,"$CLIENT_URL",* ]] || listens "$CLIENT_URL" || compare client-url "\${option%%,*}" "$CLIENT_URL" "$NAME:"
-  [[ $(setting force-new-cluster) != true || -e $WORK/survivor ]] || differs force-new-cluster "it is set, so the next start of $NAME removes all other members"
+  if [ "$(setting force-new-cluster)" != true ]; then :
+  elif [ -e "$WORK/survivor" ]; then found unfinished force-new-cluster "it is still set. Repeat the step that makes the survivor a cluster of one"
+  else differs force-new-cluster "it is set, so the next start of $NAME removes all other members"; fi
   PIDS=$(member_pids "$(peer_setting)" | xargs); found found process "\${PIDS:-none}"
   for pid in $PIDS; do for fd in /proc/$pid/fd/*; do
     open=$(readlink "$fd")
@@ -108,8 +110,7 @@ compare_tools() {
     if [ "$free" -gt $((3 * bytes / 1048576 + 150)) ]; then found enough space "$free MiB in $directory"
     else differs space "$free MiB in $directory, but $((3 * bytes / 1048576 + 150)) MiB are needed"; fi
   done
-  [ -z "$(find "$WORK/recovery" -mmin +1440 2> /dev/null)" ] ||
-    differs unfinished "a recovery from more than a day ago was neither finished nor backed out. If it is over, run: finish"
+  [ ! -e "$WORK/recovery" ] || found unfinished recovery "the data from before it is member$(cat "$WORK/recovery")"
 }
 `;
 
@@ -131,7 +132,7 @@ compare_members() {
     elif [ -z "$unknown" ] && [[ -e $WORK/recovery || ( -z $PIDS && $list != *"\${PEER_URLS%%,*},"* ) ]]; then found incomplete members "$real"
     else
       list=$(peers_in true "$list" | paste -sd, -)
-      differs members "$real\${list:+ and the learners $list} in the cluster, but $INITIAL_CLUSTER in the runbook" "members=$real" "learners=$list"
+      differs members "$real\${list:+ and the learners $list} in the cluster, but $INITIAL_CLUSTER in the runbook. If a member is being replaced, finish that first" "members=$real" "learners=$list"
     fi
     return
   fi
@@ -181,7 +182,7 @@ preflight() {
     [ -n "$ETCDCTL_CACERT" ] || unset ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY
     compare_service; compare_tools; compare_members; ROLES="member $ROLES"
   else ${withoutMember}; fi${controlPlane === null ? "" : "\n  compare_control_plane"}
-  [ -z "$FIXES" ] || printf 'To correct the runbook, run this where the backup is:\n  %s\n' "$REGENERATE$FIXES"
+  [ -z "$FIXES" ] || printf 'If the runbook is wrong, run this where the backup is, and use the new runbook.md:\n  %s\n' "$REGENERATE$FIXES"
   [ -z "$WRONG" ] || refuse "This host differs from the runbook in:$WRONG." || return
   [ -z "$EXPIRED" ] || found EXPIRED certificate "$EXPIRED. Renew it before you follow any other procedure"
   PASSED=$RUNBOOK

@@ -41,6 +41,7 @@ quoted() { if [[ $1 =~ ^[A-Za-z0-9_=:,./-]+$ ]]; then echo "$1"; else printf '%s
 can_edit_settings() { is_editable || refuse "The runbook cannot add a setting to $SETTINGS_FILE. It needs one flag or setting on each line."; }
 has_setting() { read_settings "$SERVICE"; [ "$(setting "$1")" = "$2" ] || refuse "$SERVICE has $1=$(setting "$1"), and should have $1=$2."; }
 set_setting() { remove_setting "$1" && add_setting "$1" "$2" && has_setting "$1" "$2"; }
+is_not_forced() { read_settings "$SERVICE"; [ "$(setting force-new-cluster)" != true ] || refuse "force-new-cluster is still set here, and would split the cluster at the next start. Run: remove_setting force-new-cluster"; }
 put_settings_back() { cp -p "$1" "$(settings_file)" && { [[ $SERVICE = /* ]] || systemctl daemon-reload; }; }
 `;
 

@@ -9,7 +9,7 @@ import { CLUSTER, MEMBERSHIP } from "./cluster.ts";
 import { comparison } from "./comparison.ts";
 import { editFunctions } from "./edit-settings.ts";
 import { facts } from "./facts.ts";
-import { MEMBER_DATA, SURVIVOR } from "./member-data.ts";
+import { MEMBER_DATA, RESTORE, SURVIVOR } from "./member-data.ts";
 import { READ_SETTINGS } from "./read-settings.ts";
 import { sh } from "./script.ts";
 import { serviceFunctions } from "./service.ts";
@@ -43,7 +43,7 @@ export function preflightDefinitions(input: ProcedureInput): string {
     READ_SETTINGS,
     serviceFunctions(profile),
     editFunctions(profile.service),
-    hasPeers ? `${MEMBER_DATA}\n${SURVIVOR}` : MEMBER_DATA,
+    [MEMBER_DATA, RESTORE, ...(hasPeers ? [SURVIVOR] : [])].join("\n"),
     CLUSTER,
     ...(hasPeers ? [MEMBERSHIP] : []),
     comparison(profile),

@@ -4,6 +4,7 @@
  * tell that data from its own, nor from that of an earlier incident.
  */
 import { sh } from "./script.ts";
+import { REVISION_BUMP } from "../../../findings/restore.ts";
 
 export const BEFORE = ".before-recovery";
 
@@ -24,18 +25,38 @@ put_data_back() {
   local path suffix; [ -e "$WORK/recovery" ] || return 0
   suffix=$(cat "$WORK/recovery") && abandon_data && put_settings_back "$WORK/settings$suffix" || return
   for path in "\${DATA[@]}"; do [ ! -e "$path$suffix" ] || mv -T "$path$suffix" "$path" || return; done
-  finish
+  rm -f "$WORK/expected-revision" && finish
 }
 give_to_owner() {
   local path; [ -n "$REAL_OWNER" ] || return 0
   chown -- "$REAL_OWNER" "$DATA_DIR" && for path in "\${DATA[@]}"; do [ ! -e "$path" ] || chown -R -- "$REAL_OWNER" "$path" || return; done
 }
-finish() { rm -f "$WORK/recovery" "$WORK/survivor" "$WORK/expected-revision"; }
+finish() { { [ ! -e "$WORK/expected-revision" ] || mv "$WORK/expected-revision" "$WORK/last-restore"; } && rm -f "$WORK/recovery" "$WORK/survivor"; }
+is_new_recovery() {
+  [ ! -e "$WORK/recovery" ] || refuse "A recovery is in progress here: its old data is member$(cat "$WORK/recovery"). If it is this one, you are past this step. If not, back out of it, or end it with: finish"
+}
 revision_of() { "$RESTORE_TOOL" snapshot status "$1" -w json | sed -n 's/.*"revision":\([0-9]*\).*/\1/p' | grep .; }
 is_of_this_cluster() {
   local mark; [ -n "$MARKS" ] || { echo "Not checked: which cluster $1 is from. The runbook's backup has no ID."; return; }
   for mark in "\${MARKS[@]}"; do LC_ALL=C grep -aqF "$mark" "$1" && return; done
   accepted cluster || refuse "$2 is empty or from another cluster: it has none of these IDs: \${MARKS[*]}"
+}
+`;
+
+/**
+ * A restore uses up the checksum, so that a file from an earlier incident is never taken for this one's. After an earlier
+ * restore, the usual bump from an older backup would lead back to revisions that clients have seen.
+ */
+export const RESTORE = sh`
+backup_was_copied() {
+  [ -e "$WORK/snapshot.db" -a -e "$WORK/snapshot.sha256" ] || refuse "The backup was not copied here since the last restore. Repeat the previous step." || return
+  [ "$(sha256sum < "$WORK/snapshot.db" | cut -c-64)" = "$(cut -c-64 "$WORK/snapshot.sha256")" ] || refuse "The backup here is not the file that was copied."
+}
+is_above_all_revisions() {
+  local url least=0
+  [ ! -e "$WORK/last-restore" ] || least=$(($(cat "$WORK/last-restore") + ${String(REVISION_BUMP)}))
+  for url in "\${VOTERS[@]}"; do read_status "$url" && [ "$(status Revision)" -ge "$least" ] && least=$(($(status Revision) + 1)); done
+  [ "$1" -ge "$least" ] || refuse "Clients may have seen revisions above $1. Set BUMP=$(((least / ${String(REVISION_BUMP)} + 1) * ${String(REVISION_BUMP)})) on every member, or the highest value that one asks for, and repeat the previous step and this one."
 }
 `;
 

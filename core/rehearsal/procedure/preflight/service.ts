@@ -15,7 +15,7 @@ is_started() { if [[ $1 = /* ]]; then [ -e "$1" ]; else systemctl show -p Active
 has_stopped() {
   local pids=$(member_pids | xargs)
   [ -z "$pids" ] || refuse "etcd has not stopped: process $pids runs, or has $DATA_DIR/member/snap/db open." || return
-  ! is_started "$SERVICE" || refuse "etcd has not stopped: $SERVICE can start it at any time."
+  ! is_started "$SERVICE" || refuse "etcd has not stopped for good: its unit is active, or its manifest is in place ($SERVICE)."
 }
 `;
 
