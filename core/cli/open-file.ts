@@ -1,6 +1,7 @@
 /** quorum-lab open FILE: serves a backup, a recording or a class in the UI, until interrupted. */
 import { once } from "node:events";
 import { resolve } from "node:path";
+import { goError } from "../base/platform/errno-text.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { RecordingError } from "../contract/recording-pack.ts";
 import { kindOfFile } from "../lab/index.ts";
@@ -10,9 +11,16 @@ import type { OpenArguments } from "./arguments.ts";
 import { uiDirectory, windowSettings } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";
 
-/** @returns the exit code @throws a system error if the file cannot be read */
+/** @returns the exit code */
 export async function openFile(args: OpenArguments, version: string, signal: AbortSignal): Promise<number> {
-  const kind = await kindOfFile(args.file);
+  let kind: Awaited<ReturnType<typeof kindOfFile>>;
+  try {
+    kind = await kindOfFile(args.file);
+  } catch (error) {
+    if (!(error instanceof Error && "syscall" in error)) throw error;
+    process.stderr.write(`quorum-lab: cannot read ${plainLine(args.file)}: ${goError(error)}\n`);
+    return 1;
+  }
   if (kind === "recording") return serveRecording(args, signal);
   if (kind === "backup")
     return (await import("./serve-app.ts")).serveApp(args, version, signal, { backup: resolve(args.file) });

@@ -6,10 +6,11 @@ import { type Kind, Material } from "../drills/format/material.ts";
 import { exampleLesson } from "../lessons/example.ts";
 import type { LessonArguments } from "./class-arguments.ts";
 import { lessonLibrary } from "./libraries.ts";
+import { nameAdvice } from "./name-advice.ts";
 import { reportingClassErrors } from "./run-class.ts";
 
-export function runLesson({ verb, names, library }: LessonArguments): Promise<number> {
-  return reportingClassErrors(() => {
+export async function runLesson({ verb, names, library }: LessonArguments): Promise<number> {
+  const code = await reportingClassErrors(() => {
     if (verb === "lint") return lint("lesson", lessonLibrary(library), names);
     const directory = directoryFor(names[0]!, library ?? "lessons");
     writeExample(directory, exampleLesson);
@@ -18,6 +19,9 @@ export function runLesson({ verb, names, library }: LessonArguments): Promise<nu
   quorum-lab --lessons ${quoted(dirname(directory))}\n`);
     return 0;
   });
+  if (code === 1 && verb === "lint")
+    for (const name of names) process.stderr.write(nameAdvice("lesson", lessonLibrary(library), name));
+  return code;
 }
 
 export function newDrill(name: string, library: string | undefined): Promise<number> {

@@ -10,7 +10,13 @@ import { CLASS_EXTENSION, type ClassView } from "../contract/classroom.ts";
 import { DrillFormatError, ProgressError } from "../drills/index.ts";
 import type { ClassArguments } from "./class-arguments.ts";
 import { classStore, type GivenMaterial, learnerRecord, ownMaterial } from "./libraries.ts";
+import { checkOutputFile, type OutputKind } from "./output-file.ts";
+import { RESULTS } from "./training-outputs.ts";
 
+/** Enough to decompress the name of the first entry. */
+const CLASS_HEAD_BYTES = 4096;
+
+const refusal = (message: string): ClassError => new ClassError(message);
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
 export function runClass(args: ClassArguments, version: string, signal: AbortSignal): Promise<number> {
@@ -57,9 +63,10 @@ async function perform(args: ClassArguments, version: string, signal: AbortSigna
 }
 
 async function pack(directory: string, file: string | undefined, version: string, signal: AbortSignal): Promise<void> {
-  const [{ readClassSource }, { writeClassFile }] = await Promise.all([
+  const [{ readClassSource }, { writeClassFile }, { beginsAsClass }] = await Promise.all([
     import("../classroom/class-source.ts"),
     import("../classroom/class-file.ts"),
+    import("../lab/index.ts"),
   ]);
   const { manifest, entries, contents } = await readClassSource(directory, ownMaterial({}), {
     packedAt: Date.now(),
@@ -67,13 +74,24 @@ async function pack(directory: string, file: string | undefined, version: string
   });
   const path = pathFor(file ?? "", `${manifest.name}${CLASS_EXTENSION}`);
   if (!path.endsWith(CLASS_EXTENSION)) throw new ClassError(`the name of a class file must end in ${CLASS_EXTENSION}`);
+  const kind: OutputKind = {
+    name: "the class",
+    description: "a class file",
+    isRenamed: true,
+    recognizes: (head) => beginsAsClass(head.subarray(0, CLASS_HEAD_BYTES)),
+  };
+  checkOutputFile(path, kind, refusal);
   await writeClassFile(path, manifest, entries, signal);
   say(`Wrote ${path}: ${contents}.`);
 }
 
 /** @param given a file, a directory or "" */
 function pathFor(given: string, usualName: string): string {
-  return given === "" || (existsSync(given) && statSync(given).isDirectory()) ? join(given, usualName) : given;
+  return isDirectory(given) ? join(given, usualName) : given;
+}
+
+function isDirectory(given: string): boolean {
+  return given === "" || (existsSync(given) && statSync(given).isDirectory());
 }
 
 /** @returns the name of the class @throws ClassError, or a system error */
@@ -102,10 +120,13 @@ function list(classes: readonly ClassView[], json: boolean): void {
 }
 
 async function exportTo(given: string, learner: string | undefined, signal: AbortSignal): Promise<void> {
+  // Before the name is asked for and stored. In a directory, the path depends on that name.
+  if (given !== "-" && !isDirectory(given)) checkOutputFile(given, RESULTS, refusal);
   const record = learnerRecord();
   const { name, text } = exportResults(record, learner ?? (chosenName(record) || (await askName(signal))), Date.now());
   if (given === "-") return void process.stdout.write(text);
   const path = pathFor(given, name);
+  if (path !== given) checkOutputFile(path, RESULTS, refusal);
   try {
     writeFileSync(path, text);
   } catch (cause) {

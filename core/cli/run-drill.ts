@@ -31,15 +31,21 @@ import { progressFile, etcdProgram } from "./directories.ts";
 import { runInteractively } from "./drill-shell.ts";
 import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, lessonLibrary } from "./libraries.ts";
+import { nameAdvice } from "./name-advice.ts";
+import { checkOutputFile } from "./output-file.ts";
 import { lint, newDrill } from "./run-authoring.ts";
 import { readScript } from "./script-file.ts";
+import { DEBRIEF, OVERVIEW } from "./training-outputs.ts";
 import { tryWriting } from "./try-writing.ts";
 
 export const SEEDS = 1_000_000;
 
 /** @returns 0, or 1 if a drill was not passed or a drill directory is invalid */
-export function runDrill(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
-  return reportingErrors(() => perform(args, version, signal));
+export async function runDrill(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
+  const code = await reportingErrors(() => perform(args, version, signal));
+  if (code === 1 && ["show", "run", "lint"].includes(args.verb))
+    for (const name of args.names) process.stderr.write(nameAdvice("drill", drillLibrary(args.library), name));
+  return code;
 }
 
 /** Prints an expected drill error as one line, and returns exit code 1. */
@@ -127,6 +133,7 @@ function list(library: DrillLibrary, json: boolean): number {
 
 /** A file that cannot be read is named, and the others still count. @returns 1 if there is such a file */
 async function writeOverview(library: DrillLibrary, args: DrillArguments): Promise<number> {
+  if (args.report !== undefined) checkOutputFile(args.report, OVERVIEW, RangeError);
   const { records, problems } = await readResultFiles(args.names);
   for (const problem of problems) process.stderr.write(`${problem}\n`);
   if (records.length === 0 && problems.length > 0) return 1;
@@ -154,6 +161,7 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
   const keyboard = args.solution === undefined && process.stdin.isTTY === true ? new Keyboard() : undefined;
   // Report an invalid drill before a lab is created.
   const sample = library.read(name, seed);
+  if (args.report !== undefined) checkOutputFile(args.report, DEBRIEF, RangeError);
   if (!args.json) process.stdout.write(`${sample.title}: preparing the lab (seed ${seed})\n`);
   const code = await withDrill({ library, name, seed, version }, signal, async (drill) => {
     const report =

@@ -1,7 +1,6 @@
 /** quorum-lab exam: the tasks of an exam one after the other, in this terminal. */
 import { randomInt } from "node:crypto";
-import { accessSync, constants, existsSync, statSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
+import { writeFileSync } from "node:fs";
 import { createExam } from "../drills/exam/draw.ts";
 import { examReport, missedSolutions } from "../drills/exam/exam-report.ts";
 import { type Exam, saveAttempt } from "../drills/index.ts";
@@ -12,7 +11,9 @@ import { runInteractively } from "./drill-shell.ts";
 import type { ExamArguments } from "./exam-arguments.ts";
 import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, learnerRecord } from "./libraries.ts";
+import { checkOutputFile } from "./output-file.ts";
 import { runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
+import { EXAM_REPORT } from "./training-outputs.ts";
 import { tryWriting } from "./try-writing.ts";
 
 /** @returns 0 if the exam is passed */
@@ -23,7 +24,7 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
       throw new RangeError("an exam needs a terminal; to run one without, use --solution reference");
     const keyboard = solution === undefined ? new Keyboard() : undefined;
     const library = drillLibrary(args.library);
-    if (args.report !== undefined) checkWritable(args.report);
+    if (args.report !== undefined) checkOutputFile(args.report, EXAM_REPORT, RangeError);
     const record = solution === undefined ? learnerRecord() : undefined;
     const exam = createExam(library, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
     const say = (text: string): void => void (json || process.stdout.write(text));
@@ -65,16 +66,6 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
       record === undefined || tryWriting(record.file, () => saveExam(record, exam.result(nodeClock.now())));
     return exam.view.result?.passed === true && isReported && isSaved ? 0 : 1;
   });
-}
-
-/** A wrong path must be reported before the exam, not after it. @throws RangeError */
-function checkWritable(file: string): void {
-  try {
-    if (existsSync(file) && statSync(file).isDirectory()) throw new Error("it is a directory");
-    accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
-  } catch (error) {
-    throw new RangeError(`cannot write the report to ${file}: ${(error as Error).message}`, { cause: error });
-  }
 }
 
 function formatOf(file: string): ReportFormat {

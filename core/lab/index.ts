@@ -5,7 +5,7 @@ export type { PublishedPort } from "./published-ports.ts";
 export { openRecordingFile } from "./recording/recording-backend.ts";
 export { LabDirectoryError } from "./library/lab-file.ts";
 export { LabCatalog, type LabEntry } from "./library/catalog.ts";
-export { kindOfFile } from "./library/opened-file.ts";
+export { beginsAsClass, kindOfFile } from "./library/opened-file.ts";
 export { LabManager } from "./library/lab-manager.ts";
 export type { LabManagerAccess, TrainingBackend, TrainingBackendFactory } from "./library/training-backend.ts";
 export {

@@ -118,6 +118,7 @@ describe("the command", () => {
       ["--config", a, encrypted, plain],
       [encrypted, plain, "--config", a],
       ["--config", plain, a],
+      ["--config", a, b],
       ["--token-file", plain, a],
       ["--encryption-config", plain, keys],
     ]) {
@@ -125,7 +126,9 @@ describe("the command", () => {
       expect([code, stdout, stderr]).toEqual([2, "", expect.stringContaining("put one backup first")]);
     }
     expect((await check("--config", a, plain, b)).stdout).toContain("Read 2 files of --config.");
-    expect((await check("--config", a, b)).verdict).toContain("Will not restore");
+    expect((await check("--config", a, b, plain)).stderr).toContain(`${b} is not a backup, but ${plain} appears`);
+    expect((await check("--config", a, checks.file("\0".repeat(4096)))).verdict).toContain("Will not restore");
+    expect((await check(b, "--config", a)).verdict).toContain("Will not restore");
   }, 120_000);
 
   it("keeps control characters in keys out of the terminal", async () => {

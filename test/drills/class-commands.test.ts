@@ -1,6 +1,6 @@
 /** Tests the commands with which a teacher writes a class, and a learner uses it without the UI. */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -38,6 +38,39 @@ describe.skipIf(!existsSync(program))(
       writeFileSync(join(directory, "lessons/ours/lesson.md"), "# Ours\n");
       const { status, stdout } = run("lesson", "lint", "lessons/ours");
       expect([status, stdout.split(": ")[0]]).toEqual([1, "lessons/ours/lesson.md:1"]);
+    });
+
+    it("replaces an earlier output of the same kind, and no other file", () => {
+      const refuses = (file: string, ...args: string[]): void => {
+        const before = readFileSync(join(directory, file));
+        const { status, stdout, stderr } = run(...args, file);
+        expect([status, stdout, stderr]).toEqual([1, "", expect.stringContaining(`${file}: it exists, and is not`)]);
+        expect(readFileSync(join(directory, file))).toEqual(before);
+      };
+      const writesTwice = (...args: string[]): void =>
+        expect([run(...args).status, run(...args).status]).toEqual([0, 0]);
+      for (const file of ["snapshot.db", "other.qclass"]) writeFileSync(join(directory, file), Buffer.alloc(64, 0xed));
+      writeFileSync(join(directory, "ada.json"), "");
+      writesTwice("class", "export", "--name", "Ada", "ada.json");
+      writesTwice("drill", "overview", "ada.json", "--report", "all.json");
+      run("class", "new", "intro");
+      writesTwice("class", "pack", "intro");
+      refuses("ada.json", "drill", "overview", "all.json", "--report");
+      refuses("all.json", "class", "export");
+      refuses("other.qclass", "class", "pack", "intro");
+      refuses("snapshot.db", "drill", "run", "first-key", "--solution", "reference", "--report");
+      refuses("snapshot.db", "exam", "--solution", "reference", "--report");
+    });
+
+    it("explains a name or a file that does not exist", () => {
+      expect(drill("show", "lost-qourum").stderr).toMatch(
+        /^lost-qourum: no such drill.*\nDid you mean "lost-quorum"\?\n$/,
+      );
+      drill("new", "mine");
+      expect(drill("lint", "mine").stderr).toContain("add --drills drills");
+      run("lesson", "new", "ours");
+      expect(run("lesson", "lint", "ours").stderr).toContain("add --lessons lessons");
+      expect(run("open", "nope.db").stderr).toBe("quorum-lab: cannot read nope.db: no such file or directory\n");
     });
 
     it("runs the drill and the exam of a class, and exports results only under a chosen name", () => {

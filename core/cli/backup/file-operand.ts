@@ -2,8 +2,9 @@
  * Tells FILE from the paths of `--config a b c`, whose further paths arrive as operands. FILE is the first operand, so
  * in `--config a b FILE` it would be b. The order alone cannot decide that, because `--config a FILE b` is valid.
  */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, statSync } from "node:fs";
+import { join, sep } from "node:path";
+import { readConfigFiles } from "../../backup/check/config/files.ts";
 import { looksLikeBackup } from "../../backup/input/index.ts";
 import type { CommandInput } from "../../command-line/input.ts";
 import { UsageError } from "../../command-line/usage-error.ts";
@@ -14,7 +15,10 @@ export async function fileAndConfigPaths(input: CommandInput): Promise<{ file: s
   const before = operandsBeforeConfig(input);
   if (before === undefined && others.length > 0) throw new UsageError(`${input.command.name} takes one FILE`);
   const rival = await findBackup(before === 0 ? others : input.operands.slice(1, before), file);
-  if (rival !== undefined) throw orderError(input, `cannot tell whether the backup is ${file} or ${rival}`);
+  if (rival !== undefined)
+    throw (await isBackup(file))
+      ? orderError(input, `cannot tell whether the backup is ${file} or ${rival}`)
+      : misplacedError(input, file, rival);
   return { file, configPaths: [...input.list("config"), ...others] };
 }
 
@@ -24,9 +28,22 @@ export async function rejectMisplacedFile(input: CommandInput): Promise<void> {
   if (await isBackup(file)) return;
   const values = ["config", "token-file", "encryption-config"].flatMap((option) => input.list(option));
   const backup = await findBackup([...values, ...others], file);
-  if (backup !== undefined) throw orderError(input, `${file} is not a backup, but ${backup} appears to be one`);
-  if (operandsBeforeConfig(input) === 0 && others.length > 0)
-    throw orderError(input, "cannot tell which path after --config is the backup");
+  if (backup !== undefined) throw misplacedError(input, file, backup);
+  if (operandsBeforeConfig(input) !== 0) return;
+  if (others.length > 0) throw orderError(input, "cannot tell which path after --config is the backup");
+  // Anything else may be a damaged backup, which must get its verdict.
+  if (await isConfiguration(file, input.list("config")))
+    throw orderError(input, `no backup was given: ${file} is configuration`);
+}
+
+/** @param configPaths are read too, because a drop-in counts only together with its unit */
+async function isConfiguration(path: string, configPaths: readonly string[]): Promise<boolean> {
+  // A pipe cannot be read a second time.
+  const paths = [path, ...configPaths].filter((one) => existsSync(one) && !statSync(one).isFIFO());
+  const files = await readConfigFiles(paths, {}).catch(() => undefined);
+  if (files === undefined) return false;
+  const sources = [...files.used, ...files.workloads.map(({ source }) => source)];
+  return sources.some((source) => source === path || source.startsWith(join(path, sep)));
 }
 
 /** Undefined without --config. */
@@ -41,6 +58,10 @@ async function isBackup(path: string): Promise<boolean> {
 async function findBackup(paths: readonly string[], except: string): Promise<string | undefined> {
   for (const path of paths) if (path !== except && (await isBackup(path))) return path;
   return undefined;
+}
+
+function misplacedError(input: CommandInput, file: string, backup: string): UsageError {
+  return orderError(input, `${file} is not a backup, but ${backup} appears to be one`);
 }
 
 function orderError({ command }: CommandInput, problem: string): UsageError {

@@ -1,11 +1,10 @@
 /** `quorum-lab backup rehearse`. */
-import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { resolve } from "node:path";
 import { BackupError } from "../../backup/backup-error.ts";
 import { OverrideError, parseOverrides } from "../../backup/profile/overrides.ts";
 import { readRehearsalSource } from "../../backup/rehearsal/index.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
-import { goError } from "../../base/platform/errno-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import {
   DISTRIBUTIONS,
@@ -17,11 +16,17 @@ import {
 import { UsageError } from "../../command-line/usage-error.ts";
 import { thisBuild } from "../build-identity.ts";
 import { Keyboard } from "../keyboard.ts";
+import { checkOutputFile, type OutputKind } from "../output-file.ts";
 import { realEtcdChoices } from "../real-etcd.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { fileAndConfigPaths, rejectMisplacedFile } from "./file-operand.ts";
 
-const RUNBOOK_BYTES_MAX = 4 * 1024 * 1024;
+const RUNBOOK: OutputKind = {
+  name: "the runbook",
+  description: "a runbook",
+  isRenamed: true,
+  recognizes: (head) => decodeText(head).startsWith(RUNBOOK_HEADING),
+};
 
 export const rehearse: BackupCommand = {
   async run(call) {
@@ -104,21 +109,6 @@ function etcdDirectory<T>(call: BackupCall, inspect: (directory: string) => T): 
 /** Checked first, because a rehearsal takes minutes. @throws BackupError */
 function runbookPath(given: string | undefined): string | undefined {
   if (given === undefined) return undefined;
-  const refuse = (why: string): BackupError =>
-    new BackupError("invalid", `cannot write the runbook to ${given}: ${why}`);
-  const path = existsSync(given) ? realpathSync(given) : resolve(given);
-  if (existsSync(path) && !isReplaceable(path)) throw refuse("it exists, and is not a runbook");
-  try {
-    accessSync(dirname(path), constants.W_OK);
-  } catch (error) {
-    throw refuse(goError(error));
-  }
-  return path;
-}
-
-/** A mistyped option must not overwrite the backup, or the keys that decrypt it. */
-function isReplaceable(path: string): boolean {
-  const stats = statSync(path);
-  if (!stats.isFile() || stats.size > RUNBOOK_BYTES_MAX) return false;
-  return stats.size === 0 || decodeText(readFileSync(path)).startsWith(RUNBOOK_HEADING);
+  checkOutputFile(given, RUNBOOK, (message) => new BackupError("invalid", message));
+  return existsSync(given) ? realpathSync(given) : resolve(given);
 }

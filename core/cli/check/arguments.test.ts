@@ -43,6 +43,7 @@ it.each([
 });
 
 it.each([
+  ["127.0.0.1:2379", "for a cluster, use --endpoints URLS"],
   ["--endpoints ,", "check needs --endpoints"],
   ["--endpoints https://:2379", "is not an endpoint"],
   ["--endpoints :2379", "is not an endpoint"],

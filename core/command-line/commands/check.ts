@@ -22,7 +22,11 @@ export const check: CommandDefinition = {
   description: `The first line is the verdict. Exits with 0, with 1 if there are errors, and with 2 for wrong usage.
 The options from --cacert on are those of etcdctl, and can also be set as ETCDCTL_CACERT and so on.`,
   // The error does not quote the operand, because it may be a password.
-  operands: { min: 0, max: 0, expected: "only options; for a backup, use quorum-lab backup check FILE" },
+  operands: {
+    min: 0,
+    max: 0,
+    expected: "only options; for a cluster, use --endpoints URLS; for a backup, use quorum-lab backup check FILE",
+  },
   options: {
     endpoints: {
       value: "URLS",

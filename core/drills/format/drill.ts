@@ -146,7 +146,7 @@ export function missingMessage(file: string, present: Iterable<string>): string 
 }
 
 export function problemLine(drill: string, { file, line, message }: Problem): string {
-  return `${drill}/${file}${line > 0 ? `:${line}` : ""}: ${message}`;
+  return `${drill}${file === "" ? "" : `/${file}`}${line > 0 ? `:${line}` : ""}: ${message}`;
 }
 
 /** @throws RangeError when the drill has no such solution */

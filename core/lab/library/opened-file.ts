@@ -27,7 +27,7 @@ export async function kindOfFile(path: string): Promise<"recording" | "saved lab
 }
 
 /** A class file is a tar.gz whose first entry is class.json. */
-function beginsAsClass(head: Buffer): boolean {
+export function beginsAsClass(head: Buffer): boolean {
   try {
     return gunzipSync(head, { finishFlush: constants.Z_SYNC_FLUSH }).toString("latin1", 0, 11) === "class.json\0";
   } catch {
