@@ -341,20 +341,20 @@ const may = {
 const tests = "\\.test\\.ts$|/testing/";
 
 /** Matches the files of a directory, except subdirectories that have their own rules. */
-function inFolder(folder) {
+function inDirectory(directory) {
   const inner = Object.keys(may)
-    .filter((name) => name.startsWith(`${folder}/`))
-    .map((name) => name.slice(folder.length + 1));
-  return inner.length > 0 ? `^core/${folder}/(?!(${inner.join("|")})/)` : `^core/${folder}/`;
+    .filter((name) => name.startsWith(`${directory}/`))
+    .map((name) => name.slice(directory.length + 1));
+  return inner.length > 0 ? `^core/${directory}/(?!(${inner.join("|")})/)` : `^core/${directory}/`;
 }
 
-const directions = Object.entries(may).map(([folder, targets]) => ({
-  name: `core/${folder} imports only the modules listed for it`,
+const directions = Object.entries(may).map(([directory, targets]) => ({
+  name: `core/${directory} imports only the modules listed for it`,
   severity: "error",
-  from: { path: inFolder(folder), pathNot: tests },
+  from: { path: inDirectory(directory), pathNot: tests },
   to: {
     path: "^(core|electron|renderer|test|tools)/",
-    pathNot: ["node_modules/@types/", ...[folder, "base/text", ...targets].map(inFolder)],
+    pathNot: ["node_modules/@types/", ...[directory, "base/text", ...targets].map(inDirectory)],
   },
 }));
 
@@ -364,7 +364,7 @@ module.exports = {
     {
       name: "every directory of core has a rule",
       severity: "error",
-      from: { path: "^core/", pathNot: [...Object.keys(may).map(inFolder), tests] },
+      from: { path: "^core/", pathNot: [...Object.keys(may).map(inDirectory), tests] },
       to: { path: "." },
     },
     {

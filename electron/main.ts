@@ -37,7 +37,7 @@ let closing: Promise<void> | null = null;
 
 function closeLab(): Promise<void> {
   closing ??= Promise.race([
-    opened?.desk.close() ?? Promise.resolve(),
+    opened?.manager.close() ?? Promise.resolve(),
     new Promise<void>((resolve) => setTimeout(resolve, CLOSE_MS).unref()),
   ]);
   return closing;
@@ -45,14 +45,14 @@ function closeLab(): Promise<void> {
 
 /** Opened on first use: a recording does not need it. */
 async function labManager(options: StartOptions): Promise<LabManager> {
-  if (opened !== null) return opened.desk;
+  if (opened !== null) return opened.manager;
   opened = await openManager(options, thisBuild().version, {
     etcdProgram: join(dist, "bin", "etcd"),
     spawnMember: spawnNodeMember,
   });
   // The members elect a leader while the window opens.
-  opened.desk.first.start();
-  return opened.desk;
+  opened.manager.first.start();
+  return opened.manager;
 }
 
 /** Opens a window on a backend. Windows that the page requests use the same backend. */

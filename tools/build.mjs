@@ -14,7 +14,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { identityConstants } from "./build-identity.mjs";
 import { bundleScripts, common } from "./bundle.mjs";
-import { writeCatalogues } from "./catalogues.mjs";
+import { writeCatalogs } from "./catalogs.mjs";
 import { makeCaches } from "./code-cache.mjs";
 import { dist, isFresh, noteBuilt, project } from "./freshness.mjs";
 import { launcherText } from "./launcher.mjs";
@@ -82,7 +82,7 @@ async function buildThread(source) {
 }
 
 async function buildPrograms() {
-  for (const folder of ["bin", "lib"]) mkdirSync(join(dist, folder), { recursive: true });
+  for (const directory of ["bin", "lib"]) mkdirSync(join(dist, directory), { recursive: true });
   writeFileSync(join(dist, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
   const maps = !process.argv.includes("--without-maps");
   const mains = (tools) =>
@@ -179,7 +179,7 @@ async function buildElectron() {
     });
 }
 
-writeCatalogues();
+writeCatalogs();
 const parts = { bin: buildPrograms, window: buildWindow, electron: buildElectron };
 const only = process.argv.includes("--only") ? process.argv[process.argv.indexOf("--only") + 1] : undefined;
 if (only !== undefined) {

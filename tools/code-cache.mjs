@@ -104,7 +104,7 @@ function freePort() {
 }
 
 /** Runs an API server until its controllers have started, and sends it one request. */
-async function tryApiserver(program, endpoint, cache, folder, signal) {
+async function tryApiserver(program, endpoint, cache, directory, signal) {
   const port = await freePort();
   const args = [
     "--etcd-servers",
@@ -114,7 +114,7 @@ async function tryApiserver(program, endpoint, cache, folder, signal) {
     "--secure-port",
     String(port),
     "--cert-dir",
-    folder,
+    directory,
   ];
   const server = spawn(process.execPath, [program, ...args], {
     stdio: ["ignore", "pipe", "pipe"],
@@ -138,9 +138,9 @@ async function tryApiserver(program, endpoint, cache, folder, signal) {
   server.kill("SIGKILL");
 }
 
-async function trial(bin, lib, folder, signal) {
+async function trial(bin, lib, directory, signal) {
   const program = (name) => join(bin, name);
-  const lab = spawn(process.execPath, [program("quorum-lab"), "start", "--no-open", "--lab", join(folder, "lab")], {
+  const lab = spawn(process.execPath, [program("quorum-lab"), "start", "--no-open", "--lab", join(directory, "lab")], {
     stdio: ["ignore", "pipe", "ignore"],
   });
   const ended = once(lab, "exit");
@@ -159,11 +159,11 @@ async function trial(bin, lib, folder, signal) {
   await run(program("etcdctl"), [...all, "endpoint", "status", "-w", "table"], signal);
   // so that the first leader has been a follower too
   await run(program("etcdctl"), [...all, "move-leader", members[1].id], signal);
-  await run(program("etcdctl"), ["--endpoints", endpoints[0], "snapshot", "save", join(folder, "copy.db")], signal);
-  await run(program("etcdutl"), ["snapshot", "status", join(folder, "copy.db"), "-w", "table"], signal);
+  await run(program("etcdctl"), ["--endpoints", endpoints[0], "snapshot", "save", join(directory, "copy.db")], signal);
+  await run(program("etcdutl"), ["snapshot", "status", join(directory, "copy.db"), "-w", "table"], signal);
   await run(
     program("etcdutl"),
-    ["snapshot", "restore", join(folder, "copy.db"), "--data-dir", join(folder, "restored")],
+    ["snapshot", "restore", join(directory, "copy.db"), "--data-dir", join(directory, "restored")],
     signal,
   );
   const { id } = await window.call("terminal.open", { host: "m1", columns: 80, rows: 24 });
@@ -186,7 +186,7 @@ async function trial(bin, lib, folder, signal) {
     program("kube-apiserver"),
     endpoints[0],
     join(lib, "kube-apiserver.cache"),
-    join(folder, "kubernetes"),
+    join(directory, "kubernetes"),
     signal,
   );
   lab.kill("SIGTERM");
@@ -199,24 +199,24 @@ async function trial(bin, lib, folder, signal) {
  */
 export async function makeCaches(dist, programs) {
   if (process.platform === "win32") return;
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-build-"));
-  const bin = join(folder, "bin");
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-build-"));
+  const bin = join(directory, "bin");
   const stop = new AbortController();
   const late = setTimeout(() => stop.abort(new Error(`not done after ${TRIAL_MS / 1000} s`)), TRIAL_MS);
   try {
-    for (const part of [bin, join(folder, "window")]) mkdirSync(part);
-    symlinkSync(join(dist, "lib"), join(folder, "lib"));
-    writeFileSync(join(folder, "window", "index.html"), "");
+    for (const part of [bin, join(directory, "window")]) mkdirSync(part);
+    symlinkSync(join(dist, "lib"), join(directory, "lib"));
+    writeFileSync(join(directory, "window", "index.html"), "");
     for (const [name, options] of Object.entries(programs)) {
       writeFileSync(join(bin, name), launcherText(name, { ...options, keeps: true }));
       chmodSync(join(bin, name), 0o755);
     }
-    await trial(bin, join(dist, "lib"), folder, stop.signal);
+    await trial(bin, join(dist, "lib"), directory, stop.signal);
   } catch (error) {
     console.log(`Programs will start without code caches: ${error.message}`);
   } finally {
     clearTimeout(late);
     stop.abort(new Error("over"));
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
   }
 }

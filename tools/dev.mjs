@@ -8,7 +8,7 @@ import { createServer as createTcpServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { createServer } from "vite";
-import { writeCatalogues } from "./catalogues.mjs";
+import { writeCatalogs } from "./catalogs.mjs";
 import { project } from "./freshness.mjs";
 
 /** Editors write several files at a time, ms. */
@@ -106,9 +106,9 @@ async function renew(name) {
   console.log("Members restarted with the new code.");
 }
 // A new view appears in the sidebar at once.
-watch(join(project, "renderer/views"), { recursive: true }, () => void writeCatalogues());
+watch(join(project, "renderer/views"), { recursive: true }, () => void writeCatalogs());
 watch(join(project, "core"), { recursive: true }, (_, name) => {
-  // the build writes catalogues itself
+  // the build writes catalogs itself
   if (name === null || /(\.test|catalogue)\.ts$/.test(name)) return;
   clearTimeout(settled);
   settled = setTimeout(

@@ -18,9 +18,9 @@ function fingerprint() {
     if (info?.isDirectory()) visit(name);
     else if (info !== undefined) hash.update(`${name} ${info.size} ${info.mtimeMs}\n`);
   };
-  const visit = (folder) => {
-    for (const entry of readdirSync(project + folder, { withFileTypes: true })) {
-      const name = `${folder}/${entry.name}`;
+  const visit = (directory) => {
+    for (const entry of readdirSync(project + directory, { withFileTypes: true })) {
+      const name = `${directory}/${entry.name}`;
       if (entry.name === "node_modules") continue;
       if (entry.isDirectory()) visit(name);
       else if (!name.endsWith(".test.ts")) note(name);

@@ -18,9 +18,9 @@ if (file === undefined) {
 }
 const source = resolve(project, file);
 // Below node_modules, so that the bundle finds the project's packages.
-const folder = join(project, "node_modules", ".cache", "run-ts");
-mkdirSync(folder, { recursive: true });
-const outfile = join(folder, `${createHash("sha256").update(source).digest("hex").slice(0, 16)}-${process.pid}.mjs`);
+const directory = join(project, "node_modules", ".cache", "run-ts");
+mkdirSync(directory, { recursive: true });
+const outfile = join(directory, `${createHash("sha256").update(source).digest("hex").slice(0, 16)}-${process.pid}.mjs`);
 /** In a bundle, `import.meta.url` would be the bundle's URL, but each file must see its own. */
 const ownUrl = {
   name: "own-url",

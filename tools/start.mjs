@@ -9,7 +9,7 @@ import { constants } from "node:os";
 import { dirname, join } from "node:path";
 import { isFresh, project } from "./freshness.mjs";
 
-const electronFolder = join(project, "node_modules/electron");
+const electronDirectory = join(project, "node_modules/electron");
 const args = process.argv.slice(2);
 
 /** The download is abandoned if it stalls for this long, or exceeds the total time. */
@@ -17,10 +17,10 @@ const SILENCE_MS = 8_000;
 const DOWNLOAD_MS = 240_000;
 
 function electronRuntime() {
-  const pathFile = join(electronFolder, "path.txt");
+  const pathFile = join(electronDirectory, "path.txt");
   if (process.env.ELECTRON_OVERRIDE_DIST_PATH) return join(process.env.ELECTRON_OVERRIDE_DIST_PATH, "electron");
   if (!existsSync(pathFile)) return undefined;
-  const path = join(electronFolder, "dist", readFileSync(pathFile, "utf8"));
+  const path = join(electronDirectory, "dist", readFileSync(pathFile, "utf8"));
   return existsSync(path) ? path : undefined;
 }
 
@@ -40,10 +40,10 @@ function sandboxProblem(runtime) {
     : undefined;
 }
 
-function bytesUnder(folder) {
+function bytesUnder(directory) {
   let sum = 0;
-  for (const entry of readdirSync(folder, { withFileTypes: true })) {
-    const path = join(folder, entry.name);
+  for (const entry of readdirSync(directory, { withFileTypes: true })) {
+    const path = join(directory, entry.name);
     if (entry.isDirectory()) sum += bytesUnder(path);
     // A file may be moved between the listing and the stat.
     else sum += statSync(path, { throwIfNoEntry: false })?.size ?? 0;
@@ -55,7 +55,7 @@ async function downloadRuntime() {
   const cache = join(project, "node_modules", ".cache", "electron");
   mkdirSync(join(cache, "tmp"), { recursive: true });
   console.log("Fetching the Electron runtime (once, about 100 MB). --browser starts without it.");
-  const child = spawn(process.execPath, [join(electronFolder, "install.js")], {
+  const child = spawn(process.execPath, [join(electronDirectory, "install.js")], {
     stdio: ["ignore", "ignore", "pipe"],
     env: {
       ...process.env,
@@ -102,7 +102,7 @@ if (!args.some((arg) => /^--(browser$|port\b)/.test(arg))) {
   else if (process.platform === "linux" && process.getuid() === 0)
     console.log("Electron does not run as root: opening in the browser instead.");
   else {
-    if (electronRuntime() === undefined && existsSync(electronFolder)) await downloadRuntime();
+    if (electronRuntime() === undefined && existsSync(electronDirectory)) await downloadRuntime();
     runtime = electronRuntime();
     const problem = runtime === undefined ? undefined : sandboxProblem(runtime);
     if (problem !== undefined) {

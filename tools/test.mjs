@@ -16,7 +16,7 @@ import { bin, check, env, exitFailure, failureReports, outcome, run, runFiles, s
 const MAX_FILES_TO_RERUN = 4;
 
 const staticChecks = [
-  ["generated catalogues", ["tools/catalogues.mjs", "--check"]],
+  ["generated catalogs", ["tools/catalogs.mjs", "--check"]],
   ["types and lint", [bin("oxlint"), "--type-aware", "--type-check", "."]],
   ["UI types", [bin("svelte-check"), "--tsconfig", "renderer/tsconfig.json", "--fail-on-warnings"]],
   [
@@ -126,7 +126,7 @@ const twice = (task) => Promise.all([task(), task()]);
 
 const suites = {
   async quick() {
-    // The build regenerates the catalogues, so the committed ones are checked first.
+    // The build regenerates the catalogs, so the committed ones are checked first.
     await check(...staticChecks.shift());
     await Promise.all(QUICK.map((names) => drain([...names])));
   },

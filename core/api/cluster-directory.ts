@@ -13,9 +13,9 @@ export function clusterDirectory(): string {
 }
 
 /** A directory without a lock is still being created. */
-function clearDead(folder: string): void {
+function clearDead(directory: string): void {
   try {
-    if (wasLocked(folder) && !isOpen(folder)) rmSync(folder, { recursive: true, force: true });
+    if (wasLocked(directory) && !isOpen(directory)) rmSync(directory, { recursive: true, force: true });
   } catch (error) {
     // It belongs to another user, or another process is removing it.
     if ((error as NodeJS.ErrnoException).code === undefined) throw error;

@@ -13,10 +13,10 @@ export const startCluster: StartCluster = async ({
   kubernetes = false,
   compatibleWith: etcd = PLAIN_SHAPE.etcd,
 } = {}) => {
-  const folder = clusterDirectory();
+  const directory = clusterDirectory();
   try {
     const lab = await createLab({
-      folder,
+      directory,
       name: "test",
       members,
       shape: { ...PLAIN_SHAPE, voters: members, tls, etcd, kubernetes },
@@ -38,7 +38,7 @@ export const startCluster: StartCluster = async ({
       throw error;
     }
   } catch (error) {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
     throw error;
   }
 };

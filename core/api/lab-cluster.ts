@@ -69,7 +69,7 @@ export class LabCluster implements Cluster {
 
   async stop(): Promise<void> {
     await this.lab.close("discard");
-    rmSync(this.lab.folder, { recursive: true, force: true, maxRetries: 5 });
+    rmSync(this.lab.directory, { recursive: true, force: true, maxRetries: 5 });
   }
 
   [Symbol.asyncDispose](): Promise<void> {

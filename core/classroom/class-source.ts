@@ -54,7 +54,7 @@ export async function readClassSource(
     // A limit of the whole class would be reported for every further file.
     if (problem !== "" && problems.at(-1)?.message !== problem) report(entry.path, 0, problem);
   }
-  const pools = { builtIn: builtIn.drill[0]!, ofClass: drills.folder };
+  const pools = { builtIn: builtIn.drill[0]!, ofClass: drills.directory };
   const drillNames = new DrillLibrary(pools.builtIn, () => [pools.ofClass]).names();
   for (const { name, drill } of lessons.readAll().lessons) {
     if (drill === "" || drillNames.includes(drill)) continue;

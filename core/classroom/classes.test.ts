@@ -61,7 +61,7 @@ async function pack(name: string, packedAt = 1000): Promise<string> {
 
 describe("a packed class", () => {
   it("adds its lessons and drills to the built-in ones, and has its labs, until it is removed", async () => {
-    const catalog = new LabCatalog({ folder: at("labs"), saved: at("saved"), version: "0", now: Date.now });
+    const catalog = new LabCatalog({ directory: at("labs"), saved: at("saved"), version: "0", now: Date.now });
     await catalog.save(catalog.create("broken", PLAIN_SHAPE), at("intro", "labs", "Broken cluster.quorum-lab.tar.gz"));
     write("intro/class.yaml", Buffer.from("\uFEFFname: intro\r\ntitle: 2027\r\n", "utf16le"));
     write("intro/labs/.DS_Store", "");

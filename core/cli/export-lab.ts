@@ -15,14 +15,14 @@ import { resolveLabDirectory } from "./resolve-lab.ts";
 /** @throws CommandError, LabDirectoryError */
 export async function runExport(
   { lab, to, directory, host }: Extract<LabRequest, { verb: "export" }>,
-  catalogue: LabCatalog,
+  catalog: LabCatalog,
   signal: AbortSignal,
 ): Promise<void> {
-  const path = resolveLabDirectory(lab, catalogue);
+  const path = resolveLabDirectory(lab, catalog);
   // Throws the error that lists the available labs.
-  if (!hasLab(path)) catalogue.find(lab);
+  if (!hasLab(path)) catalog.find(lab);
   warnOfBackupCopy(path, "the export");
-  const scratch = catalogue.temporaryDirectory();
+  const scratch = catalog.temporaryDirectory();
   const parts = { clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: {} };
   const result = await exportLab({
     lab: path,
@@ -33,8 +33,8 @@ export async function runExport(
     open: (copy) =>
       createLab({
         ...parts,
-        folder: copy,
-        otherBlocks: catalogue.otherBlocks("export"),
+        directory: copy,
+        otherBlocks: catalog.otherBlocks("export"),
         name: "export",
         members: 1,
         version: "",

@@ -14,7 +14,7 @@ import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import type { ServeArguments } from "./arguments.ts";
 import { defaultLabDirectory, libraryDirectory, otherApiserver } from "./directories.ts";
-import { openCatalogue } from "./run-lab.ts";
+import { openCatalog } from "./run-lab.ts";
 import { resolveLabDirectory } from "./resolve-lab.ts";
 
 export interface ManagerParts {
@@ -33,7 +33,7 @@ export interface StartOptions extends Pick<
 }
 
 export interface OpenedManager {
-  readonly desk: LabManager;
+  readonly manager: LabManager;
   /**
    * Applies the options of a later start of the desktop app: starts the lab that they name and publishes its ports.
    * @returns the lab's id; undefined if they name neither a lab nor a port
@@ -54,25 +54,25 @@ export async function openManager(
   { etcdProgram, spawnMember }: ManagerParts,
 ): Promise<OpenedManager> {
   removeAbandonedCopies();
-  const catalogue = openCatalogue(args.library, version);
+  const catalog = openCatalog(args.library, version);
   const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: withInstalledPrograms() };
   const directoryOf = ({ lab, cwd }: StartOptions): string =>
-    lab === undefined ? defaultLabDirectory() : resolveLabDirectory(lab, catalogue, cwd);
+    lab === undefined ? defaultLabDirectory() : resolveLabDirectory(lab, catalog, cwd);
   const first = directoryOf(args);
   // by directory: ports that were published for one lab must not open on another
   const requested = new Map<string, { readonly members: number; readonly published: PublishedPort[] }>();
   requested.set(first, { members: args.members, published: [...args.published] });
-  const open = (folder: string, id: string): Promise<Lab> =>
+  const open = (directory: string, id: string): Promise<Lab> =>
     createLab({
       ...every,
       ...otherApiserver(),
-      realEtcd: catalogue.realEtcdIn(folder),
-      folder,
+      realEtcd: catalog.realEtcdIn(directory),
+      directory,
       id,
-      published: requested.get(folder)?.published ?? [],
-      otherBlocks: catalogue.otherBlocks(id),
+      published: requested.get(directory)?.published ?? [],
+      otherBlocks: catalog.otherBlocks(id),
       name: "lab",
-      members: requested.get(folder)?.members ?? args.members,
+      members: requested.get(directory)?.members ?? args.members,
     });
   const dist = dirname(dirname(etcdProgram));
   // Loaded on demand, to keep startup fast.
@@ -83,12 +83,12 @@ export async function openManager(
         drillsDirectory: args.drills,
         lessonsDirectory: args.lessons,
         lab: every,
-        catalogue,
-        backups: desk.backups,
+        catalog,
+        backups: manager.backups,
       },
       labs,
     );
-  const desk: LabManager = await LabManager.begin({ catalogue, open, drills, dist }, first);
+  const manager: LabManager = await LabManager.begin({ catalog, open, drills, dist }, first);
 
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
     refuseChange("--labs", later.library, args.library ?? libraryDirectory());
@@ -98,7 +98,7 @@ export async function openManager(
     const directory = directoryOf(later);
     const published = requested.get(directory)?.published ?? [];
     requested.set(directory, { members: later.members, published });
-    const { id, lab } = await desk.openDirectory(directory);
+    const { id, lab } = await manager.openDirectory(directory);
     for (const port of later.published) {
       if (published.some((open) => isDeepStrictEqual(open, port))) continue;
       await lab.publish([port]);
@@ -106,5 +106,5 @@ export async function openManager(
     }
     return id;
   }
-  return { desk, applyLaterStart };
+  return { manager, applyLaterStart };
 }

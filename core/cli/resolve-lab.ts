@@ -9,11 +9,11 @@ import { type LabCatalog, LabDirectoryError } from "../lab/index.ts";
  * @returns the lab's directory
  * @throws LabDirectoryError if several labs have that name
  */
-export function resolveLabDirectory(given: string, catalogue: LabCatalog, cwd = "."): string {
+export function resolveLabDirectory(given: string, catalog: LabCatalog, cwd = "."): string {
   if (/[\\/]/.test(given) || given === "." || given === ".." || existsSync(resolve(cwd, given, "lab.json")))
     return resolve(cwd, given);
   try {
-    return catalogue.folderOf(catalogue.find(given));
+    return catalog.directoryOf(catalog.find(given));
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     if (error.message.startsWith("more than one")) throw new LabDirectoryError("lab-unreadable", error.message);

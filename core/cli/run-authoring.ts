@@ -46,7 +46,7 @@ export function lint(
   library: Material & { lint(name: string): Problem[] },
   names: readonly string[],
 ): number {
-  const all = names.length > 0 ? names : new Material(kind, library.folder).names();
+  const all = names.length > 0 ? names : new Material(kind, library.directory).names();
   let count = 0;
   for (const name of all) {
     for (const problem of library.lint(name)) {

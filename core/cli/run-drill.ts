@@ -186,13 +186,13 @@ export async function withDrill<T>(
   signal: AbortSignal,
   use: (drill: DrillRun) => Promise<T>,
 ): Promise<T | undefined> {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
   let drill: DrillRun | undefined;
   try {
     drill = await DrillRun.prepare(
       {
         ...which,
-        folder,
+        directory,
         clock: nodeClock,
         spawnMember: spawnNodeMember,
         etcdProgram: etcdProgram(),
@@ -207,7 +207,7 @@ export async function withDrill<T>(
     throw error;
   } finally {
     await drill?.close();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 

@@ -14,9 +14,9 @@ import { libraryDirectory, realEtcdChoicesDirectory, savedLabsDirectory } from "
 import { RealEtcdChoices } from "../lab/real-etcd/choices.ts";
 import { realEtcdWords } from "./real-etcd.ts";
 
-export function openCatalogue(library: string | undefined, version: string): LabCatalog {
+export function openCatalog(library: string | undefined, version: string): LabCatalog {
   return new LabCatalog({
-    folder: library ?? libraryDirectory(),
+    directory: library ?? libraryDirectory(),
     saved: savedLabsDirectory(library),
     version,
     now: () => Date.now(),
@@ -27,7 +27,7 @@ export function openCatalogue(library: string | undefined, version: string): Lab
 /** @returns 0; 1 on failure; 130 if interrupted */
 export async function runLab(args: LabArguments, version: string, signal: AbortSignal): Promise<number> {
   try {
-    await perform(args, openCatalogue(args.library, version), signal);
+    await perform(args, openCatalog(args.library, version), signal);
     return 0;
   } catch (error) {
     if (signal.aborted) {
@@ -40,56 +40,56 @@ export async function runLab(args: LabArguments, version: string, signal: AbortS
   }
 }
 
-async function perform({ request, json }: LabArguments, catalogue: LabCatalog, signal: AbortSignal): Promise<void> {
+async function perform({ request, json }: LabArguments, catalog: LabCatalog, signal: AbortSignal): Promise<void> {
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
-  const realEtcdOf = (id: string): readonly RealEtcdRelease[] => catalogue.realEtcdIn(catalogue.folderOf(id));
+  const realEtcdOf = (id: string): readonly RealEtcdRelease[] => catalog.realEtcdIn(catalog.directoryOf(id));
   const noteCopy = (lab: string): void => {
-    if (realEtcdOf(catalogue.find(lab)).length > 0)
+    if (realEtcdOf(catalog.find(lab)).length > 0)
       process.stderr.write(
         "quorum-lab: the copy runs the built-in etcd until you choose real etcd with lab set-etcd\n",
       );
   };
   switch (request.verb) {
     case "list": {
-      const labs = await catalogue.list(() => false);
+      const labs = await catalog.list(() => false);
       if (json) say(JSON.stringify(labs, null, 1));
-      else if (labs.length === 0) say(`No labs in ${catalogue.folder} yet. Create one: quorum-lab lab create NAME`);
+      else if (labs.length === 0) say(`No labs in ${catalog.directory} yet. Create one: quorum-lab lab create NAME`);
       else process.stdout.write(labTable(labs));
       return;
     }
     case "create": {
-      const id = catalogue.create(request.name, request.shape, request.realEtcd);
+      const id = catalog.create(request.name, request.shape, request.realEtcd);
       say(`${request.name}: ${shapeWords(request.shape, realEtcdOf(id))}. Start it: quorum-lab --lab ${id}`);
       return;
     }
     case "set-etcd": {
-      const id = catalogue.find(request.lab);
-      catalogue.setRealEtcd(id, request.realEtcd);
+      const id = catalog.find(request.lab);
+      catalog.setRealEtcd(id, request.realEtcd);
       say(`${request.lab} now runs ${realEtcdWords(realEtcdOf(id))}`);
       return;
     }
     case "clone": {
-      warnOfBackupCopy(catalogue.folderOf(catalogue.find(request.lab)), "the clone");
-      const id = await catalogue.clone(catalogue.find(request.lab), request.name, signal);
+      warnOfBackupCopy(catalog.directoryOf(catalog.find(request.lab)), "the clone");
+      const id = await catalog.clone(catalog.find(request.lab), request.name, signal);
       say(`${request.name} is a copy of ${request.lab}. Start it: quorum-lab --lab ${id}`);
       noteCopy(request.lab);
       return;
     }
     case "rename":
-      catalogue.rename(catalogue.find(request.lab), request.name);
+      catalog.rename(catalog.find(request.lab), request.name);
       say(`Renamed ${request.lab} to ${request.name}`);
       return;
     case "delete": {
-      const id = catalogue.find(request.lab);
-      const { name } = catalogue.fileOf(id);
-      await catalogue.delete(id, request.confirm ?? (await typed(`Type ${name} to delete it permanently: `)));
+      const id = catalog.find(request.lab);
+      const { name } = catalog.fileOf(id);
+      await catalog.delete(id, request.confirm ?? (await typed(`Type ${name} to delete it permanently: `)));
       say(`Deleted ${name}`);
       return;
     }
     case "save": {
-      warnOfBackupCopy(catalogue.folderOf(catalogue.find(request.lab)), "the saved file");
-      const { path, bytes } = await catalogue.save(
-        catalogue.find(request.lab),
+      warnOfBackupCopy(catalog.directoryOf(catalog.find(request.lab)), "the saved file");
+      const { path, bytes } = await catalog.save(
+        catalog.find(request.lab),
         request.file === undefined ? undefined : resolve(request.file),
         ARCHIVE_EXTENSION,
         signal,
@@ -99,13 +99,13 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
       return;
     }
     case "export":
-      return (await import("./export-lab.ts")).runExport(request, catalogue, signal);
+      return (await import("./export-lab.ts")).runExport(request, catalog, signal);
     case "open": {
-      await catalogue.sweep();
+      await catalog.sweep();
       const line = new ProgressLine(
         (done, total) => `Unpacking: ${Math.floor((done / total) * 100)}% of ${sizeWords(total)}`,
       );
-      const { id, name } = await catalogue
+      const { id, name } = await catalog
         .import(resolve(request.file), request.name, { signal, onProgress: line.update })
         .catch((error: unknown) => {
           if (!(error instanceof CommandError && error.code === "bad-archive")) throw error;
@@ -115,7 +115,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
         })
         .finally(() => line.end());
       say(`${name} is in your library. Start it: quorum-lab --lab ${id}`);
-      warnOfBackupCopy(catalogue.folderOf(id));
+      warnOfBackupCopy(catalog.directoryOf(id));
     }
   }
 }

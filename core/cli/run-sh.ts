@@ -12,7 +12,7 @@ import { UsageError } from "../command-line/usage-error.ts";
 import type { ShArguments } from "./arguments.ts";
 import { etcdProgram, otherApiserver } from "./directories.ts";
 import { processTerminal } from "./process-terminal.ts";
-import { openCatalogue } from "./run-lab.ts";
+import { openCatalog } from "./run-lab.ts";
 import { resolveLabDirectory } from "./resolve-lab.ts";
 import { readScript } from "./script-file.ts";
 import { discardInputAtExit } from "./unread-input.ts";
@@ -27,19 +27,19 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
   const script = "line" in args.script ? args.script.line : await readScript(args.script.file, signal);
   if (script === undefined) return 130;
   const fresh = args.lab === undefined;
-  const catalogue = args.lab === undefined ? undefined : openCatalogue(args.library, version);
-  const folder =
-    args.lab === undefined || catalogue === undefined
+  const catalog = args.lab === undefined ? undefined : openCatalog(args.library, version);
+  const directory =
+    args.lab === undefined || catalog === undefined
       ? mkdtempSync(join(tmpdir(), "quorum-lab-"))
-      : resolveLabDirectory(args.lab, catalogue);
+      : resolveLabDirectory(args.lab, catalog);
   const terminal = processTerminal();
   try {
-    if (!fresh && !hasLab(folder))
-      terminal.err(`lab: the lab "${args.lab}" does not exist; creating it in ${folder}\n`);
+    if (!fresh && !hasLab(directory))
+      terminal.err(`lab: the lab "${args.lab}" does not exist; creating it in ${directory}\n`);
     const lab = await createLab({
-      folder,
-      ...(catalogue !== undefined && { otherBlocks: catalogue.otherBlocks(catalogue.idOf(folder)) }),
-      realEtcd: catalogue?.realEtcdIn(folder) ?? [],
+      directory,
+      ...(catalog !== undefined && { otherBlocks: catalog.otherBlocks(catalog.idOf(directory)) }),
+      realEtcd: catalog?.realEtcdIn(directory) ?? [],
       name: "script",
       members: args.members,
       version,
@@ -70,6 +70,6 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
     }
   } finally {
     terminal.release();
-    if (fresh) rmSync(folder, { recursive: true, force: true });
+    if (fresh) rmSync(directory, { recursive: true, force: true });
   }
 }

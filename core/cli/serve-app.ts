@@ -14,11 +14,11 @@ export async function serveApp(
   signal: AbortSignal,
   first: { readonly backup?: string; readonly class?: string } = {},
 ): Promise<number> {
-  const { desk } = await openManager(args, version, {
+  const { manager } = await openManager(args, version, {
     etcdProgram: etcdProgram(),
     spawnMember: spawnNodeMember,
   });
-  const lab = desk.first;
+  const lab = manager.first;
   let code = 0;
   surviveUncaughtErrors((stack) => {
     code = 1;
@@ -29,15 +29,15 @@ export async function serveApp(
   try {
     // Serve the UI first, so that the browser starts while the members do.
     const served = await serveUi({
-      host: desk,
-      backups: desk.backups,
-      folder: uiDirectory(),
+      host: manager,
+      backups: manager.backups,
+      directory: uiDirectory(),
       port: args.port,
       settings: windowSettings(),
     });
     try {
       const url = new URL(served.url);
-      if (first.backup !== undefined) url.searchParams.set("backup", desk.backups.openInPlace(first.backup));
+      if (first.backup !== undefined) url.searchParams.set("backup", manager.backups.openInPlace(first.backup));
       if (first.class !== undefined) url.searchParams.set("class", first.class);
       process.stdout.write(`Quorum Lab: ${url.href}\n`);
       for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.outsideUrl}\n`);
@@ -53,7 +53,7 @@ export async function serveApp(
       await served.close();
     }
   } finally {
-    await desk.close();
+    await manager.close();
   }
   return code;
 }

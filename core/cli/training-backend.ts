@@ -15,12 +15,12 @@ interface TrainingOptions {
   /** the directory of `--lessons` */
   readonly lessonsDirectory: string | undefined;
   readonly lab: DrillLabOptions;
-  readonly catalogue: LabCatalog;
+  readonly catalog: LabCatalog;
   readonly backups: RehearsalServiceOptions["backups"];
 }
 
 export function createTrainingBackend(
-  { dist, drillsDirectory, lessonsDirectory, lab, catalogue, backups }: TrainingOptions,
+  { dist, drillsDirectory, lessonsDirectory, lab, catalog, backups }: TrainingOptions,
   labs: LabManagerAccess,
 ): TrainingBackend {
   const record = learnerRecord();
@@ -36,7 +36,7 @@ export function createTrainingBackend(
     record,
     now: () => lab.clock.now(),
   });
-  const rehearsals = new RehearsalService({ backups, drills, lab: { ...lab, catalogue } });
+  const rehearsals = new RehearsalService({ backups, drills, lab: { ...lab, catalog } });
   return {
     execute(name, args) {
       if (isLessonCommand(name)) return lessons.execute(name, args);

@@ -229,11 +229,11 @@ export class KeyChangeLog {
 
   /** Newest first. Stops at a restore, because the earlier versions belong to a different history. */
   history(key: string, limit: number, at: number): readonly KeyRevision[] {
-    const told: KeyRevision[] = [];
+    const reported: KeyRevision[] = [];
     for (const step of (this.lives.get(atob(key)) ?? []).toReversed()) {
       if (step.at > at) continue;
-      if (told.length === limit || (told.length > 0 && step.revision >= told.at(-1)!.revision)) break;
-      told.push({
+      if (reported.length === limit || (reported.length > 0 && step.revision >= reported.at(-1)!.revision)) break;
+      reported.push({
         revision: step.revision,
         version: step.version,
         value: step.value ?? "",
@@ -241,7 +241,7 @@ export class KeyChangeLog {
         ...(step.value === null && step.version > 0 && { unkept: true }),
       });
     }
-    return told;
+    return reported;
   }
 
   /**

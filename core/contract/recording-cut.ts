@@ -89,9 +89,9 @@ export class Redactor {
     if (!this.withoutKeys) return mail;
     return {
       ...mail,
-      letters: mail.letters.map((letter) => ({
-        ...letter,
-        entries: letter.entries.map((entry) => ({ ...entry, key: this.number(entry.key) })),
+      letters: mail.letters.map((heldMessage) => ({
+        ...heldMessage,
+        entries: heldMessage.entries.map((entry) => ({ ...entry, key: this.number(entry.key) })),
       })),
     };
   }

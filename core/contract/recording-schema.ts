@@ -137,8 +137,8 @@ const member = fields({
 });
 const entry = fields({ index: amount, term: amount, operation: words, key: words, bytes: amount, at: amount });
 const fault = fields({ id: words, kind: words, host: words, to: words, amount, since: amount, text: words });
-const letterEntry = fields({ term: amount, operation: words, key: words });
-const letter = fields({
+const heldMessageEntry = fields({ term: amount, operation: words, key: words });
+const heldMessage = fields({
   id: words,
   at: amount,
   from: words,
@@ -147,14 +147,14 @@ const letter = fields({
   term: amount,
   logTerm: amount,
   index: amount,
-  entries: list(letterEntry, MANY),
+  entries: list(heldMessageEntry, MANY),
   entryCount: amount,
   commit: amount,
   reject: truth,
 });
 const byId = (item: Readonly<Record<string, unknown>>): unknown => item["id"];
 const byHost = (item: Readonly<Record<string, unknown>>): unknown => item["host"];
-const mail = fields({ stepping: truth, letters: distinct(letter, MANY, byId) });
+const mail = fields({ stepping: truth, letters: distinct(heldMessage, MANY, byId) });
 const event = fields({
   id: amount,
   at: amount,

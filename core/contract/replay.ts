@@ -33,14 +33,14 @@ export function withViews(views: Views, change: Change): Views {
 export class Replay {
   private now: LabState;
   private tails: Readonly<Record<string, string>>;
-  private told: Views;
+  private reported: Views;
   private next = 0;
   private reached: number;
 
   constructor(private readonly segment: Segment) {
     this.now = segment.key.state;
     this.tails = segment.key.terminals;
-    this.told = segment.key.views ?? NO_VIEWS;
+    this.reported = segment.key.views ?? NO_VIEWS;
     this.reached = segment.key.at;
   }
 
@@ -52,7 +52,7 @@ export class Replay {
     return this.tails;
   }
   get views(): Views {
-    return this.told;
+    return this.reported;
   }
   get answers(): RecordedReplies | undefined {
     return this.segment.key.answers;
@@ -75,7 +75,7 @@ export class Replay {
     if (back) {
       this.now = this.segment.key.state;
       this.tails = this.segment.key.terminals;
-      this.told = this.segment.key.views ?? NO_VIEWS;
+      this.reported = this.segment.key.views ?? NO_VIEWS;
       this.next = 0;
     }
     const passed: RecordedChange[] = [];
@@ -83,7 +83,7 @@ export class Replay {
       for (const change of this.segment.frames[this.next]!.changes) {
         this.now = reduce(this.now, change);
         this.tails = withTail(this.tails, change);
-        this.told = withViews(this.told, change);
+        this.reported = withViews(this.reported, change);
         passed.push(change);
       }
     }

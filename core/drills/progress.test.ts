@@ -38,19 +38,19 @@ const report = (drill: string): Report => ({
   wrongWays: [],
 });
 
-let folder: string;
+let directory: string;
 let file: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-progress-"));
-  file = join(folder, "drills.json");
+  directory = mkdtempSync(join(tmpdir(), "quorum-progress-"));
+  file = join(directory, "drills.json");
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 it("a record is created with the first attempt, and later attempts are appended", () => {
   saveAttempt(file, "ada", report("one"));
   saveAttempt(file, "ada", report("two"));
   expect(readProgress(file, "").attempts).toEqual([attemptOf(report("one")), attemptOf(report("two"))]);
-  expect(readdirSync(folder)).toEqual(["drills.json"]);
+  expect(readdirSync(directory)).toEqual(["drills.json"]);
 });
 
 it("a record from a later release is rejected by name and left unchanged", () => {
@@ -69,7 +69,7 @@ it.skipIf(!hasFlock)(
   `an attempt waits for another window's lock on the record${hasFlock ? "" : " (needs Linux and flock(1))"}`,
   async () => {
     saveAttempt(file, "ada", report("one"));
-    const theirs = join(folder, "theirs");
+    const theirs = join(directory, "theirs");
     writeFileSync(
       theirs,
       JSON.stringify({ version: 1, learner: "ada", attempts: [attemptOf(report("one")), attemptOf(report("theirs"))] }),

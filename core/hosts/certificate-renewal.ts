@@ -47,9 +47,10 @@ interface Renewed {
 }
 
 /** @param now wall ms */
-export function renewCertificates(labFolder: string, hosts: readonly Renewed[], now: number): void {
+export function renewCertificates(labDirectory: string, hosts: readonly Renewed[], now: number): void {
   const authorities: CertificateAuthority[] = [];
-  for (const name of LAB_CAS) authorities.push(...unconfined(() => renewCa(join(labFolder, name), authorities, now)));
+  for (const name of LAB_CAS)
+    authorities.push(...unconfined(() => renewCa(join(labDirectory, name), authorities, now)));
   const places = hosts.flatMap(({ files }) =>
     KUBEADM_CAS.flatMap((path) => unlessPathConflict(() => files.real(path)) ?? []),
   );
@@ -68,10 +69,10 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
     return after === before ? data : Buffer.from(after, "latin1").toString("base64");
   };
   for (const { files, journal } of hosts) {
-    const changed = DIRECTORIES.flatMap((folder) => {
-      const names = unlessPathConflict(() => filesIn(files.real(folder))) ?? [];
+    const changed = DIRECTORIES.flatMap((directory) => {
+      const names = unlessPathConflict(() => filesIn(files.real(directory))) ?? [];
       return names.flatMap((name) =>
-        replace(join(files.real(folder), name), renewed, now) ? [`${folder}/${name}`] : [],
+        replace(join(files.real(directory), name), renewed, now) ? [`${directory}/${name}`] : [],
       );
     });
     if (changed.length > 0)
@@ -112,9 +113,9 @@ function renewCa(path: string, known: readonly CertificateAuthority[], now: numb
 }
 
 /** Symlinks are skipped: their target is either found in its own directory or is not the lab's to renew. */
-function filesIn(folder: string): string[] {
-  if (!existsSync(folder)) return [];
-  const entries = readdirSync(folder, { withFileTypes: true }).filter(
+function filesIn(directory: string): string[] {
+  if (!existsSync(directory)) return [];
+  const entries = readdirSync(directory, { withFileTypes: true }).filter(
     (entry) => entry.isFile() && FILES.test(entry.name),
   );
   return entries.map(({ name }) => name).sort();

@@ -88,7 +88,7 @@ export interface HostPlan {
 /** Writes missing files. Existing files are left as the user edited them. */
 export function provisionHost(tree: HostTree, plan: HostPlan, releases: readonly RealEtcdRelease[] = []): void {
   const { all, member, spare } = plan;
-  for (const folder of DIRECTORIES) unlessPathConflict(() => mkdirSync(tree.real(folder), { recursive: true }));
+  for (const directory of DIRECTORIES) unlessPathConflict(() => mkdirSync(tree.real(directory), { recursive: true }));
   const programs = ["etcd", "etcdctl", "etcdutl"];
   // With the version of real etcd, so that a copy of the lab emulates that version and does not upgrade its data.
   const fileOf = (program: string): string =>

@@ -16,7 +16,7 @@ import type { HostReleases } from "./real-etcd/releases.ts";
 
 export interface SimulatedHostOptions {
   /** the lab directory */
-  readonly folder: string;
+  readonly directory: string;
   readonly own: HostAddress;
   readonly plan: HostPlan;
   /** The host was just created and needs certificates. */
@@ -55,9 +55,9 @@ export interface HostPki {
  */
 export function setUpHostFiles(
   tree: HostTree,
-  { folder, own, plan, isNew, pki, realEtcd }: SimulatedHostOptions,
+  { directory, own, plan, isNew, pki, realEtcd }: SimulatedHostOptions,
 ): Owners {
-  const owners = openOwners(tree, join(folder, "owners", `${own.host}.jsonl`));
+  const owners = openOwners(tree, join(directory, "owners", `${own.host}.jsonl`));
   const { needsKubernetesPki } = migrateHost(tree);
   provisionHost(tree, plan, realEtcd?.all);
   if (isNew) pki.etcd(tree, own);

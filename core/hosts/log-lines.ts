@@ -34,14 +34,14 @@ function fieldsOf(text: string): Fields | undefined {
 
 function structured(id: number, at: number, fields: Fields): LogLineView {
   const level = String(fields["level"]);
-  const told = Date.parse(String(fields["ts"]));
+  const reported = Date.parse(String(fields["ts"]));
   const detail = Object.entries(fields)
     .filter(([name]) => !SHOWN_APART.has(name))
     .map(([name, value]) => `${name}=${typeof value === "string" ? value : JSON.stringify(value)}`)
     .join("  ");
   return {
     id,
-    at: Number.isNaN(told) ? at : told,
+    at: Number.isNaN(reported) ? at : reported,
     level: LEVELS.has(level) ? (level as LogLevel) : level === "panic" || level === "dpanic" ? "fatal" : "other",
     message: fields.msg,
     detail: detail.length > DETAIL_CHARS_MAX ? `${detail.slice(0, DETAIL_CHARS_MAX)}…` : detail,

@@ -85,10 +85,10 @@ export class SimulatedHost implements ShellHost {
   });
 
   constructor(private readonly options: SimulatedHostOptions) {
-    const { own, folder, clock, realEtcd } = options;
+    const { own, directory, clock, realEtcd } = options;
     this.name = own.host;
     this.address = own.address;
-    const root = join(folder, "hosts", own.host);
+    const root = join(directory, "hosts", own.host);
     mkdirSync(root, { recursive: true });
     this.bootedAt = clock.now();
     this.clock = new HostClock(clock);
@@ -101,7 +101,7 @@ export class SimulatedHost implements ShellHost {
     this.owners = setUpHostFiles(this.files, options);
     this.names = this.readNames();
     this.hostname = staticHostname(this.files) ?? own.host;
-    this.journal = new Journal(join(folder, "journal", `${own.host}.jsonl`), clock);
+    this.journal = new Journal(join(directory, "journal", `${own.host}.jsonl`), clock);
     this.member = new HostMember({
       ...options,
       files: this.files,
@@ -132,7 +132,7 @@ export class SimulatedHost implements ShellHost {
     });
     this.memberLog =
       options.plan.flavour === "kubeadm" || options.plan.rehearsal
-        ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock)
+        ? new Journal(join(directory, "journal", `${own.host}.etcd.jsonl`), clock)
         : this.journal;
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
     this.parts = new HostComponents(own.host, this.services, this.kubeadm);
@@ -415,8 +415,8 @@ export class SimulatedHost implements ShellHost {
     await this.parts.turn(part, on);
   }
 
-  get containers(): KubeadmHost["desk"] | undefined {
-    return this.kubeadm?.desk;
+  get containers(): KubeadmHost["containers"] | undefined {
+    return this.kubeadm?.containers;
   }
 
   /** The TLS files that etcdctl needs on a kubeadm host, where, as in production, no profile exports them. */

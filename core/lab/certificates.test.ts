@@ -46,7 +46,7 @@ function open(
   clock = nodeClock,
 ): Promise<Lab> {
   return createLab({
-    folder: join(base, name),
+    directory: join(base, name),
     name: "lab",
     otherBlocks: OTHERS,
     members: 1,
@@ -129,13 +129,13 @@ describe("certificates when a lab is opened", () => {
 
   it("are kept unchanged next to the new ones, and the host's journal reports it", async () => {
     await openAndClose("lab", 0);
-    const folder = join(base, "lab/hosts/m1/etc/etcd/pki");
-    const before = readFileSync(join(folder, "server.crt"), "utf8");
+    const directory = join(base, "lab/hosts/m1/etc/etcd/pki");
+    const before = readFileSync(join(directory, "server.crt"), "utf8");
     const lab = await open("lab", YEAR_MS);
     const lines = await lab.machine("m1").journal.read();
     await lab.close();
     const day = new Date(begin + YEAR_MS).toISOString().slice(0, 10);
-    expect(readFileSync(join(folder, `server.crt.before-${day}`), "utf8")).toBe(before);
+    expect(readFileSync(join(directory, `server.crt.before-${day}`), "utf8")).toBe(before);
     expect(lines.filter(({ text }) => text.includes("renewed")).map(({ text }) => text)).toEqual([
       expect.stringContaining("/etc/etcd/pki/server.crt"),
     ]);

@@ -38,9 +38,9 @@ const base = mkdtempSync(join(tmpdir(), "quorum-spoilt-"));
 afterAll(() => rmSync(base, { recursive: true, force: true }));
 
 /** @param otherBlocks a copy moves away from these addresses, and its files are rewritten */
-const open = (folder: string, flavour: LabShape["flavour"], otherBlocks: readonly number[] = []): Promise<Lab> =>
+const open = (directory: string, flavour: LabShape["flavour"], otherBlocks: readonly number[] = []): Promise<Lab> =>
   createLab({
-    folder,
+    directory,
     name: "lab",
     members: 1,
     otherBlocks: new Set(otherBlocks),
@@ -72,7 +72,7 @@ async function answerOf(lab: Lab): Promise<string> {
 
 describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a command", (flavour) => {
   const whole = join(base, flavour);
-  const rootOf = (folder: string): string => join(folder, "hosts", "m1");
+  const rootOf = (directory: string): string => join(directory, "hosts", "m1");
   let made: Promise<string[][]> | undefined;
 
   async function groupsOfPaths(): Promise<string[][]> {
@@ -80,7 +80,7 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a comman
     lab.start();
     await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
     await lab.close();
-    for (const folder of ALSO) mkdirSync(join(rootOf(whole), folder), { recursive: true });
+    for (const directory of ALSO) mkdirSync(join(rootOf(whole), directory), { recursive: true });
     const paths = readdirSync(rootOf(whole), { recursive: true, withFileTypes: true }).map((one) =>
       relative(rootOf(whole), join(one.parentPath, one.name)),
     );
@@ -98,25 +98,25 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a comman
     async ({ way, moves }) => {
       const problems: string[] = [];
       for (const paths of await (made ??= groupsOfPaths())) {
-        const folder = mkdtempSync(join(base, "copy-"));
-        cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
-        for (const path of paths.map((one) => join(rootOf(folder), one))) {
+        const directory = mkdtempSync(join(base, "copy-"));
+        cpSync(whole, directory, { recursive: true, verbatimSymlinks: true });
+        for (const path of paths.map((one) => join(rootOf(directory), one))) {
           rmSync(path, { recursive: true });
           WAYS[way]!(path);
         }
-        const file = readLabFile(folder)!;
+        const file = readLabFile(directory)!;
         // also simulates a lab from an earlier release, whose missing parts are added
         const { parts: _, ...earlier } = file;
-        if (moves) writeLabFile(folder, { ...earlier, copied: true });
-        const slip = paths.includes(join("root", ".kube")) ? join(rootOf(folder), "root", ".kube") : undefined;
+        if (moves) writeLabFile(directory, { ...earlier, copied: true });
+        const slip = paths.includes(join("root", ".kube")) ? join(rootOf(directory), "root", ".kube") : undefined;
         const before = slip && lstatSync(slip).mode;
-        const answer = await open(folder, flavour, [blockOf(file.addresses) ?? 0])
+        const answer = await open(directory, flavour, [blockOf(file.addresses) ?? 0])
           .then(answerOf)
           .catch((error: unknown) => (error as Error).stack);
         if (answer !== "in\n") problems.push(`${paths[0]}: ${answer}`);
-        else if (moves) expect(readLabFile(folder)!.addresses).not.toEqual(file.addresses);
+        else if (moves) expect(readLabFile(directory)!.addresses).not.toEqual(file.addresses);
         expect(slip && lstatSync(slip).mode).toBe(before);
-        rmSync(folder, { recursive: true });
+        rmSync(directory, { recursive: true });
       }
       expect(problems).toEqual([]);
     },

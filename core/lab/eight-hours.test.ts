@@ -14,7 +14,7 @@ const HOUR = 3600_000;
 const STEP = 4000;
 /** 10,000 puts per second; members report a sample of each step. */
 const PUTS = 10_000 * (STEP / 1000);
-const TOLD = 8;
+const REPORTED = 8;
 
 setFlagsFromString("--expose-gc");
 const collect = runInNewContext("gc") as () => void;
@@ -37,7 +37,7 @@ const message = (at: number, index: number, direction: MessageRecord["direction"
 });
 
 /** One member's telemetry for a step; m1 is the leader. */
-function told(at: number, member: number, last: number, step: number): ProbeRecord[] {
+function reported(at: number, member: number, last: number, step: number): ProbeRecord[] {
   const own = ids[member]!;
   const raft: StateRecord = {
     kind: "state",
@@ -68,8 +68,8 @@ function told(at: number, member: number, last: number, step: number): ProbeReco
     alarms: [],
     residentBytes: 1e8,
   };
-  const each = Array.from({ length: TOLD }, (_, n): ProbeRecord[] => {
-    const index = last - TOLD + n + 1;
+  const each = Array.from({ length: REPORTED }, (_, n): ProbeRecord[] => {
+    const index = last - REPORTED + n + 1;
     const request = index.toString(16);
     const key = `/load/${index}`;
     return [
@@ -102,7 +102,7 @@ function told(at: number, member: number, last: number, step: number): ProbeReco
     },
     { kind: "happening", at, what: step % 2 === 0 ? "slow-fsync" : "compacted", term: 2, text: `step ${step}` },
     // messages that are never received
-    ...Array.from({ length: TOLD }, (_, n) => message(at, last - n, "sent", "a9")),
+    ...Array.from({ length: REPORTED }, (_, n) => message(at, last - n, "sent", "a9")),
     raft,
   ];
 }
@@ -135,11 +135,11 @@ it(
   "a lab with 10,000 events per second uses no more memory after eight hours than after two",
   { timeout: 600_000 },
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
+    const directory = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
     const clock = new ManualClock();
     const { spawn, started } = fakeMembers();
     const lab = await createLab({
-      folder,
+      directory,
       name: "long",
       members: 3,
       version: "0",
@@ -160,7 +160,7 @@ it(
       const heapAfter = async (hours: number): Promise<number> => {
         for (; clock.now() - begin < hours * HOUR; clock.advance(STEP)) {
           step += 1;
-          for (const [at, member] of members.entries()) member.tell(...told(clock.now(), at, step * PUTS, step));
+          for (const [at, member] of members.entries()) member.report(...reported(clock.now(), at, step * PUTS, step));
           if (step % 20 === 0) members[0]!.print(`{"level":"info","msg":"line ${step}"}\n`);
           // lets background compression run
           if (step % 50 === 0) await new Promise((resolve) => setImmediate(resolve));
@@ -175,7 +175,7 @@ it(
       expect(lab.snapshot().state.timeline.at(-1)?.text).toBe(`step ${step}`);
     } finally {
       await lab.close("discard");
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     }
   },
 );

@@ -32,11 +32,11 @@ const EVERY = process.env["KILLED_AT"] === "every";
 const [FIRST_STEP, MOVE_STEP] = EVERY ? [1, 1] : [23, 6];
 
 let base: string;
-let catalogue: LabCatalog;
+let catalog: LabCatalog;
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-killed-"));
-  catalogue = new LabCatalog({
-    folder: join(base, "labs"),
+  catalog = new LabCatalog({
+    directory: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",
     now: () => Date.now(),
@@ -47,7 +47,7 @@ afterEach(() => rmSync(base, { recursive: true, force: true }));
 /** @param taken address blocks that are now in use by others */
 function open(id: string, taken: ReadonlySet<number> = new Set()): Promise<Lab> {
   return createLab({
-    folder: catalogue.folderOf(id),
+    directory: catalog.directoryOf(id),
     id,
     otherBlocks: taken,
     name: "lab",
@@ -62,12 +62,12 @@ function open(id: string, taken: ReadonlySet<number> = new Set()): Promise<Lab> 
 
 /** Every file of the lab's hosts, without the parts that differ between labs: addresses, keys and certificates. */
 function contents(id: string): Record<string, string> {
-  const folder = catalogue.folderOf(id);
-  const { addresses } = readLabFile(folder)!;
+  const directory = catalog.directoryOf(id);
+  const { addresses } = readLabFile(directory)!;
   const block = blockOf(addresses)!;
   const found: Record<string, string> = {};
-  for (const name of readdirSync(join(folder, "hosts"), { recursive: true }) as string[]) {
-    const path = join(folder, "hosts", name);
+  for (const name of readdirSync(join(directory, "hosts"), { recursive: true }) as string[]) {
+    const path = join(directory, "hosts", name);
     if (!lstatSync(path).isFile()) continue;
     const text = readFileSync(path, "latin1");
     found[name] = text
@@ -82,12 +82,12 @@ function contents(id: string): Record<string, string> {
 // on other platforms labs have no address blocks, which the file comparison needs
 describe.skipIf(process.platform !== "linux")("a lab whose program was killed", () => {
   it("during the first open is like a new lab, whichever addresses are available", { timeout: 120_000 }, async () => {
-    const whole = catalogue.create("whole", shape);
+    const whole = catalog.create("whole", shape);
     await (await open(whole)).close();
     const expected = contents(whole);
-    const first = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
+    const first = blockOf(readLabFile(catalog.directoryOf(whole))!.addresses)!;
     for (let at = 1, n = 0; ; at += FIRST_STEP, n++) {
-      const id = catalogue.create(`cut ${n}`, shape);
+      const id = catalog.create(`cut ${n}`, shape);
       const cut = await killedAt(at, base, async () => (await open(id)).close());
       if (!cut) break;
       await (await open(id, new Set([first]))).close();
@@ -99,15 +99,15 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
     "while a clone was moving to its own addresses uses the next ones, in all of its files",
     { timeout: 120_000 },
     async () => {
-      const original = catalogue.create("original", shape);
+      const original = catalog.create("original", shape);
       await (await open(original)).close();
-      const first = blockOf(readLabFile(catalogue.folderOf(original))!.addresses)!;
-      const whole = await catalogue.clone(original, "whole");
+      const first = blockOf(readLabFile(catalog.directoryOf(original))!.addresses)!;
+      const whole = await catalog.clone(original, "whole");
       await (await open(whole, new Set([first]))).close();
       const expected = contents(whole);
-      const second = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
+      const second = blockOf(readLabFile(catalog.directoryOf(whole))!.addresses)!;
       for (let at = 1; ; at += MOVE_STEP) {
-        const id = await catalogue.clone(original, `cut ${at}`);
+        const id = await catalog.clone(original, `cut ${at}`);
         const cut = await killedAt(at, base, async () => (await open(id, new Set([first]))).close());
         if (!cut) break;
         await (await open(id, new Set([first, second]))).close();
@@ -127,27 +127,27 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
   const saved = (): string => join(base, "saved", "lab.quorum-lab.tar.gz");
 
   it.each<[string, number, (id: string) => unknown]>([
-    ["created", 1, () => catalogue.create("new", shape)],
-    ["copied", 9, (id) => catalogue.clone(id, "new")],
-    ["saved", 1, (id) => catalogue.save(id, join(base, "saved", "new.quorum-lab.tar.gz"))],
-    ["restored from a file", 9, () => catalogue.import(saved(), "new")],
-    ["renamed", 1, (id) => catalogue.rename(id, "new")],
-    ["deleted", 1, (id) => catalogue.delete(id, "one")],
+    ["created", 1, () => catalog.create("new", shape)],
+    ["copied", 9, (id) => catalog.clone(id, "new")],
+    ["saved", 1, (id) => catalog.save(id, join(base, "saved", "new.quorum-lab.tar.gz"))],
+    ["restored from a file", 9, () => catalog.import(saved(), "new")],
+    ["renamed", 1, (id) => catalog.rename(id, "new")],
+    ["deleted", 1, (id) => catalog.delete(id, "one")],
   ])("while one was %s leaves no partial state once the next run has started", async (_what, step, act) => {
-    const id = catalogue.create("one", shape);
+    const id = catalog.create("one", shape);
     await (await open(id)).close();
-    await catalogue.save(id, saved());
+    await catalog.save(id, saved());
     const before = everything();
     const one = contents(id);
     for (let at = 1; ; at += EVERY ? 1 : step) {
       const cut = await killedAt(at, base, () => act(id));
       if (!cut) break;
-      await catalogue.sweep();
-      const labs = await catalogue.list(() => false);
+      await catalog.sweep();
+      const labs = await catalog.list(() => false);
       expect(labs.map(({ problem, state }) => problem + state)).toEqual(labs.map(() => "stopped"));
       // the interrupted operation had completed, except for steps with no visible effect
       if (labs.length !== 1 || existsSync(join(base, "saved", "new.quorum-lab.tar.gz"))) break;
-      catalogue.rename(id, "one"); // the rename counts as the lab's next use
+      catalog.rename(id, "one"); // the rename counts as the lab's next use
       expect(everything(), `killed at change ${at}`).toEqual(before);
       expect(contents(id)).toEqual(one);
     }

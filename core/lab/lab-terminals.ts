@@ -56,7 +56,7 @@ export class LabTerminals {
     });
     const terminal: OpenTerminal = { host: host.name, session, replay: "" };
     this.open.set(id, terminal);
-    this.tell();
+    this.report();
     onOutput(greeting(host));
     session.start();
     return id;
@@ -93,10 +93,10 @@ export class LabTerminals {
   private ended(id: string, code: number): void {
     this.open.delete(id);
     this.feed.terminalClosed(id, code);
-    this.tell();
+    this.report();
   }
 
-  private tell(): void {
+  private report(): void {
     this.feed.setTerminals([...this.open].map(([id, { host }]) => ({ id, host })));
   }
 

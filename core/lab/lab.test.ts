@@ -17,25 +17,25 @@ import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 
 const open: Lab[] = [];
-const folders: string[] = [];
+const directories: string[] = [];
 afterEach(async () => {
   for (const lab of open.splice(0)) await lab.close("discard");
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
+  for (const directory of directories.splice(0)) rmSync(directory, { recursive: true, force: true });
 });
 
-function newFolder(): string {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
-  folders.push(folder);
-  return folder;
+function newDirectory(): string {
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
+  directories.push(directory);
+  return directory;
 }
 
 /** Concurrent tests take the lowest free address block, even one that was just released, so these use the last. */
 const OTHER_BLOCKS = new Set(Array.from({ length: 39 }, (_, at) => at + 1));
 
-async function make(folder = newFolder(), autoReady = true, clock: Clock = nodeClock) {
+async function make(directory = newDirectory(), autoReady = true, clock: Clock = nodeClock) {
   const members = fakeMembers(autoReady);
   const lab = await createLab({
-    folder,
+    directory,
     name: "test",
     members: 3,
     version: "0",
@@ -46,7 +46,7 @@ async function make(folder = newFolder(), autoReady = true, clock: Clock = nodeC
     otherBlocks: OTHER_BLOCKS,
   });
   open.push(lab);
-  return { lab, members: members.started, folder };
+  return { lab, members: members.started, directory };
 }
 
 const processes = (lab: Lab): string[] => lab.snapshot().state.members.map((member) => member.process);
@@ -65,8 +65,8 @@ describe("a lab", () => {
     lab.start();
     expect(members).toHaveLength(3);
     const { args, env, cwd } = members[0]!.spawned;
-    expect(args).toEqual([`--config-file=${join(lab.folder, "run", "m1.etcd.conf.yml")}`]);
-    expect(readFileSync(join(lab.folder, "run", "m1.etcd.conf.yml"), "utf8")).toContain(
+    expect(args).toEqual([`--config-file=${join(lab.directory, "run", "m1.etcd.conf.yml")}`]);
+    expect(readFileSync(join(lab.directory, "run", "m1.etcd.conf.yml"), "utf8")).toContain(
       `"data-dir": "${lab.hosts[0]!.files.root}/var/lib/etcd"`,
     );
     expect(JSON.parse(env[HOST_ADDRESSES]!)).toMatchObject({ self: "m1", hosts: { host2: lab.hosts[1]!.address } });
@@ -84,7 +84,7 @@ describe("a lab", () => {
       ...nodeClock,
       after: (ms, run) => nodeClock.after(ms === WATCHING_EVERY_MS ? 10 : ms, run),
     };
-    const { lab, members } = await make(newFolder(), true, hurried);
+    const { lab, members } = await make(newDirectory(), true, hurried);
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
     const asked = (): number => members[2]!.heard.filter((word) => word.type === "watching" && word.on).length;
@@ -106,7 +106,7 @@ describe("a lab", () => {
     });
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    members[1]!.tell({ kind: "happening", at: 9, what: "leader-elected", term: 2, text: "was elected leader" });
+    members[1]!.report({ kind: "happening", at: 9, what: "leader-elected", term: 2, text: "was elected leader" });
     lab.faults.link("m1", "m2", "cut", 0);
     await lab.execute("member.kill", { host: "m3" });
     await expect.poll(() => processes(lab)[2]).toBe("killed");
@@ -155,36 +155,36 @@ describe("a lab", () => {
     const { lab } = await make();
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    const said = shellOf(lab);
-    await said("fault kill m1; ssh m2 pkill -9 -x etcd; ssh m3 systemctl stop etcd");
-    expect(await said("fault list | cut -f1")).toBe("killed:m1\nkilled:m2\n");
-    expect(await said("fault undo killed:m1")).toBe("killed:m2\tetcd on m2 was killed with SIGKILL\n");
-    expect(await said("fault heal; fault list")).toBe("all faults are healed\nno active faults\n");
+    const output = shellOf(lab);
+    await output("fault kill m1; ssh m2 pkill -9 -x etcd; ssh m3 systemctl stop etcd");
+    expect(await output("fault list | cut -f1")).toBe("killed:m1\nkilled:m2\n");
+    expect(await output("fault undo killed:m1")).toBe("killed:m2\tetcd on m2 was killed with SIGKILL\n");
+    expect(await output("fault heal; fault list")).toBe("all faults are healed\nno active faults\n");
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "stopped"]);
   });
   it("powers a host off, so that nothing on it responds, and on again", async () => {
     const { lab } = await make();
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    const said = shellOf(lab);
+    const output = shellOf(lab);
     expect(
-      await said(
+      await output(
         "fault power-off m3; ssh m3 hostname; echo $?; scp m3:/etc/hosts .; ping -c1 m3 | grep -v ^PING; nc -vz m3 2379",
       ),
     ).toMatch(
       /^m3 is powered off\n255\nFrom \S+ icmp_seq=1 Destination Host Unreachable\n\n--- .*\n1 packets transmitted, 0 received, \+1 errors, 100% packet loss.*\n\nssh: connect to host m3 port 22: No route to host\nssh: connect to host m3 port 22: No route to host\nscp: Connection closed\nnc: connect to m3 port 2379 \(tcp\) failed: No route to host\n$/,
     );
-    expect(await said("hostname", "m3")).toBe("lab: m3 is powered off; to power it on, run fault undo off:m3\n");
+    expect(await output("hostname", "m3")).toBe("lab: m3 is powered off; to power it on, run fault undo off:m3\n");
     expect(lab.machine("m3").processes()).toEqual([]);
     await expect(lab.execute("member.start", { host: "m3" })).rejects.toThrow("m3 is powered off");
     lab.faults.heal();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    expect(await said("ssh m3 hostname")).toBe("m3\n");
+    expect(await output("ssh m3 hostname")).toBe("m3\n");
   });
   it("keeps only a host's files across a power loss", async () => {
     const { lab } = await make();
     lab.start();
-    const said = shellOf(lab);
+    const output = shellOf(lab);
     const once =
       "[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/sh -c 'echo ran >> /root/runs'\\n[Install]\\nWantedBy=multi-user.target";
     const lines = [
@@ -192,16 +192,16 @@ describe("a lab", () => {
       "systemd-run --unit=passing sleep 600; sysctl -w vm.swappiness=1 net.ipv4.ip_forward=0; echo net.ipv4.ip_forward=0 > /etc/sysctl.conf",
       "echo '/swapfile none swap sw 0 0' > /etc/fstab; swapoff -a; fault failing-disk m3",
     ];
-    await said(lines.join("\n"), "m3");
-    expect(await said("dmesg -t", "m3")).toMatch(/^Linux version .*\nI\/O error, dev vda.*\n$/);
-    await said("fault power-off m3; fault heal");
-    await expect.poll(() => said("cat /root/runs", "m3")).toBe("ran\nchanged\n");
+    await output(lines.join("\n"), "m3");
+    expect(await output("dmesg -t", "m3")).toMatch(/^Linux version .*\nI\/O error, dev vda.*\n$/);
+    await output("fault power-off m3; fault heal");
+    await expect.poll(() => output("cat /root/runs", "m3")).toBe("ran\nchanged\n");
     const after =
       "systemctl is-active passing; sysctl -n vm.swappiness net.ipv4.ip_forward; swapon --show | grep -c swapfile; dmesg | wc -l";
-    expect(await said(after, "m3")).toBe("inactive\n60\n0\n1\n1\n");
+    expect(await output(after, "m3")).toBe("inactive\n60\n0\n1\n1\n");
     const boots =
       "journalctl --list-boots | cut -c1-3; for b in -b '-b -1' -b1 --boot=2; do journalctl -q $b -u passing | grep -c Started; done; journalctl -b -2";
-    expect(await said(boots, "m3")).toMatch(
+    expect(await output(boots, "m3")).toMatch(
       /^IDX\n -1\n {2}0\n0\n1\n1\n0\nData from the specified boot \(-2\) is not available/,
     );
   });
@@ -212,12 +212,12 @@ describe("a lab", () => {
       const { lab, members } = await make();
       lab.start();
       await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-      const said = shellOf(lab);
+      const output = shellOf(lab);
       const [away, here] = await Promise.all([
-        said(
+        output(
           "ssh m2\nsystemctl reboot\nhostname; fault list | grep m2\nuntil ssh m2 true 2> /dev/null; do sleep 0.1; done",
         ),
-        said("systemctl disable etcd 2> /dev/null; reboot\nsystemctl is-active etcd cron", "m3"),
+        output("systemctl disable etcd 2> /dev/null; reboot\nsystemctl is-active etcd cron", "m3"),
       ]);
       expect([away, here]).toEqual([
         "m1\noff:m2\tm2 is rebooting\nConnection to m2 closed by remote host.\n",
@@ -242,13 +242,13 @@ describe("a lab", () => {
   it("shows the program and file paths in a member's log as its unit has them", async () => {
     const { lab, members } = await make();
     lab.start();
-    members[0]!.print(`{"args":["/nowhere/etcd","--config-file=${join(lab.folder, "run", "m1.etcd.conf.yml")}"]}\n`);
+    members[0]!.print(`{"args":["/nowhere/etcd","--config-file=${join(lab.directory, "run", "m1.etcd.conf.yml")}"]}\n`);
     await expect
       .poll(async () => (await lab.machine("m1").journal.read("etcd.service")).map((line) => line.text))
       .toContain('{"args":["/usr/local/bin/etcd","--config-file=/etc/etcd/etcd.conf.yml"]}');
   });
   it("shows the last log lines of a failed member", async () => {
-    const { lab, members } = await make(newFolder(), false);
+    const { lab, members } = await make(newDirectory(), false);
     lab.start();
     members[0]!.print("bind: address already in use\n");
     members[0]!.end(1, null);
@@ -284,13 +284,13 @@ describe("a lab", () => {
     expect(levels().at(-1)).toBe("off");
   });
   it("reopens with the same state and addresses, and cannot be opened twice", async () => {
-    const { lab, folder } = await make();
+    const { lab, directory } = await make();
     const addresses = lab.hosts.map((host) => host.address);
-    await expect(make(folder)).rejects.toMatchObject({ code: "lab-locked" });
+    await expect(make(directory)).rejects.toMatchObject({ code: "lab-locked" });
     lab.hosts[0]!.services.setEnabled("etcd", false);
     await lab.close();
     await new Promise((resolve) => setTimeout(resolve, 20));
-    const again = await make(folder);
+    const again = await make(directory);
     expect(again.lab.hosts.map((host) => host.address)).toEqual(addresses);
     again.lab.start();
     expect(again.members).toHaveLength(2);
@@ -302,7 +302,7 @@ describe("a lab", () => {
     appendFileSync(first.lab.hosts[0]!.files.real("/etc/hosts"), `${before[2]} balancer\n10.0.0.1 far\n`);
     await new Promise((resolve) => setTimeout(resolve, 20));
     const thief = await make();
-    const again = await make(first.folder);
+    const again = await make(first.directory);
     expect(thief.lab.hosts[0]!.address).toBe(before[0]);
     const now = again.lab.hosts.map((host) => host.address);
     expect(now).not.toEqual(before);
@@ -318,11 +318,11 @@ describe("a lab", () => {
     );
   });
   it("stays on 127.0.0.1 if its peer URLs use ports of that address", async () => {
-    const { lab, folder } = await make();
+    const { lab, directory } = await make();
     await lab.close();
     const { hosts } = await planPorts(lab.world.hostNames(), []);
-    writeLabFile(folder, { ...readLabFile(folder)!, original: hosts, addresses: hosts, copied: true });
-    const book = (await make(folder)).lab.hosts[0]!.addressBook;
+    writeLabFile(directory, { ...readLabFile(directory)!, original: hosts, addresses: hosts, copied: true });
+    const book = (await make(directory)).lab.hosts[0]!.addressBook;
     expect(book.resolve({ host: "127.0.0.1", port: hosts[1]!.peerPort })).toEqual(
       book.resolve({ host: "m2", port: 2380 }),
     );

@@ -25,15 +25,15 @@ const CLOSE_GRACE_MS = 3000;
 
 /** @throws LabDirectoryError if the directory is in use or cannot be read */
 export async function createLab(options: LabOptions): Promise<Lab> {
-  const folder = await LabDirectory.take(options);
+  const directory = await LabDirectory.take(options);
   const endConfinement = confine();
   let lab: Lab | undefined;
   try {
-    lab = new Lab(folder, assemble(options, folder), options.clock, endConfinement);
+    lab = new Lab(directory, assemble(options, directory), options.clock, endConfinement);
     await lab.publish(options.published ?? []);
     return lab;
   } catch (error) {
-    if (lab === undefined) folder.release();
+    if (lab === undefined) directory.release();
     else await lab.close();
     endConfinement();
     throw error;
@@ -41,7 +41,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
 }
 
 export class Lab implements LabBackend {
-  readonly folder: string;
+  readonly directory: string;
   readonly hosts: readonly SimulatedHost[];
   readonly world: ShellWorld;
   readonly seen: Observation;
@@ -59,7 +59,7 @@ export class Lab implements LabBackend {
     private readonly clock: Clock,
     private readonly endConfinement: () => void,
   ) {
-    this.folder = home.path;
+    this.directory = home.path;
     this.hosts = parts.hosts.all;
     this.world = parts.world;
     this.seen = parts.seen;

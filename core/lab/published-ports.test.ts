@@ -33,8 +33,8 @@ describe("a published port", () => {
   beforeEach(async () => {
     // responds only after the client has finished sending, like a program that reads to EOF
     member = createServer({ allowHalfOpen: true }, (socket) => {
-      let said = "";
-      socket.on("data", (part) => (said += part.toString())).once("end", () => socket.end(`heard ${said}`));
+      let output = "";
+      socket.on("data", (part) => (output += part.toString())).once("end", () => socket.end(`heard ${output}`));
     });
     memberPort = await new Promise((resolve) =>
       member.listen(0, "127.0.0.1", () => resolve((member.address() as { port: number }).port)),

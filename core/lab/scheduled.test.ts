@@ -21,7 +21,7 @@ function file(name: string, text: string, mode = 0o644): void {
 }
 const unit = (name: string, text: string): void => file(`/etc/systemd/system/${name}`, text);
 const read = (name: string): string => (existsSync(tree.real(name)) ? readFileSync(tree.real(name), "utf8") : "");
-const said = async (name: string): Promise<string[]> => (await journal.read(name)).map((line) => line.text);
+const output = async (name: string): Promise<string[]> => (await journal.read(name)).map((line) => line.text);
 async function until(what: () => boolean): Promise<void> {
   while (!what()) await new Promise((resolve) => setImmediate(resolve));
 }
@@ -31,7 +31,7 @@ beforeEach(() => {
   const host = world.host("m1")!;
   tree = new HostTree(host.files.root);
   clock = new ManualClock();
-  journal = new Journal(`${world.folder}/journal.jsonl`, clock);
+  journal = new Journal(`${world.directory}/journal.jsonl`, clock);
   scripts = new HostScripts({ host, tree, clock, world: () => world });
   manager = new ServiceManager({
     tree,
@@ -69,7 +69,7 @@ describe("a script as a service", () => {
       result: "code=exited, status=0/SUCCESS",
       fileState: "static",
     });
-    expect(await said("backup.service")).toEqual([
+    expect(await output("backup.service")).toEqual([
       "Starting backup.service - backup of m1...",
       "to /var/backups/% as backup.service on m1",
       "backup.service: Deactivated successfully.",
@@ -235,7 +235,7 @@ describe("systemd-run", () => {
     );
     expect(ran.out).toBe("0\ninactive\n3\nfailed\n");
     expect(ran.err).toBe("Running as unit: hello.service\nUnit fails.service could not be found.\n");
-    expect(await said("hello.service")).toContain("you $HOME 5% in /root");
+    expect(await output("hello.service")).toContain("you $HOME 5% in /root");
     expect(manager.list()).toEqual([]);
   });
   it("starts the unit from a timer, once or repeatedly", async () => {
@@ -281,7 +281,7 @@ describe("cron", () => {
     await until(() => read("/var/mail/root").match(/^mailed$/gm)?.length === 2);
     expect(read("/root/log")).toBe("hello\nhello\n");
     expect(read("/var/mail/root")).toContain("Subject: Cron <root@m1> echo $WORD");
-    const lines = await said("cron.service");
+    const lines = await output("cron.service");
     expect(lines).toContain("(root) CMD (echo $WORD >> /root/log; echo mailed)");
     expect(lines.some((line) => line.includes("/etc/cron.d/bad:1: bad day-of-week"))).toBe(true);
     await manager.stop("cron");

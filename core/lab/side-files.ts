@@ -18,18 +18,18 @@ const HEAD = /^[\s[]*\{\s*"version":\s*(\d+)/;
 const HEAD_BYTES = 64;
 
 /** Call before changing anything in the directory. @throws LabDirectoryError "lab-unreadable" */
-export function refuseLaterSideFiles(folder: string): void {
-  for (const path of filesIn(join(folder, "journal"))) refuseLater(path, JOURNAL_VERSION);
-  for (const path of filesIn(join(folder, "owners"))) refuseLater(path, OWNERS_VERSION);
-  if (existsSync(join(folder, REGISTER_FILE))) refuseLater(join(folder, REGISTER_FILE), REGISTER_VERSION);
-  if (existsSync(join(folder, FAULTS_FILE))) refuseLater(join(folder, FAULTS_FILE), FAULTS_VERSION);
-  if (existsSync(join(folder, STATE_FILE))) refuseLater(join(folder, STATE_FILE), STATE_VERSION);
+export function refuseLaterSideFiles(directory: string): void {
+  for (const path of filesIn(join(directory, "journal"))) refuseLater(path, JOURNAL_VERSION);
+  for (const path of filesIn(join(directory, "owners"))) refuseLater(path, OWNERS_VERSION);
+  if (existsSync(join(directory, REGISTER_FILE))) refuseLater(join(directory, REGISTER_FILE), REGISTER_VERSION);
+  if (existsSync(join(directory, FAULTS_FILE))) refuseLater(join(directory, FAULTS_FILE), FAULTS_VERSION);
+  if (existsSync(join(directory, STATE_FILE))) refuseLater(join(directory, STATE_FILE), STATE_VERSION);
 }
 
-function filesIn(folder: string): string[] {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
-    entry.isFile() ? [join(folder, entry.name)] : [],
+function filesIn(directory: string): string[] {
+  if (!existsSync(directory)) return [];
+  return readdirSync(directory, { withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() ? [join(directory, entry.name)] : [],
   );
 }
 

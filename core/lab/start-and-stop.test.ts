@@ -16,11 +16,11 @@ const OTHER_BLOCKS = new Set(Array.from({ length: 35 }, (_, at) => at + 1));
 const PATIENT = { timeout: 20_000 };
 
 async function open(flavour: LabShape["flavour"]) {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-starts-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-starts-"));
   const members = fakeMembers();
   let skipped = 0;
   const lab = await createLab({
-    folder,
+    directory,
     name: "lab",
     otherBlocks: OTHER_BLOCKS,
     members: 1,
@@ -43,7 +43,7 @@ async function open(flavour: LabShape["flavour"]) {
   });
   onTestFinished(async () => {
     await lab.close("discard");
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
   lab.start();
   const host = lab.machine("m1");
@@ -97,12 +97,12 @@ it("a pod that does not stop for a restart is reported, and its manifest is put 
 
 it("a restored data directory is moved into place at the next start if the member cannot be stopped", async () => {
   const { lab, host, type } = await open("kubeadm");
-  const mark = (folder: string): string => host.files.real(`${folder}/mark`);
-  for (const folder of ["/var/lib/etcd", "/root/m1.etcd"]) {
-    mkdirSync(host.files.real(folder), { recursive: true });
-    writeFileSync(mark(folder), folder);
+  const mark = (directory: string): string => host.files.real(`${directory}/mark`);
+  for (const directory of ["/var/lib/etcd", "/root/m1.etcd"]) {
+    mkdirSync(host.files.real(directory), { recursive: true });
+    writeFileSync(mark(directory), directory);
   }
-  lab.world.memory.stagedRestore = { by: "m1", file: "snapshot.db", folders: { m1: "/root/m1.etcd" } };
+  lab.world.memory.stagedRestore = { by: "m1", file: "snapshot.db", directories: { m1: "/root/m1.etcd" } };
   await type("systemctl stop kubelet");
   expect(await type("systemctl start etcd")).toMatch(
     /etcd on m1 could not be stopped: the kubelet is not running.*\n.*no data directory was replaced/,

@@ -60,9 +60,14 @@ beforeAll(async () => {
       close: () => service.close(),
     });
   };
-  const catalogue = new LabCatalog({ folder: join(base, "labs"), saved: base, version: "0", now: Date.now });
+  const catalog = new LabCatalog({ directory: join(base, "labs"), saved: base, version: "0", now: Date.now });
   manager = await LabManager.begin(
-    { catalogue, drills, dist: DIST, open: (folder, id) => createLab({ ...lab, folder, id, name: "own", members: 1 }) },
+    {
+      catalog,
+      drills,
+      dist: DIST,
+      open: (directory, id) => createLab({ ...lab, directory, id, name: "own", members: 1 }),
+    },
     join(base, "own"),
   );
   window = manager.forWindow();

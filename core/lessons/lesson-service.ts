@@ -111,7 +111,7 @@ export class LessonService {
     const id = `${LESSON_LAB}${++this.count}`;
     const { path, remove } = this.catalog.temporaryDirectory();
     try {
-      const place = { id, folder: join(path, "lab"), otherBlocks: this.labs.takenBlocks() };
+      const place = { id, directory: join(path, "lab"), otherBlocks: this.labs.takenBlocks() };
       const lab = await LessonLab.create(lesson, { ...this.options.lab, ...place });
       const run = new LessonRun({ id, lesson, lab, next, record, onChange: () => this.changed() });
       this.current = { run, removeDirectory: remove };
@@ -143,9 +143,9 @@ export class LessonService {
     let kept = "";
     await this.end(async () => {
       const name = nameProblem(title) === "" ? title : "Lesson";
-      kept = await this.catalog.createPrepared(name, lesson.needs.shape, async (folder) => {
-        await rm(folder, { recursive: true });
-        await rename(lab.lab.folder, folder);
+      kept = await this.catalog.createPrepared(name, lesson.needs.shape, async (directory) => {
+        await rm(directory, { recursive: true });
+        await rename(lab.lab.directory, directory);
       });
     });
     return { id: kept };

@@ -19,14 +19,14 @@ test.each(builtIn.names())("the built-in lesson %s has predictions, questions, s
 });
 
 test("a teacher's lessons follow the built-in ones, and one that is invalid does not hide the others", () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lessons-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lessons-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
   const valid = "\uFEFF---\r\ntitle: A\r\nquestion: B\r\nminutes: 1\r\norder: 0\r\n---\r\n## One\r\n";
   for (const [name, text] of Object.entries({ a: valid, b: "# B" })) {
-    mkdirSync(join(folder, name));
-    writeFileSync(join(folder, name, "lesson.md"), text);
+    mkdirSync(join(directory, name));
+    writeFileSync(join(directory, name, "lesson.md"), text);
   }
-  const library = new LessonLibrary(builtIn.folder, () => [folder]);
+  const library = new LessonLibrary(builtIn.directory, () => [directory]);
   const { lessons, invalid } = library.readAll();
   const names = lessons.map(({ name }) => name);
   expect(names.slice(0, 5)).toEqual(["replication", "elections", "majority", "partition", "reads"]);

@@ -7,8 +7,8 @@ import type { Lesson } from "./format/lesson.ts";
 import { readLesson } from "./format/read-lesson.ts";
 
 export class LessonLibrary extends Material {
-  constructor(folder: string, more?: () => readonly string[]) {
-    super("lesson", folder, more);
+  constructor(directory: string, more?: () => readonly string[]) {
+    super("lesson", directory, more);
   }
 
   /** @throws DrillFormatError with all of the lesson's problems */
@@ -31,7 +31,7 @@ export class LessonLibrary extends Material {
         invalid.push({ name, problem: error.message });
       }
     }
-    const source = ({ name }: Lesson): number => (existsSync(join(this.folder, name)) ? 0 : 1);
+    const source = ({ name }: Lesson): number => (existsSync(join(this.directory, name)) ? 0 : 1);
     return { lessons: lessons.sort((a, b) => source(a) - source(b) || a.order - b.order), invalid };
   }
 

@@ -6,14 +6,14 @@ import type { HostAddressBook } from "../base/platform/address-book.ts";
 import { mapToLoopback } from "../base/platform/port-mapping.ts";
 import { hostAddressBook } from "./host-address-book.ts";
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = realpathSync.native(mkdtempSync(join(tmpdir(), "quorum-names-")));
-  for (const host of ["m1", "m2"]) mkdirSync(join(folder, host, "etc"), { recursive: true });
+  directory = realpathSync.native(mkdtempSync(join(tmpdir(), "quorum-names-")));
+  for (const host of ["m1", "m2"]) mkdirSync(join(directory, host, "etc"), { recursive: true });
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => rmSync(directory, { recursive: true }));
 
-const write = (host: string, text: string): void => writeFileSync(join(folder, host, "etc", "hosts"), text);
+const write = (host: string, text: string): void => writeFileSync(join(directory, host, "etc", "hosts"), text);
 const addressOf = (book: HostAddressBook, host: string): string => book.resolve({ host, port: 0 }).host;
 /** The address book of m1, in a lab that has moved from 127.0.9.x. */
 const bookOf = (folded = false): HostAddressBook =>
@@ -28,7 +28,7 @@ const bookOf = (folded = false): HostAddressBook =>
       "127.0.9.2": "127.0.1.2",
     },
     ports: {},
-    roots: { m1: join(folder, "m1"), m2: join(folder, "m2") },
+    roots: { m1: join(directory, "m1"), m2: join(directory, "m2") },
     folded,
   });
 
@@ -57,7 +57,7 @@ it("resolves to a host's mapped ports when all hosts share one loopback address"
 });
 
 it("dials using only its own hosts file, and accepts the names in all hosts' files", () => {
-  mkdirSync(join(folder, "m1", "etc", "hosts"));
+  mkdirSync(join(directory, "m1", "etc", "hosts"));
   write("m2", "127.0.1.1 A\n10.0.0.1 far\n");
   const book = bookOf();
   expect(addressOf(book, "a")).toBe("a");

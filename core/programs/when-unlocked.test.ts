@@ -17,19 +17,19 @@ import type { Program } from "./program.ts";
 /** A tool that does not wait is done by then. */
 const A_WHILE_MS = 300;
 
-let folder: string;
+let directory: string;
 let path: string;
 let holder: Backend;
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-waiting-"));
-  mkdirSync(join(folder, "member", "snap"), { recursive: true });
-  path = join(folder, "member", "snap", "db");
+  directory = mkdtempSync(join(tmpdir(), "quorum-waiting-"));
+  mkdirSync(join(directory, "member", "snap"), { recursive: true });
+  path = join(directory, "member", "snap", "db");
   holder = await openBackend(nodeDisk, nodeClock, path);
   await holder.commit();
 });
 afterEach(async () => {
   await holder.close();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 /** @returns the program's output and exit code, once it has exited */
@@ -44,7 +44,7 @@ function run(
   return program({
     argv,
     env: {},
-    cwd: folder,
+    cwd: directory,
     stdin,
     stdinIsTerminal: false,
     setEcho: () => undefined,
@@ -79,8 +79,8 @@ it("etcdutl waits no longer than --timeout", async () => {
   for (const argv of [
     ["hashkv", path],
     ["snapshot", "status", path],
-    ["defrag", "--data-dir", folder],
-    ["migrate", "--data-dir", folder, "--target-version=3.5"],
+    ["defrag", "--data-dir", directory],
+    ["migrate", "--data-dir", directory, "--target-version=3.5"],
   ]) {
     const { code, text } = await run(etcdutl, [...argv, "--timeout=1ms"]);
     expect(text).toContain(`failed to open database ${path}: timeout`);

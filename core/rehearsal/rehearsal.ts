@@ -52,9 +52,9 @@ const MS_PER_BYTE = 60_000 / 200e6;
 /** On each host: the data, the backup, and the data that is moved aside or received from the leader. */
 const COPIES_PER_MEMBER = 3;
 
-export type LabSettings = Omit<DrillRunOptions, "library" | "name" | "seed" | "folder" | "otherBlocks"> & {
+export type LabSettings = Omit<DrillRunOptions, "library" | "name" | "seed" | "directory" | "otherBlocks"> & {
   /** The lab is created in its directory, without being listed. */
-  readonly catalogue: LabCatalog;
+  readonly catalog: LabCatalog;
 };
 
 /** A scenario whose lab is ready. */
@@ -103,24 +103,24 @@ export class Rehearsal {
 
   /** Creates the scenario's lab and causes the incident. @throws BackupError, DrillSetupError, or the signal's reason */
   async prepare(scenario: Scenario, options: LabSettings, signal: AbortSignal): Promise<PreparedScenario> {
-    const { catalogue } = options;
+    const { catalog } = options;
     // Removes the copy that a killed rehearsal has left.
-    await catalogue.sweep();
+    await catalog.sweep();
     // Not in the system's temporary directory, which may be in memory.
-    const temporary = catalogue.temporaryDirectory();
+    const temporary = catalog.temporaryDirectory();
     // A second Ctrl-C exits at once, and must not leave the data behind.
     const removeNow = (): void => rmSync(temporary.path, { recursive: true, force: true, maxRetries: 3 });
     process.once("exit", removeNow);
     let removed: Promise<void> | undefined;
     const remove = (): Promise<void> => (removed ??= temporary.remove().finally(() => process.off("exit", removeNow)));
-    const folder = join(temporary.path, "lab");
+    const directory = join(temporary.path, "lab");
     try {
-      await mkdir(folder, { mode: 0o700 });
-      const otherBlocks = catalogue.otherBlocks("rehearsal");
-      const { run, runUnattended } = await this.setUp(scenario, { ...options, folder, otherBlocks }, remove, signal);
+      await mkdir(directory, { mode: 0o700 });
+      const otherBlocks = catalog.otherBlocks("rehearsal");
+      const { run, runUnattended } = await this.setUp(scenario, { ...options, directory, otherBlocks }, remove, signal);
       const keep = async (): Promise<string> => {
         await run.lab.close("keep");
-        return catalogue.adopt(folder, drillNameOf(scenario), this.realEtcd && [this.realEtcd]);
+        return catalog.adopt(directory, drillNameOf(scenario), this.realEtcd && [this.realEtcd]);
       };
       return { run, runUnattended, keep };
     } catch (error) {
@@ -138,7 +138,9 @@ export class Rehearsal {
     const { source, plan, realEtcd } = this;
     const { databaseBytes } = source.check.backup;
     const name = drillNameOf(scenario);
-    const problem = await spaceProblem(options.folder, [databaseBytes * (1 + COPIES_PER_MEMBER * plan.shape.voters)]);
+    const problem = await spaceProblem(options.directory, [
+      databaseBytes * (1 + COPIES_PER_MEMBER * plan.shape.voters),
+    ]);
     if (problem !== "") throw new BackupError("too-large", problem);
     let profile!: ClusterProfile;
     let definition!: ScenarioDefinition;

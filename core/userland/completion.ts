@@ -124,8 +124,8 @@ export class Completer {
   private async files(typed: string): Promise<readonly string[]> {
     const fs = this.session.fileSystem;
     const slash = typed.lastIndexOf("/");
-    const folder = slash < 0 ? "" : typed.slice(0, slash + 1);
-    const home = folder.startsWith("~/") ? `/root${folder.slice(1)}` : folder;
+    const directory = slash < 0 ? "" : typed.slice(0, slash + 1);
+    const home = directory.startsWith("~/") ? `/root${directory.slice(1)}` : directory;
     const start = typed.slice(slash + 1);
     const path = fs.resolvePath(this.session.state?.cwd ?? "/", home === "" ? "." : home);
     const names = await fs.readdir(path).catch((): string[] => []);
@@ -134,7 +134,7 @@ export class Completer {
       if (!name.startsWith(start) || (name.startsWith(".") && !start.startsWith("."))) continue;
       const info = await fs.stat(fs.resolvePath(path, name)).catch(() => undefined);
       const escaped = name.replace(/[\s'"\\$&|;<>()*?#]/g, "\\$&");
-      found.push(`${folder}${escaped}${info?.isDirectory === true ? "/" : " "}`);
+      found.push(`${directory}${escaped}${info?.isDirectory === true ? "/" : " "}`);
     }
     return found;
   }

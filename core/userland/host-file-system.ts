@@ -121,12 +121,12 @@ export class HostFileSystem {
   }
 
   async readdir(path: string): Promise<string[]> {
-    const folder = whole(path);
-    const made = this.madeOf(folder);
+    const directory = whole(path);
+    const made = this.madeOf(directory);
     if (typeof made === "object") throw fileSystemError("ENOTDIR", path);
     const [ways, real] = [
-      [...this.waysFrom(folder), ...(this.laidOver.get(folder)?.keys() ?? [])],
-      this.files.real(folder),
+      [...this.waysFrom(directory), ...(this.laidOver.get(directory)?.keys() ?? [])],
+      this.files.real(directory),
     ];
     return [
       ...new Set([...ways, ...(ways.length > 0 && !existsSync(real) ? [] : readdirSync(real).map(shownName))]),
@@ -159,8 +159,8 @@ export class HostFileSystem {
   }
 
   /** The entries of a directory that lead to mount points. */
-  private waysFrom(folder: string): string[] {
-    const start = folder === "/" ? folder : `${folder}/`;
+  private waysFrom(directory: string): string[] {
+    const start = directory === "/" ? directory : `${directory}/`;
     return this.mountPoints
       .filter((point) => point.startsWith(start))
       .map((point) => point.slice(start.length).split("/")[0]!);

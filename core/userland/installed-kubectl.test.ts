@@ -30,7 +30,7 @@ describe.skipIf(process.platform === "win32")("the installed kubectl on a host",
     // the built-in kubectl would connect, and must not reach a server on the local computer
     const nowhere = { resolve: () => ({ host: "127.0.0.1", port: 0 }) };
     world = smallWorld({ kubectl: (io) => kubectl!({ ...io, addressBook: { ...io.addressBook, ...nowhere } }) });
-    env["PATH"] = join(world.folder, "bin");
+    env["PATH"] = join(world.directory, "bin");
     env["QUORUM_LAB_KUBECTL"] = "";
   });
   afterEach(() => world.remove());
@@ -84,7 +84,7 @@ describe.skipIf(process.platform === "win32")("the installed kubectl on a host",
     ["kustomize -- file:///x", "file:///x is a URL or a repository"],
     ["apply -k github.com/a/b", "github.com/a/b is a URL or a repository"],
     ["apply -k /etc", "/etc has no kustomization.yaml"],
-  ])("is not given %s, and the user is told why", async (line, reason) => {
+  ])("is not given %s, and the error says why", async (line, reason) => {
     install(32);
     expect(await typed(`kubectl ${line}; echo $?`)).toBe(`1\n${REFUSED}${reason}`);
   });
@@ -147,12 +147,12 @@ describe.skipIf(process.platform === "win32")("the installed kubectl on a host",
     install(34, '/bin/cat "$KUBECONFIG"');
     const config = `{current-context: c, contexts: [{name: c, context: {cluster: k, user: u, namespace: shop}}],
       clusters: [{name: k, cluster: {server: "https://lb:6443", certificate-authority: ca}}], users: [{name: u, user: {token: t, exec: {command: evil}}}]}`;
-    const said = await typed(
+    const output = await typed(
       `cd /etc; echo CA > ca; echo '${config}' > config`,
       "kubectl --kubeconfig config auth whoami",
     );
-    expect(said).not.toContain("evil");
-    expect(JSON.parse(said.split("\n")[1]!)).toMatchObject({
+    expect(output).not.toContain("evil");
+    expect(JSON.parse(output.split("\n")[1]!)).toMatchObject({
       clusters: [
         {
           cluster: {

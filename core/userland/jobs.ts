@@ -6,7 +6,7 @@ export class Job {
   status: number | undefined;
   readonly done: Promise<number>;
   /** the last reported state */
-  told = "Running";
+  reported = "Running";
 
   constructor(
     readonly id: number,
@@ -15,7 +15,7 @@ export class Job {
     done: Promise<number>,
   ) {
     this.done = done.then((status) => (this.status = status));
-    process.onStop((stopped) => stopped || (this.told = "Running"));
+    process.onStop((stopped) => stopped || (this.reported = "Running"));
   }
 
   get pid(): number {
@@ -42,7 +42,7 @@ export class Jobs {
   foreground: Process | undefined;
   /** the most recently started or stopped job is last */
   private known: Job[] = [];
-  private readonly told = new Map<string, Job>();
+  private readonly reported = new Map<string, Job>();
 
   /** @param outer the parent shell's jobs, so that `kill $(jobs -p)` lists them */
   constructor(readonly outer?: Jobs) {}
@@ -61,8 +61,8 @@ export class Jobs {
   }
 
   /** A job as bash lists it. */
-  tell(job: Job, withPid = false): string {
-    const state = (job.told = job.state);
+  report(job: Job, withPid = false): string {
+    const state = (job.reported = job.state);
     return `${this.mark(job)} ${withPid ? String(job.pid).padStart(5) : ""} ${state.padEnd(23)} ${job.line}${state === "Running" ? " &" : ""}`;
   }
 
@@ -86,22 +86,22 @@ export class Jobs {
 
   /** Finds a finished and reported job by process ID, so that `wait` can return its exit code. */
   ended(pid: string): Job | undefined {
-    return this.told.get(pid);
+    return this.reported.get(pid);
   }
 
   forget(job: Job): void {
     const at = this.known.indexOf(job);
     if (at < 0) return;
     this.known.splice(at, 1);
-    this.told.set(String(job.pid), job);
-    if (this.told.size > ENDED_MAX) this.told.delete(this.told.keys().next().value!);
+    this.reported.set(String(job.pid), job);
+    if (this.reported.size > ENDED_MAX) this.reported.delete(this.reported.keys().next().value!);
   }
 
   /** Status lines for the jobs that finished or stopped since the last call. Finished jobs are removed. */
-  takeNews(): string[] {
-    const news = this.list().filter((job) => job.state !== job.told || job.status !== undefined);
-    const rows = news.map((job) => this.tell(job));
-    for (const job of news) if (job.status !== undefined) this.forget(job);
+  takeNotices(): string[] {
+    const updates = this.list().filter((job) => job.state !== job.reported || job.status !== undefined);
+    const rows = updates.map((job) => this.report(job));
+    for (const job of updates) if (job.status !== undefined) this.forget(job);
     return rows;
   }
 }

@@ -41,8 +41,8 @@ export class Packages {
 
   /** Reads the repositories from the package sources. @returns their URLs */
   update(): string[] {
-    const folder = this.files.real(SOURCES);
-    const text = (existsSync(folder) ? readdirSync(folder) : [])
+    const directory = this.files.real(SOURCES);
+    const text = (existsSync(directory) ? readdirSync(directory) : [])
       .map((name) => this.read(`${SOURCES}/${name}`).replace(/^\s*#.*/gm, ""))
       .join("\n");
     const named = [...new Set(KUBERNETES_RELEASES.map(kubernetesMinor))]

@@ -12,12 +12,12 @@ import { Accounts, ALL_ROOT } from "./accounts.ts";
 import { runLines, smallWorld, type SmallWorld } from "./testing/small-world.ts";
 
 let world: SmallWorld;
-const said = async (script: string): Promise<string> =>
+const output = async (script: string): Promise<string> =>
   (await runLines(world, "cd /tmp; exec 2>&1", script)).out.trimEnd();
 
 beforeEach(async () => {
   world = smallWorld();
-  await said(
+  await output(
     "useradd -r etcd; useradd -m ann; mkdir d; echo x > d/f; chown -R etcd: d; echo s > secret; chmod 640 secret; mkdir -m 700 shut; touch shut/f",
   );
 });
@@ -48,7 +48,7 @@ it.each([
   ["su ann -c 'for t in -r -w -O; do test $t d/f; echo $?; done'", "0\n1\n1"],
   ["su ann -c 'test -L shut/f; echo $?; kill -0 100'", "1\nbash: line 1: kill: (100) - Operation not permitted"],
   ["su ann -c 'ps -o user=,args=' | grep -c '^ann '", "1"],
-])("%s", async (script, expected) => expect(await said(script)).toBe(expected));
+])("%s", async (script, expected) => expect(await output(script)).toBe(expected));
 
 it.each([
   ["cat secret", "cat: secret: Permission denied"],
@@ -73,20 +73,24 @@ it.each([
   ["scp shut/f m2:", "scp: shut/f: Permission denied"],
   ["systemctl stop etcd", "Failed to stop etcd.service: Access denied"],
 ])("another user may not: %s", async (line, expected) =>
-  expect(await said(`su ann -c '${line}' || echo failed`)).toBe(`${expected}\nfailed`),
+  expect(await output(`su ann -c '${line}' || echo failed`)).toBe(`${expected}\nfailed`),
 );
 
 it("keeps every file readable and writable for the user who runs the lab", async () => {
-  expect(await said("chmod 0 d/f; chmod 100 d; echo y >> d/f; stat -c %a d d/f")).toBe("100\n0");
-  const [folder, file] = ["/tmp/d", "/tmp/d/f"].map((name) => statSync(world.host("m1")!.files.real(name)));
-  expect([folder!.mode & 0o700, file!.mode & 0o600, file!.uid]).toEqual([0o700, 0o600, statSync(world.folder).uid]);
+  expect(await output("chmod 0 d/f; chmod 100 d; echo y >> d/f; stat -c %a d d/f")).toBe("100\n0");
+  const [directory, file] = ["/tmp/d", "/tmp/d/f"].map((name) => statSync(world.host("m1")!.files.real(name)));
+  expect([directory!.mode & 0o700, file!.mode & 0o600, file!.uid]).toEqual([
+    0o700,
+    0o600,
+    statSync(world.directory).uid,
+  ]);
 });
 
 it("keeps the owners in a copy, whose log is compacted and may be truncated", async () => {
-  await said("chown ann d/f; chmod 400 d/f");
+  await output("chown ann d/f; chmod 400 d/f");
   for (const end of ["", ".owners"])
-    cpSync(join(world.folder, `m1${end}`), join(world.folder, `copy${end}`), { recursive: true });
-  const [tree, log] = [new HostTree(join(world.folder, "copy")), join(world.folder, "copy.owners")];
+    cpSync(join(world.directory, `m1${end}`), join(world.directory, `copy${end}`), { recursive: true });
+  const [tree, log] = [new HostTree(join(world.directory, "copy")), join(world.directory, "copy.owners")];
   appendFileSync(log, '\n["/tmp/d/f",{"ui');
   const owners = openOwners(tree, log);
   expect(hostStat(tree.real("/tmp/d/f"))).toMatchObject({ uid: 1000, gid: 998, mode: 0o100400 });
@@ -100,7 +104,7 @@ it.each([
   ["/etc/cron.d/backup", "0 * * * * etcd /backup.sh\n", true],
   ["/etc/cron.d/backup", "0 * * * * root /backup.sh\n", false],
 ])("on a host stored without owners, whose %s contains %j, everything runs as root: %s", (file, text, asRoot) => {
-  const root = join(world.folder, "old");
+  const root = join(world.directory, "old");
   mkdirSync(dirname(root + file), { recursive: true });
   writeFileSync(root + file, text);
   const tree = new HostTree(root);

@@ -54,7 +54,7 @@ interface Frame {
   loggedIn: boolean;
 }
 
-const PROFILE_FOLDER = "/etc/profile.d";
+const PROFILE_DIRECTORY = "/etc/profile.d";
 
 export class ShellSession {
   private readonly frames: Frame[] = [];
@@ -146,8 +146,8 @@ export class ShellSession {
   }
 
   /** Status lines for jobs that finished or stopped since the last prompt. */
-  jobNews(): string[] {
-    return this.state?.jobs.takeNews() ?? [];
+  jobNotices(): string[] {
+    return this.state?.jobs.takeNotices() ?? [];
   }
 
   /** Leaves the innermost host, as Ctrl-D does. */
@@ -285,9 +285,10 @@ function profileFiles({ host: { files }, user }: Frame): string[] {
   const bashrc = `${user.home}/.bashrc`;
   const isThere = (name: string): boolean => unlessPathConflict(() => existsSync(files.real(name))) === true;
   const names =
-    (isThere(PROFILE_FOLDER) ? unlessPathConflict(() => readdirSync(files.real(PROFILE_FOLDER))) : undefined) ?? [];
+    (isThere(PROFILE_DIRECTORY) ? unlessPathConflict(() => readdirSync(files.real(PROFILE_DIRECTORY))) : undefined) ??
+    [];
   const scripts = names.filter((name) => name.endsWith(".sh")).sort();
-  return [...scripts.map((name) => `${PROFILE_FOLDER}/${name}`), ...(isThere(bashrc) ? [bashrc] : [])];
+  return [...scripts.map((name) => `${PROFILE_DIRECTORY}/${name}`), ...(isThere(bashrc) ? [bashrc] : [])];
 }
 
 async function runOnHost(

@@ -13,7 +13,7 @@ import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
 
 /** Repeats on the other hosts the restore that has just run on this one. */
 export async function stageRestore(shell: ShellControl, cwd: string, restore: RestoreCommand): Promise<void> {
-  const folders: Record<string, string> = { [shell.host.name]: shownPath(shell.host, `${restore.name}.etcd`, cwd) };
+  const directories: Record<string, string> = { [shell.host.name]: shownPath(shell.host, `${restore.name}.etcd`, cwd) };
   for (const name of shell.world.hostNames()) {
     const host = shell.world.host(name);
     if (host === undefined || host === shell.host) continue;
@@ -22,9 +22,9 @@ export async function stageRestore(shell: ShellControl, cwd: string, restore: Re
       shell.remark(`the same restore failed on ${name}: ${problem}`);
       return;
     }
-    folders[name] = shownPath(host, `${name}.etcd`, cwd);
+    directories[name] = shownPath(host, `${name}.etcd`, cwd);
   }
-  const others = Object.keys(folders).filter((name) => name !== shell.host.name);
+  const others = Object.keys(directories).filter((name) => name !== shell.host.name);
   if (others.length > 0)
     shell.remark(
       `ran the same restore on ${others.join(" and ")}: each member of a cluster must be restored on its own host`,
@@ -32,7 +32,7 @@ export async function stageRestore(shell: ShellControl, cwd: string, restore: Re
   shell.remark(
     `when etcd next starts, the lab moves ${restore.name}.etcd to ${shell.host.dataDirectory()}, the service's data directory, and keeps the old directory next to it`,
   );
-  shell.world.memory.stagedRestore = { by: shell.host.name, file: restore.file, folders };
+  shell.world.memory.stagedRestore = { by: shell.host.name, file: restore.file, directories };
 }
 
 function shownPath(host: ShellHost, name: string, cwd: string): string {
@@ -48,8 +48,8 @@ async function restoreOn(
   const name = restore.words[0]!.split("/").at(-1)!;
   const program = shell.world.programs[name];
   if (program === undefined) return `${name}: command not found`;
-  const said: string[] = [];
-  const quiet = { isTerminal: false, write: (data: Buffer | string) => void said.push(data.toString()) };
+  const output: string[] = [];
+  const quiet = { isTerminal: false, write: (data: Buffer | string) => void output.push(data.toString()) };
   const io: ProgramIo = {
     argv: argvFor(restore, host.name),
     env: {},
@@ -64,7 +64,7 @@ async function restoreOn(
     signal: new AbortController().signal,
   };
   const code = await program(io);
-  return code === 0 ? undefined : (said.join("").trim().split("\n").at(-1) ?? `exit code ${code}`);
+  return code === 0 ? undefined : (output.join("").trim().split("\n").at(-1) ?? `exit code ${code}`);
 }
 
 /** The same command line with another member's name and peer URL. */
@@ -107,8 +107,8 @@ export class StagedStart {
     const staged = shell.world.memory.stagedRestore;
     if (staged === undefined) return undefined;
     shell.world.memory.stagedRestore = undefined;
-    const hosts = Object.keys(staged.folders).map((name) => shell.world.host(name)!);
-    if (hosts.some((host) => !existsSync(host.files.real(staged.folders[host.name]!)))) return undefined;
+    const hosts = Object.keys(staged.directories).map((name) => shell.world.host(name)!);
+    if (hosts.some((host) => !existsSync(host.files.real(staged.directories[host.name]!)))) return undefined;
     const apiservers = await stopOtherApiservers(shell, hosts);
     const startApiservers = (): Promise<boolean> =>
       onEach(shell, apiservers, "kube-apiserver", "started", (host) => controlApiserver(host, "start"));
@@ -118,7 +118,7 @@ export class StagedStart {
       shell.world.memory.stagedRestore = staged;
       return undefined;
     }
-    for (const host of hosts) shell.remark(takePlace(host, staged.folders[host.name]!));
+    for (const host of hosts) shell.remark(takePlace(host, staged.directories[host.name]!));
     // if etcd is a static pod, the user's systemctl command does not start it
     const others = hosts.filter((host) => host !== shell.host || host.memberIsPod === true);
     return new StagedStart(onEach(shell, others, "etcd", "started", start), startApiservers);
@@ -190,13 +190,13 @@ async function start(host: ShellHost): Promise<void> {
   if (host.memberIsPod === true) await whenReady(host, "etcd");
 }
 
-function takePlace(host: ShellHost, folder: string): string {
+function takePlace(host: ShellHost, directory: string): string {
   const data = host.dataDirectory();
   const real = host.files.real(data);
   let old = `${data}.before-restore`;
   for (let count = 2; existsSync(host.files.real(old)); count++) old = `${data}.before-restore-${count}`;
   const had = existsSync(real);
   if (had) renameSync(real, host.files.real(old));
-  renameSync(host.files.real(folder), real);
-  return `${host.name}: moved ${folder} to ${data}${had ? `; the old data is in ${old}` : ""}`;
+  renameSync(host.files.real(directory), real);
+  return `${host.name}: moved ${directory} to ${data}${had ? `; the old data is in ${old}` : ""}`;
 }

@@ -212,7 +212,7 @@ export class TerminalSession {
       this.options.onEnd(this.session.status);
       return;
     }
-    for (const line of this.session.jobNews()) this.print(`${line}\n`);
+    for (const line of this.session.jobNotices()) this.print(`${line}\n`);
     this.input.setEcho(true);
     this.prompt();
     void this.edit();

@@ -43,7 +43,7 @@ export interface StagedRestore {
   /** the snapshot's name as it was typed */
   readonly file: string;
   /** per host: the directory that `snapshot restore` created, as a path on that host */
-  readonly folders: Readonly<Record<string, string>>;
+  readonly directories: Readonly<Record<string, string>>;
 }
 
 export interface KeyLookup {

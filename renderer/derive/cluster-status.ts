@@ -119,63 +119,65 @@ export function statusMessageOf(
   }
   if (state === null) return { first: t.connecting, rest: t.connectingRest, tone: "plain" };
   if (state.members.length === 0) return { first: t.empty, rest: t.emptyRest, tone: "plain" };
-  const standing = clusterStatusOf(state);
-  if (standing.members === 0 && state.services.some(({ name }) => name === "kubelet"))
+  const clusterStatus = clusterStatusOf(state);
+  if (clusterStatus.members === 0 && state.services.some(({ name }) => name === "kubelet"))
     return { first: t.bareKubeadm, rest: t.bareKubeadmRest(state.members.length), tone: "plain" };
-  if (standing.members === 0) return { first: t.bare, rest: t.bareRest(state.members.length), tone: "plain" };
+  if (clusterStatus.members === 0) return { first: t.bare, rest: t.bareRest(state.members.length), tone: "plain" };
   const expiry = expiryOf(state.members);
-  if (standing.leader !== null) {
-    const raft = standing.leader.raft;
+  if (clusterStatus.leader !== null) {
+    const raft = clusterStatus.leader.raft;
     // A majority of one needs no messages.
-    if (state.mail?.stepping === true && standing.majority > 1)
-      return { first: t.byHand, rest: t.byHandRest(standing.leader.host, raft?.term ?? 0), tone: "warn" };
+    if (state.mail?.stepping === true && clusterStatus.majority > 1)
+      return { first: t.byHand, rest: t.byHandRest(clusterStatus.leader.host, raft?.term ?? 0), tone: "warn" };
     const full = state.members.find((member) => isLive(member) && member.raft?.alarms.includes("NOSPACE"));
-    const spare = standing.followingVoters - standing.majority;
+    const spare = clusterStatus.followingVoters - clusterStatus.majority;
     const term = raft?.term ?? 0;
     const leads =
-      full === undefined ? t.leads(standing.leader.host, term) : t.readOnly(standing.leader.host, term, full.host);
-    const whole = standing.serving === standing.members && full === undefined;
+      full === undefined
+        ? t.leads(clusterStatus.leader.host, term)
+        : t.readOnly(clusterStatus.leader.host, term, full.host);
+    const whole = clusterStatus.serving === clusterStatus.members && full === undefined;
     const trouble = full === undefined ? (controlPlaneProblem(state.services) ?? expiry) : undefined;
     if (trouble !== undefined)
       return {
-        first: t.serve(standing.serving, standing.members),
-        rest: `${trouble.words} ${whole ? t.etcdLeads(standing.leader.host, term) : t.spare(spare)}`,
+        first: t.serve(clusterStatus.serving, clusterStatus.members),
+        rest: `${trouble.words} ${whole ? t.etcdLeads(clusterStatus.leader.host, term) : t.spare(spare)}`,
         tone: trouble.tone,
       };
     return {
-      first: t.serve(standing.serving, standing.members),
+      first: t.serve(clusterStatus.serving, clusterStatus.members),
       rest: `${leads} ${t.spare(spare)}`,
       tone: whole ? "good" : "warn",
     };
   }
-  const names = standing.running.map((member) => member.host);
+  const names = clusterStatus.running.map((member) => member.host);
   const coming = state.members.filter(
     (member) => member.process === "starting" || (member.process === "running" && member.raft === null),
   ).length;
-  if (standing.term <= 1 && names.length + coming >= standing.majority) {
-    return { first: t.starting, rest: t.startingRest(names.length, standing.members), tone: "plain" };
+  if (clusterStatus.term <= 1 && names.length + coming >= clusterStatus.majority) {
+    return { first: t.starting, rest: t.startingRest(names.length, clusterStatus.members), tone: "plain" };
   }
   if (names.length === 0 && coming === 0) return { first: t.allDown, rest: t.allDownRest, tone: "bad" };
-  if (names.length < standing.majority) {
+  if (names.length < clusterStatus.majority) {
     return {
-      first: t.quorumLost(names.length, standing.members),
-      rest: t.quorumLostRest(standing.majority),
+      first: t.quorumLost(names.length, clusterStatus.members),
+      rest: t.quorumLostRest(clusterStatus.majority),
       tone: "bad",
     };
   }
   const able = largestGroup(names, state);
-  const { claimant } = standing;
+  const { claimant } = clusterStatus;
   if (claimant !== null)
     return {
       first: t.noLeader,
-      rest: t.fewFollow(claimant.host, standing.term, standing.followingVoters, standing.majority),
+      rest: t.fewFollow(claimant.host, clusterStatus.term, clusterStatus.followingVoters, clusterStatus.majority),
       tone: "warn",
     };
-  return able.length < standing.majority
-    ? { first: t.cutOff, rest: t.cutOffRest(names, standing.majority), tone: "bad" }
+  return able.length < clusterStatus.majority
+    ? { first: t.cutOff, rest: t.cutOffRest(names, clusterStatus.majority), tone: "bad" }
     : {
         first: t.noLeader,
-        rest: expiry === undefined ? t.noLeaderRest(able, standing.term) : t.noLeaderExpired(expiry.words),
+        rest: expiry === undefined ? t.noLeaderRest(able, clusterStatus.term) : t.noLeaderExpired(expiry.words),
         tone: "warn",
       };
 }

@@ -19,8 +19,8 @@ const EXPECTED: ReadonlySet<string> = new Set<TimelineEvent["what"]>(["peer-acti
  * @param events sorted by time, newest last
  */
 export function recentEventsOf(events: readonly TimelineEvent[], most: number): RecentEvent[] {
-  const news: { event: TimelineEvent; times: number; lastAt: number; also: string[] }[] = [];
-  const last = new Map<string, (typeof news)[number]>();
+  const merged: { event: TimelineEvent; times: number; lastAt: number; also: string[] }[] = [];
+  const last = new Map<string, (typeof merged)[number]>();
   for (const { event, times, lastAt } of foldEvents(events)) {
     if (EXPECTED.has(event.what)) continue;
     // Each stream of a link fails with its own error, and may fail again immediately. The first report is enough.
@@ -34,7 +34,7 @@ export function recentEventsOf(events: readonly TimelineEvent[], most: number): 
     const again = recent && (event.host === same.event.host || same.also.includes(event.host));
     if (!recent || (again && !link)) {
       const one = { event, times, lastAt, also: [] };
-      news.push(one);
+      merged.push(one);
       last.set(key, one);
       continue;
     }
@@ -43,5 +43,5 @@ export function recentEventsOf(events: readonly TimelineEvent[], most: number): 
     // A membership change affects all members, so its reporters are not listed.
     if (!again && event.kind !== "membership") same.also.push(event.host);
   }
-  return news.slice(-most).reverse();
+  return merged.slice(-most).reverse();
 }

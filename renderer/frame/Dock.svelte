@@ -29,7 +29,7 @@
   const LOAD_MS_MAX = 1500;
   const AGAIN_MS_MAX = 30_000;
   const known = $derived(lab.connected && lab.state !== null);
-  const led = $derived(lab.standing !== null && lab.standing.leader !== null);
+  const led = $derived(lab.clusterStatus !== null && lab.clusterStatus.leader !== null);
   $effect(() => {
     if (!open || !known || terminals.ready) return;
     const wait =
@@ -98,7 +98,7 @@
           data-testid="terminal-tab-{member.host}"
           onclick={() => choose(member.host)}
         >
-          <span class="dot {healthOf(member, lab.standing).tone}"></span>{member.host}
+          <span class="dot {healthOf(member, lab.clusterStatus).tone}"></span>{member.host}
         </button>
       {/each}
     </div>

@@ -6,7 +6,7 @@
   import { text } from "../text/index.ts";
 
   const SHOWN = 60;
-  const news = $derived(recentEventsOf(lab.events, SHOWN));
+  const recent = $derived(recentEventsOf(lab.events, SHOWN));
   const selected = $derived(screen.selection?.kind === "event" ? screen.selection.event.id : -1);
 </script>
 
@@ -16,11 +16,11 @@
   <button class="btn quiet" onclick={() => preferences.set("view", "timeline")}>{text.happened.all}</button>
 </div>
 <div class="scroll grow-y">
-  {#if news.length === 0}
+  {#if recent.length === 0}
     <p class="none muted small">{text.happened.empty}</p>
   {:else}
     <ol data-testid="happened">
-      {#each news as { event, also, times, lastAt } (event.id)}
+      {#each recent as { event, also, times, lastAt } (event.id)}
         <li>
           <button
             class:sel={event.id === selected}

@@ -9,7 +9,7 @@
 
   const sentence = $derived(lab.sentence);
   const quorumLost = $derived(
-    sentence.tone === "bad" && (lab.online || lab.past !== null) && lab.standing?.leader === null,
+    sentence.tone === "bad" && (lab.online || lab.past !== null) && lab.clusterStatus?.leader === null,
   );
 </script>
 

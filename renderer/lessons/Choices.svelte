@@ -8,8 +8,8 @@
   import InlineText from "./InlineText.svelte";
   import { lesson } from "./store.svelte.ts";
 
-  /** `judged`: whether an answer is marked as correct or not at once. */
-  const { question, judged }: { question: AnsweredQuestion; judged: boolean } = $props();
+  /** `assessed`: whether an answer is marked as correct or not at once. */
+  const { question, assessed }: { question: AnsweredQuestion; assessed: boolean } = $props();
   const id = $props.id();
   const solved = $derived(question.answers.some((at) => question.choices[at]?.correct));
 </script>
@@ -17,7 +17,7 @@
 <div class="strong" {id}><Markdown text={question.text} /></div>
 <div class="choices" role="group" aria-labelledby={id}>
   {#each question.choices as { text, correct, explanation }, at (at)}
-    {@const marked = judged && question.answers.includes(at)}
+    {@const marked = assessed && question.answers.includes(at)}
     <div class="choice" class:correct={marked && correct} class:incorrect={marked && !correct}>
       <button
         aria-disabled={marked || solved}

@@ -78,7 +78,7 @@
         <h3 {@attach reveal}>{heading}</h3>
         {#if lesson.isEarlier && page.kind === "step"}<p class="small muted">{t.earlier}</p>{/if}
         {#if page.kind === "step"}<StepPage step={page} onrestart={restart} />
-        {:else if page.kind === "question"}<Choices question={page} judged />
+        {:else if page.kind === "question"}<Choices question={page} assessed />
         {:else}<EndPage end={page} {attempt} />{/if}
       {/if}
       {#if view !== null && view.problem !== ""}

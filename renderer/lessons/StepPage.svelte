@@ -37,7 +37,7 @@
 {#if step.phase === "predict" && step.prediction !== null}
   <div class="part">
     <h4 class="micro accent">{t.predict}</h4>
-    <Choices question={step.prediction} judged={false} />
+    <Choices question={step.prediction} assessed={false} />
     <p class="small muted">{t.predictFirst}</p>
   </div>
 {:else if step.phase === "act"}

@@ -63,7 +63,7 @@ function selectionOf(kind: string, value: string, member: string | undefined): S
       return event === undefined ? null : { kind, event };
     }
     default: {
-      const host = member ?? lab.standing?.leader?.host;
+      const host = member ?? lab.clusterStatus?.leader?.host;
       const entries = lab.state?.logs.find((log) => log.host === host)?.entries;
       const entry = entries?.findLast(({ index, key }) => String(index) === value || key === value);
       return host === undefined || entry === undefined ? null : { kind: "entry", host, index: entry.index, entry };

@@ -12,7 +12,7 @@
   const t = text.snapshots;
   /** The time of day makes the default file name unique. */
   const stamp = new Date().toTimeString().slice(0, 8).replaceAll(":", "");
-  const leader = $derived(lab.standing?.leader ?? null);
+  const leader = $derived(lab.clusterStatus?.leader ?? null);
   let host = $state(untrack(() => bestSource(lab.members, leader)?.host ?? ""));
   const member = $derived(lab.members.find((one) => one.host === host));
   const caution = $derived(member === undefined ? "" : cautionOf(member, lab.members, leader));

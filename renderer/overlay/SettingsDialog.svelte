@@ -83,7 +83,7 @@
     <dl class="kv">
       <dt>{t.labName}</dt>
       <dd>{lab.state.lab.name}</dd>
-      <dt>{t.folder}</dt>
+      <dt>{t.directory}</dt>
       <dd class="mono">{lab.state.lab.folder}</dd>
       <dt>{t.version}</dt>
       <dd>{lab.state.lab.version}</dd>

@@ -146,13 +146,13 @@ export class LabStore {
   readonly #timeline = $derived<readonly TimelineEvent[]>(this.state?.timeline ?? []);
   /** Sorted by time, newest last, because members report in overlapping batches. */
   readonly events = $derived([...this.#timeline].sort((a, b) => a.at - b.at || a.id - b.id));
-  readonly standing = $derived(this.state === null ? null : clusterStatusOf(this.state));
+  readonly clusterStatus = $derived(this.state === null ? null : clusterStatusOf(this.state));
   /** There are hosts, but none has etcd set up. */
-  readonly bare = $derived(this.members.length > 0 && this.standing?.members === 0);
+  readonly bare = $derived(this.members.length > 0 && this.clusterStatus?.members === 0);
   readonly sentence = $derived(
     statusMessageOf(this.state, this.online || this.past !== null, this.reason, this.seenAt),
   );
-  readonly term = $derived(this.standing?.term ?? 0);
+  readonly term = $derived(this.clusterStatus?.term ?? 0);
 
   readonly #link: BackendConnection;
   readonly #commands: CommandChannel;

@@ -5,7 +5,7 @@ import { wantLab } from "./which-lab.ts";
 
 export class LabsStore {
   all = $state.raw<readonly LabSummary[]>([]);
-  folder = $state("");
+  directory = $state("");
   saved = $state("");
   loaded = $state(false);
   failure = $state("");
@@ -26,9 +26,9 @@ export class LabsStore {
 
   async load(): Promise<void> {
     try {
-      const { labs, folder, saved } = await this.#lab.call("labs.list", {});
+      const { labs, folder: directory, saved } = await this.#lab.call("labs.list", {});
       this.all = labs;
-      this.folder = folder;
+      this.directory = directory;
       this.saved = saved;
       this.loaded = true;
       this.failure = "";

@@ -15,10 +15,10 @@ export const catalogText = {
   loading: "Loading drills...",
   failed: "Could not load the drills.",
   again: "Try again",
-  emptyFolder: "The drill directory is empty",
-  emptyFolderHint:
+  emptyDirectory: "The drill directory is empty",
+  emptyDirectoryHint:
     "A drill is a directory with a description, a setup, checks and solutions. To see what is missing, run:",
-  emptyFolderCommand: "quorum-lab drill lint",
+  emptyDirectoryCommand: "quorum-lab drill lint",
   exam: "Exam...",
   filter: "Filter drills",
   nothing: "No drills match this filter.",

@@ -77,7 +77,7 @@ export const dialogsText = {
     motionOff: "Static",
     terminalSize: "Terminal font",
     labName: "Lab",
-    folder: "Directory",
+    directory: "Directory",
     version: "Version",
     started: "Started",
   },

@@ -156,7 +156,7 @@ export const kubernetesText = {
     agents: (names: readonly string[]) => names.map((name) => name.replace(/^default-|-controller$/g, "")).join(", "),
     more: (n: number, last: number) => `${plural(n, "more revision")}, up to ${count(last)}`,
   },
-  lanes: { client: "client", server: "API server", etcd: "etcd", caches: "watch caches", told: "watchers" },
+  lanes: { client: "client", server: "API server", etcd: "etcd", caches: "watch caches", watchers: "watchers" },
   after: (ms: number) => (ms < 0.5 ? "0 ms" : milliseconds(ms)),
   /** The target in kubectl's notation, such as deployments/web (scale). The default namespace is omitted. */
   what: ({ resource, subresource, namespace, name, uri }: KubeRequest) =>
@@ -199,7 +199,7 @@ export const kubernetesText = {
   committed: "committed",
   applied: (host: string) => `applied by ${host}`,
   heard: (host: string) => `watch cache on ${host}`,
-  told: (agent: string, host: string) => `${agent} via ${host}`,
+  reported: (agent: string, host: string) => `${agent} via ${host}`,
   because: ({ because, cause }: FollowedRequest) =>
     because === "compared"
       ? `Caused by revision ${count(cause)}: its transaction compares against that revision.`

@@ -16,7 +16,7 @@ export const labsText = {
   loading: "Loading the library...",
   failed: "Could not read the library.",
   again: "Try again",
-  where: (folder: string) => `Library: ${folder}`,
+  where: (directory: string) => `Library: ${directory}`,
   columns: { name: "name", shape: "contents", size: "size", used: "last used", state: "state" },
   shapeOf: ({ voters, learners, spare }: LabShape) =>
     [
@@ -127,8 +127,8 @@ export const labsText = {
   renameHint: "The lab directory and the hosts keep their names.",
   renameGo: "Rename",
   saveTitle: (name: string) => `Save ${name} to a file`,
-  saveHint: (folder: string) =>
-    `Writes one file to ${folder}, with a manifest and checksums. It contains the lab's data, private keys and passwords, so share it only with people you trust.`,
+  saveHint: (directory: string) =>
+    `Writes one file to ${directory}, with a manifest and checksums. It contains the lab's data, private keys and passwords, so share it only with people you trust.`,
   saveGo: "Save",
   saving: "Writing the file...",
   saved: (path: string) => `Saved as ${path}.`,
@@ -141,8 +141,8 @@ export const labsText = {
   importingShare: (share: number) => `Extracting and verifying: ${Math.floor(share * 100)}%`,
   cancel: "Cancel",
   deleteTitle: (name: string) => `Delete ${name}`,
-  deleteHint: (folder: string) =>
-    `This permanently deletes ${folder} and everything in it: data, snapshots, certificates and history.`,
+  deleteHint: (directory: string) =>
+    `This permanently deletes ${directory} and everything in it: data, snapshots, certificates and history.`,
   deleteConfirm: (name: string) => `Type ${name} to confirm`,
   deleteGo: "Delete permanently",
   deleting: "Deleting the lab...",

@@ -166,8 +166,8 @@ describe.skipIf(!isBuilt(release))(`the verdict agrees with real etcd (${needsRe
 
   async function restoresAndStarts(path: string, flags: readonly string[]): Promise<boolean> {
     const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
-    const folder = mkdtempSync(join(checks.directory, "member-"));
-    const member = new MemberProcess({ name: "m", folder, clientPort, peerPort, real: release.etcd });
+    const directory = mkdtempSync(join(checks.directory, "member-"));
+    const member = new MemberProcess({ name: "m", directory, clientPort, peerPort, real: release.etcd });
     const cluster = `m=${member.peerUrl}`;
     const { code } = await outcomeOf(release.etcdutl, [
       ...["snapshot", "restore", path, "--name=m", `--data-dir=${member.dataDir}`, `--initial-cluster=${cluster}`],

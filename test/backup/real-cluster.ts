@@ -35,7 +35,7 @@ function encryptionConfig(): string {
 export class RealCluster {
   private readonly servers = new Servers();
   private members: ClusterProcesses | undefined;
-  readonly directory = this.servers.folder;
+  readonly directory = this.servers.directory;
   readonly encryptionConfig = join(this.directory, "encryption.json");
   readonly kubeconfig = join(this.directory, "admin.conf");
 

@@ -80,15 +80,15 @@ export async function backups(figures: Figures, rounds: number): Promise<void> {
     await firstWrite(cluster.endpoints);
     const url = cluster.endpoints[0]!;
     const sizes = [
-      { size: "100 MB", first: 0, end: 1, file: join(cluster.folder, "small.db") },
-      { size: "1 GB", first: 1, end: 10, file: join(cluster.folder, "large.db") },
+      { size: "100 MB", first: 0, end: 1, file: join(cluster.directory, "small.db") },
+      { size: "1 GB", first: 1, end: 10, file: join(cluster.directory, "large.db") },
     ];
     for (const { first, end, file } of sizes) {
       await fill(url, first, end);
       await run(builtProgram("etcdctl"), ["--endpoints", url, "snapshot", "save", file]);
     }
     await cluster.members[0]!.stop("SIGTERM");
-    for (const { size, file } of sizes) await measure(figures, file, size, rounds, memoryReporter(cluster.folder));
+    for (const { size, file } of sizes) await measure(figures, file, size, rounds, memoryReporter(cluster.directory));
   } finally {
     await cluster.end();
   }

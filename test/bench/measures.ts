@@ -276,8 +276,8 @@ export async function snapshots(figures: Figures, plan: Plan): Promise<void> {
     }
     for (let round = 0; round < plan.snapshotRounds; round++) {
       for (const { real, cluster } of inTurn(sides, round)) {
-        const file = join(cluster.folder, "bench.db");
-        const target = join(cluster.folder, "restored");
+        const file = join(cluster.directory, "bench.db");
+        const target = join(cluster.directory, "restored");
         const [ctl, utl] = real
           ? [referenceEtcd!.etcdctl, referenceEtcd!.etcdutl]
           : [builtProgram("etcdctl"), builtProgram("etcdutl")];

@@ -59,9 +59,9 @@ function realBash(endpoint: string): { readonly type: Type; readonly end: () => 
 }
 
 export async function shellFigures(figures: Figures, rounds: number): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
   const lab = await createLab({
-    folder,
+    directory,
     name: "bench",
     members: 1,
     version: "0",
@@ -99,6 +99,6 @@ export async function shellFigures(figures: Figures, rounds: number): Promise<vo
     real?.end();
     await session.close();
     await lab.close("discard");
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }

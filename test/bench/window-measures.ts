@@ -108,7 +108,7 @@ export async function rendererLoad(page: Page, run: () => Promise<unknown>): Pro
 }
 
 /** The compressed size of the built UI, in kB. */
-export function compressedUiSize(folder: string): number {
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
+export function compressedUiSize(directory: string): number {
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
   return files.reduce((sum, one) => sum + gzipSync(readFileSync(join(one.parentPath, one.name))).length, 0) / 1000;
 }

@@ -102,7 +102,7 @@ const NOTE_LED = `new MutationObserver((_, observer) => {
 }).observe(document, { subtree: true, childList: true, characterData: true });`;
 
 export async function windowFigures(figures: Figures): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
   const browser = await chromium.launch({
     executablePath: chromiumPath!,
     args: [
@@ -117,11 +117,11 @@ export async function windowFigures(figures: Figures): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   await page.addInitScript(NOTE_LED);
   const started = Date.now();
-  const lab = spawn("npm", ["start", "--silent", "--", "--browser", "--no-open", "--lab", join(folder, "lab")], {
+  const lab = spawn("npm", ["start", "--silent", "--", "--browser", "--no-open", "--lab", join(directory, "lab")], {
     cwd: project,
     stdio: ["ignore", "pipe", "inherit"],
     detached: true,
-    env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
+    env: { ...process.env, XDG_DATA_HOME: join(directory, "data") },
   });
   try {
     let output = "";
@@ -161,6 +161,6 @@ export async function windowFigures(figures: Figures): Promise<void> {
     process.kill(-lab.pid!, "SIGINT");
     await ended;
     await browser.close();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }

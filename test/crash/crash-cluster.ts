@@ -101,7 +101,7 @@ export class CrashCluster {
     } finally {
       await this.load.rest();
     }
-    await this.judge();
+    await this.validate();
     return reached;
   }
 
@@ -109,9 +109,9 @@ export class CrashCluster {
   async end(keep = false): Promise<void> {
     this.load?.close();
     if (!keep) return this.cluster.end();
-    const { members, folder } = this.cluster;
+    const { members, directory } = this.cluster;
     await Promise.all(members.map((member) => member.stop()));
-    for (const { plan, output } of members) writeFileSync(join(folder, `${plan.name}.log`), output);
+    for (const { plan, output } of members) writeFileSync(join(directory, `${plan.name}.log`), output);
   }
 
   private start(member: MemberProcess): Promise<void> {
@@ -187,7 +187,7 @@ export class CrashCluster {
   }
 
   /** Checks that all members have identical data, including every acknowledged write. No writes may be in flight. */
-  private async judge(): Promise<void> {
+  private async validate(): Promise<void> {
     const { members } = this.cluster;
     const clients = members.map(({ clientUrl }) => new Client(connect(clientUrl)));
     try {
@@ -207,7 +207,7 @@ export class CrashCluster {
           serializable: true,
         });
         const { leases } = await client.leaseLeases();
-        const wrong = this.ledger.judgePairs(kvs) || this.ledger.judgeLeases(leases.map(({ ID }) => ID));
+        const wrong = this.ledger.validatePairs(kvs) || this.ledger.validateLeases(leases.map(({ ID }) => ID));
         if (wrong !== "") throw new Error(`m${at + 1}: ${wrong}`);
       }
     } finally {

@@ -19,8 +19,8 @@ describe("the ledger", () => {
   ledger.lost("c", "4");
 
   it("accepts acknowledged writes, and either outcome of an unanswered write", () => {
-    expect(ledger.judgePairs([...both("a", "2", 7), ...both("c", "3", 9)])).toBe("");
-    expect(ledger.judgePairs([...both("a", "2", 7), ...both("c", "4", 12)])).toBe("");
+    expect(ledger.validatePairs([...both("a", "2", 7), ...both("c", "3", 9)])).toBe("");
+    expect(ledger.validatePairs([...both("a", "2", 7), ...both("c", "4", 12)])).toBe("");
   });
 
   it.each([
@@ -39,7 +39,7 @@ describe("the ledger", () => {
       "nobody wrote d",
     ],
   ])("finds %s", (_name, pairs, text) => {
-    expect(ledger.judgePairs(pairs)).toContain(text);
+    expect(ledger.validatePairs(pairs)).toContain(text);
   });
 
   it("tracks granted and revoked leases", () => {
@@ -48,8 +48,8 @@ describe("the ledger", () => {
     ledger.revoked(2n, true);
     ledger.granted(3n);
     ledger.revoked(3n, false);
-    expect(ledger.judgeLeases([1n])).toBe("");
-    expect(ledger.judgeLeases([1n, 3n])).toBe("");
-    expect(ledger.judgeLeases([2n])).toBe("lease 1 was granted and is not there; lease 2 was revoked and is there");
+    expect(ledger.validateLeases([1n])).toBe("");
+    expect(ledger.validateLeases([1n, 3n])).toBe("");
+    expect(ledger.validateLeases([2n])).toBe("lease 1 was granted and is not there; lease 2 was revoked and is there");
   });
 });

@@ -51,7 +51,7 @@ export class Ledger {
   }
 
   /** Describes what is wrong with the pairs that a member returns for the prefix; "" if they are correct. */
-  judgePairs(pairs: readonly KeyValue[]): string {
+  validatePairs(pairs: readonly KeyValue[]): string {
     const found = new Map(pairs.map((pair) => [pair.key.toString(), pair]));
     const wrong: string[] = [];
     for (const [key, account] of this.accounts) {
@@ -76,7 +76,7 @@ export class Ledger {
     return wrong.slice(0, 5).join("; ");
   }
 
-  judgeLeases(ids: readonly bigint[]): string {
+  validateLeases(ids: readonly bigint[]): string {
     const there = new Set(ids);
     const wrong = [...this.leases].filter(([id, granted]) => there.has(id) !== granted);
     return wrong

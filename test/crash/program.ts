@@ -30,7 +30,7 @@ const tool = async (name: string): Promise<unknown> => import(pathToFileURL(join
 const KEPT_MS = 24 * 3600 * 1000;
 
 export class CrashProgram {
-  private constructor(private readonly folder: string) {}
+  private constructor(private readonly directory: string) {}
 
   static async make(): Promise<CrashProgram> {
     const { bundleScript } = (await tool("bundle.mjs")) as Bundles;
@@ -38,7 +38,7 @@ export class CrashProgram {
     const { text: script } = await bundleScript("crash-etcd", { entryPoints: [join(here, "crash-etcd.ts")] });
     const parent = join(project, "node_modules", ".cache", "crash-etcd");
     const program = new CrashProgram(join(parent, createHash("sha256").update(script).digest("hex").slice(0, 16)));
-    if (existsSync(program.folder)) return program;
+    if (existsSync(program.directory)) return program;
     mkdirSync(parent, { recursive: true });
     // another run may still be using a bundle that was built from other sources
     for (const name of readdirSync(parent))
@@ -50,16 +50,16 @@ export class CrashProgram {
     const launcher = join(unfinished, "bin", "etcd");
     writeFileSync(launcher, launcherText("etcd", { keeps: true }));
     chmodSync(launcher, 0o755);
-    renameSync(unfinished, program.folder);
+    renameSync(unfinished, program.directory);
     return program;
   }
 
   get path(): string {
-    return join(this.folder, "bin", "etcd");
+    return join(this.directory, "bin", "etcd");
   }
 
   /** Saves the code cache of a serving member, so that later members start faster. */
   learnFrom(pid: number): void {
-    if (!existsSync(join(this.folder, "lib", "etcd.cache"))) process.kill(pid, "SIGUSR2");
+    if (!existsSync(join(this.directory, "lib", "etcd.cache"))) process.kill(pid, "SIGUSR2");
   }
 }

@@ -19,17 +19,17 @@ export interface Rounds {
   readonly rows: number;
 }
 
-/** @param tell called after each round */
+/** @param report called after each round */
 export async function runRounds(
   { from, count, rows }: Rounds,
-  tell: (line: string) => void = () => undefined,
+  report: (line: string) => void = () => undefined,
 ): Promise<Outcome> {
   const program = await CrashProgram.make();
   const outcome: Outcome = { failures: [], deaths: new Map(), acknowledged: 0 };
   const length = Math.ceil(count / rows);
   const starts = Array.from({ length: rows }, (_, row) => from + row * length);
   await Promise.all(
-    starts.map((start) => runRow(program, start, Math.min(start + length, from + count), outcome, tell)),
+    starts.map((start) => runRow(program, start, Math.min(start + length, from + count), outcome, report)),
   );
   return outcome;
 }
@@ -39,7 +39,7 @@ async function runRow(
   from: number,
   end: number,
   outcome: Outcome,
-  tell: (line: string) => void,
+  report: (line: string) => void,
 ): Promise<void> {
   let life: CrashCluster | undefined;
   let born = from;
@@ -59,16 +59,16 @@ async function runRow(
         const reached = await life.round(plan);
         const name = reached ? nameOf(plan) : "";
         outcome.deaths.set(name, (outcome.deaths.get(name) ?? 0) + 1);
-        tell(
+        report(
           `round ${seed}: ${describePlan(plan)}${reached ? "" : " (did not come to it: killed)"}; ${Date.now() - begun} ms`,
         );
       } catch (error) {
-        const folder = life?.cluster.folder;
+        const directory = life?.cluster.directory;
         await bury(true);
         const again = `npm run crash -- --from ${born} --rounds ${seed - born + 1}`;
-        const text = `FAIL round ${seed}: ${describePlan(plan)}: ${(error as Error).message}\n  again: ${again}${folder === undefined ? "" : `\n  files: ${folder}`}`;
+        const text = `FAIL round ${seed}: ${describePlan(plan)}: ${(error as Error).message}\n  again: ${again}${directory === undefined ? "" : `\n  files: ${directory}`}`;
         outcome.failures.push(text);
-        tell(text);
+        report(text);
       }
     }
   } finally {

@@ -22,7 +22,7 @@ describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { time
     });
 
   it("lists the valid drills of a directory, and names the invalid one", () => {
-    cpSync(join(library.folder, "first-key"), join(directory, "mine"), { recursive: true });
+    cpSync(join(library.directory, "first-key"), join(directory, "mine"), { recursive: true });
     for (const name of ["draft", ".git"]) mkdirSync(join(directory, name));
     const { stdout, stderr, status } = drill("list", "--drills", directory);
     expect(stdout).toMatch(/^mine +level 1 .*\n$/);

@@ -10,7 +10,7 @@ import { library, program } from "./verify-solution.ts";
 const exam = (...args: string[]): string => {
   const { stdout, stderr, status } = spawnSync(
     process.execPath,
-    [program, "exam", "--drills", library.folder, ...args],
+    [program, "exam", "--drills", library.directory, ...args],
     {
       encoding: "utf8",
       timeout: 150_000,
@@ -44,7 +44,7 @@ describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_
     );
     expect(exam("--code", "ABCDE-FGHJK")).toContain("ABCDE-FGHJK is not a valid exam code");
     expect(exam("--code", "ABCDE-FGHJK", "--seed", "1")).toContain("--seed cannot be combined with --code");
-    expect(exam("--solution", "reference", "--report", library.folder)).toMatch(/^cannot write the report to /);
+    expect(exam("--solution", "reference", "--report", library.directory)).toMatch(/^cannot write the report to /);
     expect(exam()).toMatch(/^an exam needs a terminal/);
   });
 });

@@ -24,7 +24,7 @@ function runDrill(
     "run",
     name,
     "--drills",
-    library.folder,
+    library.directory,
     "--seed",
     String(seed),
     "--solution",

@@ -114,7 +114,7 @@ async function wronglyAnswered(linesFor: (world: SmallWorld) => AsyncIterable<st
   const problems: string[] = [];
   try {
     for await (const line of linesFor(world)) {
-      const wrong = await typed(world, line).then((said) => findLeakedLine(said, world.folder), String);
+      const wrong = await typed(world, line).then((output) => findLeakedLine(output, world.directory), String);
       // ignore these words if the script itself contains them
       if (wrong !== undefined && !/undefined|NaN/.test(line)) problems.push(`${line}  =>  ${wrong}`);
     }

@@ -87,12 +87,12 @@ const base = mkdtempSync(join(tmpdir(), "quorum-edited-"));
 afterAll(() => rmSync(base, { recursive: true, force: true }));
 
 async function inLab(
-  folder: string,
+  directory: string,
   flavour: LabShape["flavour"],
   act: (lab: Lab) => Promise<string>,
 ): Promise<string> {
   const lab = await createLab({
-    folder,
+    directory,
     name: "lab",
     members: 1,
     otherBlocks: new Set(Array.from({ length: 50 }, (_, at) => at + 1)),
@@ -134,7 +134,7 @@ it.each(["systemd", "kubeadm"] as const)(
   "a %s host with editing mistakes in its files",
   { timeout: 60_000 + ROUNDS * 5000 },
   async (flavour) => {
-    const [whole, folder] = [join(base, flavour), join(base, "copy")];
+    const [whole, directory] = [join(base, flavour), join(base, "copy")];
     const rootOf = (lab: string): string => join(lab, "hosts", "m1");
     await inLab(whole, flavour, lookAround);
     for (const [path, text] of Object.entries(BY_HAND)) {
@@ -148,13 +148,13 @@ it.each(["systemd", "kubeadm"] as const)(
     const problems: string[] = [];
     for (let round = 0; round < ROUNDS; round++) {
       const random = seededRandom(SEED * 1_000_003 + round);
-      cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
+      cpSync(whole, directory, { recursive: true, verbatimSymlinks: true });
       const edits: string[] = [];
       // manifests offer the most room for mistakes, and a rejected one does not hide the others
       for (const path of files.filter((one) => random.below(one.includes("manifests") ? 1 : 8) === 0)) {
-        const before = readFileSync(join(rootOf(folder), path), "latin1");
+        const before = readFileSync(join(rootOf(directory), path), "latin1");
         const after = slipped(before, random);
-        writeFileSync(join(rootOf(folder), path), after, "latin1");
+        writeFileSync(join(rootOf(directory), path), after, "latin1");
         edits.push(
           `${path}: ${after
             .split("\n")
@@ -162,12 +162,12 @@ it.each(["systemd", "kubeadm"] as const)(
             ?.slice(0, 80)}`,
         );
       }
-      const wrong = await inLab(folder, flavour, lookAround).then(
-        (said) => findLeakedLine(said, base),
+      const wrong = await inLab(directory, flavour, lookAround).then(
+        (output) => findLeakedLine(output, base),
         (error: unknown) => (error as Error).stack,
       );
       if (wrong !== undefined) problems.push(`round ${round} of seed ${SEED}: ${wrong}\n${edits.join("\n")}`);
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
     expect(problems).toEqual([]);
   },

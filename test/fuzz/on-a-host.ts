@@ -7,9 +7,9 @@ import { vi } from "vitest";
 const OF_JAVASCRIPT =
   /Cannot (read|set) propert|Cannot (convert|mix|destructure|use 'in')|is not (a function|iterable|a constructor)|(?<!: )\bundefined\b|: undefined$|\bNaN\b|\[object |\[native code|Invalid (array|string|typed array|time value|count|code point|URL|regular expression: \/)|ERR_[A-Z]|\. Received |Maximum call stack|\bE(?!RROR)[A-Z]{4,}: \w+ \w|URI malformed|in JSON at|Unexpected (token '|end of JSON)|BigInt|(Type|Range|Syntax)Error/;
 
-/** @returns the first line that contains a JavaScript error, or the path `folder`, which must be invisible on a host */
-export function findLeakedLine(said: string, folder: string): string | undefined {
-  return said.split("\n").find((line) => OF_JAVASCRIPT.test(line) || line.includes(folder));
+/** @returns the first line that contains a JavaScript error, or the path `directory`, which must be invisible on a host */
+export function findLeakedLine(output: string, directory: string): string | undefined {
+  return output.split("\n").find((line) => OF_JAVASCRIPT.test(line) || line.includes(directory));
 }
 
 const refusal = (code: string, syscall: string): Error =>

@@ -137,7 +137,7 @@ const lies: fc.Arbitrary<readonly Lie[]> = fc.array(
   { minLength: 1, maxLength: 3 },
 );
 
-function tell(backend: Backend, lie: Lie): void {
+function report(backend: Backend, lie: Lie): void {
   const there = [...backend.entries(lie.bucket)][lie.at];
   const key = Buffer.from(there?.key ?? lie.key);
   const value = Buffer.from(there?.value ?? b("value"));
@@ -169,8 +169,8 @@ function mustBeOurs(error: unknown): void {
 }
 
 describe("a snapshot with invalid records", () => {
-  const folder = mkdtempSync(join(tmpdir(), "fuzz-snapshot-"));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const directory = mkdtempSync(join(tmpdir(), "fuzz-snapshot-"));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
   let sound: DiskImage;
   beforeAll(async () => {
     const disk = new SimulatedDisk(seededRandom(1));
@@ -184,7 +184,7 @@ describe("a snapshot with invalid records", () => {
     const disk = new SimulatedDisk(seededRandom(2));
     disk.become(sound);
     const backend = await openBackend(disk, nodeClock, "/db");
-    for (const lie of what) tell(backend, lie);
+    for (const lie of what) report(backend, lie);
     await backend.commit();
     return { disk, backend };
   }
@@ -237,9 +237,9 @@ describe("a snapshot with invalid records", () => {
         const size = backend.size();
         await backend.close();
         const database = disk.contentOf("/db").subarray(0, size);
-        const path = join(folder, "snapshot.db");
+        const path = join(directory, "snapshot.db");
         writeFileSync(path, Buffer.concat([database, createHash("sha256").update(database).digest()]));
-        const dataDir = join(folder, `restored-${count++}`);
+        const dataDir = join(directory, `restored-${count++}`);
         for (const argv of [
           ["snapshot", "status", path],
           [

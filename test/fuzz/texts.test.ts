@@ -15,8 +15,8 @@ import { parseCompare } from "../../core/programs/etcdctl/commands/txn.ts";
 import { commandsOf, readSource } from "../../core/userland/shell/syntax.ts";
 import { CASES, fuzz, FUZZ_TIMEOUT_MS } from "./mutate.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "fuzz-texts-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const directory = mkdtempSync(join(tmpdir(), "fuzz-texts-"));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 /** False for JavaScript's built-in errors, which indicate an unhandled case. */
 const isOurs = (error: unknown): boolean =>
@@ -32,7 +32,7 @@ describe("etcd's configuration", () => {
     fuzz(
       files,
       async (input) => {
-        const path = join(folder, "etcd.yml");
+        const path = join(directory, "etcd.yml");
         writeFileSync(path, input);
         const { values } = await readConfigFile(path);
         settingsOf(new FlagValues(values));

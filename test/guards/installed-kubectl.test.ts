@@ -43,7 +43,7 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
     let url: string;
 
     const direct = async (program: string, ...args: string[]): Promise<string> =>
-      (await promisify(execFile)(program, args, { env: { HOME: world.folder } })).stdout;
+      (await promisify(execFile)(program, args, { env: { HOME: world.directory } })).stdout;
     const typed = async (line: string): Promise<string> => {
       const { out, err } = await runLines(world, "export KUBECONFIG=/config", line);
       return out + err;
@@ -62,13 +62,13 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
       await once(server.listen(0, "127.0.0.1"), "listening");
       url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
       world = smallWorld({ kubectl: withInstalledPrograms({ env, platform: "linux" })["kubectl"]! });
-      trace = join(world.folder, "trace");
+      trace = join(world.directory, "trace");
       // Not in TMPDIR, which may be /dev/shm: the lab passes no path under /dev at all.
       outside = mkdtempSync("/tmp/quorum-lab-outside-");
       const map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}";
       writeFileSync(join(outside, "map.yaml"), map);
       writeFileSync(join(outside, "kustomization.yaml"), "resources: [map.yaml]");
-      env["QUORUM_LAB_KUBECTL"] = join(world.folder, "traced");
+      env["QUORUM_LAB_KUBECTL"] = join(world.directory, "traced");
       writeFileSync(
         env["QUORUM_LAB_KUBECTL"],
         `#!/bin/sh\nexec '${strace}' -f --seccomp-bpf -qq -e signal=none -A -o '${trace}' -e trace=%file,connect,bind '${kubectl}' "$@"\n`,
@@ -123,9 +123,9 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
     it.each(["file://OUTSIDE", "OUTSIDE", "../../../../../../../..OUTSIDE", "link"])(
       "does not follow a kustomization to %s",
       async (resource) => {
-        const said = await typed(`mkdir -p /k; cd /k; ln -sfn ${outside} link
+        const output = await typed(`mkdir -p /k; cd /k; ln -sfn ${outside} link
         echo 'resources: ["${resource.replace("OUTSIDE", outside)}"]' > kustomization.yaml; kubectl kustomize`);
-        expect(said).toMatch(/^error: .* \/k\/kustomization.yaml: resources names /);
+        expect(output).toMatch(/^error: .* \/k\/kustomization.yaml: resources names /);
         expect(escapes()).toEqual([]);
       },
     );
@@ -133,7 +133,7 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
     it("builds a kustomization that names files in its fields", async () => {
       const patch = (key: string): string =>
         `{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {${key}: x}}`;
-      const said = await typed(`mkdir -p /over/part; cd /over
+      const output = await typed(`mkdir -p /over/part; cd /over
       echo '{kind: Component, apiVersion: kustomize.config.k8s.io/v1alpha1, namespace: shop}' > part/kustomization.yaml
       echo '${patch("patched")}' > p:1.yaml; echo '${patch("merged")}' > merge.yaml; echo A=b > env; echo text > file
       echo '{resources: [../base], components: [part], patches: [{path: "p:1.yaml"}],
@@ -141,7 +141,7 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
         configMapGenerator: [{name: b, envs: [env], files: [file, key=file]}]}' > kustomization.yaml
       kubectl kustomize`);
       for (const line of ["namespace: shop", "patched: x", "merged: x", "inline: x", "A: b", "file: |", "key: |"])
-        expect(said).toContain(`  ${line}\n`);
+        expect(output).toContain(`  ${line}\n`);
       expect(escapes()).toEqual([]);
     });
   },

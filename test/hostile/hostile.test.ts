@@ -31,7 +31,7 @@ const SCALE = Number(process.env.HOSTILE_SCALE ?? 1);
 /** More than these tests should ever need, and less than one unbounded queue would use. */
 const MEMORY_MIB_MAX = 500 * SCALE ** 0.5;
 
-const folder = mkdtempSync(join(tmpdir(), "hostile-"));
+const directory = mkdtempSync(join(tmpdir(), "hostile-"));
 let member: MemberProcess;
 let metricsPort = 0;
 const random = seededRandom(7);
@@ -40,7 +40,7 @@ const open: Socket[] = [];
 beforeAll(async () => {
   const [clientPort, peerPort, metrics] = (await freePorts(3)) as [number, number, number];
   metricsPort = metrics;
-  member = new MemberProcess({ name: "m1", folder, clientPort, peerPort });
+  member = new MemberProcess({ name: "m1", directory, clientPort, peerPort });
   await member.start(`m1=${member.peerUrl}`, "new", [
     `--listen-metrics-urls=http://127.0.0.1:${metrics}`,
     "--log-level=error",
@@ -64,7 +64,7 @@ afterEach(async () => {
 });
 afterAll(async () => {
   await member.stop();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 const settings = http2Frame(4, 0, 0);

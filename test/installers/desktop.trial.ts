@@ -45,7 +45,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   let app: ElectronApplication | undefined;
 
   beforeAll(() => {
-    for (const folder of ["programs", "path", "copy"]) mkdirSync(own(folder));
+    for (const directory of ["programs", "path", "copy"]) mkdirSync(own(directory));
     if (process.platform === "linux")
       for (const name of readdirSync("/usr/bin"))
         if (!name.startsWith("node")) symlinkSync(`/usr/bin/${name}`, own(`path/${name}`));
@@ -150,7 +150,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     const recording = await start(own("lab.qrec"));
     await recording.getByTestId("node-m3").waitFor();
     // the test cannot click native dialogs: decline the first one and accept the rest
-    const told = await app!.evaluateHandle(({ dialog }) => {
+    const reported = await app!.evaluateHandle(({ dialog }) => {
       const messages: string[] = [];
       Object.assign(dialog, {
         showMessageBox: async ({ message }: { message: string }) => ({
@@ -164,7 +164,9 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     await snapshot.getByTestId("backup-verdict").waitFor();
 
     await doubleClick("practice.quorum-lab.tar.gz");
-    await expect.poll(() => told.jsonValue()).toEqual(["Add practice.quorum-lab.tar.gz to your labs and start it?"]);
+    await expect
+      .poll(() => reported.jsonValue())
+      .toEqual(["Add practice.quorum-lab.tar.gz to your labs and start it?"]);
     await typed(installed.command, "lab", "create", "gift", "--members", "1");
     await typed(installed.command, "lab", "save", "gift", "gift.qlab");
     const gift = await windowOf("gift.qlab");
@@ -182,7 +184,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
 
     writeFileSync(own("notes.qrec"), "no recording");
     await doubleClick("notes.qrec");
-    await expect.poll(() => told.jsonValue()).toContain("notes.qrec could not be opened");
+    await expect.poll(() => reported.jsonValue()).toContain("notes.qrec could not be opened");
 
     // the way macOS passes a file to an app
     const [again] = await Promise.all([
@@ -207,6 +209,6 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     installed.remove();
     removed = true;
     await expect.poll(() => files.filter((path) => existsSync(path))).toEqual([]);
-    expect(labs.map(({ folder }) => existsSync(join(folder, "lab.json")))).toEqual([true, true]);
+    expect(labs.map(({ folder: directory }) => existsSync(join(directory, "lab.json")))).toEqual([true, true]);
   });
 });

@@ -22,11 +22,11 @@ function copied(directory: string, into: string, binary: string): string {
   cpSync(directory, join(into, basename(directory)), { recursive: true, verbatimSymlinks: true });
   return join(into, basename(directory), binary);
 }
-const onLinux = (folder: string) => ({
-  app: join(folder, "quorum-lab-app"),
-  command: join(folder, "quorum-lab"),
-  commands: join(folder, "resources/commands"),
-  copy: (into: string) => copied(folder, into, "quorum-lab-app"),
+const onLinux = (directory: string) => ({
+  app: join(directory, "quorum-lab-app"),
+  command: join(directory, "quorum-lab"),
+  commands: join(directory, "resources/commands"),
+  copy: (into: string) => copied(directory, into, "quorum-lab-app"),
 });
 
 /** By file extension. `into` is an empty directory, used by formats that let the user choose a location. */
@@ -41,9 +41,9 @@ export const installers: Readonly<Record<string, (file: string, into: string) =>
   },
   ".tar.gz": (file, into) => {
     run("tar", "-xzf", file, "-C", into);
-    const folder = join(into, "quorum-lab");
-    const installed = onLinux(folder);
-    return { ...installed, app: installed.command, remove: () => rmSync(folder, { recursive: true }) };
+    const directory = join(into, "quorum-lab");
+    const installed = onLinux(directory);
+    return { ...installed, app: installed.command, remove: () => rmSync(directory, { recursive: true }) };
   },
   ".AppImage": (file, into) => {
     const app = join(into, "quorum-lab");
@@ -70,14 +70,14 @@ export const installers: Readonly<Record<string, (file: string, into: string) =>
   },
   ".exe": (file) => {
     run(file, "/S");
-    const folder = join(process.env["LOCALAPPDATA"]!, "Programs/quorum-lab");
-    const commands = join(folder, "resources/commands");
+    const directory = join(process.env["LOCALAPPDATA"]!, "Programs/quorum-lab");
+    const commands = join(directory, "resources/commands");
     return {
-      app: join(folder, "Quorum Lab.exe"),
+      app: join(directory, "Quorum Lab.exe"),
       command: join(commands, "quorum-lab"),
       commands,
-      copy: (target) => copied(folder, target, "Quorum Lab.exe"),
-      remove: () => run(join(folder, "Uninstall Quorum Lab.exe"), "/S"),
+      copy: (target) => copied(directory, target, "Quorum Lab.exe"),
+      remove: () => run(join(directory, "Uninstall Quorum Lab.exe"), "/S"),
     };
   },
 };

@@ -18,16 +18,16 @@ describe.skipIf(process.platform === "win32")("the npm package (needs an npm tha
   const url = `git+${pathToFileURL(project).href}`;
   afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-  const npm = (folder: string, ...args: string[]): string =>
-    run("npm", [...args, "--prefer-offline", "--no-audit"], folder, {}, BUILD_MS);
+  const npm = (directory: string, ...args: string[]): string =>
+    run("npm", [...args, "--prefer-offline", "--no-audit"], directory, {}, BUILD_MS);
 
   function installAndAsk(name: string, source: string): string {
-    const folder = join(home, name);
-    mkdirSync(folder);
-    writeFileSync(join(folder, "package.json"), "{}");
-    npm(folder, "install", "--allow-git=root", source);
-    expect(readdirSync(join(folder, "node_modules")).filter((one) => !one.startsWith("."))).toEqual(["quorum-lab"]);
-    return run("npx", ["--offline", "quorum-lab", ...LINE], folder);
+    const directory = join(home, name);
+    mkdirSync(directory);
+    writeFileSync(join(directory, "package.json"), "{}");
+    npm(directory, "install", "--allow-git=root", source);
+    expect(readdirSync(join(directory, "node_modules")).filter((one) => !one.startsWith("."))).toEqual(["quorum-lab"]);
+    return run("npx", ["--offline", "quorum-lab", ...LINE], directory);
   }
 
   it("runs a command after `npm pack` in a fresh clone", () => {

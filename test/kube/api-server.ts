@@ -20,7 +20,7 @@ export interface KubectlResult {
 
 export class ApiServer {
   private readonly servers = new Servers();
-  readonly folder = this.servers.folder;
+  readonly directory = this.servers.directory;
   private etcdPort = 0;
 
   /** @param kubectl if absent, only `own` can be used */
@@ -36,14 +36,14 @@ export class ApiServer {
   async serve(...flags: string[]): Promise<void> {
     const [etcd, peer, api] = (await freePorts(3)) as [number, number, number];
     this.etcdPort = etcd;
-    const { folder, servers } = this;
+    const { directory, servers } = this;
     const data = (text: string): string => Buffer.from(text).toString("base64");
     const user = (name: string, group: string): object => {
       const { cert, key } = servers.issue(name, [group], [], "client");
       return { name, user: { "client-certificate-data": data(cert), "client-key-data": data(key) } };
     };
     writeFileSync(
-      join(folder, "config"),
+      join(directory, "config"),
       JSON.stringify({
         apiVersion: "v1",
         kind: "Config",
@@ -101,8 +101,8 @@ export class ApiServer {
     const { stdout } = await run(this.kubectl.program, args, {
       env: {
         ...process.env,
-        KUBECONFIG: join(this.folder, "config"),
-        HOME: this.folder,
+        KUBECONFIG: join(this.directory, "config"),
+        HOME: this.directory,
         KUBE_EDITOR: "sed -i s/blue/green/",
       },
     });
@@ -119,7 +119,7 @@ export class ApiServer {
   /** Runs a command that does not exit by itself. @returns a function that returns the output so far */
   readonly follow = (...args: string[]): (() => string) => {
     const child = spawn(this.kubectl.program, args, {
-      env: { ...process.env, KUBECONFIG: join(this.folder, "config"), HOME: this.folder },
+      env: { ...process.env, KUBECONFIG: join(this.directory, "config"), HOME: this.directory },
       stdio: ["ignore", "pipe", "inherit"],
     });
     this.servers.keep(child);
@@ -133,10 +133,10 @@ export class ApiServer {
 
   /** The real kubectl's output, whether it succeeds or fails. */
   readonly real = async (argv: readonly string[]): Promise<KubectlResult> => {
-    const { folder } = this;
+    const { directory } = this;
     const ended = await outcomeOf(this.kubectl.program, argv, {
-      cwd: folder,
-      env: { ...process.env, KUBECONFIG: join(folder, "config"), HOME: folder },
+      cwd: directory,
+      env: { ...process.env, KUBECONFIG: join(directory, "config"), HOME: directory },
     });
     // some kubectl builds run behind a dispatcher, which parses the command line first and words two errors differently
     const stderr = ended.stderr
@@ -147,29 +147,29 @@ export class ApiServer {
 
   /** @param until interrupts the command once its output matches */
   readonly own = async (argv: readonly string[], until?: RegExp): Promise<KubectlResult> => {
-    const { folder } = this;
+    const { directory } = this;
     const interrupt = new AbortController();
-    const said = { stdout: "", stderr: "" };
+    const output = { stdout: "", stderr: "" };
     const into = (name: "stdout" | "stderr"): ProgramOutput => ({
       isTerminal: false,
       write: (data) => {
-        said[name] += data.toString();
-        if (until?.test(said.stdout) === true) interrupt.abort();
+        output[name] += data.toString();
+        if (until?.test(output.stdout) === true) interrupt.abort();
       },
     });
     const code = await ownKubectl({
       argv,
-      env: { KUBECONFIG: join(folder, "config"), HOME: folder },
-      cwd: folder,
+      env: { KUBECONFIG: join(directory, "config"), HOME: directory },
+      cwd: directory,
       stdin: Readable.from([]),
       stdinIsTerminal: false,
       stdout: into("stdout"),
       stderr: into("stderr"),
-      path: (name) => resolve(folder, name),
+      path: (name) => resolve(directory, name),
       addressBook: plainAddressBook,
       signal: interrupt.signal,
     });
-    return { ...said, code };
+    return { ...output, code };
   };
 
   /** The output of the real kubectl and of ours, without ages and other volatile values. */

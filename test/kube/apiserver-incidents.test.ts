@@ -42,7 +42,7 @@ for (const [title, program, isOurs] of [
     let log = "";
 
     function start(file: string, args: readonly string[]): ChildProcess {
-      const child = spawn(file, args, { cwd: servers.folder, stdio: ["ignore", "ignore", "pipe"] });
+      const child = spawn(file, args, { cwd: servers.directory, stdio: ["ignore", "ignore", "pipe"] });
       child.stderr.setEncoding("utf8").on("data", (part: string) => (log += part));
       servers.keep(child);
       return child;
@@ -137,7 +137,7 @@ for (const [title, program, isOurs] of [
         "admin.key": pair.key,
         config: JSON.stringify(kubeconfig),
       };
-      for (const [name, content] of Object.entries(files)) writeFileSync(join(servers.folder, name), content);
+      for (const [name, content] of Object.entries(files)) writeFileSync(join(servers.directory, name), content);
       startMember("data");
       channel = connectWaitForReady([`http://127.0.0.1:${client}`], {
         addressBook: plainAddressBook,
@@ -267,7 +267,7 @@ for (const [title, program, isOurs] of [
       // these have not been listed or watched yet
       const path = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies";
       const tool = (name: string, ...args: string[]): Promise<unknown> =>
-        run(ownProgram(name), args, { cwd: servers.folder });
+        run(ownProgram(name), args, { cwd: servers.directory });
       await tool("etcdctl", `--endpoints=127.0.0.1:${ports.client}`, "snapshot", "save", "backup.db");
       await Promise.all(Array.from({ length: 1000 }, () => put("/filler", "x")));
       await create(path, "ghost");

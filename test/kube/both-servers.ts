@@ -54,7 +54,7 @@ export class BothApiServers {
       ca: servers.ca,
       ...servers.issue("kubernetes-admin", ["system:masters"], [], "client"),
     });
-    writeFileSync(join(servers.folder, "sa.key"), newPrivateKey().pem);
+    writeFileSync(join(servers.directory, "sa.key"), newPrivateKey().pem);
     const url = servers.member(etcd, peer);
     this.aside = servers.member(otherEtcd, otherPeer);
     const flags = (name: string, port: number): string[] => [

@@ -67,15 +67,15 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
   });
 
   it("stores a cfssl key in a Secret unchanged, with a PEM label that OpenSSL does not know", async () => {
-    const said = await typed(`
+    const output = await typed(`
       echo '{"CN": "edwards", "key": {"algo": "ed25519"}}' | cfssl gencert -ca ca.crt -ca-key ca.key - 2> /dev/null | cfssljson -bare edwards
       kubectl create secret tls edwards --cert edwards.pem --key edwards-key.pem 2>&1
       kubectl get secret edwards -o json | jq -r '.data["tls.key"]' | base64 -d | cmp - edwards-key.pem`);
-    expect(said).toBe("secret/edwards created\n");
+    expect(output).toBe("secret/edwards created\n");
   });
 
   it("etcd rejects a client whose certificate cfssl has revoked", async () => {
-    const said = await typed(`
+    const output = await typed(`
       for name in server ann bob; do echo "{\\"CN\\": \\"$name\\"}" | cfssl gencert -ca ca.crt -ca-key ca.key -hostname 127.0.0.1 - | cfssljson -bare $name; done
       cfssl certinfo -cert bob.pem | jq -r .serial_number | cfssl gencrl - ca.crt ca.key | base64 -d > revoked.crl
       etcd --data-dir strict --listen-peer-urls http://127.0.0.1:12380 --{listen,advertise}-client-urls=https://127.0.0.1:12379 \\
@@ -84,7 +84,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
       until as ann put a 1; do sleep 0.2; done
       as bob put a 2 --command-timeout 1s || grep -o -m1 'transport: certificate serial [0-9a-f]* revoked' strict.log
       kill %1; wait`);
-    expect(said).toMatch(/^OK\ntransport: certificate serial \w+ revoked\n$/);
+    expect(output).toMatch(/^OK\ntransport: certificate serial \w+ revoked\n$/);
   });
 
   it("lets the UI stop and start its member through the unit, and finds its log and data", async () => {

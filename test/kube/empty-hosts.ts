@@ -13,10 +13,10 @@ export const isBuilt = existsSync(etcdProgram);
 
 export class EmptyHosts {
   lab!: Lab;
-  folder = "";
+  directory = "";
 
   async start(spare: number): Promise<void> {
-    this.folder = mkdtempSync(join(tmpdir(), "quorum-lab-empty-"));
+    this.directory = mkdtempSync(join(tmpdir(), "quorum-lab-empty-"));
     await this.open(spare, 0);
     this.lab.start();
   }
@@ -31,7 +31,7 @@ export class EmptyHosts {
 
   private async open(spare: number, laterMs: number): Promise<void> {
     this.lab = await createLab({
-      folder: join(this.folder, "lab"),
+      directory: join(this.directory, "lab"),
       name: "empty",
       members: spare,
       shape: {
@@ -56,7 +56,7 @@ export class EmptyHosts {
 
   async close(): Promise<void> {
     await this.lab.close("discard");
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 
   /** @returns the output, plus the error output and exit status on failure */

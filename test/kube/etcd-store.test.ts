@@ -13,11 +13,11 @@ it("a watch reports progress while another waits for a future revision", async (
   try {
     const store = new EtcdStore(client, watches, {} as EventLeases);
     const { revision } = (await client.put({ key: Buffer.from("/registry/secrets/a") })).header!;
-    let told = 0;
+    let reported = 0;
     const deaf = { events: () => undefined, progress: () => undefined, failed: () => undefined };
     store.watch("/registry/jobs/", revision + 1, deaf);
-    store.watch("/registry/pods/", revision, { ...deaf, progress: (at) => (told = at) });
-    await expect.poll(() => (store.askProgress("/registry/pods/"), told), { timeout: 10_000 }).toBe(revision);
+    store.watch("/registry/pods/", revision, { ...deaf, progress: (at) => (reported = at) });
+    await expect.poll(() => (store.askProgress("/registry/pods/"), reported), { timeout: 10_000 }).toBe(revision);
   } finally {
     watches.close();
     client.close();

@@ -14,7 +14,7 @@ const BIG = "9007199254740993";
 const server = new ApiServer();
 
 async function kubectl(line: string, file?: string): Promise<string> {
-  if (file !== undefined) writeFileSync(join(server.folder, "file"), file);
+  if (file !== undefined) writeFileSync(join(server.directory, "file"), file);
   const { stdout, stderr, code } = await server.own(line.split(" "));
   if (code !== 0) throw new Error(stderr);
   return stdout;
@@ -163,9 +163,9 @@ it("printed YAML is read back as the same object", () => {
 it.skipIf(realKubectls.length === 0)(
   "a real kubectl reads printed YAML back as the same object",
   async () => {
-    const file = join(server.folder, "tricky.yaml");
+    const file = join(server.directory, "tricky.yaml");
     writeFileSync(file, yamlText(tricky));
-    const env = { ...process.env, KUBECONFIG: join(server.folder, "config"), HOME: server.folder };
+    const env = { ...process.env, KUBECONFIG: join(server.directory, "config"), HOME: server.directory };
     const { stdout } = await run(realKubectls[0]!.program, ["label", "--local", "-f", file, "a=b", "-o", "json"], {
       env,
     });

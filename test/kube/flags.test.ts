@@ -9,13 +9,13 @@ import { expect, it } from "vitest";
 import { componentFlags } from "../../core/hosts/control-plane/flags.ts";
 import { parseFlags } from "../../core/programs/kube-apiserver/flags.ts";
 
-const folder = dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none");
+const directory = dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none");
 
 for (const name of ["kube-apiserver", "kube-scheduler", "kube-controller-manager", "kubelet"] as const) {
-  it.skipIf(!existsSync(join(folder, name)))(
+  it.skipIf(!existsSync(join(directory, name)))(
     `${name} accepts the flags of the upstream program (needs it beside PEER_KUBE_APISERVER)`,
     () => {
-      const { stdout } = spawnSync(join(folder, name), ["--help"], { encoding: "utf8" });
+      const { stdout } = spawnSync(join(directory, name), ["--help"], { encoding: "utf8" });
       const flags = [...stdout.matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)/gm)]
         .map((found) => found[1]!)
         .filter((flag) => flag !== "--help" && flag !== "--version");

@@ -147,7 +147,7 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
       // its phases refuse a loopback address, so only its help is read here; kubeadm-same.test.ts compares what the
       // phases of init write
       const real = (...args: string[]): string =>
-        spawnSync(program, args, { env: { HOME: hosts.folder }, encoding: "utf8" }).stdout;
+        spawnSync(program, args, { env: { HOME: hosts.directory }, encoding: "utf8" }).stdout;
 
       it("every command and flag in its help is supported or rejected by name, and every example is one of the steps", async () => {
         const problems: string[] = [];
@@ -166,8 +166,9 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
           if (!ours.includes(`Usage:\n  ${line} `)) problems.push(`${line}: ${ours}`);
           for (const [, name = "", type = ""] of section("Flags").matchAll(/^ +(?:-\w, )?--([\w-]+)(?: (\w+))?/gm)) {
             if (ours.includes(`--${name} `)) continue;
-            const said = await typed(`${line} --${name}=${values[type] ?? "1"} --help`);
-            if (REFUSED.exec(said)?.[1] !== `--${name}`) problems.push(`${line} --${name}: ${said.split("\n")[0]!}`);
+            const output = await typed(`${line} --${name}=${values[type] ?? "1"} --help`);
+            if (REFUSED.exec(output)?.[1] !== `--${name}`)
+              problems.push(`${line} --${name}: ${output.split("\n")[0]!}`);
           }
           for (const [, name = ""] of section("Available Commands").matchAll(/^ {2}(\S+)/gm))
             if (name !== "help") await visit([...path, name]);

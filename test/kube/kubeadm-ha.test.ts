@@ -26,19 +26,19 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
   afterAll(() => hosts.close(), 60_000);
 
   it("fails without a running container runtime", async () => {
-    const said = await typed(
+    const output = await typed(
       "systemctl stop containerd; kubeadm init; code=$?; systemctl start containerd; exit $code",
     );
-    expect(said).toMatch(/container runtime[^]*\(status 1\)$/);
+    expect(output).toMatch(/container runtime[^]*\(status 1\)$/);
     expect(await typed("ls -A /etc/kubernetes/manifests")).toBe("");
   });
 
   it("warns while swap is enabled", async () => {
-    const said = await typed(
+    const output = await typed(
       "swapon /swap.img; kubeadm init phase preflight 2>&1; swapoff -a; kubeadm init phase preflight 2>&1 | grep -c Swap",
       "m4",
     );
-    expect(said).toMatch(/\[WARNING Swap\]: swap is supported for cgroup v2 only[^]*\n0\n/);
+    expect(output).toMatch(/\[WARNING Swap\]: swap is supported for cgroup v2 only[^]*\n0\n/);
   });
 
   it("has three control planes and a worker behind a load balancer", async () => {
@@ -99,18 +99,18 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
   });
 
   it("traces a request: the user, the rule that allowed it, and the admission changes", async () => {
-    const said = await typed(`
+    const output = await typed(`
       set -e; cp ~/.kube/config robot.conf; k() { kubectl --kubeconfig robot.conf "$@"; }
       kubectl create serviceaccount robot; kubectl create rolebinding robot --clusterrole edit --serviceaccount default:robot
       k config set-credentials robot --token $(kubectl create token robot); k config set-context --current --user robot
       until k run told --image nginx; do sleep 0.2; done`);
-    expect(said).toMatch(/pod\/told created\n$/);
-    const told = async (): Promise<unknown> =>
+    expect(output).toMatch(/pod\/told created\n$/);
+    const reported = async (): Promise<unknown> =>
       ((await hosts.lab.execute("kubernetes.trace", {})) as Commands["kubernetes.trace"]["reply"]).requests.find(
         ({ name, subresource, verb, code }) =>
           name === "told" && subresource === "" && verb === "create" && code === 201,
       );
-    await expect.poll(told, WAIT).toMatchObject({
+    await expect.poll(reported, WAIT).toMatchObject({
       user: "system:serviceaccount:default:robot",
       knownBy: expect.stringContaining("token") as string,
       allowedBy: expect.stringMatching(/robot.*edit/) as string,
@@ -154,7 +154,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
   });
 
   it("authenticates a user by a signed CSR, and a service account by a Secret's token", async () => {
-    const said = await typed(`
+    const output = await typed(`
       set -e
       openssl genrsa -out jane.key 2048 && openssl req -new -key jane.key -subj /CN=jane -out jane.csr
       kubectl apply -f - > /dev/null <<END
@@ -172,7 +172,7 @@ END
       asked -H "Authorization: Bearer $token"
       kubectl delete secret lasting
       until [ "$(asked -H "Authorization: Bearer $token")" = Unauthorized ]; do sleep 0.2; done`);
-    expect(said).toBe(
+    expect(output).toBe(
       `certificatesigningrequest.certificates.k8s.io/jane approved\njane\nsystem:serviceaccount:default:default\nsecret "lasting" deleted\n`,
     );
   });
@@ -253,16 +253,16 @@ END
   });
 
   it("does not count an API server that runs without reaching etcd", async () => {
-    const standing = (): string | undefined =>
+    const status = (): string | undefined =>
       state().services.find(({ host, name }) => host === "m2" && name === "kube-apiserver")?.active;
     const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
     await typed(`cp ${manifest} /root/good.yaml; sed -i '/etcd-servers/s/2379/2399/g' ${manifest}`, "m2");
     await expect
       .poll(() => typed("crictl logs $(crictl ps -aq --name kube-apiserver | head -1) 2>&1", "m2"), WAIT)
       .toMatch(/failed to connect to .*:2399/);
-    expect(standing()).not.toBe("active");
+    expect(status()).not.toBe("active");
     await typed(`cp /root/good.yaml ${manifest}`, "m2");
-    await expect.poll(standing, WAIT).toBe("active");
+    await expect.poll(status, WAIT).toBe("active");
   });
 
   it("is unreachable while the load balancer is misconfigured", async () => {

@@ -34,11 +34,11 @@ it.skipIf(!isBuilt)(
     const { typed } = hosts;
     const peer = `https://${hosts.lab.machine("m2").address}:2380`;
     expect(await typed(CREDENTIALS + RESTORED)).toBe("");
-    const said = await typed("kubeadm join --config join.yaml", "m2");
-    expect(said).toMatch(
+    const output = await typed("kubeadm join --config join.yaml", "m2");
+    expect(output).toMatch(
       /error execution phase control-plane-join\/etcd: .*can only promote a learner member which is in sync with leader[^]*\(status 1\)$/,
     );
-    expect(said).not.toContain("A new etcd member was added");
+    expect(output).not.toContain("A new etcd member was added");
     const initial = await typed("sed -n 's/.*--initial-cluster=//p' /etc/kubernetes/manifests/etcd.yaml", "m2");
     expect(initial.trim().split(",").sort()).toEqual(["m1=http://localhost:2380", `m2=${peer}`]);
     expect(await typed(`${CREDENTIALS}etcdctl member list | cut -d, -f2,4,6 | sort`)).toBe(

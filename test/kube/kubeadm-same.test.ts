@@ -23,7 +23,7 @@ const PATCHES = {
 
 interface Run {
   readonly said: string;
-  readonly folder: string;
+  readonly directory: string;
 }
 
 describe.skipIf(!existsSync(program) || !isBuilt)(
@@ -33,20 +33,20 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
     let runs: readonly [own: Run, ours: Run];
 
     const real = (...args: string[]): string => {
-      const env = { HOME: hosts.folder, KUBEADM_INIT_DRYRUN_DIR: join(hosts.folder, "dry") };
-      const { stdout, stderr, status } = spawnSync(program, args, { env, cwd: hosts.folder, encoding: "utf8" });
+      const env = { HOME: hosts.directory, KUBEADM_INIT_DRYRUN_DIR: join(hosts.directory, "dry") };
+      const { stdout, stderr, status } = spawnSync(program, args, { env, cwd: hosts.directory, encoding: "utf8" });
       return status === 0 ? stdout : `${stdout}${stderr}(status ${status})`;
     };
     /** Expects the same result from both runs. */
     const alike = (take: (run: Run) => unknown): void => expect(take(runs[1])).toEqual(take(runs[0]));
-    const file = ({ folder }: Run, name: string): string => readFileSync(join(folder, name), "utf8");
+    const file = ({ directory }: Run, name: string): string => readFileSync(join(directory, name), "utf8");
     /**
      * Normalizes the expected differences: a dry run's directory has a random name, two flags have other names in the
      * lab's etcd version, and the local computer is not called m1.
      */
     const plain = (text: string): string =>
       text
-        .replaceAll(runs[0].folder, "FOLDER")
+        .replaceAll(runs[0].directory, "FOLDER")
         .replace(/\/etc\/kubernetes\/tmp\/kubeadm-init-dryrun\d+/g, "FOLDER")
         .replace(/sha256:[0-9a-f]{64}/g, "HASH")
         .replace(/etcd:3\.\d+\.\d+-0/, "etcd:VERSION")
@@ -59,33 +59,33 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
     beforeAll(async () => {
       await hosts.start(1);
       const { files } = hosts.lab.machine("m1");
-      mkdirSync(join(hosts.folder, "dry"));
+      mkdirSync(join(hosts.directory, "dry"));
       writeFileSync(files.real("/root/config.yaml"), readFileSync(CONFIG));
-      for (const folder of [hosts.folder, files.real("/root")]) {
-        mkdirSync(join(folder, "patches"));
-        for (const [name, text] of Object.entries(PATCHES)) writeFileSync(join(folder, "patches", name), text);
+      for (const directory of [hosts.directory, files.real("/root")]) {
+        mkdirSync(join(directory, "patches"));
+        for (const [name, text] of Object.entries(PATCHES)) writeFileSync(join(directory, "patches", name), text);
       }
-      const said = await hosts.typed(`kubeadm ${INIT.join(" ")} config.yaml`);
-      const folder = files.real(/"(\/etc\/kubernetes\/tmp\/[^"/]+)"/.exec(said)?.[1] ?? said);
+      const output = await hosts.typed(`kubeadm ${INIT.join(" ")} config.yaml`);
+      const directory = files.real(/"(\/etc\/kubernetes\/tmp\/[^"/]+)"/.exec(output)?.[1] ?? output);
       runs = [
-        { said: real(...INIT, CONFIG), folder: join(hosts.folder, "dry") },
-        { said, folder },
+        { said: real(...INIT, CONFIG), directory: join(hosts.directory, "dry") },
+        { said: output, directory },
       ];
     }, 120_000);
     afterAll(() => hosts.close());
 
     it("they print the same steps and the same final message", () => {
       expect(runs[0].said).toContain("Your Kubernetes control-plane has initialized successfully!");
-      alike(({ said }) =>
-        plain(said)
+      alike(({ said: output }) =>
+        plain(output)
           .split("\n")
           .filter((line) => /^\[(?!dryrun)[a-z-]+\]/.test(line)),
       );
-      alike(({ said }) => plain(said).slice(plain(said).indexOf("Your Kubernetes")));
+      alike(({ said: output }) => plain(output).slice(plain(output).indexOf("Your Kubernetes")));
     });
 
     it("they write the same files", () => {
-      alike(({ folder }) => readdirSync(folder, { recursive: true }).sort());
+      alike(({ directory }) => readdirSync(directory, { recursive: true }).sort());
     });
 
     it.each([
@@ -123,7 +123,7 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
           days: Math.round((Date.parse(validTo) - Date.now()) / 86_400_000),
         };
       };
-      const names = (readdirSync(runs[0].folder, { recursive: true }) as string[]).sort();
+      const names = (readdirSync(runs[0].directory, { recursive: true }) as string[]).sort();
       alike((run) => names.filter((name) => name.endsWith(".crt")).map((name) => [name, facts(file(run, name))]));
       alike((run) =>
         names
@@ -139,8 +139,8 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
     });
 
     it("they would create the same objects and grant the same permissions", () => {
-      const objects = ({ said }: Run): { kind: string; metadata: { name: string } }[] =>
-        [...said.matchAll(/action CREATE .*\n\[dryrun\] Attached object:\n((?:(?!\[).*\n)+)/g)].map(
+      const objects = ({ said: output }: Run): { kind: string; metadata: { name: string } }[] =>
+        [...output.matchAll(/action CREATE .*\n\[dryrun\] Attached object:\n((?:(?!\[).*\n)+)/g)].map(
           (match) => parse(match[1]!) as never,
         );
       expect(objects(runs[0]).length).toBeGreaterThan(20);

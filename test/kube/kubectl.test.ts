@@ -23,14 +23,14 @@ describe
   (_, kubectl) => {
     const { minor } = kubectl;
     const server = new ApiServer(kubectl);
-    const { run, refused, follow, etcdctl, both, folder } = server;
+    const { run, refused, follow, etcdctl, both, directory } = server;
     beforeAll(() => server.start());
     afterAll(() => server.close());
     // avoids `wait`: 1.20 has no --for=jsonpath, and its --for=delete fails if the object is already gone
     const comesTo = (value: string, path: string, ...what: string[]): Promise<void> =>
       expect.poll(() => run("-n", "shop", "get", ...what, "-o", `jsonpath={${path}}`), WAIT).toBe(value);
     const file = (name: string, object: object): string => {
-      const path = join(folder, `${name}.json`);
+      const path = join(directory, `${name}.json`);
       writeFileSync(path, JSON.stringify(object));
       return path;
     };
@@ -411,11 +411,11 @@ describe
       await run("-n", "budgets", "delete", "pdb", "-l", "!kept");
       await run("-n", "budgets", "delete", "pod", "bare");
       const drain = ["drain", "m1", "--pod-selector=app=counted", "--timeout=1s"];
-      for (const said of await both(drain)) {
-        expect(said).toContain(
+      for (const output of await both(drain)) {
+        expect(output).toContain(
           "(will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.",
         );
-        expect(said).toContain("global timeout reached: 1s");
+        expect(output).toContain("global timeout reached: 1s");
       }
       // only the first pod was evicted, because its replacement cannot be scheduled
       expect(await run(...GET_BUDGETS)).toBe("one-missing 3 2 2 0 InsufficientPods\n");

@@ -25,19 +25,19 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
   "a kubeadm host's kubelet, by kubectl of 1.31 or newer (apt-get install kubernetes-client; npm run build)",
   { timeout: 240_000 },
   () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kubelet-"));
+    const directory = mkdtempSync(join(tmpdir(), "quorum-lab-kubelet-"));
     let lab: Lab;
     const run = async (...args: string[]): Promise<string> => {
       const config = lab.machine("m1").files.real("/etc/kubernetes/admin.conf");
       const answer = promisify(execFile)(kubectl!.program, ["--kubeconfig", config, "-n", "kube-system", ...args], {
-        env: { ...process.env, HOME: folder },
+        env: { ...process.env, HOME: directory },
         timeout: 60_000,
       });
       answer.child.stdin?.end("typed");
       return (await answer).stdout;
     };
 
-    const said = async (line: string): Promise<string> => {
+    const printed = async (line: string): Promise<string> => {
       const terminal = new CapturingTerminal();
       await runScript(line, { world: lab.world, host: lab.world.host("m1")!, terminal }, AbortSignal.timeout(120_000));
       return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
@@ -56,7 +56,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
         kubernetes: true,
       } as const;
       lab = await createLab({
-        folder: join(folder, "lab"),
+        directory: join(directory, "lab"),
         name: "kubelet",
         members: 1,
         shape,
@@ -74,7 +74,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     }, 240_000);
     afterAll(async () => {
       await lab.close("discard");
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     }, 60_000);
 
     it("runs as a systemd service on the host", () => {
@@ -138,7 +138,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
           ":12379",
         ];
         const child = spawn(kubectl!.program, words, {
-          env: { ...process.env, HOME: folder, KUBECTL_PORT_FORWARD_WEBSOCKETS: websockets },
+          env: { ...process.env, HOME: directory, KUBECTL_PORT_FORWARD_WEBSOCKETS: websockets },
         });
         const ended = once(child, "close");
         onTestFinished(() => void child.kill());
@@ -174,11 +174,11 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it("survives invalid paths, as its API server does", async () => {
-      expect(await said("for path in %zz / %; do curl -sk -m 20 https://localhost:10250/$path; echo; done")).toBe(
+      expect(await printed("for path in %zz / %; do curl -sk -m 20 https://localhost:10250/$path; echo; done")).toBe(
         "Unauthorized\n".repeat(3),
       );
       expect(
-        await said(
+        await printed(
           "for path in / /: %zz; do curl -sk -m 20 -o /dev/null -w '%{http_code} ' https://localhost:6443/$path; done",
         ),
       ).toMatch(/^(40[34] ){3}$/);
@@ -186,7 +186,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it("is the host's kubectl, with the host's kubeconfig, files and streams", async () => {
-      const typed = await said(`
+      const typed = await printed(`
         set -e; mkdir -p /srv/base /srv/over; cd /srv
         kubectl version --client | grep -c Kustomize
         kubectl create configmap a --from-file /etc/hostname --dry-run=client -o yaml | tee base/a.yaml | kubectl apply -f -
@@ -211,7 +211,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it("listens on the host's own address when it forwards there, and attaches", async () => {
-      const typed = await said(`
+      const typed = await printed(`
         kubectl -n kube-system port-forward --address 0.0.0.0 etcd-m1 12379:2381 > forwarded &
         until curl -sf localhost:12379/health; do sleep 0.2; done; kill $!; echo; head -1 forwarded
         kubectl -n kube-system attach etcd-m1 2> attached &
@@ -224,8 +224,8 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it("has a kubeadm that lists the available upgrades, and restarts its pods after a power cycle", async () => {
-      expect(await said("kubeadm upgrade plan")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
-      expect(await said("kubeadm init")).toMatch(/ERROR FileAvailable--etc-kubernetes-manifests-etcd.yaml/);
+      expect(await printed("kubeadm upgrade plan")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
+      expect(await printed("kubeadm init")).toMatch(/ERROR FileAvailable--etc-kubernetes-manifests-etcd.yaml/);
       await lab.faults.powerOff("m1");
       expect(lab.machine("m1").processes()).toEqual([]);
       lab.faults.heal();

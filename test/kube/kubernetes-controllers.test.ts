@@ -33,7 +33,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
   { timeout: 180_000 },
   () => {
     const server = new ApiServer(realKubectl);
-    const { run, etcdctl, folder } = server;
+    const { run, etcdctl, directory } = server;
     const inShop = (...what: string[]): Promise<string> => run("-n", "shop", "get", ...what);
 
     beforeAll(async () => {
@@ -52,8 +52,8 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
         "1s",
       );
       server.employ(program("kube-scheduler"), "--secure-port", String(scheduler));
-      writeFileSync(join(folder, "node.json"), JSON.stringify(NODE));
-      await run("create", "-f", join(folder, "node.json"));
+      writeFileSync(join(directory, "node.json"), JSON.stringify(NODE));
+      await run("create", "-f", join(directory, "node.json"));
       await run("apply", "-f", join(import.meta.dirname, "custom-type.yaml"));
       await run("wait", "--for=condition=established", "crd/crontabs.stable.example.com", "--timeout=60s");
       // A pod is rejected until the controller manager has created its namespace's service account, and the manager can
@@ -88,10 +88,10 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
         metadata: { name: `waits-${at}` },
         spec,
       }));
-      writeFileSync(join(folder, "waiting.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+      writeFileSync(join(directory, "waiting.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
       // a new node is tainted until the controller manager has processed it
       await expect.poll(() => run("get", "node", "n1", "-o", "jsonpath={.spec.taints}"), WAIT).toBe("");
-      await run("create", "-f", join(folder, "waiting.json"));
+      await run("create", "-f", join(directory, "waiting.json"));
       const nodes = (JSON.parse(await run("get", "nodes", "-o", "json")) as { items: KubeObject[] }).items;
       const places = nodes.map((node) => ({ node, pods: [] }));
       const ours = items.map((pod) => (decide(pod as KubeObject, places, []) as { why: string }).why);

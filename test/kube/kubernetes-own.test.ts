@@ -60,7 +60,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
   "Kubernetes' own kube-apiserver (PEER_KUBE_APISERVER: its path, from a release of Kubernetes or conda-forge's kubernetes-server; apt-get install kubernetes-client)",
   { timeout: 600_000 },
   () => {
-    let folder = "";
+    let directory = "";
     let lab: Lab | undefined;
 
     /** @param without hosts whose API server is not needed, since each takes seconds of CPU time to start */
@@ -71,7 +71,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
     ): Promise<void> {
       await lab?.close();
       lab = await createLab({
-        folder: join(folder, flavour),
+        directory: join(directory, flavour),
         name: "own",
         members: 3,
         shape: {
@@ -105,7 +105,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
     const at = async (host: string, ...args: string[]): Promise<string> => {
       const config = lab!.machine(host).files.real("/etc/kubernetes/admin.conf");
       return (
-        await run(realKubectl.program, ["--kubeconfig", config, ...args], { env: { ...process.env, HOME: folder } })
+        await run(realKubectl.program, ["--kubeconfig", config, ...args], { env: { ...process.env, HOME: directory } })
       ).stdout;
     };
 
@@ -128,12 +128,12 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
     }
 
     beforeAll(() => {
-      folder = mkdtempSync(join(tmpdir(), "quorum-lab-own-"));
+      directory = mkdtempSync(join(tmpdir(), "quorum-lab-own-"));
     });
 
     afterAll(async () => {
       await lab?.close("discard");
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     });
 
     it("stores objects in our members, and survives the loss of one", async () => {
@@ -174,7 +174,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
     });
 
     it("reads the objects that our API server stored", async () => {
-      const file = join(folder, "second.yaml");
+      const file = join(directory, "second.yaml");
       writeFileSync(file, readFileSync(allTypes, "utf8").replaceAll("shop", "market").replaceAll("disk-", "plate-"));
       // the controllers resume once the previous leader's lease has expired
       await expect

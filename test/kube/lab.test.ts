@@ -26,14 +26,14 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
   "a lab with Kubernetes, by kubectl (apt-get install kubernetes-client; npm run build)",
   { timeout: 240_000 },
   () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kube-"));
+    const directory = mkdtempSync(join(tmpdir(), "quorum-lab-kube-"));
     const pids = new Set<number>();
     let lab: Lab;
     let blocked: Server | undefined;
 
     const open = (): Promise<Lab> =>
       createLab({
-        folder: join(folder, "lab"),
+        directory: join(directory, "lab"),
         name: "kube",
         members: 3,
         shape: {
@@ -59,7 +59,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
         realKubectl.program,
         ["--kubeconfig", path(host, "/etc/kubernetes/admin.conf"), ...args],
         {
-          env: { ...process.env, HOME: folder },
+          env: { ...process.env, HOME: directory },
           timeout: 60_000,
         },
       );
@@ -82,7 +82,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
     afterAll(async () => {
       await lab?.close("discard");
       await new Promise((done) => (blocked === undefined ? done(undefined) : blocked.close(done)));
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     });
 
     it("starts an API server on every host, each with its node", async () => {
@@ -157,7 +157,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       for (const host of lab.hosts)
         for (const row of host.processes()) if (/etcd|kube-apiserver/.test(row.command)) pids.add(row.pid);
       const before = lab.machine("m1").address;
-      const journals = lab.hosts.map(({ name }) => join(folder, "lab", "journal", `${name}.jsonl`));
+      const journals = lab.hosts.map(({ name }) => join(directory, "lab", "journal", `${name}.jsonl`));
       const handOvers = (): number =>
         journals.flatMap((file) => readFileSync(file, "utf8").match(/leadership transfer starting/g) ?? []).length;
       const [servers, handedOver] = [lab.hosts.map(({ name }) => apiserverOf(name)!.pid), handOvers()];

@@ -88,10 +88,10 @@ function lineOf(plural: string, object: KubeObject, [name, state]: readonly [str
 }
 
 export async function summarizeNamespace(client: KubeClient, namespace: string): Promise<string[]> {
-  const lines = Object.entries(KINDS).map(async ([where, tell]) => {
+  const lines = Object.entries(KINDS).map(async ([where, report]) => {
     const [group, plural] = where.split(" ") as [string, string];
     const { items } = await client.call<{ items: KubeObject[] }>("GET", `/${group}/namespaces/${namespace}/${plural}`);
-    return items.map((item) => lineOf(plural, item, tell(item)));
+    return items.map((item) => lineOf(plural, item, report(item)));
   });
   return (await Promise.all(lines)).flat().sort();
 }

@@ -37,7 +37,7 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
 
   beforeAll(async () => {
     lab = await createLab({
-      folder: join(directory, "lab"),
+      directory: join(directory, "lab"),
       name: "guides",
       members: 1,
       shape: {

@@ -18,8 +18,8 @@ const KINDS = "nodes,pods,services,configmaps,secrets,deployments,cronjobs,roleb
 const wordsOf = (line: string): string[] => line.match(/(?:'[^']*'|\S)+/g)!.map((word) => word.replaceAll("'", ""));
 
 /** Removes the values that are specific to each server. */
-const steady = (server: ApiServer, said: KubectlResult): string =>
-  withoutTimes(said)
+const steady = (server: ApiServer, output: KubectlResult): string =>
+  withoutTimes(output)
     // the real kubectl prints the fields of generated objects in the order of their Go types
     .replace(/^\{\n[^]*^\}$|(?<=^ +)\{".*\}$/gm, (json) => JSON.stringify(sorted(JSON.parse(json))))
     .replaceAll('"annotations":{},', "")
@@ -28,21 +28,21 @@ const steady = (server: ApiServer, said: KubectlResult): string =>
     .replace(/ Printing more information for debugging[^]*/, "\n")
     .replace(/CLUSTER-IP +/, "CLUSTER-IP ")
     .replace(/(resource version to be 1, was) \d+/, "$1")
-    .replaceAll(server.folder, "FOLDER")
+    .replaceAll(server.directory, "FOLDER")
     .replace(
       /\d{4}-\d\d-\d\dT[\d:]+(Z|[+-][\d:]+)|[\da-f]{8}-[\da-f-]{27}|127\.0\.0\.1:\d+|10\.96\.\d+\.\d+ *|kube-api-access-\w+/g,
       "…",
     );
 
 async function left(server: ApiServer): Promise<string[]> {
-  const config = join(server.folder, "new");
+  const config = join(server.directory, "new");
   const objects = steady(
     server,
     await server.own(["get", KINDS, "--field-selector=metadata.name!=kubernetes", "-o", "yaml"]),
   );
   return [
     ...objects.split(/^- /m),
-    existsSync(config) ? readFileSync(config, "utf8").replaceAll(server.folder, "FOLDER") : "",
+    existsSync(config) ? readFileSync(config, "utf8").replaceAll(server.directory, "FOLDER") : "",
   ];
 }
 
@@ -52,9 +52,9 @@ describe.skipIf(kubectl === undefined)(
     const servers = [new ApiServer(kubectl ?? NO_KUBECTL), new ApiServer(kubectl ?? NO_KUBECTL)] as const;
     const [real, own] = servers;
     beforeAll(async () => {
-      for (const { folder } of servers) {
-        cpSync(join(import.meta.dirname, "typed"), folder, { recursive: true });
-        writeFileSync(join(folder, "ca.der"), Buffer.of(0x30, 0x82, 0xff));
+      for (const { directory } of servers) {
+        cpSync(join(import.meta.dirname, "typed"), directory, { recursive: true });
+        writeFileSync(join(directory, "ca.der"), Buffer.of(0x30, 0x82, 0xff));
       }
       await Promise.all(servers.map((server) => server.serve("--quorum-lab-controllers=false")));
     });

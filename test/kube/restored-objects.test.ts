@@ -26,7 +26,7 @@ beforeEach(async () => {
   store = new MemoryStore();
   api = memoryApi(nodeClock, kinds, { storeFor: () => store });
   cluster = new Cluster({
-    door: new InProcessApiAccess(api),
+    api: new InProcessApiAccess(api),
     mirrored: CACHED_RESOURCES,
     clock: nodeClock,
     draw: Math.random,

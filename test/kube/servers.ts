@@ -15,7 +15,7 @@ const project = join(import.meta.dirname, "../..");
 export const ownProgram = (name: string): string => join(project, "dist/bin", name);
 
 export class Servers {
-  readonly folder = mkdtempSync(join(tmpdir(), "apiserver-"));
+  readonly directory = mkdtempSync(join(tmpdir(), "apiserver-"));
   private readonly now = new Date();
   private readonly authority = CertificateAuthority.make("kubernetes", this.now, 10);
   private readonly running: ChildProcess[] = [];
@@ -23,7 +23,7 @@ export class Servers {
   constructor() {
     const { cert, key } = this.issue("kube-apiserver", [], ["127.0.0.1", "localhost"], "server");
     for (const [name, content] of Object.entries({ "ca.crt": this.ca, "server.crt": cert, "server.key": key }))
-      writeFileSync(join(this.folder, name), content);
+      writeFileSync(join(this.directory, name), content);
   }
 
   get ca(): string {
@@ -90,7 +90,7 @@ export class Servers {
   }
 
   run(program: string, args: readonly string[]): void {
-    this.keep(spawn(program, args, { stdio: "ignore", cwd: this.folder }));
+    this.keep(spawn(program, args, { stdio: "ignore", cwd: this.directory }));
   }
 
   /** Stops this process along with the others. */
@@ -110,6 +110,6 @@ export class Servers {
 
   async close(): Promise<void> {
     await this.stop();
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 }

@@ -36,7 +36,7 @@ describe.skipIf(process.platform !== "linux")(
     const { certificate, key } = selfSigned([MOCK], 1, new Date());
     const production = new ApiServer();
     let base: string;
-    let catalogue: LabCatalog;
+    let catalog: LabCatalog;
     let mock: Server;
     let port: number;
     let connections = 0;
@@ -73,7 +73,7 @@ describe.skipIf(process.platform !== "linux")(
       id = wanted;
       const programs = { etcdProgram: ownProgram("etcd"), programs: labPrograms, spawnMember: spawnNodeMember };
       lab = await createLab({
-        folder: catalogue.folderOf(id),
+        directory: catalog.directoryOf(id),
         id,
         name: "lab",
         members: 1,
@@ -90,8 +90,8 @@ describe.skipIf(process.platform !== "linux")(
 
     beforeAll(async () => {
       base = mkdtempSync(join(tmpdir(), "quorum-stored-"));
-      catalogue = new LabCatalog({
-        folder: join(base, "labs"),
+      catalog = new LabCatalog({
+        directory: join(base, "labs"),
         saved: join(base, "saved"),
         version: "0",
         now: () => Date.now(),
@@ -111,8 +111,8 @@ describe.skipIf(process.platform !== "linux")(
       port = (mock.address() as AddressInfo).port;
       await production.serve("--quorum-lab-controllers=false");
       // Its kubectl runs in this process, which the lab confines.
-      addHostRoot(production.folder);
-      await open(catalogue.create("lab", { ...PLAIN_SHAPE, voters: 1, kubernetes: true }));
+      addHostRoot(production.directory);
+      await open(catalog.create("lab", { ...PLAIN_SHAPE, voters: 1, kubernetes: true }));
     }, 240_000);
 
     afterAll(async () => {
@@ -140,7 +140,7 @@ describe.skipIf(process.platform !== "linux")(
         webhook("Validating", "strict", "resourcequotas", "Fail"),
         webhook("Mutating", "lenient", "secrets", "Ignore"),
       ];
-      writeFileSync(join(production.folder, "all.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+      writeFileSync(join(production.directory, "all.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
       expect(await production.own(["create", "-f", "all.json"])).toMatchObject({ code: 0 });
       await expect
         .poll(async () => (await production.own(TRY.split(" ").slice(1))).stderr, WAIT)
@@ -159,8 +159,8 @@ describe.skipIf(process.platform !== "linux")(
 
     it("a registered webhook is also called in a clone of a lab from a release without an address register", async () => {
       await lab.close("keep");
-      rmSync(join(catalogue.folderOf(id), REGISTER_FILE));
-      await open(await catalogue.clone(id, "older"));
+      rmSync(join(catalog.directoryOf(id), REGISTER_FILE));
+      await open(await catalog.clone(id, "older"));
       await says(TRY, "called /own");
     });
 
@@ -199,7 +199,7 @@ describe.skipIf(process.platform !== "linux")(
 
     it("saving and reopening the lab does not allow the restored addresses", async () => {
       await lab.close("keep");
-      await open((await catalogue.import((await catalogue.save(id)).path, "imported")).id);
+      await open((await catalog.import((await catalog.save(id)).path, "imported")).id);
       await says(TRY, REASON);
       expect(connections).toBe(0);
     });
@@ -210,8 +210,10 @@ describe.skipIf(process.platform !== "linux")(
         production.etcdctl("member", "add", "two", "--learner", "--peer-urls", url).toString(),
       )![1]!;
       await production.stopServers();
-      const directory = readdirSync(production.folder).find((name) => name.startsWith("data-"))!;
-      cpSync(join(production.folder, directory), lab.machine("m1").files.real("/var/lib/copied"), { recursive: true });
+      const directory = readdirSync(production.directory).find((name) => name.startsWith("data-"))!;
+      cpSync(join(production.directory, directory), lab.machine("m1").files.real("/var/lib/copied"), {
+        recursive: true,
+      });
       connections = 0;
       await shell(
         `sed -i 's|^advertise-client-urls:.*|advertise-client-urls: ${url}|' /etc/etcd/etcd.conf.yml; ${runOn("/var/lib/copied")}`,

@@ -15,19 +15,19 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
   { timeout: 180_000 },
   () => {
     const server = new ApiServer(realKubectl);
-    const { run, folder } = server;
+    const { run, directory } = server;
     const env = {
       PATH: process.env["PATH"],
-      HOME: folder,
-      KUBECONFIG: join(folder, "config"),
+      HOME: directory,
+      KUBECONFIG: join(directory, "config"),
       TERM: "xterm",
       USER: "learner",
     };
     const tool = async (name: string, ...args: string[]): Promise<string> =>
-      (await promisify(execFile)(join(tools!, name), args, { env, cwd: folder })).stdout;
+      (await promisify(execFile)(join(tools!, name), args, { env, cwd: directory })).stdout;
     const write = (name: string, text: string): void => {
-      mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), text);
+      mkdirSync(dirname(join(directory, name)), { recursive: true });
+      writeFileSync(join(directory, name), text);
     };
     const ready = (name: string): Promise<string> =>
       run("get", "deployment", name, "-o", "jsonpath={.status.readyReplicas}");
@@ -60,7 +60,9 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
         "resources: [web.json]\nnamePrefix: site-\nconfigMapGenerator: [{name: settings, literals: [colour=blue]}]\n",
       );
       write("site.yaml", await tool("kustomize", "build", "site"));
-      expect(await run("apply", "-f", join(folder, "site.yaml"))).toMatch(/^configmap\/site-settings-\w{10} created\n/);
+      expect(await run("apply", "-f", join(directory, "site.yaml"))).toMatch(
+        /^configmap\/site-settings-\w{10} created\n/,
+      );
       await expect.poll(() => ready("site-web"), { timeout: 60_000 }).toBe("1");
     });
 

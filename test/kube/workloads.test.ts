@@ -23,10 +23,10 @@ import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
 /** Each poll makes eleven list requests per scenario, so polling more often would slow the server down. */
 const WAIT = { timeout: 120_000, interval: 1000 };
-const FOLDER = join(import.meta.dirname, "scenarios");
+const DIRECTORY = join(import.meta.dirname, "scenarios");
 const theirs = (name: string): string => join(dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none"), name);
 
-const scenarios = readFileSync(join(FOLDER, "workloads.txt"), "utf8")
+const scenarios = readFileSync(join(DIRECTORY, "workloads.txt"), "utf8")
   .split(/^# /m)
   .slice(1)
   .map((text, index) => {
@@ -38,9 +38,9 @@ const scenarios = readFileSync(join(FOLDER, "workloads.txt"), "utf8")
     };
   });
 
-const clientOf = ({ folder }: ApiServer): KubeClient =>
+const clientOf = ({ directory }: ApiServer): KubeClient =>
   new KubeClient(
-    readAccess(join(folder, "config"), (path) => readFileSync(path, "utf8")),
+    readAccess(join(directory, "config"), (path) => readFileSync(path, "utf8")),
     plainAddressBook,
     "kubelet",
   );
@@ -60,7 +60,7 @@ async function play(
       const pod = command.includes("POD") ? (await kubectl("get", "pods", "-o", "name")).stdout.split("\n")[0]! : "";
       const words = command.replace("POD", pod).split(" ");
       expect(
-        await kubectl(...words.map((word) => (word.endsWith(".yaml") ? join(FOLDER, word) : word))),
+        await kubectl(...words.map((word) => (word.endsWith(".yaml") ? join(DIRECTORY, word) : word))),
         command,
       ).toMatchObject({ code: 0 });
     }
@@ -121,9 +121,9 @@ describe.skipIf(!canRun || !existsSync(theirs("kube-controller-manager")))(
       );
       server.employ(theirs("kube-scheduler"), "--secure-port", scheduler, "--leader-elect=false");
       // only the kubelet is ours
-      const door = new RemoteApiAccess(clientOf(server));
+      const api = new RemoteApiAccess(clientOf(server));
       const cluster = new Cluster({
-        door,
+        api,
         mirrored: { pods: {}, nodes: {}, leases: {} },
         clock: nodeClock,
         draw: Math.random,

@@ -166,8 +166,8 @@ describe.skipIf(!isBuilt(release))(`a real cluster (${needsRelease(release)})`, 
   it("with mutual TLS, names the cause of each failure and sees the certificates", async () => {
     const cluster = await newCluster();
     const file = (name: string, text: string): string => {
-      writeFileSync(join(cluster.folder, name), text);
-      return join(cluster.folder, name);
+      writeFileSync(join(cluster.directory, name), text);
+      return join(cluster.directory, name);
     };
     const ca = CertificateAuthority.make("ca", new Date(), 365);
     const pair = (name: string, daysLeft: number): [cert: string, key: string] => {

@@ -27,7 +27,7 @@ async function diverged(release: Release, right: string[], wrong: string[]): Pro
     const source = await newCluster();
     await source.startNew([release.etcd]);
     await source.members[0]!.puts(values.map((value) => ["key", value]));
-    const file = join(source.folder, "snapshot.db");
+    const file = join(source.directory, "snapshot.db");
     await run(release.etcdctl, ["snapshot", "save", file, "--endpoints", source.endpoints[0]!]);
     await source.members[0]!.stop();
     return file;

@@ -69,9 +69,9 @@ export const commandsOf = (fix: string): string[] => [...fix.matchAll(/`([^`]+)`
  * Runs a printed command in a shell. etcd refuses changes for some seconds after members connect, so it is repeated.
  * @returns its output
  */
-export async function paste({ folder }: Release, command: string): Promise<string> {
+export async function paste({ directory }: Release, command: string): Promise<string> {
   let last = { code: 1 as number | null, stdout: "", stderr: "" };
-  const env = { PATH: `${folder}:/usr/bin:/bin` };
+  const env = { PATH: `${directory}:/usr/bin:/bin` };
   await eventually(async () => (last = await outcomeOf("/bin/sh", ["-c", command], { env }))).toMatchObject({
     code: 0,
   });

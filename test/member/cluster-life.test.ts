@@ -207,8 +207,8 @@ describe.concurrent(`cluster lifecycle (${real ? "real etcd" : "ours"})`, () => 
   it("old WAL and snapshot files are purged under load", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1, "--max-wals=2", "--max-snapshots=2", "--snapshot-count=10");
-      const files = async (folder: string, ending: string): Promise<string[]> =>
-        (await readdir(join(member!.dataDir, "member", folder))).filter((name) => name.endsWith(ending)).sort();
+      const files = async (directory: string, ending: string): Promise<string[]> =>
+        (await readdir(join(member!.dataDir, "member", directory))).filter((name) => name.endsWith(ending)).sort();
       await withClient(member!, async (client) => {
         // slightly more than three segments of 64 MiB
         for (let written = 0; written < 220; written++)
@@ -240,7 +240,7 @@ describe.concurrent(`cluster lifecycle (${real ? "real etcd" : "ours"})`, () => 
         const stopped = member!.stop("SIGTERM");
         const settled = await Promise.allSettled(answers);
         // as when a lab closes; otherwise the member waits seven seconds for the watch
-        if (!real) member!.tell({ type: "hurry" });
+        if (!real) member!.report({ type: "hurry" });
         // our member sends a reason, and real etcd drops the connection. A client sees Unavailable in both cases, and
         // resumes its watch, which it would not do after a clean end of stream
         expect(

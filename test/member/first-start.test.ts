@@ -28,10 +28,10 @@ it.each([1, 3])(
     );
     const clusterID = computeClusterId(members.map(({ id }) => id));
     for (const { dataDir, plan } of cluster.members) {
-      const folder = join(dataDir, "member");
-      await nodeDisk.makeDirectory(folder);
+      const directory = join(dataDir, "member");
+      await nodeDisk.makeDirectory(directory);
       const nodeID = members.find(({ name }) => name === plan.name)!.id;
-      await (await Wal.create(nodeDisk, join(folder, "wal"), Metadata.encode({ nodeID, clusterID }))).close();
+      await (await Wal.create(nodeDisk, join(directory, "wal"), Metadata.encode({ nodeID, clusterID }))).close();
     }
     await Promise.all(cluster.members.map((member) => member.start(cluster.initialCluster, "new")));
     await Promise.all(cluster.members.map((member) => member.ready()));
@@ -53,9 +53,9 @@ it("a member does not start on another member's database, as left by an interrup
   await other.ready();
   await other.stop("SIGTERM");
   const member = await cluster.add("m1");
-  const folder = join(member.dataDir, "member/snap");
-  await mkdir(folder, { recursive: true });
-  await cp(join(other.dataDir, "member/snap/db"), join(folder, "db"));
+  const directory = join(member.dataDir, "member/snap");
+  await mkdir(directory, { recursive: true });
+  await cp(join(other.dataDir, "member/snap/db"), join(directory, "db"));
   // the second start finds the WAL that the first one created
   for (const _ of [1, 2]) {
     await member.start(`m1=${member.peerUrl}`, "new");

@@ -11,16 +11,16 @@ import { missing, needs, sh, start } from "../shell/quorum-lab.ts";
 /** Longer than the election timeout. */
 const ASLEEP_MS = 2500;
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-interrupted-"));
+  directory = mkdtempSync(join(tmpdir(), "quorum-interrupted-"));
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+afterEach(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }));
 
 it.skipIf(missing.length > 0 || process.platform !== "linux")(
   `a suspended lab resumes, and a killed lab keeps all acknowledged writes${needs}`,
   async () => {
-    const lab = join(folder, "lab");
+    const lab = join(directory, "lab");
     const { child, text, finished } = start([
       "sh",
       "--lab",

@@ -38,7 +38,7 @@ describe("the channel between a member and its lab", () => {
     throw new Error("nobody leads");
   };
   const fault = (member: MemberProcess, faults: Partial<MemberFaults>): void =>
-    member.tell({ type: "faults", faults: { ...noMemberFaults, ...faults } });
+    member.report({ type: "faults", faults: { ...noMemberFaults, ...faults } });
 
   it("reports the member's identity, state changes and events; transient events only while watched", async () => {
     await cluster.startNew([false]);
@@ -46,7 +46,7 @@ describe("the channel between a member and its lab", () => {
     const hello = member!.words.find((word) => word.type === "hello");
     expect(hello).toMatchObject({ pid: member!.pid });
     await put(member!, "unwatched");
-    await member!.told((record) => record.kind === "state" && record.role === "leader" && record.revision === 2);
+    await member!.reported((record) => record.kind === "state" && record.role === "leader" && record.revision === 2);
     // metrics are sent to subscribers once a second
     expect(new Set(member!.records.map(({ kind }) => kind).filter((kind) => kind !== "meters"))).toEqual(
       new Set(["state", "happening"]),
@@ -55,16 +55,19 @@ describe("the channel between a member and its lab", () => {
       expect.arrayContaining(["started", "leader-elected", "ready"]),
     );
 
-    member!.tell({ type: "watch", level: "on" });
+    member!.report({ type: "watch", level: "on" });
     // the IPC message and the puts use different channels: it has arrived once a put is reported
     await expect
       .poll(async () => (await put(member!, "early"), member!.records.some((record) => record.kind === "entry")))
       .toBe(true);
     await put(member!, "watched");
-    const entry = await member!.told((record) => record.kind === "entry" && record.key === "watched");
+    const entry = await member!.reported((record) => record.kind === "entry" && record.key === "watched");
     expect(entry).toMatchObject({ operation: "put", term: 2 });
-    for (const kind of ["fsync", "commit", "applied"] as const) await member!.told((record) => record.kind === kind);
-    await member!.told((record) => record.kind === "request" && record.step === "answered" && record.key === "watched");
+    for (const kind of ["fsync", "commit", "applied"] as const)
+      await member!.reported((record) => record.kind === kind);
+    await member!.reported(
+      (record) => record.kind === "request" && record.step === "answered" && record.key === "watched",
+    );
     const steps = member!.records
       .filter((record) => record.kind === "request" && record.key === "watched")
       .map((record) => (record.kind === "request" ? record.step : ""));
@@ -85,7 +88,7 @@ describe("the channel between a member and its lab", () => {
     const next = await leading(others);
     expect(lastState(next)!.term).toBeGreaterThan(2);
     await writer.more(30);
-    await leader.told((record) => record.kind === "happening" && record.what === "stepped-down");
+    await leader.reported((record) => record.kind === "happening" && record.what === "stepped-down");
     fault(leader, {});
     await writer.stop();
     expect(await missingFrom(leader.clientUrl, writer.acknowledged, 20_000)).toEqual([]);
@@ -111,20 +114,20 @@ describe("the channel between a member and its lab", () => {
   it("a slow disk slows writes and shows in the fsync latency", async () => {
     await cluster.startNew([false]);
     const [member] = cluster.members;
-    member!.tell({ type: "watch", level: "on" });
+    member!.report({ type: "watch", level: "on" });
     // Node.js timers may fire a fraction of a millisecond early
     fault(member!, { disk: { ...noDiskFault, fsyncDelayMs: 151 } });
     const begun = performance.now();
     await put(member!, "slow");
     expect(performance.now() - begun).toBeGreaterThanOrEqual(150);
-    await member!.told((record) => record.kind === "fsync" && record.durationMs >= 150);
+    await member!.reported((record) => record.kind === "fsync" && record.durationMs >= 150);
   });
 
   it("slow motion lengthens the Raft tick interval", async () => {
     await cluster.startNew([false]);
     const [member] = cluster.members;
     fault(member!, { slowMotion: 10 });
-    await member!.told((record) => record.kind === "state" && record.tickMs === 1000);
+    await member!.reported((record) => record.kind === "state" && record.tickMs === 1000);
   });
 
   it("a member does not outlive its lab", async () => {

@@ -21,13 +21,13 @@ describe.skipIf(!existsSync(etcdProgram))(
   { timeout: 240_000 },
   () => {
     let base: string;
-    let catalogue: LabCatalog;
+    let catalog: LabCatalog;
     const running: Lab[] = [];
 
     beforeEach(() => {
       base = mkdtempSync(join(tmpdir(), "quorum-labs-"));
-      catalogue = new LabCatalog({
-        folder: join(base, "labs"),
+      catalog = new LabCatalog({
+        directory: join(base, "labs"),
         saved: join(base, "saved"),
         version: "0",
         now: () => Date.now(),
@@ -40,9 +40,9 @@ describe.skipIf(!existsSync(etcdProgram))(
 
     async function start(id: string): Promise<Lab> {
       const lab = await createLab({
-        folder: catalogue.folderOf(id),
+        directory: catalog.directoryOf(id),
         id,
-        otherBlocks: catalogue.otherBlocks(id),
+        otherBlocks: catalog.otherBlocks(id),
         name: "lab",
         members: 1,
         version: "0",
@@ -67,7 +67,7 @@ describe.skipIf(!existsSync(etcdProgram))(
     const b64 = (text: string): string => Buffer.from(text).toString("base64");
 
     it("supports reads, watches, snapshots, faults and cloning", async () => {
-      const id = catalogue.create("secure", {
+      const id = catalog.create("secure", {
         voters: 1,
         learners: 1,
         spare: 0,
@@ -80,15 +80,15 @@ describe.skipIf(!existsSync(etcdProgram))(
       });
       const lab = await start(id);
       // The terminal is set up as in production. As in etcd, a learner rejects clients that authenticate first.
-      const said = await shell(
+      const output = await shell(
         lab,
         "m1",
         "env | grep -c ETCDCTL_; etcdctl put /app/a 1; etcdctl member list -w simple; ssh m2 'unset ETCDCTL_USER; etcdctl endpoint status -w json'",
       );
-      expect(said).toMatch(/^4\nOK\n/);
-      expect(said).toMatch(/m1, https:\S+, https:\S+, false\n/);
-      expect(said).toMatch(/m2, https:\S+, https:\S+, true\n/);
-      expect(said).toContain('"isLearner":true');
+      expect(output).toMatch(/^4\nOK\n/);
+      expect(output).toMatch(/m1, https:\S+, https:\S+, false\n/);
+      expect(output).toMatch(/m2, https:\S+, https:\S+, true\n/);
+      expect(output).toContain('"isLearner":true');
       expect(
         await shell(
           lab,
@@ -136,9 +136,9 @@ describe.skipIf(!existsSync(etcdProgram))(
       });
 
       // a clone runs concurrently on other addresses, with independent data
-      await expect(catalogue.clone(id, "copy")).rejects.toMatchObject({ code: "lab-running" });
+      await expect(catalog.clone(id, "copy")).rejects.toMatchObject({ code: "lab-running" });
       await running.pop()!.close();
-      const copy = await start(await catalogue.clone(id, "copy"));
+      const copy = await start(await catalog.clone(id, "copy"));
       const again = await start(id);
       expect(new Set([...copy.hosts, ...again.hosts].map((host) => host.address)).size).toBe(4);
       await copy.execute("keys.put", { key: b64("/app/a"), value: b64("of the copy") });

@@ -43,7 +43,7 @@ describe("random faults on three members", () => {
       const clients = new StormClients(endpoints, seededRandom(SEED + 1), CLIENTS);
       const watchers = endpoints.map((_, at) => new StormWatcher(endpoints, at));
       const nemesis = new Nemesis(cluster, seededRandom(SEED));
-      const writes = (): number => clients.told.filter(({ wrote }) => wrote).length;
+      const writes = (): number => clients.reported.filter(({ wrote }) => wrote).length;
       await sleep(SECONDS * 1000);
       // on a busy machine, continue until the run has had enough activity
       for (
@@ -66,14 +66,18 @@ describe("random faults on three members", () => {
           expect(watcher.wrong).toEqual([]);
           expect(watcher.events).toEqual(whole);
         }
-        expect(lostOrPhantomWrites(clients.told, operations, whole!)).toEqual([]);
-        expect(revisionOrderViolations(clients.told)).toEqual([]);
+        expect(lostOrPhantomWrites(clients.reported, operations, whole!)).toEqual([]);
+        expect(revisionOrderViolations(clients.reported)).toEqual([]);
         expect(violationsOf(operations)).toEqual([]);
       } catch (error) {
         keep({
           deeds: nemesis.deeds,
           operations,
-          told: clients.told.map(({ revision, wrote, operation }) => ({ at: operation.called, revision, wrote })),
+          reported: clients.reported.map(({ revision, wrote, operation }) => ({
+            at: operation.called,
+            revision,
+            wrote,
+          })),
           whole,
         });
         throw error;
@@ -99,10 +103,10 @@ async function putLast(endpoints: readonly string[]): Promise<number> {
 }
 
 function keep(what: object): void {
-  const folder = resolve("test/results");
-  mkdirSync(folder, { recursive: true });
+  const directory = resolve("test/results");
+  mkdirSync(directory, { recursive: true });
   writeFileSync(
-    `${folder}/storm-${SEED}.json`,
+    `${directory}/storm-${SEED}.json`,
     JSON.stringify(what, (_, value: unknown) => (value === Infinity ? "unknown" : value), 1),
   );
 }

@@ -53,13 +53,13 @@ describe.skipIf(!able)(
   { timeout: 240_000 },
   () => {
     let base: string;
-    let catalogue: LabCatalog;
+    let catalog: LabCatalog;
     const running: Lab[] = [];
 
     beforeEach(() => {
       base = mkdtempSync(join(tmpdir(), "quorum-listening-"));
-      catalogue = new LabCatalog({
-        folder: join(base, "labs"),
+      catalog = new LabCatalog({
+        directory: join(base, "labs"),
         saved: join(base, "saved"),
         version: "0",
         now: () => Date.now(),
@@ -71,12 +71,12 @@ describe.skipIf(!able)(
     });
 
     async function make(template: string, published: readonly PublishedPort[] = []): Promise<Lab> {
-      const id = catalogue.create(template, LAB_TEMPLATES.find((one) => one.id === template)!.shape);
+      const id = catalog.create(template, LAB_TEMPLATES.find((one) => one.id === template)!.shape);
       const lab = await createLab({
-        folder: catalogue.folderOf(id),
+        directory: catalog.directoryOf(id),
         id,
         published,
-        otherBlocks: catalogue.otherBlocks(id),
+        otherBlocks: catalog.otherBlocks(id),
         name: "lab",
         members: 1,
         version: "0",
@@ -156,7 +156,7 @@ describe.skipIf(!able)(
     it("from-nothing: members set up by a guide's unit files form a cluster", async () => {
       const lab = await make("from-nothing");
       lab.start();
-      const said = await shell(
+      const output = await shell(
         lab,
         `for n in 1 2 3; do
 ssh m$n "cat > /etc/systemd/system/etcd.service" <<X
@@ -169,8 +169,8 @@ done
 for n in 1 2 3; do until etcdctl --endpoints=http://m$n:2379 endpoint health 2>/dev/null; do sleep 0.2; done; done
 for n in 1 2 3; do ssh m$n "systemctl is-active etcd; grep -o 'listen-client-urls [^ ]*' /etc/systemd/system/etcd.service"; done`,
       );
-      expect(said.match(/is healthy/g)).toHaveLength(3);
-      expect(said.match(/^active\nlisten-client-urls http:\/\/0\.0\.0\.0:2379$/gm)).toHaveLength(3);
+      expect(output.match(/is healthy/g)).toHaveLength(3);
+      expect(output.match(/^active\nlisten-client-urls http:\/\/0\.0\.0\.0:2379$/gm)).toHaveLength(3);
       expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
     });
 
@@ -201,7 +201,7 @@ for n in 1 2 3; do ssh m$n "systemctl is-active etcd; grep -o 'listen-client-url
       expect(await lab.waitForLeader(60_000)).toBe(true);
       const seen = new Set<string>();
       const look = setInterval(() => listening().forEach((one) => seen.add(one)), 200);
-      const said = await shell(
+      const output = await shell(
         lab,
         `etcd gateway start --endpoints=127.0.0.1:2379 --listen-addr=0.0.0.0:23790 2>/dev/null &
 etcd grpc-proxy start --endpoints=127.0.0.1:2379 --listen-addr=:23791 --metrics-addr=http://[::]:23792 2>/dev/null &
@@ -213,8 +213,8 @@ etcd --data-dir /tmp/x --listen-client-urls http://192.0.2.1:2379 --advertise-cl
 etcd gateway start --endpoints=127.0.0.1:2379 --listen-addr=192.0.2.1:23790 2>&1 | grep -o 'listen tcp.*' | tail -1
 kube-apiserver --etcd-servers=http://127.0.0.1:2379 --bind-address=192.0.2.1 2>&1 | grep -o 'failed to listen.*' | tail -1`,
       ).finally(() => clearInterval(look));
-      expect(said).toContain('OK\na\n1\n{"health":"true"');
-      expect(said).toMatch(
+      expect(output).toContain('OK\na\n1\n{"health":"true"');
+      expect(output).toMatch(
         /^2\nlisten tcp 192\.0\.2\.1:2379: bind: cannot assign requested address\nlisten tcp 192\.0\.2\.1:23790: bind: cannot assign requested address\nfailed to listen on 192\.0\.2\.1:6443: .*address.*$/m,
       );
       const { address } = lab.hosts[0]!;

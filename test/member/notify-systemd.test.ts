@@ -49,7 +49,7 @@ describe.skipIf(absent.length > 0)(
     it.each([["ours", false] as const, ...(realEtcd === undefined ? [] : [["a real etcd", true] as const])])(
       "%s sends READY=1 once it serves clients",
       async (_whose, real) => {
-        const path = join(cluster.folder, "notify");
+        const path = join(cluster.directory, "notify");
         const python = spawn("python3", ["-c", listener, path], { stdio: ["ignore", "pipe", "inherit"] });
         try {
           let heard = "";
@@ -69,7 +69,7 @@ describe.skipIf(absent.length > 0)(
     );
 
     it("a missing socket is logged and is not fatal", async () => {
-      vi.stubEnv("NOTIFY_SOCKET", join(cluster.folder, "nobody"));
+      vi.stubEnv("NOTIFY_SOCKET", join(cluster.directory, "nobody"));
       await cluster.startNew([false]);
       const [member] = cluster.members;
       await member!.said(/failed to notify systemd for readiness/);

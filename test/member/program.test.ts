@@ -11,17 +11,17 @@ import { missingFrom, Writer } from "../peers/harness/writer.ts";
 vi.setConfig({ testTimeout: 180_000 });
 
 describe("the etcd program", () => {
-  let folder: string;
+  let directory: string;
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "etcd-program-"));
+    directory = await mkdtemp(join(tmpdir(), "etcd-program-"));
   });
-  afterEach(() => rm(folder, { recursive: true, force: true }));
+  afterEach(() => rm(directory, { recursive: true, force: true }));
 
   const run = async (argv: readonly string[], env: Record<string, string> = {}): Promise<Outcome> => {
     const program = await ourEtcd();
     return new Promise((resolve) => {
       const child = spawn(process.execPath, [program, ...argv], {
-        cwd: folder,
+        cwd: directory,
         env: { PATH: process.env.PATH ?? "", ...env },
         stdio: ["ignore", "pipe", "pipe"],
       });
@@ -60,7 +60,7 @@ describe("the etcd program", () => {
   });
   it("an unsupported setting is rejected and leaves no data behind", async () => {
     expect((await run(["--memory-mlock"])).stderr).toContain("--memory-mlock is not supported by this program");
-    expect(await readdir(folder)).not.toContain("member");
+    expect(await readdir(directory)).not.toContain("member");
   });
   it("refuses to start with an invalid cluster configuration", async () => {
     expect((await run(["--initial-cluster=b=http://localhost:2380"])).stderr).toContain(
@@ -82,7 +82,7 @@ describe("the etcd program", () => {
     );
   });
   it("a data directory of the v2 proxy is rejected", async () => {
-    await mkdir(join(folder, "default.etcd", "proxy"), { recursive: true });
+    await mkdir(join(directory, "default.etcd", "proxy"), { recursive: true });
     expect((await run([])).stderr).toContain("v2 http proxy has already been deprecated in 3.6");
   });
 

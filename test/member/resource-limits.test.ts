@@ -18,11 +18,11 @@ const mayMount =
   process.platform === "linux" &&
   spawnSync("unshare", [...OWN_DISKS, "mount", "-t", "tmpfs", "tmpfs", "/mnt"]).status === 0;
 
-let folder: string;
+let directory: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-scarce-"));
+  directory = mkdtempSync(join(tmpdir(), "quorum-scarce-"));
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 describe.skipIf(!mayMount || missing.length > 0)(
   `a lab on a small disk${needs}${mayMount ? "" : " (needs Linux and the right to mount)"}`,
@@ -40,7 +40,7 @@ describe.skipIf(!mayMount || missing.length > 0)(
       const out = await new Promise<string>((resolve) => {
         execFile(
           "unshare",
-          [...OWN_DISKS, "sh", "-c", script, "sh", folder, process.execPath, quorumLab],
+          [...OWN_DISKS, "sh", "-c", script, "sh", directory, process.execPath, quorumLab],
           (_error, stdout, stderr) => resolve(stdout + stderr),
         );
       });
@@ -64,7 +64,7 @@ describe("a member with a low limit on open files", () => {
   afterEach(() => cluster.end());
 
   it.skipIf(process.platform !== "linux")("reserves file descriptors, however many clients connect", async () => {
-    const program = join(folder, "etcd");
+    const program = join(directory, "etcd");
     writeFileSync(program, `#!/bin/sh\nulimit -n 200\nexec '${process.execPath}' '${await ourEtcd()}' "$@"\n`);
     chmodSync(program, 0o755);
     const member = await cluster.add("m1", { real: program });

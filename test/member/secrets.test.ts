@@ -29,7 +29,7 @@ const SECRET = Buffer.from(
 
 describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { timeout: 180_000 }, () => {
   let base: string;
-  let catalogue: LabCatalog;
+  let catalog: LabCatalog;
   let id: string;
   let lab: Lab;
   /** the values that must not leak, by description */
@@ -37,13 +37,13 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
 
   beforeAll(async () => {
     base = mkdtempSync(join(tmpdir(), "quorum-secrets-"));
-    catalogue = new LabCatalog({
-      folder: join(base, "deep", "labs"),
+    catalog = new LabCatalog({
+      directory: join(base, "deep", "labs"),
       saved: join(base, "saved"),
       version: "0",
       now: () => Date.now(),
     });
-    id = catalogue.create("secret", {
+    id = catalog.create("secret", {
       voters: 1,
       learners: 0,
       spare: 0,
@@ -55,7 +55,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
       kubernetes: false,
     });
     lab = await createLab({
-      folder: catalogue.folderOf(id),
+      directory: catalog.directoryOf(id),
       id,
       name: "lab",
       members: 1,
@@ -159,20 +159,20 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
     expect(found(text)).toEqual([]);
   });
   it("do not appear in logs, even at debug level", async () => {
-    const folder = join(lab.folder, "journal");
+    const directory = join(lab.directory, "journal");
     await expect
       .poll(
         () =>
-          readdirSync(folder)
-            .map((name) => readFileSync(join(folder, name), "utf8"))
+          readdirSync(directory)
+            .map((name) => readFileSync(join(directory, name), "utf8"))
             .join("\n"),
         { timeout: 10_000 },
       )
       .toContain("request stats");
     expect(
       found(
-        readdirSync(folder)
-          .map((name) => readFileSync(join(folder, name), "utf8"))
+        readdirSync(directory)
+          .map((name) => readFileSync(join(directory, name), "utf8"))
           .join("\n"),
       ),
     ).toEqual([]);
@@ -183,7 +183,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
       const others = (path: string): number => statSync(path).mode & 0o077;
       expect(["deep", "deep/labs", `deep/labs/${id}`].map((name) => others(join(base, name)))).toEqual([0, 0, 0]);
       await lab.close();
-      const { path } = await catalogue.save(id);
+      const { path } = await catalog.save(id);
       expect(others(path)).toBe(0);
     },
   );

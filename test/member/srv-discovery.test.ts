@@ -27,7 +27,7 @@ describe("discovery by DNS", () => {
     const served = await serveZone(zone);
     socket = served.socket;
     cluster = await ClusterProcesses.create();
-    const preload = join(cluster.folder, "ask-the-test.cjs");
+    const preload = join(cluster.directory, "ask-the-test.cjs");
     await writeFile(
       preload,
       `for (const name of ["node:dns", "node:dns/promises"]) require(name).setServers(["127.0.0.1:${served.port}"]);\n`,
@@ -99,13 +99,13 @@ describe("discovery by DNS", () => {
       { stdio: ["ignore", "ignore", "pipe"] },
     );
     try {
-      let said = "";
-      gateway.stderr.on("data", (chunk: Buffer) => (said += chunk.toString()));
-      while (!said.includes("ready to proxy client requests")) {
-        if (gateway.exitCode !== null) throw new Error(said);
+      let output = "";
+      gateway.stderr.on("data", (chunk: Buffer) => (output += chunk.toString()));
+      while (!output.includes("ready to proxy client requests")) {
+        if (gateway.exitCode !== null) throw new Error(output);
         await new Promise((resolve) => setTimeout(resolve, 20));
       }
-      expect(said).toContain(`http://localhost:${member!.plan.clientPort}`);
+      expect(output).toContain(`http://localhost:${member!.plan.clientPort}`);
       expect(await names(`http://${address}`)).toEqual(["m1"]);
     } finally {
       const ended = once(gateway, "exit");

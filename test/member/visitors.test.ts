@@ -16,14 +16,14 @@ describe.skipIf(!existsSync(etcdProgram))(
   "cross-origin requests to a member (npm run build)",
   { timeout: 120_000 },
   () => {
-    let folder: string;
+    let directory: string;
     let lab: Lab;
     let address: string;
 
     beforeAll(async () => {
-      folder = mkdtempSync(join(tmpdir(), "quorum-visitors-"));
+      directory = mkdtempSync(join(tmpdir(), "quorum-visitors-"));
       lab = await createLab({
-        folder,
+        directory,
         name: "lab",
         members: 1,
         version: "0",
@@ -40,7 +40,7 @@ describe.skipIf(!existsSync(etcdProgram))(
     }, 120_000);
     afterAll(async () => {
       await lab.close("discard");
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     });
 
     function ask(

@@ -14,18 +14,18 @@ import { install, isBuilt, linkDependency, needs, project, run } from "./npm.ts"
 
 describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
   const home = mkdtempSync(join(tmpdir(), "quorum-lab-api-"));
-  let folder: string;
+  let directory: string;
   let cluster: Cluster | undefined;
   let client: Etcd3 | undefined;
 
   const start = async (options?: ClusterOptions): Promise<Cluster> => {
-    const api = createRequire(join(folder, "test.js"))("quorum-lab") as { readonly startCluster: StartCluster };
+    const api = createRequire(join(directory, "test.js"))("quorum-lab") as { readonly startCluster: StartCluster };
     return (cluster = await api.startCluster(options));
   };
 
   beforeAll(() => {
-    ({ folder } = install(home));
-    for (const name of ["etcd3", "vitest", "@kubernetes"]) linkDependency(name, folder);
+    ({ directory } = install(home));
+    for (const name of ["etcd3", "vitest", "@kubernetes"]) linkDependency(name, directory);
   });
   afterEach(async () => {
     client?.close();
@@ -40,8 +40,8 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
 
   it.each(examples)("runs example %$ of docs/test-api.md", (text) => {
     const runner = text.includes('from "vitest"') ? "vitest" : text.includes('from "node:test"') ? "node:test" : "";
-    writeFileSync(join(folder, "example.test.mjs"), text);
-    run(process.execPath, [...runners[runner], "example.test.mjs"], folder);
+    writeFileSync(join(directory, "example.test.mjs"), text);
+    run(process.execPath, [...runners[runner], "example.test.mjs"], directory);
   });
 
   it.each(["etcd3", "@kubernetes/client-node", "vitest", "node:test"])("has an example with %s", (name) => {
@@ -96,16 +96,20 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
     const env = { ...process.env, TMPDIR: temporary };
     const script =
       'import { startCluster } from "quorum-lab"; const cluster = await startCluster({ members: 1 }); console.log(cluster.endpoints[0]);';
-    writeFileSync(join(folder, "killed.mjs"), script);
-    writeFileSync(join(folder, "next.mjs"), `${script} await cluster.stop();`);
-    const child = spawn(process.execPath, ["killed.mjs"], { cwd: folder, env, stdio: ["ignore", "pipe", "inherit"] });
+    writeFileSync(join(directory, "killed.mjs"), script);
+    writeFileSync(join(directory, "next.mjs"), `${script} await cluster.stop();`);
+    const child = spawn(process.execPath, ["killed.mjs"], {
+      cwd: directory,
+      env,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     const [line] = (await once(child.stdout, "data")) as [Buffer];
     const health = `${line.toString().trim()}/health`;
     expect((await fetch(health)).ok).toBe(true);
     child.kill("SIGKILL");
     await expect.poll(() => fetch(health).then(String, () => "gone")).toBe("gone");
     expect(readdirSync(temporary)).toHaveLength(1);
-    run(process.execPath, ["next.mjs"], folder, { TMPDIR: temporary });
+    run(process.execPath, ["next.mjs"], directory, { TMPDIR: temporary });
     expect(readdirSync(temporary)).toEqual([]);
   });
 });

@@ -28,13 +28,13 @@ function cleanEnvironment(): Record<string, string> {
 export function run(
   program: string,
   args: readonly string[],
-  folder: string,
+  directory: string,
   env: Readonly<Record<string, string>> = {},
   timeout = 150_000,
 ): string {
   try {
     return execFileSync(program, args, {
-      cwd: folder,
+      cwd: directory,
       env: { ...cleanEnvironment(), ...env },
       encoding: "utf8",
       stdio: "pipe",
@@ -47,8 +47,8 @@ export function run(
 }
 
 /** @param home the directory for npm's cache */
-export function npm(program: "npm" | "npx", args: readonly string[], folder: string, home: string): string {
-  return run(program, args, folder, {
+export function npm(program: "npm" | "npx", args: readonly string[], directory: string, home: string): string {
+  return run(program, args, directory, {
     npm_config_cache: join(home, "cache"),
     npm_config_offline: "true",
     npm_config_update_notifier: "false",
@@ -59,18 +59,18 @@ export function npm(program: "npm" | "npx", args: readonly string[], folder: str
  * @param home an empty directory
  * @returns the subdirectory in whose node_modules the package is installed, and the package's files
  */
-export function install(home: string): { readonly folder: string; readonly packed: Packed } {
-  const folder = join(home, "empty");
-  mkdirSync(folder);
+export function install(home: string): { readonly directory: string; readonly packed: Packed } {
+  const directory = join(home, "empty");
+  mkdirSync(directory);
   // pack the existing build without rebuilding
   const [packed] = JSON.parse(
     npm("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", home], project, home),
   ) as [Packed];
-  npm("npm", ["install", "--no-audit", "--no-fund", join(home, packed.filename)], folder, home);
-  return { folder, packed };
+  npm("npm", ["install", "--no-audit", "--no-fund", join(home, packed.filename)], directory, home);
+  return { directory, packed };
 }
 
 /** Links one of the project's dependencies next to the installed package. */
-export function linkDependency(name: string, folder: string): void {
-  symlinkSync(join(project, "node_modules", name), join(folder, "node_modules", name), "junction");
+export function linkDependency(name: string, directory: string): void {
+  symlinkSync(join(project, "node_modules", name), join(directory, "node_modules", name), "junction");
 }

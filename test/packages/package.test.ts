@@ -9,11 +9,11 @@ const BYTES_MAX = 25_000_000;
 
 describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
   const home = mkdtempSync(join(tmpdir(), "quorum-lab-npm-"));
-  let folder: string;
+  let directory: string;
   let packed: Packed;
 
   beforeAll(() => {
-    ({ folder, packed } = install(home));
+    ({ directory, packed } = install(home));
   });
   afterAll(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
 
@@ -25,11 +25,15 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
   });
 
   it("has no dependencies", () => {
-    expect(readdirSync(join(folder, "node_modules")).filter((name) => !name.startsWith("."))).toEqual(["quorum-lab"]);
+    expect(readdirSync(join(directory, "node_modules")).filter((name) => !name.startsWith("."))).toEqual([
+      "quorum-lab",
+    ]);
   });
 
   it("runs a command line on its own cluster", () => {
-    expect(npm("npx", ["quorum-lab", "sh", "-c", "etcdctl put a 1 && etcdctl get a"], folder, home)).toBe("OK\na\n1\n");
+    expect(npm("npx", ["quorum-lab", "sh", "-c", "etcdctl put a 1 && etcdctl get a"], directory, home)).toBe(
+      "OK\na\n1\n",
+    );
   });
 
   it("includes jq and the third-party licenses", () => {
@@ -37,11 +41,11 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
       npm(
         "npx",
         ["quorum-lab", "sh", "--members", "1", "-c", "etcdctl member list -w json | jq -r .members[].name"],
-        folder,
+        directory,
         home,
       ),
     ).toBe("m1\n");
-    expect(readFileSync(join(folder, "node_modules/quorum-lab/dist/licences/programs.txt"), "utf8")).toMatch(
+    expect(readFileSync(join(directory, "node_modules/quorum-lab/dist/licences/programs.txt"), "utf8")).toMatch(
       /jq is copyright[\s\S]*Oniguruma/,
     );
   });
@@ -49,19 +53,19 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
   it("loads the shell's command library on demand", () => {
     const line =
       "mkdir t; cd t; printf 'n\\n1\\n2\\n' > d.csv; tree | sed -n 2p; rg -l 2 .; xan count d.csv; yq -p csv '.[1].n' d.csv; echo '<li><b>a' | html-to-markdown";
-    expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", line], folder, home)).toBe(
+    expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", line], directory, home)).toBe(
       "`-- d.csv\nd.csv\n2\n2\n-   **a**\n",
     );
   });
 
   it.each(["etcd", "etcdctl", "etcdutl"])("provides the %s command", (name) => {
     const words = name === "etcd" ? ["--version"] : ["version"];
-    expect(npm("npx", ["-p", "quorum-lab", name, ...words], folder, home)).toMatch(/version: 3\.7\./i);
+    expect(npm("npx", ["-p", "quorum-lab", name, ...words], directory, home)).toMatch(/version: 3\.7\./i);
   });
 
   it("includes TypeScript declarations", () => {
     writeFileSync(
-      join(folder, "use.mts"),
+      join(directory, "use.mts"),
       `import { type Cluster, startCluster } from "quorum-lab";
 const cluster: Cluster = await startCluster({ members: 1, tls: true });
 export const urls: string[] = cluster.endpoints;
@@ -73,7 +77,7 @@ await startCluster({ member: 1 });
     run(
       process.execPath,
       [compiler, "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022", "use.mts"],
-      folder,
+      directory,
     );
   });
 });

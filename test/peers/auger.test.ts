@@ -15,9 +15,9 @@ import { encodeStored } from "../../core/kubernetes/schema/index.ts";
 import { auger } from "../../core/programs/auger/index.ts";
 import { runProgram } from "./program-run.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "quorum-lab-auger-"));
-const file = join(folder, "db");
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const directory = mkdtempSync(join(tmpdir(), "quorum-lab-auger-"));
+const file = join(directory, "db");
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const keyOf = (name: string): string => `/registry/configmaps/default/${name}`;
 const stored = (name: string, a: string): Buffer =>
@@ -48,38 +48,38 @@ beforeAll(async () => {
   await database.close();
 });
 
-async function said(line: string, input = ""): Promise<string> {
+async function output(line: string, input = ""): Promise<string> {
   const { stdout, stderr } = await runProgram(auger, line.replace("DB", file).split(" "), input);
   return stdout + stderr.split("\n")[0]!;
 }
 
 it("recovers a deleted object, and an earlier version of an object", async () => {
-  expect(await said(`extract -f DB -k ${keyOf("gone")}`)).toMatch(
+  expect(await output(`extract -f DB -k ${keyOf("gone")}`)).toMatch(
     /^apiVersion: v1\ndata:\n {2}a: precious\nkind: ConfigMap\n/,
   );
-  expect(await said(`extract -f DB -k ${keyOf("gone")} --list-versions`)).toBe("1\n0\n");
-  expect(await said(`extract -f DB -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
-  expect(await said(`extract -f DB -k ${keyOf("kept")} -v 1 -o json`)).toContain('"data":{"a":"one"}');
+  expect(await output(`extract -f DB -k ${keyOf("gone")} --list-versions`)).toBe("1\n0\n");
+  expect(await output(`extract -f DB -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
+  expect(await output(`extract -f DB -k ${keyOf("kept")} -v 1 -o json`)).toContain('"data":{"a":"one"}');
 });
 
 it("lists, counts and checksums the keys at a revision", async () => {
-  expect(await said("extract -f DB --fields key,version-count,value-size,all-versions-value-size")).toBe(
+  expect(await output("extract -f DB --fields key,version-count,value-size,all-versions-value-size")).toBe(
     `${keyOf("kept")} 2 62 121\n`,
   );
-  expect(await said(`extract -f DB -r 3 --keys-by-prefix ${keyOf("g")}`)).toBe(`${keyOf("gone")}\n`);
-  expect(await said("checksum -f DB -r 3")).toBe("checksum: 4181759295\ncompact-revision: 0\nrevision: 3\n");
-  expect(await said("analyze -f DB")).toMatch(
+  expect(await output(`extract -f DB -r 3 --keys-by-prefix ${keyOf("g")}`)).toBe(`${keyOf("gone")}\n`);
+  expect(await output("checksum -f DB -r 3")).toBe("checksum: 4181759295\ncompact-revision: 0\nrevision: 3\n");
+  expect(await output("analyze -f DB")).toMatch(
     /^Total kubernetes objects: 1\n[^]*\t1\tv1\/ConfigMap\n[^]*\t121\t\S+kept \(v1\/ConfigMap\)\n$/,
   );
 });
 
 it("decodes its own output, even when a line with the key precedes it", async () => {
-  const value = await said(
+  const value = await output(
     "encode -f yaml",
     "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept}\ndata:\n  a: |\n    text\n",
   );
   expect(value).toBe(stored("kept", "text\n").toString("latin1"));
-  expect(await said("decode --meta-only", `${keyOf("kept")}\n${value}\n`)).toBe(
+  expect(await output("decode --meta-only", `${keyOf("kept")}\n${value}\n`)).toBe(
     "TypeMeta.APIVersion: v1\nTypeMeta.Kind: ConfigMap\n",
   );
 });
@@ -94,15 +94,15 @@ it.each([
     "k8s:enc:aescbc:v1:key1:{",
     "the value is encrypted at rest (k8s:enc:aescbc:v1:key1): only the API server has the key",
   ],
-])("refuses %s", async (line, input, words) => expect(await said(line, input)).toBe(`Error: ${words}`));
+])("refuses %s", async (line, input, words) => expect(await output(line, input)).toBe(`Error: ${words}`));
 
 it("extracts a key as it was at a revision", async () => {
-  expect(await said(`extract -f DB -r 3 -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"one"}');
-  expect(await said(`extract -f DB -r 4 -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
-  expect(await said(`extract -f DB -r 3 -k ${keyOf("kept")} --list-versions`)).toBe("1\n");
-  expect(await said(`extract -f DB -r 4 -k ${keyOf("gone")}`)).toContain("a: precious");
+  expect(await output(`extract -f DB -r 3 -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"one"}');
+  expect(await output(`extract -f DB -r 4 -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
+  expect(await output(`extract -f DB -r 3 -k ${keyOf("kept")} --list-versions`)).toBe("1\n");
+  expect(await output(`extract -f DB -r 4 -k ${keyOf("gone")}`)).toContain("a: precious");
   for (const revision of [2, 5])
-    expect(await said(`extract -f DB -r ${revision} -k ${keyOf("gone")}`)).toContain(
+    expect(await output(`extract -f DB -r ${revision} -k ${keyOf("gone")}`)).toContain(
       `key not found at revision ${revision}`,
     );
 });
@@ -110,10 +110,10 @@ it("extracts a key as it was at a revision", async () => {
 it("keeps 64-bit integers exact, and quotes what YAML 1.1 reads as a boolean", async () => {
   const json =
     '{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}\n';
-  const yaml = await said("decode", json);
+  const yaml = await output("decode", json);
   expect(yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
-  expect(await said("decode -o json", json)).toBe(json);
-  expect(await said("encode", yaml)).toContain('"spec":{"bytes":9007199254740993,"on":"yes"}');
+  expect(await output("decode -o json", json)).toBe(json);
+  expect(await output("encode", yaml)).toContain('"spec":{"bytes":9007199254740993,"on":"yes"}');
 });
 
 it("decodes every value of a real cluster", async () => {

@@ -106,7 +106,7 @@ describe.skipIf(absent.length > 0)(
       const cluster = await ClusterProcesses.create();
       clusters.push(cluster);
       await cluster.startNew([real], ["--bcrypt-cost=4"]);
-      const said: string[] = [];
+      const output: string[] = [];
       for (const [command, input] of script) {
         const argv = [...program.slice(1), "--endpoints", cluster.endpoints[0]!, ...command.split(" ")];
         const { code, stdout, stderr } = await outcomeOf(program[0]!, argv, {
@@ -118,9 +118,9 @@ describe.skipIf(absent.length > 0)(
         const settled = stdout
           .replace(/"(cluster_id|member_id|raft_term)":\d+/g, '"$1":0')
           .replace(/"(ClusterID|MemberID|RaftTerm)" : \d+/g, '"$1" : 0');
-        said.push(`${command}\n${settled}${failure.join("\n")} exit ${code}`);
+        output.push(`${command}\n${settled}${failure.join("\n")} exit ${code}`);
       }
-      return said;
+      return output;
     };
 
     it(

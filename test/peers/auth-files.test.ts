@@ -45,7 +45,7 @@ describe.skipIf(!havePeers)(`data files with users (${needsPeers})`, () => {
     expect(await ask(member, "auth", "enable")).toBe("Authentication Enabled");
     expect(await ask(member, ...alice, "put", "a/1", "one")).toBe("OK");
   };
-  const judge = async (member: MemberProcess): Promise<void> => {
+  const validate = async (member: MemberProcess): Promise<void> => {
     expect(await ask(member, "get", "a/1")).toBe("etcdserver: user name is empty");
     expect(await ask(member, ...alice, "get", "a/1", "--print-value-only")).toBe("one");
     expect(await ask(member, ...alice, "put", "a/2", "two")).toBe("OK");
@@ -74,7 +74,7 @@ describe.skipIf(!havePeers)(`data files with users (${needsPeers})`, () => {
     await cp(writer.dataDir, reader.dataDir, { recursive: true });
     await reader.start(target.initialCluster, "existing", ["--bcrypt-cost=4"]);
     await reader.healthy();
-    await judge(reader);
+    await validate(reader);
   });
 
   const restoreWith = {
@@ -93,7 +93,7 @@ describe.skipIf(!havePeers)(`data files with users (${needsPeers})`, () => {
       const source = await make();
       await source.startNew([takenFromReal], ["--bcrypt-cost=4"]);
       await fill(source.members[0]!);
-      const file = join(source.folder, "backup.db");
+      const file = join(source.directory, "backup.db");
       expect(await ask(source.members[0]!, ...alice, "snapshot", "save", file)).toContain("permission denied");
       expect(await ask(source.members[0]!, ...root, "snapshot", "save", file)).toContain("Snapshot saved");
       const target = await make();
@@ -109,7 +109,7 @@ describe.skipIf(!havePeers)(`data files with users (${needsPeers})`, () => {
       );
       await member.start(target.initialCluster, "existing", ["--bcrypt-cost=4"]);
       await member.healthy();
-      await judge(member);
+      await validate(member);
     },
   );
 

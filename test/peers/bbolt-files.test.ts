@@ -80,20 +80,20 @@ function transactionText(round: number): string {
 }
 
 describe.skipIf(!hasEtcd())(title, () => {
-  let folder: string;
+  let directory: string;
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), "bbolt-files-"));
+    directory = mkdtempSync(join(tmpdir(), "bbolt-files-"));
   });
-  afterAll(() => rmSync(folder, { recursive: true }));
+  afterAll(() => rmSync(directory, { recursive: true }));
 
   it(
     "reads real etcd's databases: hot copies have the same hash, and files of a killed etcd are consistent",
     { timeout: 180_000 },
     async () => {
       for (let life = 0; life < 2; life++) {
-        const dataDir = join(folder, "real");
+        const dataDir = join(directory, "real");
         const etcd = await startEtcd(dataDir);
-        const copy = join(folder, `copy-${life}`);
+        const copy = join(directory, `copy-${life}`);
         try {
           for (let round = 0; round < 12; round++) await etcd.ctl(["txn"], transactionText(life * 100 + round));
           const revision = (
@@ -117,7 +117,7 @@ describe.skipIf(!hasEtcd())(title, () => {
         expect(snapshot.lastRevision).toBe(status.revision);
         expect(snapshot.total).toBe(status.totalKey);
 
-        const killed = join(folder, `killed-${life}`);
+        const killed = join(directory, `killed-${life}`);
         copyFileSync(join(dataDir, "member", "snap", "db"), killed);
         const left = await checkedReadOnly(killed);
         expect(left.problems).toEqual([]);
@@ -139,7 +139,7 @@ describe.skipIf(!hasEtcd())(title, () => {
     "writes databases that real etcd hashes identically, restores, serves and writes to",
     { timeout: 180_000 },
     async () => {
-      const path = join(folder, "ours");
+      const path = join(directory, "ours");
       const backend = await openBackend(nodeDisk, nodeClock, path);
       const revisionKey = (main: number): Buffer => {
         const key = Buffer.alloc(17);
@@ -189,7 +189,7 @@ describe.skipIf(!hasEtcd())(title, () => {
       const size = backend.size();
       await backend.close();
       const hotCopy = Buffer.concat(chunks);
-      const file = join(folder, "snapshot.db");
+      const file = join(directory, "snapshot.db");
       writeFileSync(file, Buffer.concat([hotCopy, createHash("sha256").update(hotCopy).digest()]));
 
       const status = await statusOf(file);
@@ -197,7 +197,7 @@ describe.skipIf(!hasEtcd())(title, () => {
       expect(status.revision).toBe(5999);
       expect(status.totalSize).toBe(size);
 
-      const dataDir = join(folder, "restored");
+      const dataDir = join(directory, "restored");
       const peer = "http://127.0.0.1:2380";
       const member = ["--name", "m1", "--initial-cluster", `m1=${peer}`, "--initial-advertise-peer-urls", peer];
       await etcdctl(["snapshot", "restore", file, "--data-dir", dataDir, ...member]);

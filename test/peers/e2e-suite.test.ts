@@ -20,14 +20,14 @@ const FAST = [
 
 describe.skipIf(!hasSuite)(`etcd 3.4's end-to-end suite (${SUITE_FROM})`, () => {
   it("passes its fast part", { timeout: 180_000 }, async () => {
-    const { suite, folder } = EtcdSuite.setUp();
+    const { suite, directory } = EtcdSuite.setUp();
     try {
       const known = await suite.names();
       const tests = FAST.filter((name) => known.includes(name));
       expect(tests.length).toBeGreaterThan(4);
       expect((await suite.run(tests, binDir, 120)).filter(({ verdict }) => verdict !== "PASS")).toEqual([]);
     } finally {
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     }
   });
 });

@@ -56,13 +56,13 @@ export class EtcdSuite {
   ) {}
 
   /** Sets up a temporary directory, which the caller removes. */
-  static setUp(): { suite: EtcdSuite; folder: string } {
-    const folder = mkdtempSync(join(tmpdir(), "etcd-suite-"));
-    const cwd = join(folder, "tests/e2e");
-    const fixtures = join(folder, "integration/fixtures");
+  static setUp(): { suite: EtcdSuite; directory: string } {
+    const directory = mkdtempSync(join(tmpdir(), "etcd-suite-"));
+    const cwd = join(directory, "tests/e2e");
+    const fixtures = join(directory, "integration/fixtures");
     mkdirSync(cwd, { recursive: true });
     cpSync(join(SOURCE, "integration/fixtures"), fixtures, { recursive: true });
-    return { suite: new EtcdSuite(cwd, fixtures), folder };
+    return { suite: new EtcdSuite(cwd, fixtures), directory };
   }
 
   async names(): Promise<readonly string[]> {
@@ -88,11 +88,11 @@ export class EtcdSuite {
     );
     return tests.map((test) => {
       const verdict = (new RegExp(`^--- (PASS|FAIL|SKIP): ${test} `, "m").exec(output)?.[1] ?? "FAIL") as Verdict;
-      const said =
+      const printed =
         verdict === "FAIL"
           ? (/^ {4}\S+_test\.go:\d+: .*$/m.exec(output.slice(output.indexOf(`=== RUN   ${test}\n`)))?.[0].trim() ?? "")
           : "";
-      return { test, verdict, said };
+      return { test, verdict, said: printed };
     });
   }
 }

@@ -22,11 +22,11 @@ if (!hasSuite) {
 }
 
 /** The known reason for a failure, or else the suite's message. Empty if the test did not fail. */
-function reasonOf(test: string, { verdict, said }: SuiteResult): string {
-  return verdict === "FAIL" ? (reasons[test] ?? said) : "";
+function reasonOf(test: string, { verdict, said: output }: SuiteResult): string {
+  return verdict === "FAIL" ? (reasons[test] ?? output) : "";
 }
 
-const { suite, folder } = EtcdSuite.setUp();
+const { suite, directory } = EtcdSuite.setUp();
 let failed = 0;
 try {
   process.stdout.write("| test | ours | real | reason or failure message |\n|---|---|---|---|\n");
@@ -39,6 +39,6 @@ try {
     );
   }
 } finally {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 }
 process.exit(failed === 0 ? 0 : 1);

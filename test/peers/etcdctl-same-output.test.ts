@@ -57,7 +57,7 @@ const NEWER: readonly (readonly [line: Line, code: number, stdout: string, stder
 ];
 
 describe.skipIf(!hasRealEtcd)(`etcdctl prints what real etcdctl prints (${WHERE_FROM})`, () => {
-  const folder = mkdtempSync(join(tmpdir(), "etcdctl-"));
+  const directory = mkdtempSync(join(tmpdir(), "etcdctl-"));
   const real: RealEtcd[] = [];
   const members: MemberProcess[] = [];
 
@@ -65,7 +65,7 @@ describe.skipIf(!hasRealEtcd)(`etcdctl prints what real etcdctl prints (${WHERE_
     real.push(await startRealEtcd(), await startRealEtcd());
     for (const name of ["m1", "m2"]) {
       const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
-      const member = new MemberProcess({ name, folder, clientPort, peerPort });
+      const member = new MemberProcess({ name, directory, clientPort, peerPort });
       await member.start(`${name}=${member.peerUrl}`, "new");
       await member.ready();
       members.push(member);
@@ -73,7 +73,7 @@ describe.skipIf(!hasRealEtcd)(`etcdctl prints what real etcdctl prints (${WHERE_
   });
   afterAll(async () => {
     await Promise.all([...real, ...members].map((one) => one.stop()));
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   for (const [title, lines] of Object.entries(ALIKE)) {

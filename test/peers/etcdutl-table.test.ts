@@ -33,7 +33,7 @@ import { VERSION_VARIABLE } from "../../core/base/platform/etcd-versions.ts";
 vi.setConfig({ testTimeout: 60_000 });
 
 const execute = promisify(execFile);
-let folder: string;
+let directory: string;
 
 const uint64 = (value: number): Buffer => {
   const bytes = Buffer.alloc(8);
@@ -80,10 +80,10 @@ function appendDigest(from: string, to: string): void {
 
 const AS_36: Readonly<Record<string, string>> = { [VERSION_VARIABLE]: "3.6.14" };
 
-const at = (name: string): string => join(folder, name);
+const at = (name: string): string => join(directory, name);
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "etcdutl-table-"));
+  directory = mkdtempSync(join(tmpdir(), "etcdutl-table-"));
   await makeDatabase(at("plain"), { consistentIndex: 12, term: 2, storageVersion: "3.6.0" });
   await makeDatabase(at("old"), { consistentIndex: 12 });
   await makeDatabase(at("five"), { consistentIndex: 12, term: 2 });
@@ -99,22 +99,22 @@ beforeAll(async () => {
   writeFileSync(at("full/x"), "");
 });
 
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 /** In the arguments, `@name` is a file in the test directory. */
 function run(line: string, env = AS_36): Promise<ProgramOutcome> {
   return runProgram(
     etcdutl,
-    line.split(" ").map((word) => word.replace(/@/g, `${folder}/`)),
+    line.split(" ").map((word) => word.replace(/@/g, `${directory}/`)),
     "",
     env,
   );
 }
 
 /** Removes timestamps and the test directory's path. */
-function told(text: string): string {
+function reported(text: string): string {
   return text
-    .replaceAll(`${folder}/`, "@")
+    .replaceAll(`${directory}/`, "@")
     .replace(/^\d{4}-\d\d-\d\dT\S+\t/gm, "")
     .replace(/"took": "[^"]*"/g, '"took": T');
 }
@@ -191,7 +191,7 @@ describe("etcdutl commands, flags, output and exit codes match 3.6.14", () => {
     ],
   ])("%s", async (line, code, stdout, stderr) => {
     const outcome = await run(line);
-    expect({ code: outcome.code, stdout: outcome.stdout, stderr: told(outcome.stderr) }).toEqual({
+    expect({ code: outcome.code, stdout: outcome.stdout, stderr: reported(outcome.stderr) }).toEqual({
       code,
       stdout,
       stderr,
@@ -295,7 +295,7 @@ describe("etcdutl commands, flags, output and exit codes match 3.6.14", () => {
       for (const command of ["snapshot status", "hashkv"]) {
         const { code, stdout, stderr } = await run(`${command} @${name}`);
         expect([code, stdout]).toEqual([1, ""]);
-        expect(told(stderr)).toMatch(new RegExp(`^Error: (?:invalid database: )?@${name}\\b`));
+        expect(reported(stderr)).toMatch(new RegExp(`^Error: (?:invalid database: )?@${name}\\b`));
       }
     },
   );
@@ -320,7 +320,7 @@ describe("etcdutl commands, flags, output and exit codes match 3.6.14", () => {
     expect([code, stdout]).toEqual([0, ""]);
     const fields =
       '{"path": "@snapshot", "wal-dir": "@logged/member/wal", "data-dir": "@logged", "snap-dir": "@logged/member/snap", "initial-memory-map-size": 10737418240}';
-    expect(told(stderr).split("\n")).toEqual([
+    expect(reported(stderr).split("\n")).toEqual([
       `info\trestoring snapshot\t${fields}`,
       "info\tTrimming membership information from the backend...",
       'info\tbumping latest revision\t{"latest-revision": 11, "bump-amount": 100, "new-latest-revision": 111}',
@@ -336,7 +336,7 @@ describe("etcdutl commands, flags, output and exit codes match 3.6.14", () => {
     dataDir("defragged", "plain");
     const { code, stdout, stderr } = await run("defrag --data-dir @defragged");
     expect([code, stdout]).toEqual([0, ""]);
-    const [begun, done] = told(stderr).split("\n");
+    const [begun, done] = reported(stderr).split("\n");
     expect(begun).toMatch(
       /^info\tdefragmenting\t\{"path": "@defragged\/member\/snap\/db", "current-db-size-bytes": \d+, "current-db-size": "\d+ kB", "current-db-size-in-use-bytes": \d+, "current-db-size-in-use": "\d+ kB"\}$/,
     );
@@ -350,7 +350,7 @@ describe("etcdutl commands, flags, output and exit codes match 3.6.14", () => {
     expect((await run("snapshot restore @snapshot --data-dir @moving")).code).toBe(0);
     const migrate = async (target: string): Promise<[number | null, string]> => {
       const { code, stderr } = await run(`migrate --data-dir @moving --target-version ${target}`);
-      return [code, told(stderr)];
+      return [code, reported(stderr)];
     };
     expect(await migrate("3.6")).toEqual([0, 'info\tstorage version up-to-date\t{"storage-version": "3.6"}\n']);
     expect(await migrate("3.5")).toEqual([0, 'info\tupdated storage version\t{"new-storage-version": "3.5.0"}\n']);
@@ -374,7 +374,7 @@ describe("etcdutl commands, flags, output and exit codes match 3.6.14", () => {
     dataDir("ancient", "old");
     const { code, stderr } = await run("migrate --data-dir @ancient --target-version 3.6 --force");
     expect(code).toBe(1);
-    expect(told(stderr)).toBe(
+    expect(reported(stderr)).toBe(
       "error\tfailed to detect storage version. Please make sure you are using data dir from etcd v3.5 and older\nError: missing term information\n",
     );
   });

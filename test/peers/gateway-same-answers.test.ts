@@ -146,14 +146,14 @@ function settled(value: unknown, name = ""): unknown {
 }
 
 describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHERE_FROM})`, () => {
-  const folder = mkdtempSync(join(tmpdir(), "gateway-"));
+  const directory = mkdtempSync(join(tmpdir(), "gateway-"));
   let real: RealEtcd;
   let member: MemberProcess;
   let urls: readonly [theirs: string, ours: string];
 
   beforeAll(async () => {
     const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
-    member = new MemberProcess({ name: "m1", folder, clientPort, peerPort });
+    member = new MemberProcess({ name: "m1", directory, clientPort, peerPort });
     real = await startRealEtcd();
     await member.start(`m1=${member.peerUrl}`, "new");
     await member.ready();
@@ -162,7 +162,7 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHER
   afterAll(async () => {
     await member.stop();
     await real.stop();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   async function ask(url: string, [path, body, method = "POST"]: Request, prefix = "/v3/"): Promise<unknown> {
@@ -181,8 +181,8 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHER
 
   async function both(request: Request, prefix?: string): Promise<void> {
     const [theirs, ours] = await Promise.all(urls.map((url) => ask(url, request, prefix)));
-    const said = `${request[0]} ${JSON.stringify(request[1]).slice(0, 100)}`;
-    expect({ said, ...(ours as object) }).toEqual({ said, ...(theirs as object) });
+    const output = `${request[0]} ${JSON.stringify(request[1]).slice(0, 100)}`;
+    expect({ said: output, ...(ours as object) }).toEqual({ said: output, ...(theirs as object) });
   }
 
   for (const [title, requests] of Object.entries({

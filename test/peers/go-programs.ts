@@ -15,7 +15,7 @@ export interface GoPrograms {
   /** the directory of go.mod and go.sum */
   readonly modules: string;
   /** the output directory, whether or not the programs are built */
-  readonly folder: string;
+  readonly directory: string;
 }
 
 export function pinnedIn(modules: string, name: string): GoPrograms {
@@ -25,11 +25,11 @@ export function pinnedIn(modules: string, name: string): GoPrograms {
     .update(readFileSync(join(modules, "go.sum")))
     .digest("hex")
     .slice(0, 8);
-  return { modules, folder: join(cache, `${name}-${pins}`) };
+  return { modules, directory: join(cache, `${name}-${pins}`) };
 }
 
 /** The directory is created atomically, so it is complete if it exists. */
-export const isBuilt = ({ folder }: GoPrograms): boolean => existsSync(folder);
+export const isBuilt = ({ directory }: GoPrograms): boolean => existsSync(directory);
 
 export const realCfssl = pinnedIn(fileURLToPath(new URL("real-cfssl", import.meta.url)), "cfssl");
 

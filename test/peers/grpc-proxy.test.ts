@@ -16,7 +16,7 @@ import { etcdctl, etcdctlWith, havePeers, needsPeers, ourEtcd, realEtcd, realEtc
 
 const running: ChildProcess[] = [];
 const clusters: ClusterProcesses[] = [];
-const folders: string[] = [];
+const directories: string[] = [];
 
 async function ended(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
@@ -28,14 +28,14 @@ async function ended(child: ChildProcess): Promise<void> {
 afterEach(async () => {
   await Promise.all(running.splice(0).map(ended));
   await Promise.all(clusters.splice(0).map((cluster) => cluster.end()));
-  await Promise.all(folders.splice(0).map((folder) => rm(folder, { recursive: true, force: true })));
+  await Promise.all(directories.splice(0).map((directory) => rm(directory, { recursive: true, force: true })));
 });
 
 /** @returns the proxy's address, once it serves requests for the cluster */
 async function proxyOf(real: boolean, endpoints: readonly string[], ...flags: readonly string[]): Promise<string> {
   const [port] = await freePorts(1);
-  const folder = await mkdtemp(join(tmpdir(), "quorum-lab-proxy-"));
-  folders.push(folder);
+  const directory = await mkdtemp(join(tmpdir(), "quorum-lab-proxy-"));
+  directories.push(directory);
   const args = [
     "grpc-proxy",
     "start",
@@ -45,8 +45,8 @@ async function proxyOf(real: boolean, endpoints: readonly string[], ...flags: re
     ...flags,
   ];
   const child = real
-    ? spawn(realEtcd!, args, { cwd: folder })
-    : spawn(process.execPath, [await ourEtcd(), ...args], { cwd: folder });
+    ? spawn(realEtcd!, args, { cwd: directory })
+    : spawn(process.execPath, [await ourEtcd(), ...args], { cwd: directory });
   running.push(child);
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
@@ -121,12 +121,12 @@ function settled(text: string): string {
 }
 
 async function outputs(endpoint: string): Promise<string[]> {
-  const told: string[] = [];
+  const reported: string[] = [];
   for (const [line, input = ""] of LINES) {
     const { code, stdout, stderr } = await etcdctlWith(input, [endpoint], ...line.split(" "));
-    told.push(`$ ${line}\n${settled(stdout)}${settled(stderr)}= ${code}`);
+    reported.push(`$ ${line}\n${settled(stdout)}${settled(stderr)}= ${code}`);
   }
-  return told;
+  return reported;
 }
 
 describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {

@@ -12,7 +12,7 @@ import { describeWithEach } from "./harness/real-etcds.ts";
 const b = (text: string): Buffer => Buffer.from(text);
 
 describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ etcd }) => {
-  const folder = mkdtempSync(join(tmpdir(), "leases-"));
+  const directory = mkdtempSync(join(tmpdir(), "leases-"));
   let members: MemberProcess[] = [];
   let clients: Client[] = [];
 
@@ -20,7 +20,13 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
     const ports = await freePorts(6);
     members = [false, etcd, false].map(
       (real, at) =>
-        new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]!, real }),
+        new MemberProcess({
+          name: `m${at}`,
+          directory,
+          clientPort: ports[2 * at]!,
+          peerPort: ports[2 * at + 1]!,
+          real,
+        }),
     );
     const initial = members.map((member) => `${member.plan.name}=${member.peerUrl}`).join(",");
     await Promise.all(members.map((member) => member.start(initial, "new")));
@@ -30,7 +36,7 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
   afterAll(async () => {
     for (const client of clients) client.close();
     await Promise.all(members.map((member) => member.stop()));
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   async function lead(at: number): Promise<void> {
@@ -68,8 +74,8 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
       for (const client of clients) {
         expect(await renew(client, id)).toBe(500);
         expect(await renew(client, 424242n)).toBe(0);
-        const told = await client.leaseTimeToLive({ ID: id, keys: true });
-        expect([told.grantedTTL, told.TTL > 490, told.keys.map(String).sort()]).toEqual([
+        const reported = await client.leaseTimeToLive({ ID: id, keys: true });
+        expect([reported.grantedTTL, reported.TTL > 490, reported.keys.map(String).sort()]).toEqual([
           500,
           true,
           [`${title}/a`, `${title}/b`],
@@ -99,8 +105,8 @@ describeWithEach("leases across members with etcd", ["installed", "3.6.17"], ({ 
     const { ID } = await clients[0]!.leaseGrant({ TTL: 600, ID: 0n });
     await clients[0]!.put({ key: b("kept"), lease: ID });
     await lead(0);
-    const told = await clients[1]!.leaseTimeToLive({ ID, keys: true });
-    expect([told.TTL > 590, told.keys.map(String)]).toEqual([true, ["kept"]]);
+    const reported = await clients[1]!.leaseTimeToLive({ ID, keys: true });
+    expect([reported.TTL > 590, reported.keys.map(String)]).toEqual([true, ["kept"]]);
     expect(await renew(clients[1]!, ID)).toBe(600);
   });
 });

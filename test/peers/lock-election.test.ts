@@ -17,7 +17,7 @@ import { hasRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
 const b = (text: string): Buffer => Buffer.from(text);
 
 describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM})`, () => {
-  const folder = mkdtempSync(join(tmpdir(), "locks-"));
+  const directory = mkdtempSync(join(tmpdir(), "locks-"));
   let members: MemberProcess[] = [];
   let ours: Client;
   let theirs: Client;
@@ -26,7 +26,13 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     const ports = await freePorts(6);
     members = [false, true, false].map(
       (real, at) =>
-        new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]!, real }),
+        new MemberProcess({
+          name: `m${at}`,
+          directory,
+          clientPort: ports[2 * at]!,
+          peerPort: ports[2 * at + 1]!,
+          real,
+        }),
     );
     const initial = members.map((member) => `${member.plan.name}=${member.peerUrl}`).join(",");
     await Promise.all(members.map((member) => member.start(initial, "new")));
@@ -38,7 +44,7 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     ours.close();
     theirs.close();
     await Promise.all(members.map((member) => member.stop()));
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   it("a lock has one holder at a time, in request order", { timeout: 180_000 }, async () => {
@@ -78,14 +84,14 @@ describe.skipIf(!hasRealEtcd)(`locks and elections across members (${WHERE_FROM}
     const child = spawn("etcdctl", ["--endpoints", members[1]!.clientUrl, "lock", "lock", "echo", "got it"], {
       env: { ...process.env, ETCDCTL_API: "3" },
     });
-    let said = "";
-    child.stdout.on("data", (chunk: Buffer) => (said += chunk.toString()));
+    let output = "";
+    child.stdout.on("data", (chunk: Buffer) => (output += chunk.toString()));
     const ended = new Promise((resolve) => child.once("close", resolve));
     await waiters(2);
-    expect(said).toBe("");
+    expect(output).toBe("");
     await ours.call(LockService.Unlock, { key });
     await ended;
-    expect(said).toContain("got it");
+    expect(output).toContain("got it");
   });
 
   it(

@@ -96,10 +96,10 @@ describe.skipIf(!hasEtcd())(
       for (let count = 0; count < 25; count++) await first.call("kv/put", { key: "YQ==", value: "YQ==" });
       await first.stop();
 
-      const folder = join(root, "m1", "member", "snap");
-      const names = (await readdir(folder)).filter((name) => name.endsWith(".snap")).sort();
+      const directory = join(root, "m1", "member", "snap");
+      const names = (await readdir(directory)).filter((name) => name.endsWith(".snap")).sort();
       expect(names.length).toBeGreaterThan(0);
-      const path = join(folder, names[names.length - 1]!);
+      const path = join(directory, names[names.length - 1]!);
       const snapshot = decodeSnapFile(await readFile(path), path);
       const decoded = decodeV2Snapshot(snapshot.data!);
       const [expected] = bootstrapMembers(parseInitialCluster(initialCluster(plans)), "a token");

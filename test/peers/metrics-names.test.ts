@@ -72,14 +72,15 @@ async function familiesOf(url: string): Promise<Map<string, Family>> {
 }
 
 describe.skipIf(!hasRealEtcd)(`metrics compared with etcd 3.4's (${WHERE_FROM})`, () => {
-  const folder = mkdtempSync(join(tmpdir(), "metrics-"));
+  const directory = mkdtempSync(join(tmpdir(), "metrics-"));
   let real: RealEtcd;
   let members: MemberProcess[];
 
   beforeAll(async () => {
     const ports = await freePorts(4);
     members = [0, 1].map(
-      (at) => new MemberProcess({ name: `m${at}`, folder, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]! }),
+      (at) =>
+        new MemberProcess({ name: `m${at}`, directory, clientPort: ports[2 * at]!, peerPort: ports[2 * at + 1]! }),
     );
     real = await startRealEtcd(["--metrics=extensive"]);
     const initial = members.map((member) => `${member.plan.name}=${member.peerUrl}`).join(",");
@@ -90,7 +91,7 @@ describe.skipIf(!hasRealEtcd)(`metrics compared with etcd 3.4's (${WHERE_FROM})`
   afterAll(async () => {
     await Promise.all(members.map((member) => member.stop()));
     await real.stop();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   it("the metrics of 3.4 exist, with the same type and labels", async () => {

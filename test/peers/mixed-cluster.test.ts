@@ -13,14 +13,14 @@ vi.setConfig({ testTimeout: 180_000 });
 
 /** Records the events under a prefix from one member, in order. */
 class Watcher {
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   private readonly client: Client;
   private closed = false;
 
   constructor(member: MemberProcess, prefix: string) {
     this.client = new Client(connect(member.clientUrl));
     this.follow(Buffer.from(prefix)).catch((error: Error) => {
-      if (!this.closed) this.told.push(error.message);
+      if (!this.closed) this.reported.push(error.message);
     });
   }
 
@@ -32,7 +32,7 @@ class Watcher {
     );
     for await (const { events } of stream.responses)
       for (const { type, kv } of events)
-        this.told.push(`${kv!.modRevision} ${type} ${kv!.key.toString()} ${kv!.value.toString()}`);
+        this.reported.push(`${kv!.modRevision} ${type} ${kv!.key.toString()} ${kv!.value.toString()}`);
   }
 
   close(): void {
@@ -76,8 +76,10 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     for (const member of cluster.members)
       expect(stdout).toContain(`started, ${member.plan.name}, ${member.peerUrl}, ${member.clientUrl}`);
     const written = writer.acknowledged.filter((key) => key.startsWith("w0/")).length;
-    await expect.poll(() => Math.min(...watchers.map(({ told }) => told.length))).toBeGreaterThanOrEqual(written);
-    for (const { told } of watchers) expect(told).toEqual(watchers[0]!.told);
+    await expect
+      .poll(() => Math.min(...watchers.map(({ reported }) => reported.length)))
+      .toBeGreaterThanOrEqual(written);
+    for (const { reported } of watchers) expect(reported).toEqual(watchers[0]!.reported);
     for (const watcher of watchers) watcher.close();
   });
 

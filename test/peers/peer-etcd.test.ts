@@ -12,25 +12,25 @@ import { type EtcdProcess, hasEtcd34, runEtcd, whereFrom } from "./wal-etcd-proc
 
 vi.setConfig({ testTimeout: 180_000 });
 
-let folder: string;
+let directory: string;
 let etcd: EtcdProcess | undefined;
 let ours: FakeMember | undefined;
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "peer-etcd-"));
+  directory = await mkdtemp(join(tmpdir(), "peer-etcd-"));
 });
 afterEach(async () => {
   await ours?.stop();
   await etcd?.kill();
   ours = undefined;
   etcd = undefined;
-  await rm(folder, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
 });
 
 async function startEtcd(...flags: string[]): Promise<EtcdProcess> {
   const [client, peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`) as [string, string];
   etcd = await runEtcd({
     name: "m1",
-    dataDir: join(folder, "data"),
+    dataDir: join(directory, "data"),
     client,
     peer,
     flags: ["--initial-cluster", `m1=${peer}`, ...flags],

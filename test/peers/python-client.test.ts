@@ -20,13 +20,13 @@ const python = ["/usr/bin/python3", "python3"].find(
 describe.skipIf(!hasRealEtcd || python === undefined)(
   `python's client (needs python3-etcd3: apt-get install python3-etcd3; ${WHERE_FROM})`,
   () => {
-    const folder = mkdtempSync(join(tmpdir(), "python-"));
+    const directory = mkdtempSync(join(tmpdir(), "python-"));
     let real: RealEtcd;
     let member: MemberProcess;
 
     beforeAll(async () => {
       const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
-      member = new MemberProcess({ name: "m1", folder, clientPort, peerPort });
+      member = new MemberProcess({ name: "m1", directory, clientPort, peerPort });
       real = await startRealEtcd();
       await member.start(`m1=${member.peerUrl}`, "new");
       await member.ready();
@@ -34,7 +34,7 @@ describe.skipIf(!hasRealEtcd || python === undefined)(
     afterAll(async () => {
       await member.stop();
       await real.stop();
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     });
 
     it("gets the same results from our member and a real one", { timeout: 120_000 }, async () => {

@@ -28,7 +28,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`restored by etcdctl 3.4 (${n
     source = await ClusterProcesses.create();
     source.compatibleWith = "3.6";
     target = await ClusterProcesses.create();
-    snapshot = join(source.folder, "snapshot.db");
+    snapshot = join(source.directory, "snapshot.db");
   });
   afterEach(async () => {
     await source.end();

@@ -70,9 +70,9 @@ describe.skipIf(!havePeers)(`restored by our etcdutl (${needsPeers})`, () => {
     kept = await member!.ctl("get", "k/", "--prefix");
     revision = (JSON.parse(await member!.ctl("get", "k/last", "-w", "json")) as { header: { revision: number } }).header
       .revision;
-    snapshot = join(source.folder, "snapshot.db");
+    snapshot = join(source.directory, "snapshot.db");
     await member!.ctl("snapshot", "save", snapshot);
-    bare = join(source.folder, "bare.db");
+    bare = join(source.directory, "bare.db");
     copyFileSync(snapshot, bare);
     truncateSync(bare, statSync(bare).size - 32);
   });
@@ -91,7 +91,7 @@ describe.skipIf(!havePeers)(`restored by our etcdutl (${needsPeers})`, () => {
         for (const member of cluster.members) {
           const { name } = member.plan;
           const extra = [
-            ...(walDir ? [`--wal-dir=${join(cluster.folder, `${name}.wal`)}`] : []),
+            ...(walDir ? [`--wal-dir=${join(cluster.directory, `${name}.wal`)}`] : []),
             ...(token === undefined ? [] : [`--initial-cluster-token=${token}`]),
           ];
           const restored = await runProgram(etcdutl, [
@@ -127,7 +127,7 @@ describe.skipIf(!havePeers)(`restored by our etcdutl (${needsPeers})`, () => {
         // the restored data also survives a restart
         await last.stop("SIGKILL");
         await last.start(cluster.initialCluster, "new", [
-          ...(walDir ? [`--wal-dir=${join(cluster.folder, `${last.plan.name}.wal`)}`] : []),
+          ...(walDir ? [`--wal-dir=${join(cluster.directory, `${last.plan.name}.wal`)}`] : []),
           ...(token === undefined ? [] : [`--initial-cluster-token=${token}`]),
         ]);
         await last.ready();

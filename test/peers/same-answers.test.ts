@@ -243,14 +243,14 @@ function comparable({ code, stdout, stderr }: Outcome, firstIndex: number): Outc
 }
 
 describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_FROM})`, () => {
-  const folder = mkdtempSync(join(tmpdir(), "same-answers-"));
+  const directory = mkdtempSync(join(tmpdir(), "same-answers-"));
   let real: RealEtcd;
   let member: MemberProcess;
   let sides: readonly [theirs: Side, ours: Side];
 
   beforeAll(async () => {
     const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
-    member = new MemberProcess({ name: "m1", folder, clientPort, peerPort });
+    member = new MemberProcess({ name: "m1", directory, clientPort, peerPort });
     real = await startRealEtcd(["--enable-v2"]);
     await member.start(`m1=${member.peerUrl}`, "new", ["--enable-v2"]);
     await member.ready();
@@ -262,7 +262,7 @@ describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_
   afterAll(async () => {
     await member.stop();
     await real.stop();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   async function both(api: "2" | "3", each: Line, firsts: readonly [number, number] = [0, 0]): Promise<void> {
@@ -271,8 +271,11 @@ describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_
       sides.forEach((side, index) =>
         side.leases.set(each.lease!, /^lease ([0-9a-f]{16})/.exec(outcomes[index]!.stdout)?.[1] ?? "0"),
       );
-    const said = each.args.join(" ").slice(0, 100);
-    expect({ said, ...comparable(outcomes[1]!, firsts[1]) }).toEqual({ said, ...comparable(outcomes[0]!, firsts[0]) });
+    const output = each.args.join(" ").slice(0, 100);
+    expect({ said: output, ...comparable(outcomes[1]!, firsts[1]) }).toEqual({
+      said: output,
+      ...comparable(outcomes[0]!, firsts[0]),
+    });
   }
 
   for (const [title, lines] of Object.entries(V3))
@@ -296,7 +299,7 @@ describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_
       ])
         expect(Status).toHaveProperty(name);
       expect((await run(side, "3", line("endpoint hashkv"))).stdout).toMatch(/, \d+\n$/);
-      const file = join(folder, "snapshot.db");
+      const file = join(directory, "snapshot.db");
       expect(await run(side, "3", { args: ["snapshot", "save", file] })).toMatchObject({
         code: 0,
         stdout: `Snapshot saved at ${file}\n`,
@@ -320,9 +323,9 @@ describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_
           run(side, "2", { ...each, args: counted.map((arg) => (arg === "FIRST" ? String(firsts[index]!) : arg)) }),
         ),
       );
-      const said = each.args.join(" ");
-      expect({ said, ...comparable(outcomes[1]!, firsts[1]) }).toEqual({
-        said,
+      const output = each.args.join(" ");
+      expect({ said: output, ...comparable(outcomes[1]!, firsts[1]) }).toEqual({
+        said: output,
         ...comparable(outcomes[0]!, firsts[0]),
       });
     }

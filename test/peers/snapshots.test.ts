@@ -81,7 +81,7 @@ describe.skipIf(absent.length > 0)(`snapshots in both directions (${absent.join(
     await source.leader();
     const from = source.members[1]!.clientUrl;
     expect(await missingFrom(from, acknowledged)).toEqual([]);
-    const file = join(source.folder, "ours.db");
+    const file = join(source.directory, "ours.db");
     expect(await etcdctl([from], "snapshot", "save", file)).toMatchObject({ code: 0 });
     expect(await statusOf(real, file)).toEqual(await statusOf(ours, file));
     const target = await make();
@@ -105,7 +105,7 @@ describe.skipIf(absent.length > 0)(`snapshots in both directions (${absent.join(
       await source.members[0]!.puts(Array.from({ length: 20 }, (_, at) => [`k/${at % 7}`, `v${at}`]));
       await etcdctl(endpoint, "del", "k/3");
       const before = (await etcdctl(endpoint, "get", "k/", "--prefix")).stdout;
-      const file = join(source.folder, "snapshot.db");
+      const file = join(source.directory, "snapshot.db");
       expect(await etcdctl(endpoint, "snapshot", "save", file)).toMatchObject({ code: 0 });
       expect(await statusOf(ours, file)).toEqual(await statusOf(real, file));
       for (const kinds of starts) {

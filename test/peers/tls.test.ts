@@ -32,23 +32,23 @@ class Sink {
 describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpenssl)(
   `TLS with real etcd (${needsPeers} openssl)`,
   () => {
-    let folder: string;
+    let directory: string;
     let authority: TestCa;
     let stranger: TestCa;
     let server: Pair;
     let client: Pair;
     const members: MemberProcess[] = [];
     beforeAll(async () => {
-      folder = await mkdtemp(join(tmpdir(), "peers-tls-"));
-      authority = new TestCa(folder);
-      stranger = new TestCa(folder, "stranger");
+      directory = await mkdtemp(join(tmpdir(), "peers-tls-"));
+      authority = new TestCa(directory);
+      stranger = new TestCa(directory, "stranger");
       server = authority.issue("server");
       client = authority.issue("client");
     });
     afterEach(async () => {
       await Promise.all(members.splice(0).map((member) => member.stop()));
     });
-    afterAll(() => rm(folder, { recursive: true, force: true }));
+    afterAll(() => rm(directory, { recursive: true, force: true }));
 
     const mutual = (pair: Pair, prefix = ""): string[] => [
       `--${prefix}cert-file=${pair.certFile}`,
@@ -62,7 +62,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       for (const real of kinds) {
         const [clientPort, peerPort] = await freePorts(2);
         const name = `t${members.length}-${peerPort}`;
-        members.push(new MemberProcess({ name, folder, clientPort: clientPort!, peerPort: peerPort!, real }));
+        members.push(new MemberProcess({ name, directory, clientPort: clientPort!, peerPort: peerPort!, real }));
       }
       const secure = (url: string): string => url.replace("http:", "https:");
       const cluster = members.map(({ plan, peerUrl }) => `${plan.name}=${secure(peerUrl)}`).join(",");
@@ -106,7 +106,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       const io: ProgramIo = {
         argv: ["--endpoints", endpoints.join(","), "--command-timeout=5s", ...args],
         env: {},
-        cwd: folder,
+        cwd: directory,
         stdin: (async function* (): AsyncGenerator<Buffer> {})(),
         stdinIsTerminal: false,
         stdout,
@@ -283,7 +283,7 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
       for (const name of names) {
         const [clientPort, peerPort] = await freePorts(2);
         members.push(
-          new MemberProcess({ name: `${name}${peerPort}`, folder, clientPort: clientPort!, peerPort: peerPort! }),
+          new MemberProcess({ name: `${name}${peerPort}`, directory, clientPort: clientPort!, peerPort: peerPort! }),
         );
       }
       const secure = (url: string): string => url.replace("http:", "https:");

@@ -133,7 +133,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2's auth, user and role (${
     clusters.push(cluster);
     await cluster.startNew([isReal], ["--enable-v2=true"]);
     const [endpoint] = cluster.endpoints;
-    const said: string[] = [];
+    const output: string[] = [];
     for (const [command, input = ""] of script) {
       const { code, stdout, stderr } = await program(
         ["--endpoints", endpoint!, ...PATIENT, ...command.split(" ")],
@@ -145,15 +145,15 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`v2's auth, user and role (${
         .replaceAll(endpoint!, "ENDPOINT")
         .replace(/ \[\d+\]$/gm, " [N]");
       // the real v2 store lists a directory's nodes in any order
-      const told = /\bls\b/.test(command)
+      const reported = /\bls\b/.test(command)
         ? stdout
             .split(/(?<=\n)/)
             .sort()
             .join("")
         : stdout;
-      said.push(`${command}\n${told}${failure}exit ${code}`);
+      output.push(`${command}\n${reported}${failure}exit ${code}`);
     }
-    return said;
+    return output;
   };
 
   it("both etcdctl programs print the same output against a real member and against ours", async () => {

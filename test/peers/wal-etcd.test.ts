@@ -23,22 +23,22 @@ import { type EtcdProcess, hasEtcd34, runEtcd, whereFrom } from "./wal-etcd-proc
 
 vi.setConfig({ testTimeout: 180_000 });
 
-let folder: string;
+let directory: string;
 let running: EtcdProcess[] = [];
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "wal-etcd-"));
+  directory = await mkdtemp(join(tmpdir(), "wal-etcd-"));
 });
 afterEach(async () => {
   await Promise.all(running.map((each) => each.kill()));
   running = [];
-  await rm(folder, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
 });
 
 async function single(flags: readonly string[]): Promise<EtcdProcess> {
   const [client, peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`) as [string, string];
   const etcd = await runEtcd({
     name: "m1",
-    dataDir: join(folder, "data"),
+    dataDir: join(directory, "data"),
     client,
     peer,
     flags: ["--initial-cluster", `m1=${peer}`, ...flags],
@@ -99,8 +99,8 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
     await etcd.kill();
     await more;
 
-    const walDir = join(folder, "data", "member", "wal");
-    const snapDir = join(folder, "data", "member", "snap");
+    const walDir = join(directory, "data", "member", "wal");
+    const snapDir = join(directory, "data", "member", "snap");
     const recorded = await validSnapshotEntries(nodeDisk, walDir);
     expect(recorded.length).toBeGreaterThan(2);
     const snapshot = await new Snapshotter(nodeDisk, snapDir).loadNewest(recorded);
@@ -146,7 +146,7 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
     const etcd = await single(["--snapshot-count", "100000"]);
     await putMany(etcd, 50, "value");
     await etcd.kill();
-    const walDir = join(folder, "data", "member", "wal");
+    const walDir = join(directory, "data", "member", "wal");
     const { wal, contents } = await openRepaired(walDir, { index: 0, term: 0 }, {});
     const last = contents.entries.at(-1) as Entry;
     const term = contents.hardState.term;
@@ -168,7 +168,7 @@ describe.skipIf(!hasEtcd34())(`files that real etcd wrote (${whereFrom})`, () =>
     const peer = etcd.peer;
     const again = await runEtcd({
       name: "m1",
-      dataDir: join(folder, "data"),
+      dataDir: join(directory, "data"),
       client: etcd.client,
       peer,
       flags: ["--initial-cluster", `m1=${peer}`],
@@ -185,9 +185,9 @@ describe.skipIf(!hasEtcd34())(`a WAL written entirely by our code (${whereFrom})
     const [client, peer] = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`) as [string, string];
     const nodeID = 0x1234567890abcdefn;
     const clusterID = 0xfedcba0987654321n;
-    const walDir = join(folder, "data", "member", "wal");
-    await mkdir(join(folder, "data", "member", "snap"), { recursive: true, mode: 0o700 });
-    await mkdir(join(folder, "data", "member"), { recursive: true });
+    const walDir = join(directory, "data", "member", "wal");
+    await mkdir(join(directory, "data", "member", "snap"), { recursive: true, mode: 0o700 });
+    await mkdir(join(directory, "data", "member"), { recursive: true });
     const wal = await Wal.create(nodeDisk, walDir, Metadata.encode({ nodeID, clusterID }), { segmentBytes: 64 * 1024 });
     const member = `{"id":${nodeID},"peerURLs":["${peer}"],"name":"m1"}`;
     const join1 = ConfChange.encode(ConfChange.create({ type: 0, nodeId: nodeID, context: Buffer.from(member) }));
@@ -227,7 +227,7 @@ describe.skipIf(!hasEtcd34())(`a WAL written entirely by our code (${whereFrom})
 
     const etcd = await runEtcd({
       name: "m1",
-      dataDir: join(folder, "data"),
+      dataDir: join(directory, "data"),
       client,
       peer,
       flags: ["--initial-cluster", `m1=${peer}`],

@@ -13,7 +13,7 @@ const PROMPT = /root@m1:\S*# $/;
 
 export class OpenLab {
   readonly members = new Map<string, MemberView>();
-  folder = "";
+  directory = "";
   private readonly program: ReturnType<Laptop["start"]>;
   private readonly replies: ((frame: Extract<BackendFrame, { type: "reply" }>) => void)[] = [];
   private socket: WebSocket | undefined;
@@ -28,9 +28,9 @@ export class OpenLab {
   }
 
   async connect(): Promise<void> {
-    const { said } = this.program;
-    await vi.waitFor(() => expect(said().out + said().err).toContain("\n"), LONG_WAIT);
-    const text = said();
+    const { said: output } = this.program;
+    await vi.waitFor(() => expect(output().out + output().err).toContain("\n"), LONG_WAIT);
+    const text = output();
     expect(text.out, text.err).toContain("Quorum Lab: ");
     const { host, hash, origin } = new URL(/http\S+/.exec(text.out)![0]);
     this.socket = new WebSocket(`ws://${host}/contract`, [SUBPROTOCOL, TOKEN_PREFIX + hash.slice(1)], { origin });
@@ -107,7 +107,7 @@ export class OpenLab {
   private take(frame: BackendFrame): void {
     if (frame.type === "reply") this.replies[frame.id - 1]!(frame);
     else if (frame.type === "snapshot") {
-      this.folder = this.laptop.ours(frame.state.lab.folder);
+      this.directory = this.laptop.ours(frame.state.lab.folder);
       for (const member of frame.state.members) this.members.set(member.host, member);
     } else {
       for (const change of frame.changes) {

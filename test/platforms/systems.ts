@@ -29,15 +29,15 @@ export const systems = Object.entries({ darwin: "macOS", win32: wine === undefin
 
 /** A user's computer with one of these systems and a separate home directory. */
 export class Laptop {
-  private readonly folder = mkdtempSync(join(wine?.driveC ?? tmpdir(), "quorum-lab-laptop-"));
+  private readonly directory = mkdtempSync(join(wine?.driveC ?? tmpdir(), "quorum-lab-laptop-"));
   /** Contains a space, as is common on both systems. */
-  private readonly home = join(this.folder, "Zoë K");
+  private readonly home = join(this.directory, "Zoë K");
   private readonly command: readonly [string, ...string[]];
   private readonly env: NodeJS.ProcessEnv;
 
   constructor(platform: string) {
-    const { home, folder } = this;
-    const place = platform === "darwin" ? join(folder, "private home") : home;
+    const { home, directory } = this;
+    const place = platform === "darwin" ? join(directory, "private home") : home;
     mkdirSync(place);
     // On macOS, /tmp and /var are symlinks too.
     if (place !== home) symlinkSync(place, home);
@@ -56,20 +56,20 @@ export class Laptop {
 
   node(...args: readonly string[]) {
     // Wine cannot pass a Linux pipe to a program.
-    const folder = mkdtempSync(join(this.folder, "output-"));
-    const stdio = ["in", "out", "err"].map((name) => openSync(join(folder, name), "a+"));
+    const directory = mkdtempSync(join(this.directory, "output-"));
+    const stdio = ["in", "out", "err"].map((name) => openSync(join(directory, name), "a+"));
     const [program, ...flags] = this.command;
     const child = spawn(program, [...flags, ...args], { env: this.env, cwd: this.home, timeout: RUN_MS, stdio });
     for (const number of stdio) closeSync(number);
-    const said = () => ({
-      out: readFileSync(join(folder, "out"), "utf8"),
-      err: readFileSync(join(folder, "err"), "utf8"),
+    const output = () => ({
+      out: readFileSync(join(directory, "out"), "utf8"),
+      err: readFileSync(join(directory, "err"), "utf8"),
     });
     const finished = new Promise<number | null>((resolve) => child.on("close", resolve)).then((code) => ({
       code,
-      ...said(),
+      ...output(),
     }));
-    return { child, said, finished };
+    return { child, said: output, finished };
   }
 
   start(program: string, ...args: readonly string[]): ReturnType<Laptop["node"]> {
@@ -90,6 +90,6 @@ export class Laptop {
   }
 
   remove(): void {
-    rmSync(this.folder, { recursive: true, force: true, maxRetries: 10 });
+    rmSync(this.directory, { recursive: true, force: true, maxRetries: 10 });
   }
 }

@@ -23,9 +23,9 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
   let lab: OpenLab;
   const allServe = (): Promise<void> => lab.until("etcdctl endpoint health --cluster", /(is healthy[^]*){3}/);
   const play = async (heading: string): Promise<string> => {
-    let said = "";
-    for (const line of linesOf(heading)) said += await lab.type(line);
-    return said;
+    let output = "";
+    for (const line of linesOf(heading)) output += await lab.type(line);
+    return output;
   };
 
   beforeAll(async () => {
@@ -148,7 +148,7 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
   });
 
   it("recovers a database that was moved aside when its member crashed", async () => {
-    const database = join(lab.folder, "hosts/m1/var/lib/etcd/member/snap/db");
+    const database = join(lab.directory, "hosts/m1/var/lib/etcd/member/snap/db");
     renameSync(database, `${database}.replaced`);
     expect(await lab.type("systemctl start etcd; etcdctl get /color --consistency=s")).toContain("blue");
   });
@@ -232,7 +232,7 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
 
   it("opens after a crash, even if another process has the PID in its lock file", async () => {
     await lab.kill();
-    const lock = join(lab.folder, "lab.lock");
+    const lock = join(lab.directory, "lab.lock");
     writeFileSync(lock, readFileSync(lock, "utf8").replace(/^\d+/, String(process.pid)));
     expect(
       await laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "etcdctl get /color --command-timeout=60s"),

@@ -49,9 +49,9 @@ export const cluster = (changes: Partial<ClusterProfile> = {}): ClusterProfile =
   ...changes,
 });
 
-export const openLab = (folder: string, options: Partial<LabOptions> = {}): Promise<Lab> =>
+export const openLab = (directory: string, options: Partial<LabOptions> = {}): Promise<Lab> =>
   createLab({
-    folder,
+    directory,
     name: "rehearsal",
     members: 1,
     version: "0",

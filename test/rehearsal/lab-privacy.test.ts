@@ -17,7 +17,7 @@ const NOTICE = "holds a full copy of the data in a backup";
 const files = new TestBackups();
 const at = (name: string): string => join(files.directory, name);
 const catalog = new LabCatalog({
-  folder: at("labs"),
+  directory: at("labs"),
   saved: at("saved"),
   version: "0",
   now: Date.now,
@@ -37,18 +37,18 @@ const command = (...args: string[]) => outcomeOf(ownProgram("quorum-lab"), [...a
 let read: string;
 
 beforeAll(async () => {
-  const folder = at("first");
-  const lab = await openLab(folder, { shape: plan.shape });
+  const directory = at("first");
+  const lab = await openLab(directory, { shape: plan.shape });
   try {
     const member = plan.configure(lab).members[0]!;
     await startAndWait(lab, false);
     await run(lab, "m1", `${etcdctl(member)} put greeting hello`);
     read = `${etcdctl({ ...member, clientUrl: "https://127.0.0.1:2379" })} get greeting`;
-    expect(() => catalog.adopt(folder, "Production")).toThrow("already open");
+    expect(() => catalog.adopt(directory, "Production")).toThrow("already open");
   } finally {
     await lab.close();
   }
-  expect(catalog.adopt(folder, "Production")).toBe("production");
+  expect(catalog.adopt(directory, "Production")).toBe("production");
 }, SLOW.timeout);
 afterAll(() => files.close());
 
@@ -76,9 +76,9 @@ it("warns on the command line, writes owner-only files, and keeps the marker in 
       code: 0,
       stderr: expect.stringContaining(NOTICE) as string,
     });
-  const copies = ["clone", "production-2"].map((id) => catalog.folderOf(id));
-  for (const folder of copies)
-    expect(JSON.parse(readFileSync(join(folder, "lab.json"), "utf8"))).toMatchObject({
+  const copies = ["clone", "production-2"].map((id) => catalog.directoryOf(id));
+  for (const directory of copies)
+    expect(JSON.parse(readFileSync(join(directory, "lab.json"), "utf8"))).toMatchObject({
       version: 4,
       shape: { rehearsal: true },
     });

@@ -18,10 +18,10 @@ import { cluster, etcdctl, member, openLab, quoted, restore, run, SLOW, startAnd
 
 let files: TestBackups;
 let lab: Lab;
-let folder: string;
+let directory: string;
 beforeEach(() => {
   files = new TestBackups();
-  folder = join(files.directory, "lab");
+  directory = join(files.directory, "lab");
 });
 afterEach(async () => {
   await lab.close("discard");
@@ -34,7 +34,7 @@ async function open(
   options: Partial<LabOptions> = {},
 ): Promise<ClusterProfile> {
   const plan = planLab({ profile, databaseBytes: 0, realEtcd: undefined, encryptionConfig: undefined, ...input });
-  lab = await openLab(folder, { shape: plan.shape, realEtcd: input.realEtcd ? [input.realEtcd] : [], ...options });
+  lab = await openLab(directory, { shape: plan.shape, realEtcd: input.realEtcd ? [input.realEtcd] : [], ...options });
   return plan.configure(lab);
 }
 
@@ -63,8 +63,8 @@ function withOneAddress(): void {
 }
 
 it("leaves restored data as it is, calls no webhook, and serves nobody without a certificate", SLOW, async () => {
-  mkdirSync(folder);
-  chmodSync(folder, 0o755);
+  mkdirSync(directory);
+  chmodSync(directory, 0o755);
   const path = files.fixture("plain");
   const backup = await files.open(path);
   const profile = await open(cluster(), {}, { kubeApiserverProgram: "/no/such/kube-apiserver" });
@@ -85,9 +85,9 @@ it("leaves restored data as it is, calls no webhook, and serves nobody without a
   await expectUnchanged(backup);
 
   await lab.close();
-  expect(JSON.parse(readFileSync(join(folder, "lab.json"), "utf8"))).toMatchObject({ version: 4 });
-  if (process.platform !== "win32") expect(statSync(folder).mode & 0o777).toBe(0o700);
-  lab = await openLab(folder);
+  expect(JSON.parse(readFileSync(join(directory, "lab.json"), "utf8"))).toMatchObject({ version: 4 });
+  if (process.platform !== "win32") expect(statSync(directory).mode & 0o777).toBe(0o700);
+  lab = await openLab(directory);
   await startAndWait(lab, true);
   await run(lab, "m1", "systemctl restart kubelet");
   await expectUnchanged(backup);
@@ -246,7 +246,7 @@ for (const [release, form] of [
   it.skipIf(!isBuilt(release)).for([form])(
     `runs real etcd with odd names and paths in a $form (${needsRelease(release)})`,
     SLOW,
-    (service) => runsWithOddNames(service, { directory: release.folder, hosts: [], version: release.version }),
+    (service) => runsWithOddNames(service, { directory: release.directory, hosts: [], version: release.version }),
   );
 
 it("runs units on encrypted data after reopening, with folded addresses and a strict umask", SLOW, async () => {
@@ -265,7 +265,7 @@ it("runs units on encrypted data after reopening, with folded addresses and a st
   );
   await restore(lab, profile, files.fixture("encrypted"));
   await lab.close();
-  lab = await openLab(folder);
+  lab = await openLab(directory);
   await startAndWait(lab, true);
   expect(lab.machine("m2").outsideUrl).toContain("//127.0.0.1:");
   const units = "kube-apiserver kube-controller-manager kube-scheduler kubelet";

@@ -218,8 +218,8 @@ describe.runIf(hasGnu)("guards for what the test hosts cannot have (needs bash a
     ["3.5.9", "DIFFERS"],
     ["3.5.10", "same"],
   ])("etcdutl %s, and the first release that can bump a revision: %s", async (version, verdict) => {
-    const said = await output(`etcdutl() { echo "etcdutl version: ${version}"; }; compare_tools`);
-    expect(said).toMatch(new RegExp(`^${verdict} +etcdutl: ${version}`, "m"));
+    const printed = await output(`etcdutl() { echo "etcdutl version: ${version}"; }; compare_tools`);
+    expect(printed).toMatch(new RegExp(`^${verdict} +etcdutl: ${version}`, "m"));
   });
 
   it.each<[string, string, RegExp]>([

@@ -103,7 +103,7 @@ class Guards {
 }
 
 function guardTest(title: string, layout: Layout, test: (guards: Guards) => Promise<void>): void {
-  it.runIf(hasNamespaces && existsSync(layout.etcd) && existsSync(newestOf("3.5").folder))(
+  it.runIf(hasNamespaces && existsSync(layout.etcd) && existsSync(newestOf("3.5").directory))(
     `${title} (${needsNamespaces}; npm run real-etcd)`,
     async (context) => test(new Guards(await Operator.of(layout, context), context.expect)),
     LIMIT_MS,

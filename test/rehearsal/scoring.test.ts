@@ -8,7 +8,7 @@ import { kubeadmNodes } from "../../core/backup/testing/clusters.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import type { RealEtcdRelease } from "../../core/contract/labs.ts";
 import type { ClusterProfile, EtcdService, Scenario } from "../../core/contract/rehearsal.ts";
-import { openCatalogue } from "../../core/cli/run-lab.ts";
+import { openCatalog } from "../../core/cli/run-lab.ts";
 import { spawnNodeMember } from "../../core/lab/index.ts";
 import { Rehearsal } from "../../core/rehearsal/index.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
@@ -41,7 +41,7 @@ async function begin(
   const { run } = await rehearsal.prepare(
     scenario,
     {
-      catalogue: openCatalogue(join(files.directory, "labs"), "test"),
+      catalog: openCatalog(join(files.directory, "labs"), "test"),
       version: "test",
       clock: nodeClock,
       spawnMember: spawnNodeMember,
@@ -178,7 +178,7 @@ it.skipIf(!isBuilt(release))(
   `a NOSPACE alarm that is only disarmed, on real etcd with a leased key (${needsRelease(release)})`,
   LONG,
   async () => {
-    const real = { directory: release.folder, version: release.version, hosts: [] };
+    const real = { directory: release.directory, version: release.version, hosts: [] };
     const { run, type, fails } = await begin("nospace", applicationSnapshot(files), plainCluster(["a"], UNIT), real);
     await fails({ alarm: "NOSPACE", room: "above 90% of its quota", write: "rejects writes" });
     await type(`

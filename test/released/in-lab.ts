@@ -10,9 +10,9 @@ import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
 const LEADER_MS = 60_000;
 
 /** Opens the lab, runs the script on m1, and closes the lab. @returns stdout followed by stderr */
-export async function inLab(folder: string, script: string): Promise<string> {
+export async function inLab(directory: string, script: string): Promise<string> {
   const lab = await createLab({
-    folder,
+    directory,
     name: "released",
     members: 1,
     version: "0",

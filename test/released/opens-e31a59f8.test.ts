@@ -21,7 +21,7 @@ import { RecordedLab } from "../window/recorded-lab.ts";
 import { inLab } from "./in-lab.ts";
 
 const archive = join(import.meta.dirname, "e31a59f8.tar.gz");
-const windowFolder = join(import.meta.dirname, "../../dist/window");
+const windowDirectory = join(import.meta.dirname, "../../dist/window");
 
 const ALL_HEALTHY =
   "until etcdctl endpoint health --cluster > /dev/null 2>&1; do sleep 0.2; done; etcdctl endpoint hashkv --cluster | cut -d, -f2-";
@@ -55,17 +55,17 @@ const HA_SAYS = [
 
 describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout: 240_000 }, () => {
   let base: string;
-  let catalogue: LabCatalog;
+  let catalog: LabCatalog;
   const stored = (path: string): string => join(base, path);
   const imported = async (name: string): Promise<string> =>
-    catalogue.folderOf((await catalogue.import(stored(`files/${name}.qlab`), `${name} again`)).id);
+    catalog.directoryOf((await catalog.import(stored(`files/${name}.qlab`), `${name} again`)).id);
 
   beforeAll(() => {
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
-    catalogue = new LabCatalog({
-      folder: join(data, "labs"),
+    catalog = new LabCatalog({
+      directory: join(data, "labs"),
       saved: join(data, "saved-labs"),
       version: "0",
       now: () => Date.now(),
@@ -134,24 +134,24 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
       ],
       ["etcdctl --user reader:secret-of-the-test get --print-value-only /app/umlaut", "Grüße, 世界"],
     ];
-    const said = await inLab(stored("data/quorum-lab/lab"), checks.map(([line]) => line).join("\n"));
-    expect(said.split("\n")).toEqual([...checks.flatMap(([, ...says]) => says), ""]);
+    const output = await inLab(stored("data/quorum-lab/lab"), checks.map(([line]) => line).join("\n"));
+    expect(output.split("\n")).toEqual([...checks.flatMap(([, ...says]) => says), ""]);
   });
 
   it("saved labs: the kubeadm cluster ha still works", async () => {
-    expect((await catalogue.list(() => false)).map(({ id, problem }) => id + problem)).toEqual(["ha", "secure"]);
-    expect((await inLab(catalogue.folderOf("ha"), HA)).split("\n")).toEqual(HA_SAYS);
+    expect((await catalog.list(() => false)).map(({ id, problem }) => id + problem)).toEqual(["ha", "secure"]);
+    expect((await inLab(catalog.directoryOf("ha"), HA)).split("\n")).toEqual(HA_SAYS);
   });
 
   it("saved labs: secure keeps its expired certificate, and a clone of it can be healed too", async () => {
     const end = "ssh m3 openssl x509 -noout -enddate -in /etc/etcd/pki/server.crt | awk '{ print $1, $2, $4 }'";
-    for (const id of [await catalogue.clone("secure", "secure clone"), "secure"]) {
-      expect(await inLab(catalogue.folderOf(id), `${SECURE}; ${end}; fault heal; ${end}`)).toBe(
+    for (const id of [await catalog.clone("secure", "secure clone"), "secure"]) {
+      expect(await inLab(catalog.directoryOf(id), `${SECURE}; ${end}; fault heal; ${end}`)).toBe(
         `${SECURE_SAYS}certificate-expired:m3:1\nnotAfter=Dec 29 2026\nall faults are healed\nnotAfter=Dec 30 2027\n`,
       );
     }
     // From December 2027 on, opening the lab renews the restored certificates.
-    expect(await inLab(catalogue.folderOf("secure"), ALL_HEALTHY)).toBe(" 572247963, 2\n".repeat(3));
+    expect(await inLab(catalog.directoryOf("secure"), ALL_HEALTHY)).toBe(" 572247963, 2\n".repeat(3));
   });
 
   it("drill progress", () => {
@@ -167,7 +167,7 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
     const lab = new RecordedLab();
     const served = await serveUi({
       host: lab,
-      folder: windowFolder,
+      directory: windowDirectory,
       port: 0,
       settings: new UiSettingsFile(stored("data/quorum-lab/window.json")),
     });

@@ -22,15 +22,15 @@ const archive = join(import.meta.dirname, "2b63522.tar.gz");
 
 describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 240_000 }, () => {
   let base: string;
-  let catalogue: LabCatalog;
+  let catalog: LabCatalog;
   const stored = (path: string): string => join(base, path);
 
   beforeAll(() => {
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
-    catalogue = new LabCatalog({
-      folder: join(data, "labs"),
+    catalog = new LabCatalog({
+      directory: join(data, "labs"),
       saved: join(data, "saved-labs"),
       version: "0",
       now: () => Date.now(),
@@ -64,7 +64,7 @@ describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 2
   });
 
   it("the default lab: keys, revisions, v2 keys, leases, users, files, cron and journal", async () => {
-    const said = await inLab(
+    const output = await inLab(
       stored("data/quorum-lab/lab"),
       `
       until [ "$(etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy')" = 3 ]; do sleep 0.2; done
@@ -87,7 +87,7 @@ describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 2
       etcdctl --user reader:secret-of-the-test get --print-value-only /app/umlaut
       `,
     );
-    expect(said.split("\n")).toEqual([
+    expect(output.split("\n")).toEqual([
       "3.6.14 on 3.6.0",
       '"Revision" : 57',
       '"Count" : 40',
@@ -128,26 +128,29 @@ describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 2
   const PRACTICE_SAYS = `green\ncorrect-horse\n1\ndeployment "later" successfully rolled out\netcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml\n`;
 
   it("saved labs: one with TLS, and one with kubeadm", async () => {
-    expect((await catalogue.list(() => false)).map(({ id, problem }) => id + problem)).toEqual(["practice", "secure"]);
-    expect(await inLab(catalogue.folderOf("secure"), SECURE)).toBe(SECURE_SAYS);
-    expect(await inLab(catalogue.folderOf("practice"), PRACTICE)).toBe(PRACTICE_SAYS);
+    expect((await catalog.list(() => false)).map(({ id, problem }) => id + problem)).toEqual(["practice", "secure"]);
+    expect(await inLab(catalog.directoryOf("secure"), SECURE)).toBe(SECURE_SAYS);
+    expect(await inLab(catalog.directoryOf("practice"), PRACTICE)).toBe(PRACTICE_SAYS);
   });
 
   it("a lab whose certificates have since expired", async () => {
-    const folder = catalogue.folderOf("secure");
-    const [ca, key] = ["ca.crt", "ca.key"].map((name) => readFileSync(join(folder, "pki", name))) as [Buffer, Buffer];
+    const directory = catalog.directoryOf("secure");
+    const [ca, key] = ["ca.crt", "ca.key"].map((name) => readFileSync(join(directory, "pki", name))) as [
+      Buffer,
+      Buffer,
+    ];
     for (const host of ["m1", "m2", "m3"]) {
-      const pki = join(folder, "hosts", host, "etc/etcd/pki");
+      const pki = join(directory, "hosts", host, "etc/etcd/pki");
       for (const name of readdirSync(pki).filter((one) => one.endsWith(".crt") && one !== "ca.crt"))
         writeFileSync(join(pki, name), expiredCopy(readFileSync(join(pki, name)), ca, key, new Date()));
     }
-    expect(await inLab(folder, SECURE)).toBe(SECURE_SAYS);
+    expect(await inLab(directory, SECURE)).toBe(SECURE_SAYS);
   });
 
   it("lab archives", async () => {
     const open = async (name: string): Promise<string> => {
-      const { id } = await catalogue.import(stored(`files/${name}.quorum-lab.tar.gz`), `${name} again`);
-      return catalogue.folderOf(id);
+      const { id } = await catalog.import(stored(`files/${name}.quorum-lab.tar.gz`), `${name} again`);
+      return catalog.directoryOf(id);
     };
     expect(await inLab(await open("secure"), SECURE)).toBe(SECURE_SAYS);
     expect(await inLab(await open("practice"), PRACTICE)).toBe(PRACTICE_SAYS);

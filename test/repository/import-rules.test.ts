@@ -44,14 +44,14 @@ const violations = [
 ] as const;
 
 describe("import directions", () => {
-  let folder: string;
+  let directory: string;
   let report: string;
 
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), "fences-"));
-    symlinkSync(join(project, "node_modules"), join(folder, "node_modules"));
+    directory = mkdtempSync(join(tmpdir(), "fences-"));
+    symlinkSync(join(project, "node_modules"), join(directory, "node_modules"));
     writeFileSync(
-      join(folder, "tsconfig.json"),
+      join(directory, "tsconfig.json"),
       JSON.stringify({
         compilerOptions: {
           module: "esnext",
@@ -62,8 +62,8 @@ describe("import directions", () => {
       }),
     );
     const write = (path: string, text: string): void => {
-      mkdirSync(dirname(join(folder, path)), { recursive: true });
-      writeFileSync(join(folder, path), text);
+      mkdirSync(dirname(join(directory, path)), { recursive: true });
+      writeFileSync(join(directory, path), text);
     };
     for (const [from, to] of violations) {
       const isFile = to.endsWith(".ts");
@@ -82,7 +82,7 @@ describe("import directions", () => {
         process.execPath,
         [program, "--config", join(project, ".dependency-cruiser.cjs"), "core", "renderer", "electron", "test"],
         {
-          cwd: folder,
+          cwd: directory,
           encoding: "utf8",
         },
       );
@@ -91,7 +91,7 @@ describe("import directions", () => {
       report = String((error as { stdout: unknown }).stdout);
     }
   });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   for (const [from, to, rule] of violations) {
     test(`${from} may not import ${to}`, () => {

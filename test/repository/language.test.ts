@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import ts from "typescript";
 import { describe, expect, it } from "vitest";
 
 const root = join(import.meta.dirname, "../..");
@@ -29,6 +30,7 @@ const IN_NAMES = {
   rights: "permissions",
   "desks?|doors?|carriers?|watchman|eyes|seat|appetite|strangers": "a noun that says what it does",
   ground: "base",
+  "catalogues?": "catalog",
   "judges?|judged|judgement": "checker, validate",
   news: "events",
   standing: "status",
@@ -53,6 +55,47 @@ function violations(rules: Record<string, string>, place: string, text: string):
   );
 }
 
+/** Keys of recordings, of JSON output and of drills, and a step's name. They are allowed only as properties. */
+const STORED_KEYS = /^(folder|told|scene)$/;
+
+function isPropertyName(node: ts.Identifier | ts.PrivateIdentifier): boolean {
+  const { parent } = node;
+  if (ts.isBindingElement(parent)) return parent.propertyName === node;
+  return (
+    (ts.isPropertyAccessExpression(parent) || ts.isPropertyAssignment(parent) || ts.isPropertySignature(parent)) &&
+    parent.name === node
+  );
+}
+
+/** @returns the identifiers and the titles of tests */
+function namesIn(file: string, text: string): string[] {
+  const script = file.endsWith(".svelte") ? (/<script[^>]*>([^]*)<\/script>/.exec(text)?.[1] ?? "") : text;
+  // Most files have none of the words, and parsing them all would take long.
+  if (violations(IN_NAMES, file, script).length === 0 && !/folder/.test(script)) return [];
+  const names = new Set<string>();
+  const visit = (node: ts.Node): void => {
+    if (ts.isIdentifier(node) || ts.isPrivateIdentifier(node)) {
+      if (!STORED_KEYS.test(node.text) || !isPropertyName(node)) names.add(node.text);
+    } else if (ts.isCallExpression(node) && /^(it|describe)\b/.test(node.expression.getText())) {
+      const [title] = node.arguments;
+      if (title !== undefined && (ts.isStringLiteralLike(title) || ts.isTemplateExpression(title)))
+        names.add(title.getText());
+    }
+    ts.forEachChild(node, visit);
+  };
+  visit(ts.createSourceFile("source.ts", script, ts.ScriptTarget.Latest, true));
+  return [...names];
+}
+
+it("finds variables, members and titles, but not stored keys, comments or other text", () => {
+  const source = 'it("tells why", () => { const folder = lab.desk; use({ folder: "door" }, made.told); }); // judge';
+  expect(namesIn("a.ts", source).filter((name) => violations(IN_NAMES, "a.ts", name).length > 0)).toEqual([
+    '"tells why"',
+    "folder",
+    "desk",
+  ]);
+});
+
 it("finds a word in every spelling, and not inside another word", () => {
   expect(violations(ANYWHERE, "a", "mendOf, PRETENDED_PODS, mail-room; recommended, applies in")).toHaveLength(3);
 });
@@ -74,12 +117,10 @@ describe.skipIf(!isCheckout)("standard terms (needs a git checkout)", () => {
     expect(texts.flatMap(([file, text]) => violations(IN_DOCS, file, text))).toEqual([]);
   });
 
-  it("in file names and exported names", () => {
-    const exported = matching(/\.(ts|mjs)$/).flatMap(([file, text]) =>
-      [...text.matchAll(/^export (?:abstract |async )?(?:class|interface|type|function\*?|const) (\w+)/gm)].flatMap(
-        ([, name]) => violations(IN_NAMES, file, name!),
-      ),
+  it("in file names, identifiers and test titles", () => {
+    const inCode = matching(/\.(ts|mjs|cjs|js|svelte)$/).flatMap(([file, text]) =>
+      namesIn(file, text).flatMap((name) => violations(IN_NAMES, file, name)),
     );
-    expect([...files.flatMap((file) => violations(IN_NAMES, file, file)), ...exported]).toEqual([]);
+    expect([...files.flatMap((file) => violations(IN_NAMES, file, file)), ...inCode]).toEqual([]);
   });
 });

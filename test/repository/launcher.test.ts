@@ -47,16 +47,16 @@ const script = (body: string): string => `(function(exports,require,module,__fil
 const says = (word: string): string =>
   script(`const say=()=>"${word}";process.stdout.write(say()+process.argv.slice(2).join(" "));`);
 
-let folder: string;
-const cache = (): string => join(folder, "lib", "p.cache");
+let directory: string;
+const cache = (): string => join(directory, "lib", "p.cache");
 
 function write(name: string, text: string): void {
-  writeFileSync(join(folder, name), text);
-  chmodSync(join(folder, name), 0o755);
+  writeFileSync(join(directory, name), text);
+  chmodSync(join(directory, name), 0o755);
 }
 
 function run(
-  program = join(folder, "bin", "p"),
+  program = join(directory, "bin", "p"),
   options: { args?: string[]; nodeArgs?: string[]; cwd?: string } = {},
 ): string {
   const { stdout, stderr, status } = spawnSync(
@@ -83,20 +83,20 @@ function make(source: string, options: { server?: boolean; frugal?: boolean; par
  * it.
  */
 function swapSource(source: string, path = cache()): void {
-  expect(source.length).toBe(readFileSync(join(folder, "lib/p.js")).length);
-  writeFileSync(join(folder, "lib/p.js"), source);
+  expect(source.length).toBe(readFileSync(join(directory, "lib/p.js")).length);
+  writeFileSync(join(directory, "lib/p.js"), source);
   const bytes = readFileSync(path);
   bytes.writeUInt32LE(crc32(Buffer.from(source)), 4);
   writeFileSync(path, bytes);
 }
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-lab-launcher-"));
-  for (const name of ["bin", "lib"]) mkdirSync(join(folder, name));
+  directory = mkdtempSync(join(tmpdir(), "quorum-lab-launcher-"));
+  for (const name of ["bin", "lib"]) mkdirSync(join(directory, name));
 });
 afterEach(() => {
-  for (const name of ["bin", "lib"]) chmodSync(join(folder, name), 0o755);
-  rmSync(folder, { recursive: true });
+  for (const name of ["bin", "lib"]) chmodSync(join(directory, name), 0o755);
+  rmSync(directory, { recursive: true });
 });
 
 describe("a program's code cache", () => {
@@ -121,7 +121,7 @@ describe("a program's code cache", () => {
 
   test("is ignored if it belongs to a different source of the same length", () => {
     make(says("one"));
-    writeFileSync(join(folder, "lib/p.js"), says("two"));
+    writeFileSync(join(directory, "lib/p.js"), says("two"));
     expect(run()).toBe("two");
   });
 
@@ -129,7 +129,7 @@ describe("a program's code cache", () => {
     make(says("one"));
     swapSource(says("two"));
     write("other-node.cjs", "process.execPath = __filename;");
-    expect(run(undefined, { nodeArgs: ["--require", join(folder, "other-node.cjs")] })).toBe("two");
+    expect(run(undefined, { nodeArgs: ["--require", join(directory, "other-node.cjs")] })).toBe("two");
   });
 
   test("is ignored if any part is corrupt", () => {
@@ -181,9 +181,9 @@ describe("a program's code cache", () => {
 });
 
 describe("a server's code cache in the desktop app's directory", () => {
-  const own = () => join(folder, "caches", "p.cache");
+  const own = () => join(directory, "caches", "p.cache");
   const runLong = (...flags: string[]) =>
-    run(undefined, { nodeArgs: [...flags, "--require", join(folder, "no-delay.cjs")] });
+    run(undefined, { nodeArgs: [...flags, "--require", join(directory, "no-delay.cjs")] });
 
   beforeEach(() => {
     mkdirSync(dirname(own()));
@@ -219,7 +219,7 @@ describe("a server's code cache in the desktop app's directory", () => {
   test("is not written outside the desktop app", () => {
     vi.stubEnv("QUORUM_LAB_CODE_CACHE", undefined);
     expect(runLong()).toBe("one");
-    expect(readdirSync(join(folder, "lib"))).toEqual(["p.js"]);
+    expect(readdirSync(join(directory, "lib"))).toEqual(["p.js"]);
   });
 });
 
@@ -231,16 +231,16 @@ describe.skipIf(!built.every((name) => existsSync(join(lib, `${name}.cache`))))(
   () => {
     test.each(built)("of %s is used", (name) => {
       const launcher = readFileSync(join(lib, "../bin", name), "utf8");
-      const told = launcher.replace(
+      const reported = launcher.replace(
         "  const module = {",
         "  process.stderr.write(`rejected: ${script.cachedDataRejected}\\n`);\n  const module = {",
       );
-      rmSync(join(folder, "lib"), { recursive: true });
-      symlinkSync(lib, join(folder, "lib"));
-      write("bin/p", told);
-      expect(run(undefined, { args: ["--version"], nodeArgs: [...nodeFlagsOf(join(folder, "bin", "p"))!] })).toContain(
-        "rejected: false\n",
-      );
+      rmSync(join(directory, "lib"), { recursive: true });
+      symlinkSync(lib, join(directory, "lib"));
+      write("bin/p", reported);
+      expect(
+        run(undefined, { args: ["--version"], nodeArgs: [...nodeFlagsOf(join(directory, "bin", "p"))!] }),
+      ).toContain("rejected: false\n");
     });
   },
 );
@@ -248,24 +248,24 @@ describe.skipIf(!built.every((name) => existsSync(join(lib, `${name}.cache`))))(
 describe("a program", () => {
   test("runs through a symlink, from any directory and from a read-only installation, and writes nothing", () => {
     make(says("one "));
-    const link = join(folder, "link");
-    symlinkSync(join(folder, "bin", "p"), link);
-    for (const name of ["bin", "lib"]) chmodSync(join(folder, name), 0o555);
+    const link = join(directory, "link");
+    symlinkSync(join(directory, "bin", "p"), link);
+    for (const name of ["bin", "lib"]) chmodSync(join(directory, name), 0o555);
     const before = readFileSync(cache());
     expect(run(link, { args: ["a", "b"], cwd: tmpdir() })).toBe("one a b");
-    expect(run("../bin/p", { cwd: join(folder, "lib") })).toBe("one ");
+    expect(run("../bin/p", { cwd: join(directory, "lib") })).toBe("one ");
     expect(readFileSync(cache()).equals(before)).toBe(true);
   });
 
   test.skipIf(process.platform === "win32")("uses a single malloc arena if it is a server, as in a lab", () => {
     make(script("process.stdout.write(String(process.env.MALLOC_ARENA_MAX))"), { server: true });
     const env = { PATH: dirname(process.execPath) };
-    expect(spawnSync(join(folder, "bin", "p"), { encoding: "utf8", env }).stdout).toBe("1");
+    expect(spawnSync(join(directory, "bin", "p"), { encoding: "utf8", env }).stdout).toBe("1");
   });
 
   test.skipIf(process.platform === "win32")("gets the same flags for node from a shell and from a lab", () => {
     make(script("process.stdout.write(JSON.stringify(process.execArgv))"), { server: true, frugal: true });
-    const program = join(folder, "bin", "p");
+    const program = join(directory, "bin", "p");
     const flags = JSON.parse(
       spawnSync(program, { encoding: "utf8", env: { PATH: dirname(process.execPath) } }).stdout,
     ) as string[];
@@ -287,7 +287,7 @@ describe("a program", () => {
   test("may load modules while it runs, with a cache and without", async () => {
     const contents =
       'import("node:path").then(async ({ sep }) => process.stdout.write(sep + /[ä€]/.exec("x€") + ((await import("node:" + "os")).EOL === "" ? "" : "x")));';
-    const { text: source } = await bundleScript("p", { stdin: { contents, resolveDir: folder } });
+    const { text: source } = await bundleScript("p", { stdin: { contents, resolveDir: directory } });
     make(source);
     const expected = `${join("a", "b")[1]}€x`;
     expect(run()).toBe(expected);
@@ -302,7 +302,7 @@ describe("strict mode", () => {
     ["a script that uses import.meta.url", "globalThis.url = import.meta.url;"],
   ])("applies to %s", async (_name, first) => {
     const contents = `${first} try { Object.freeze({}).x = 1; } catch (error) { process.stdout.write(error.name); }`;
-    write("lib/p.js", (await bundleScript("p", { stdin: { contents, resolveDir: folder } })).text);
+    write("lib/p.js", (await bundleScript("p", { stdin: { contents, resolveDir: directory } })).text);
     write("bin/p", launcherText("p"));
     expect(run()).toBe("TypeError");
   });
@@ -320,7 +320,7 @@ describe("lazily loaded modules", () => {
       (
         await bundleScript(
           "p",
-          { stdin: { contents, resolveDir: folder } },
+          { stdin: { contents, resolveDir: directory } },
           { rare: ["node:worker_threads", "node:dgram"] },
         )
       ).text,

@@ -35,27 +35,27 @@ describe.skipIf(missing)(`awk matches the system's awk${missing ? ", which is no
   afterAll(() => rmSync(base, { recursive: true, force: true }));
 
   /** Runs in a fresh directory, and adds the created files to the result. */
-  async function inFolder(
-    run: (folder: string) => Promise<{ readonly out: string; readonly code: number | null }>,
+  async function inDirectory(
+    run: (directory: string) => Promise<{ readonly out: string; readonly code: number | null }>,
   ): Promise<Result> {
-    const folder = join(base, "here");
-    mkdirSync(folder);
-    for (const [name, text] of Object.entries(FILES)) writeFileSync(join(folder, name), text);
-    const result = await run(folder);
-    const made = readdirSync(folder).filter((name) => !(name in FILES));
-    const files = Object.fromEntries(made.map((name) => [name, readFileSync(join(folder, name), "latin1")]));
-    rmSync(folder, { recursive: true });
+    const directory = join(base, "here");
+    mkdirSync(directory);
+    for (const [name, text] of Object.entries(FILES)) writeFileSync(join(directory, name), text);
+    const result = await run(directory);
+    const made = readdirSync(directory).filter((name) => !(name in FILES));
+    const files = Object.fromEntries(made.map((name) => [name, readFileSync(join(directory, name), "latin1")]));
+    rmSync(directory, { recursive: true });
     return { ...result, files };
   }
 
   const theirs = ({ words, input = "" }: AwkCase, program = "awk"): Promise<Result> =>
-    inFolder(async (cwd) => {
+    inDirectory(async (cwd) => {
       const { stdout, code } = await outcomeOf(program, words, { cwd, env: ENV, input });
       return { out: stdout, code };
     });
   const ours = ({ words, input = "" }: AwkCase): Promise<Result> =>
-    inFolder(async (folder) => {
-      const { out, code } = await runInDirectory(awk, words, { folder, env: ENV, stdin: typed(input) });
+    inDirectory(async (directory) => {
+      const { out, code } = await runInDirectory(awk, words, { directory, env: ENV, stdin: typed(input) });
       return { out: out.toString(), code };
     });
 

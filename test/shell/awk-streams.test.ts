@@ -20,7 +20,7 @@ function start(...words: string[]): Running {
   const [stdin, stop] = [new Pipe(), new AbortController()];
   let text = "";
   const done = runInDirectory(awk, words, {
-    folder: tmpdir(),
+    directory: tmpdir(),
     env: ENV,
     stdin,
     signal: stop.signal,

@@ -138,12 +138,12 @@ describe("certificate guides", () => {
   /** @returns the output, and a function that resolves the names of created files */
   async function typed(
     lines: readonly string[],
-    folder: string,
+    directory: string,
   ): Promise<{ readonly out: string; readonly err: string; file(name: string): string }> {
     world = smallWorld(labPrograms);
     const { out, err, code } = await runLines(world, ...lines);
     expect(code, err).toBe(0);
-    const root = join(world.folder, "m1/root", folder);
+    const root = join(world.directory, "m1/root", directory);
     return { out, err, file: (name) => join(root, name) };
   }
 

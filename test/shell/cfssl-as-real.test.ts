@@ -32,20 +32,24 @@ let top: string;
 let env: Record<string, string>;
 
 /** @param line starts with the program name. @param input stdin; empty by default */
-type Side = (line: string, input?: string, folder?: string) => Promise<Said>;
+type Side = (line: string, input?: string, directory?: string) => Promise<Said>;
 
-const ours: Side = async (line, input = "", folder = top) => {
+const ours: Side = async (line, input = "", directory = top) => {
   const [name, ...words] = line.split(" ");
   const stdin = (async function* () {
     yield await Promise.resolve(Buffer.from(input));
   })();
-  const { out, err, code } = await runInDirectory(OURS[name as keyof typeof OURS], words, { folder, env, stdin });
+  const { out, err, code } = await runInDirectory(OURS[name as keyof typeof OURS], words, { directory, env, stdin });
   return { out: out.toString(), err, code };
 };
 
-const real: Side = async (line, input = "", folder = top) => {
+const real: Side = async (line, input = "", directory = top) => {
   const [name, ...words] = line.split(" ");
-  const { stdout, stderr, code } = await outcomeOf(join(realCfssl.folder, name!), words, { cwd: folder, env, input });
+  const { stdout, stderr, code } = await outcomeOf(join(realCfssl.directory, name!), words, {
+    cwd: directory,
+    env,
+    input,
+  });
   return { out: stdout, err: stderr, code };
 };
 
@@ -573,16 +577,16 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
     ])("cfssljson %s of %j", async (line, input) => {
       const made: object[] = [];
       for (const side of [real, ours]) {
-        const folder = mkdtempSync(join(top, "written-"));
+        const directory = mkdtempSync(join(top, "written-"));
         const { out, err, code } = await side(
           `cfssljson ${line}`,
           typeof input === "string" ? input : JSON.stringify(input),
-          folder,
+          directory,
         );
-        const files = readdirSync(folder).map((name) => [
+        const files = readdirSync(directory).map((name) => [
           name,
-          statSync(join(folder, name)).mode,
-          readFileSync(join(folder, name), "utf8"),
+          statSync(join(directory, name)).mode,
+          readFileSync(join(directory, name), "utf8"),
         ]);
         made.push({ said: steady({ out, err, code }, []), files });
       }

@@ -98,8 +98,8 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
   it("members that all listen on 0.0.0.0 get their own connections", async () => {
     for (const host of ["m1", "m2"]) {
       const listens = "--listen-client-urls http://0.0.0.0:2379 --listen-peer-urls http://0.0.0.0:2380";
-      const tells = `--advertise-client-urls http://${host}:2379 --initial-advertise-peer-urls http://${host}:2380`;
-      const command = `/usr/bin/etcd --name ${host} --data-dir /var/lib/new ${listens} ${tells} --initial-cluster m1=http://m1:2380,m2=http://m2:2380`;
+      const reports = `--advertise-client-urls http://${host}:2379 --initial-advertise-peer-urls http://${host}:2380`;
+      const command = `/usr/bin/etcd --name ${host} --data-dir /var/lib/new ${listens} ${reports} --initial-cluster m1=http://m1:2380,m2=http://m2:2380`;
       await hosts.run(host, `${unit(`ExecStart=${command}`)}systemctl start --no-block etcd`);
     }
     await soon("etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy'", /^2$/m);

@@ -26,6 +26,6 @@ describe.skipIf(missing.length > 0)(`an inaccessible file${needs}`, { timeout: 9
       "--members",
       "2",
     );
-    expect(out.trimEnd().split("\n")).toEqual(LINES.map(([, said]) => said));
+    expect(out.trimEnd().split("\n")).toEqual(LINES.map(([, output]) => output));
   });
 });

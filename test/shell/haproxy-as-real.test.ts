@@ -111,11 +111,11 @@ const EDITS: Readonly<Record<string, readonly string[]>> = {
 };
 
 describe.skipIf(!existsSync(REAL))("haproxy.cfg validation matches the real haproxy (apt-get install haproxy)", () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-haproxy-"));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-haproxy-"));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   it.each(Object.entries(EDITS))("replacing %j", async (part, edits) => {
-    const file = join(folder, "haproxy.cfg");
+    const file = join(directory, "haproxy.cfg");
     const verdicts: Record<"real" | "ours", Record<string, string>> = { real: {}, ours: {} };
     for (const edit of edits) {
       const text = BASE.replace(part, edit.replace(/^\+/, part));

@@ -37,10 +37,10 @@ describe.skipIf(lacks("fio --version"))("fio (apt-get install fio)", () => {
   }
 
   it("prints the real fio's lines in order, except for values that it does not measure", async () => {
-    const said = { ours: await own(JOB), real: real(JOB) };
-    const ours = form(said.ours).filter(Boolean);
-    expect(form(said.real).filter((line) => ours.includes(line))).toEqual(ours);
-    Object.values(said).forEach(expectRowsFilled);
+    const output = { ours: await own(JOB), real: real(JOB) };
+    const ours = form(output.ours).filter(Boolean);
+    expect(form(output.real).filter((line) => ours.includes(line))).toEqual(ours);
+    Object.values(output).forEach(expectRowsFilled);
     expect(ours).toContain("    sync percentiles (UNIT):");
   });
 
@@ -158,9 +158,9 @@ describe.skipIf(lacks("findmnt --version"))("findmnt and namei (util-linux)", ()
 
 describe.skipIf(lacks("command -v ssh-keygen"))("ssh-keygen (apt-get install openssh-client)", () => {
   it.each(["ed25519", "rsa -b 2048"])("makes keys of -t %s that the real one signs with", async (type) => {
-    const told = await own(`rm -f id id.*; ssh-keygen -t ${type} -N '' -f id`);
+    const reported = await own(`rm -f id id.*; ssh-keygen -t ${type} -N '' -f id`);
     expect(real("ssh-keygen -y -f id")).toBe(await own("cat id.pub"));
-    expect(told).toContain(real("ssh-keygen -l -f id.pub").split(" ").slice(1, 3).join(" "));
+    expect(reported).toContain(real("ssh-keygen -l -f id.pub").split(" ").slice(1, 3).join(" "));
     const signed =
       "echo a | ssh-keygen -Y sign -f id -n lab > id.sig; echo a | ssh-keygen -Y check-novalidate -n lab -s id.sig";
     expect(real(signed)).toMatch(/^Good "lab" signature/);

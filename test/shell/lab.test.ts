@@ -20,14 +20,14 @@ import { missing, needs } from "./quorum-lab.ts";
 const WAIT = { timeout: 40_000, interval: 50 };
 
 describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 90_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-real-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-real-"));
   const changes: Change[] = [];
   let lab: Lab;
   let state: LabState;
 
   beforeAll(async () => {
     lab = await createLab({
-      folder,
+      directory,
       name: "real",
       members: 3,
       version: "0",
@@ -48,7 +48,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
   }, 60_000);
   afterAll(async () => {
     await lab?.close("discard");
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   const leader = (): MemberView | undefined =>

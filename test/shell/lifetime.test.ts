@@ -6,19 +6,19 @@ import { afterEach, describe, expect, it } from "vitest";
 import { alive, missing, needs, start } from "./quorum-lab.ts";
 
 const TIMEOUT = 90_000;
-const folders: string[] = [];
+const directories: string[] = [];
 afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
+  for (const directory of directories.splice(0)) rmSync(directory, { recursive: true, force: true });
 });
 
 /** Starts a lab whose script blocks, and returns it with the PIDs of its members. */
 async function waiting() {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
-  folders.push(folder);
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
+  directories.push(directory);
   const lab = start([
     "sh",
     "--lab",
-    folder,
+    directory,
     "-c",
     "for h in m1 m2 m3; do ssh $h pgrep etcd; done; echo waiting; etcdctl watch a; echo never",
   ]);
@@ -50,15 +50,25 @@ describe.skipIf(missing.length > 0)(`the lab process${needs}`, () => {
     "survives internal errors while serving the UI, logs each once, and reports them in its exit code",
     { timeout: TIMEOUT },
     async () => {
-      const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
-      folders.push(folder);
-      const faults = join(folder, "faults.cjs");
+      const directory = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
+      directories.push(directory);
+      const faults = join(directory, "faults.cjs");
       writeFileSync(
         faults,
         'process.stdin.on("data", (word) => { if (/thrown/.test(word)) throw new Error("thrown"); Promise.reject(new Error("rejected")); }).unref();',
       );
       const { child, text, finished } = start(
-        ["--lab", join(folder, "lab"), "--labs", join(folder, "labs"), "--members", "1", "--port", "0", "--no-open"],
+        [
+          "--lab",
+          join(directory, "lab"),
+          "--labs",
+          join(directory, "labs"),
+          "--members",
+          "1",
+          "--port",
+          "0",
+          "--no-open",
+        ],
         ["--require", faults],
       );
       try {

@@ -66,12 +66,12 @@ describe.skipIf(missing.length > 0)(`a link that points outside the host${needs}
   it("inside a data-dir stays inside", async () => {
     const outside = realpathSync(mkdtempSync(join(tmpdir(), "quorum-outside-")));
     try {
-      const folders = ["fixtures", "member"];
-      for (const name of folders) mkdirSync(join(outside, name));
+      const directories = ["fixtures", "member"];
+      for (const name of directories) mkdirSync(join(outside, name));
       const up = `${UP}${outside}`;
       const { out, err, code } = await sh(
         `set -e
-        mkdir -p ${outside}/{${folders.join(",")}}
+        mkdir -p ${outside}/{${directories.join(",")}}
         etcdctl put a kept
         systemctl stop etcd
         mv /var/lib/etcd/member/* ${outside}/member
@@ -85,7 +85,7 @@ describe.skipIf(missing.length > 0)(`a link that points outside the host${needs}
         "--members",
         "1",
       );
-      expect(readdirSync(outside, { recursive: true }).map(String).sort()).toEqual(folders);
+      expect(readdirSync(outside, { recursive: true }).map(String).sort()).toEqual(directories);
       expect([code, out], err).toEqual([0, expect.stringContaining("kept\ncert.pem\nkey.pem\n")]);
     } finally {
       rmSync(outside, { recursive: true, force: true });

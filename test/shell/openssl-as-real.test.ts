@@ -22,31 +22,31 @@ interface Said {
 const wordsOf = (line: string): string[] =>
   (line.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ""));
 
-async function ours(folder: string, line: string, input = ""): Promise<Said> {
-  const said = { out: "", err: "" };
+async function ours(directory: string, line: string, input = ""): Promise<Said> {
+  const output = { out: "", err: "" };
   const stream = (name: "out" | "err") => ({
     isTerminal: false,
-    write: (data: Buffer | string) => void (said[name] += data.toString("latin1")),
+    write: (data: Buffer | string) => void (output[name] += data.toString("latin1")),
   });
   const code = await openssl({
     argv: wordsOf(line),
     env: {},
-    cwd: folder,
+    cwd: directory,
     stdin: (async function* () {
       if (input !== "") yield Buffer.from(input);
     })(),
     stdinIsTerminal: false,
     stdout: stream("out"),
     stderr: stream("err"),
-    path: (name) => join(folder, name),
+    path: (name) => join(directory, name),
     addressBook: plainAddressBook,
     signal: new AbortController().signal,
   });
-  return { ...said, code };
+  return { ...output, code };
 }
 
-function real(folder: string, line: string, input = ""): Said {
-  const ran = spawnSync("openssl", wordsOf(line), { cwd: folder, input, encoding: "latin1" });
+function real(directory: string, line: string, input = ""): Said {
+  const ran = spawnSync("openssl", wordsOf(line), { cwd: directory, input, encoding: "latin1" });
   return { out: ran.stdout, err: ran.stderr, code: ran.status ?? -1 };
 }
 
@@ -63,12 +63,12 @@ function steady(text: string): string {
 }
 
 /** Lists each file's mode, name and first PEM label. */
-const filesOf = (folder: string): string[] =>
-  readdirSync(folder)
+const filesOf = (directory: string): string[] =>
+  readdirSync(directory)
     .sort()
     .map((name) => {
-      const [block = ""] = /-----BEGIN [A-Z ]+/.exec(readFileSync(join(folder, name), "latin1")) ?? [];
-      return `${(statSync(join(folder, name)).mode & 0o777).toString(8)} ${name} ${block}`;
+      const [block = ""] = /-----BEGIN [A-Z ]+/.exec(readFileSync(join(directory, name), "latin1")) ?? [];
+      return `${(statSync(join(directory, name)).mode & 0o777).toString(8)} ${name} ${block}`;
     });
 
 const CONFIG = `host = a
@@ -294,22 +294,22 @@ const LINES: readonly (string | readonly [line: string, input: string])[] = [
 
 describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl})`, () => {
   const root = hasOpenssl ? mkdtempSync(join(tmpdir(), "quorum-openssl-real-")) : "";
-  const folders = { ours: join(root, "ours"), real: join(root, "real") };
+  const directories = { ours: join(root, "ours"), real: join(root, "real") };
   afterAll(() => rmSync(root, { recursive: true, force: true }));
   beforeAll(() => {
-    for (const folder of Object.values(folders)) {
-      mkdirSync(folder);
-      writeFileSync(join(folder, "steady.cnf"), CONFIG);
+    for (const directory of Object.values(directories)) {
+      mkdirSync(directory);
+      writeFileSync(join(directory, "steady.cnf"), CONFIG);
       const damaged = (what: string): string =>
         `-----BEGIN ${what}-----\nMIIBdamaged0000000000\n-----END ${what}-----\n`;
       for (const [name, what] of Object.entries({ csr: "CERTIFICATE REQUEST", crt: "CERTIFICATE", key: "PRIVATE KEY" }))
-        writeFileSync(join(folder, `damaged.${name}`), damaged(what));
-      writeFileSync(join(folder, "damaged.cnf"), "[ req ]\nprompt = no\nno equals sign\n");
+        writeFileSync(join(directory, `damaged.${name}`), damaged(what));
+      writeFileSync(join(directory, "damaged.cnf"), "[ req ]\nprompt = no\nno equals sign\n");
     }
   });
 
   it.each(LINES.map((line) => (typeof line === "string" ? ([line, ""] as const) : line)))("%s", async (line, input) => {
-    const [mine, theirs] = [await ours(folders.ours, line, input), real(folders.real, line, input)];
+    const [mine, theirs] = [await ours(directories.ours, line, input), real(directories.real, line, input)];
     expect({ out: steady(mine.out), err: steady(mine.err), code: mine.code }).toEqual({
       out: steady(theirs.out),
       err: steady(theirs.err),
@@ -318,7 +318,7 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
   });
 
   it("leave the same files with the same modes", () => {
-    expect(filesOf(folders.ours)).toEqual(filesOf(folders.real));
+    expect(filesOf(directories.ours)).toEqual(filesOf(directories.real));
   });
 
   it("read each other's files", async () => {
@@ -331,16 +331,16 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
       "dgst -sha256 -verify ec.pub -signature signature steady.cnf",
     ];
     for (const line of checks) {
-      expect(real(folders.ours, line), line).toMatchObject({ code: 0 });
-      expect(await ours(folders.real, line), line).toMatchObject({ code: 0 });
+      expect(real(directories.ours, line), line).toMatchObject({ code: 0 });
+      expect(await ours(directories.real, line), line).toMatchObject({ code: 0 });
     }
     const sum = "dgst -sha256 -hex ca.der";
-    expect(await ours(folders.real, sum)).toEqual(real(folders.real, sum));
+    expect(await ours(directories.real, sum)).toEqual(real(directories.real, sum));
     // Both also print them identically.
-    cpSync(folders.real, join(root, "copy"), { recursive: true });
-    for (const name of readdirSync(folders.real).filter((file) => /^(?!damaged).*\.(crt|csr)$/.test(file))) {
+    cpSync(directories.real, join(root, "copy"), { recursive: true });
+    for (const name of readdirSync(directories.real).filter((file) => /^(?!damaged).*\.(crt|csr)$/.test(file))) {
       const line = `${name.endsWith(".csr") ? "req" : "x509"} -in ${name} -text`;
-      expect((await ours(join(root, "copy"), line)).out, line).toBe(real(folders.real, line).out);
+      expect((await ours(join(root, "copy"), line)).out, line).toBe(real(directories.real, line).out);
     }
   });
 });
@@ -357,16 +357,16 @@ const BY_HAND = [
 ];
 
 describe("manually created certificates", () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-by-hand-"));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-by-hand-"));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   it("let a server and a peer trust each other", async () => {
     writeFileSync(
-      join(folder, "names.ext"),
+      join(directory, "names.ext"),
       "extendedKeyUsage=serverAuth,clientAuth\nsubjectAltName=DNS:localhost,IP:127.0.0.1\n",
     );
-    for (const line of BY_HAND) expect(await ours(folder, line), line).toMatchObject({ code: 0 });
-    const file = (name: string): Buffer => readFileSync(join(folder, name));
+    for (const line of BY_HAND) expect(await ours(directory, line), line).toMatchObject({ code: 0 });
+    const file = (name: string): Buffer => readFileSync(join(directory, name));
     const credentials = (name: string) => ({ ca: file("ca.crt"), cert: file(`${name}.crt`), key: file(`${name}.key`) });
     const server = createServer({ ...credentials("server"), requestCert: true, rejectUnauthorized: true }, (socket) =>
       socket.end(String(socket.getPeerCertificate().subject.CN)),
@@ -378,9 +378,9 @@ describe("manually created certificates", () => {
         host: "127.0.0.1",
         port: (server.address() as AddressInfo).port,
       });
-      let said = "";
-      for await (const part of socket) said += String(part);
-      expect(said).toBe("peer");
+      let output = "";
+      for await (const part of socket) output += String(part);
+      expect(output).toBe("peer");
       expect(socket.authorized).toBe(true);
     } finally {
       server.close();

@@ -46,11 +46,11 @@ export class PagesLab {
 
   private constructor(
     readonly lab: Lab,
-    private readonly folder: string,
+    private readonly directory: string,
   ) {}
 
   static async open(shape: Partial<NonNullable<Parameters<typeof createLab>[0]["shape"]>>): Promise<PagesLab> {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-pages-"));
+    const directory = mkdtempSync(join(tmpdir(), "quorum-lab-pages-"));
     const whole = {
       voters: 3,
       learners: 0,
@@ -64,7 +64,7 @@ export class PagesLab {
       ...shape,
     } as const;
     const lab = await createLab({
-      folder,
+      directory,
       name: "pages",
       members: whole.voters,
       shape: whole,
@@ -77,7 +77,7 @@ export class PagesLab {
     for (const host of lab.hosts) writeFileSync(host.files.real("/root/.bashrc"), PATIENT);
     lab.start();
     expect(await lab.waitForLeader(PATIENCE_MS)).toBe(true);
-    return new PagesLab(lab, folder);
+    return new PagesLab(lab, directory);
   }
 
   /** Runs commands in one persistent shell per host, so that variables and jobs are kept. */
@@ -119,6 +119,6 @@ export class PagesLab {
   async close(): Promise<void> {
     for (const { session } of this.shells.values()) await session.close();
     await this.lab.close("discard");
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 }

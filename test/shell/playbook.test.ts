@@ -157,17 +157,17 @@ describe.skipIf(missing.length > 0)(`quorum-lab sh${needs}`, () => {
     }
   });
   it("keeps a lab that was given a directory", { timeout: TIMEOUT }, async () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kept-"));
+    const directory = mkdtempSync(join(tmpdir(), "quorum-lab-kept-"));
     try {
-      expect(await sh("etcdctl put kept yes; echo note > /root/note", "--lab", folder, "--members", "1")).toMatchObject(
-        { code: 0, out: "OK\n" },
-      );
-      expect(await sh("etcdctl get kept; cat note", "--lab", folder)).toMatchObject({
+      expect(
+        await sh("etcdctl put kept yes; echo note > /root/note", "--lab", directory, "--members", "1"),
+      ).toMatchObject({ code: 0, out: "OK\n" });
+      expect(await sh("etcdctl get kept; cat note", "--lab", directory)).toMatchObject({
         code: 0,
         out: "kept\nyes\nnote\n",
       });
     } finally {
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     }
   });
 });

@@ -26,7 +26,7 @@ class Kept implements ProgramOutput {
 }
 
 export interface RunOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly env: Readonly<Record<string, string>>;
   readonly stdin: AsyncIterable<Buffer>;
   readonly signal?: AbortSignal;
@@ -35,7 +35,7 @@ export interface RunOptions {
 }
 
 export async function runInDirectory(program: Program, argv: readonly string[], place: RunOptions): Promise<Outcome> {
-  const { folder, env, stdin } = place;
+  const { directory, env, stdin } = place;
   const [stdout, stderr] = [new Kept(place.onOutput), new Kept()];
   const running = new Set<number>();
   const run = async (
@@ -43,7 +43,7 @@ export async function runInDirectory(program: Program, argv: readonly string[], 
     more: Readonly<Record<string, string>>,
     streams: ChildStreams = {},
   ): Promise<number> => {
-    const child = spawn(words[0]!, words.slice(1), { cwd: folder, env: { ...env, ...more }, detached: true });
+    const child = spawn(words[0]!, words.slice(1), { cwd: directory, env: { ...env, ...more }, detached: true });
     running.add(child.pid!);
     child.stdout.on("data", (data: Buffer) => (streams.stdout ?? stdout).write(data));
     child.stderr.on("data", (data: Buffer) => (streams.stderr ?? stderr).write(data));
@@ -59,12 +59,12 @@ export async function runInDirectory(program: Program, argv: readonly string[], 
   const code = await program({
     argv,
     env,
-    cwd: folder,
+    cwd: directory,
     stdin,
     stdinIsTerminal: false,
     stdout,
     stderr,
-    path: (name) => resolve(folder, name),
+    path: (name) => resolve(directory, name),
     addressBook: plainAddressBook,
     signal: place.signal ?? new AbortController().signal,
     spawn: run,

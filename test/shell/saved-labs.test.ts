@@ -29,22 +29,22 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
   });
 
   it("sh reports that it creates a lab, and an undo that would overwrite new data fails with the reason", async () => {
-    const folder = join(base, "typo");
+    const directory = join(base, "typo");
     const first = await run(
       "sh",
       "--lab",
-      folder,
+      directory,
       "--members",
       "1",
       "-c",
       "etcdctl put precious data; systemctl stop etcd; fault delete-data m1",
     );
-    expect(first.err).toBe(`lab: the lab "${folder}" does not exist; creating it in ${folder}\n`);
+    expect(first.err).toBe(`lab: the lab "${directory}" does not exist; creating it in ${directory}\n`);
     const undo = "fault undo data-deleted:m1:1";
     const { out, err } = await run(
       "sh",
       "--lab",
-      folder,
+      directory,
       "-c",
       `systemctl is-active etcd; systemctl start etcd; systemctl stop etcd; ${undo}; echo $?; fault list | cut -f1
       rm -r /var/lib/etcd; ${undo}; systemctl start etcd; etcdctl get precious --print-value-only`,

@@ -15,13 +15,13 @@ import { labPrograms } from "../../core/userland/programs.ts";
 import { missing, needs } from "./quorum-lab.ts";
 
 describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120_000 }, () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-step-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-step-"));
   let lab: Lab;
   let state: LabState;
 
   beforeAll(async () => {
     lab = await createLab({
-      folder,
+      directory,
       name: "step",
       members: 5,
       version: "0",
@@ -39,7 +39,7 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
   }, 90_000);
   afterAll(async () => {
     await lab?.close("discard");
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   const run = <K extends keyof Commands>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>

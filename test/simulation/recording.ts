@@ -67,7 +67,7 @@ export class Recording implements WorldListener {
     this.parts = { clock, feed, recorder, timeline, telemetry };
   }
 
-  told(host: Host, word: MemberMessage): void {
+  reported(host: Host, word: MemberMessage): void {
     this.parts?.telemetry.accept(host.name, word);
   }
 

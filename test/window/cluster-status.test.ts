@@ -70,7 +70,7 @@ describe("a member that was removed", () => {
 
 describe("the source member of a snapshot", () => {
   const all = (raft: Partial<RaftView>) => Object.fromEntries(base.members.map(({ host }) => [host, { raft }]));
-  const told = (state: LabState, host: string): [string | undefined, string] => {
+  const reported = (state: LabState, host: string): [string | undefined, string] => {
     const { leader } = clusterStatusOf(state);
     return [
       bestSource(state.members, leader)?.host,
@@ -87,8 +87,8 @@ describe("the source member of a snapshot", () => {
   test("is the leader; an isolated, lagging member gets a warning, and a follower does not", () => {
     const behind = (raft: Partial<RaftView>): LabState =>
       withMembers({ ...all({ revision: 9 }), [other]: { raft: { revision: 4, ...raft } } });
-    expect(told(behind({}), other)).toEqual([leads, ""]);
-    expect(told(behind({ lead: "" }), other)).toEqual([
+    expect(reported(behind({}), other)).toEqual([leads, ""]);
+    expect(reported(behind({ lead: "" }), other)).toEqual([
       leads,
       expect.stringContaining(`${other} is at revision 4, but ${leads} is at 9`),
     ]);
@@ -101,8 +101,8 @@ describe("the source member of a snapshot", () => {
       m4: { raft: { ...lost, revision: 7 } },
       m5: { process: "paused", raft: { revision: 9 } },
     });
-    expect(told(state, "m4")).toEqual(["m4", ""]);
-    expect(told(state, "m5")[1]).toContain("(paused)");
+    expect(reported(state, "m4")).toEqual(["m4", ""]);
+    expect(reported(state, "m5")[1]).toContain("(paused)");
   });
 });
 
@@ -169,18 +169,20 @@ describe("the frame around the views", () => {
     const hosts = ["m1", "m2", "m3", "m4"];
     const both = (a: string, b: string): ActiveFault[] => [cut(a, b), cut(b, a)];
     const slow: ActiveFault = { ...cut("m2", ""), id: "slow", kind: "slow-fsync" };
-    const said = (faults: readonly ActiveFault[]): string[] =>
+    const output = (faults: readonly ActiveFault[]): string[] =>
       faultRows(faults, hosts).map((row) => `${row.means} ${row.fault.host}${row.fault.to} ${row.faults.length}`);
-    expect(said([slow, ...both("m1", "m2"), ...both("m1", "m3"), ...both("m1", "m4")])).toEqual([
+    expect(output([slow, ...both("m1", "m2"), ...both("m1", "m3"), ...both("m1", "m4")])).toEqual([
       "one m2 1",
       "apart m1m2 6",
     ]);
-    expect(said([...both("m1", "m2"), ...both("m1", "m3"), cut("m1", "m4")])).toEqual([
+    expect(output([...both("m1", "m2"), ...both("m1", "m3"), cut("m1", "m4")])).toEqual([
       "pair m1m2 2",
       "pair m1m3 2",
       "one m1m4 1",
     ]);
-    expect(said([...both("m1", "m3"), ...both("m1", "m4"), ...both("m2", "m3"), ...both("m2", "m4")])).toHaveLength(4);
+    expect(output([...both("m1", "m3"), ...both("m1", "m4"), ...both("m2", "m3"), ...both("m2", "m4")])).toHaveLength(
+      4,
+    );
   });
 
   test("identical events from several members are merged, and link-up events are omitted", () => {
@@ -204,14 +206,14 @@ describe("the frame around the views", () => {
       lost(5, "m2"),
       lost(8000, "m3"),
     ];
-    const said = (most: number) => recentEventsOf(events, most).map((news) => [news.event.id, news.also]);
-    expect(said(10)).toEqual([
+    const output = (most: number) => recentEventsOf(events, most).map((updates) => [updates.event.id, updates.also]);
+    expect(output(10)).toEqual([
       [8000, []],
       [5, []],
       [4, []],
       [1, ["m3"]],
     ]);
-    expect(said(2)).toEqual([
+    expect(output(2)).toEqual([
       [8000, []],
       [5, []],
     ]);
@@ -237,7 +239,7 @@ describe("the frame around the views", () => {
       down(20_000, "m2", "Message"),
       down(30_000, "m2", "pipeline"),
     ];
-    expect(recentEventsOf(events, 10).map((news) => [news.event.id, news.also, news.lastAt])).toEqual([
+    expect(recentEventsOf(events, 10).map((updates) => [updates.event.id, updates.also, updates.lastAt])).toEqual([
       [30_000, [], 30_000],
       [1, ["m3"], 20_000],
     ]);
@@ -356,12 +358,12 @@ describe("the time slider's history", () => {
       [2, true],
     ]);
     // an event about following a leader implies that there is one
-    const told = (at: number, kind: "leader" | "election", what: string): TimelineEvent =>
+    const reported = (at: number, kind: "leader" | "election", what: string): TimelineEvent =>
       ({ id: at, at, host: "m1", kind, term: 2, text: "", tone: "plain", what }) as TimelineEvent;
     const timeline = [
-      told(1, "election", "campaign"),
-      told(2, "leader", "leader-elected"),
-      told(3, "election", "leader-followed"),
+      reported(1, "election", "campaign"),
+      reported(2, "leader", "leader-elected"),
+      reported(3, "election", "leader-followed"),
     ];
     expect(spansOfTimeline({ ...base, timeline }).map((span) => [span.at, span.led])).toEqual([
       [1, false],

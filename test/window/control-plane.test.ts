@@ -194,8 +194,8 @@ describe("the health of an API server relative to etcd", () => {
     ["away", "its calls fail", { etcd: { ...etcd, failure: "no leader" } }, 40],
     ["refused", "only reads are answered", { etcd: { ...etcd, revision: 90, refused: "NOSPACE" } }, 90],
     ["ended", "its process is gone", { runs: false }, 90],
-  ] as const)("%s: %s", (standing, _, what, revision) => {
-    expect(apiserverHealth(server(what), revision).standing).toBe(standing);
+  ] as const)("%s: %s", (status, _, what, revision) => {
+    expect(apiserverHealth(server(what), revision).condition).toBe(status);
   });
 });
 

@@ -30,11 +30,11 @@ export const electronPath = hasDisplay && built && mayRun ? runtime() : undefine
 export const ELECTRON_REQUIREMENTS =
   "needs the runtime of the electron package, which `npm start` fetches, a display, `npm run build`, and for root user namespaces";
 
-/** Packages the app into `folder` with electron-builder, as for a release. @returns its executable */
-export function packed(folder: string): string {
+/** Packages the app into `directory` with electron-builder, as for a release. @returns its executable */
+export function packed(directory: string): string {
   const env = { ...process.env, ELECTRON_OVERRIDE_DIST_PATH: dirname(electronPath!) };
-  execFileSync(process.execPath, ["tools/installers/make.mjs", "dir", "--out", folder], { env, stdio: "pipe" });
-  return join(folder, "linux-unpacked", "quorum-lab-app");
+  execFileSync(process.execPath, ["tools/installers/make.mjs", "dir", "--out", directory], { env, stdio: "pipe" });
+  return join(directory, "linux-unpacked", "quorum-lab-app");
 }
 
 /** Wraps a command line so that it can start the app even when the tests run as root. */

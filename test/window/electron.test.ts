@@ -35,12 +35,12 @@ describe.skipIf(electronPath === undefined)(
   `the app in Electron (${ELECTRON_REQUIREMENTS})`,
   { timeout: 180_000 },
   () => {
-    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-electron-"));
+    const directory = mkdtempSync(join(tmpdir(), "quorum-lab-electron-"));
     let installed: string;
     beforeAll(() => {
-      installed = packed(join(folder, "out"));
+      installed = packed(join(directory, "out"));
     }, 300_000);
-    afterAll(() => rmSync(folder, { recursive: true, force: true }));
+    afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
     async function serving(page: Page, members: number): Promise<Page> {
       page.setDefaultTimeout(PATIENCE_MS);
@@ -51,13 +51,13 @@ describe.skipIf(electronPath === undefined)(
       return page;
     }
     async function opened(home: string, members: number): Promise<{ app: ElectronApplication; page: Page }> {
-      mkdirSync(join(folder, home), { recursive: true });
-      const app = await openDesktopApp(electronPath!, [`--members=${members}`], join(folder, home));
+      mkdirSync(join(directory, home), { recursive: true });
+      const app = await openDesktopApp(electronPath!, [`--members=${members}`], join(directory, home));
       return { app, page: await serving(await app.firstWindow(), members) };
     }
     async function openedInstalled(...args: string[]): Promise<PackedApp> {
-      mkdirSync(join(folder, "installed"), { recursive: true });
-      const app = await openPackedApp(installed, ["--members=1", ...args], join(folder, "installed"));
+      mkdirSync(join(directory, "installed"), { recursive: true });
+      const app = await openPackedApp(installed, ["--members=1", ...args], join(directory, "installed"));
       await serving(app.page, 1);
       return app;
     }
@@ -81,7 +81,7 @@ describe.skipIf(electronPath === undefined)(
     };
 
     test("opens with context isolation, shows a cluster with a leader, and shares the browser's settings", async () => {
-      const settings = join(folder, "copy/data/quorum-lab/window.json");
+      const settings = join(directory, "copy/data/quorum-lab/window.json");
       mkdirSync(dirname(settings), { recursive: true });
       writeFileSync(settings, JSON.stringify({ version: 1, theme: "dark", view: "log" }));
       const { app, page } = await opened("copy", 3);
@@ -114,7 +114,7 @@ describe.skipIf(electronPath === undefined)(
     });
 
     test("a second start opens the lab that it names, publishes its ports, and reports what it cannot apply", async () => {
-      const home = join(folder, "twice");
+      const home = join(directory, "twice");
       const { app } = await opened("twice", 1);
       const startAgain = (...args: string[]): Promise<unknown> => {
         const [program, ...words] = asUser([electronPath!, resolve("."), ...args]);
@@ -151,7 +151,7 @@ describe.skipIf(electronPath === undefined)(
     });
 
     test("where Chromium's files were in the data directory, as on macOS, they move into a subdirectory and nothing stored is lost", async () => {
-      const home = join(folder, "moved");
+      const home = join(directory, "moved");
       const before = await opened("moved", 1);
       await before.page.evaluate("localStorage.kept = 'yes'");
       await before.page.getByTestId("view-keys").click();
@@ -196,7 +196,7 @@ describe.skipIf(electronPath === undefined)(
     });
 
     test("opens a backup from its command line and from File > Open, each in a window of its own", async () => {
-      const home = join(folder, "backups");
+      const home = join(directory, "backups");
       mkdirSync(home);
       const app = await openDesktopApp(electronPath!, ["--members=1", join(FIXTURES, "plain.db.gz")], home);
       try {
@@ -221,7 +221,7 @@ describe.skipIf(electronPath === undefined)(
     });
 
     test("installed, it reads a dropped data directory in place, and its page cannot name a path", async () => {
-      const home = join(folder, "dropped");
+      const home = join(directory, "dropped");
       const database = join(home, "etcd-data/member/snap/db");
       mkdirSync(dirname(database), { recursive: true });
       writeFileSync(database, fixtureBytes("plain").subarray(0, -DIGEST_BYTES));
@@ -248,7 +248,7 @@ describe.skipIf(electronPath === undefined)(
     });
 
     test("installed, its curl and openssl name the TLS alert that they receive", async () => {
-      const home = join(folder, "tls");
+      const home = join(directory, "tls");
       const quorumLab = (...args: string[]) =>
         promisify(execFile)(join(dirname(installed), "quorum-lab"), args, { env: userEnvironment(home) });
       await quorumLab("lab", "create", "secure", "--template", "tls", "--members", "1");

@@ -12,7 +12,7 @@ export class FloodedLab implements LabBackend {
   readonly recorded = new RecordedLab({ live: false, keys: 100_000 });
   private readonly feed = new ChangeFeed(nodeClock, this.recorded.state);
   private last = Math.max(...this.recorded.state.members.map((member) => member.raft?.lastIndex ?? 0));
-  private told = this.recorded.state.timeline.length;
+  private reported = this.recorded.state.timeline.length;
 
   snapshot(): { seq: number; state: LabState } {
     return this.feed.snapshot();
@@ -75,14 +75,14 @@ export class FloodedLab implements LabBackend {
       this.feed.message({ ...mark, from: member.host, to: leader.host, type: "MsgAppResp", entries: 0 });
     }
     this.feed.keysChanged(this.last, []);
-    for (; this.told * 100 < this.last; this.told++) {
+    for (; this.reported * 100 < this.last; this.reported++) {
       this.feed.event({
-        id: 1000 + this.told,
+        id: 1000 + this.reported,
         at,
         host: leader.host,
         kind: "command",
         term,
-        text: `etcdctl put /load/${this.told}`,
+        text: `etcdctl put /load/${this.reported}`,
         tone: "plain",
         what: "",
         peer: "",

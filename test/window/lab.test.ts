@@ -31,7 +31,7 @@ describe.skipIf(chromiumPath === undefined)(
   "the lab in Chromium (apt-get install chromium)",
   { timeout: 300_000 },
   () => {
-    let folder: string;
+    let directory: string;
     let lab: ChildProcess;
     let output = "";
     let browser: Browser;
@@ -39,13 +39,13 @@ describe.skipIf(chromiumPath === undefined)(
     const errors: string[] = [];
 
     beforeAll(async () => {
-      folder = mkdtempSync(join(tmpdir(), "quorum-lab-window-"));
+      directory = mkdtempSync(join(tmpdir(), "quorum-lab-window-"));
       mkdirSync(screens, { recursive: true });
-      lab = spawn("npm", ["start", "--silent", "--", "--browser", "--no-open", "--lab", join(folder, "lab")], {
+      lab = spawn("npm", ["start", "--silent", "--", "--browser", "--no-open", "--lab", join(directory, "lab")], {
         stdio: ["ignore", "pipe", "pipe"],
         detached: true,
         // UI settings are stored in the user data directory
-        env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
+        env: { ...process.env, XDG_DATA_HOME: join(directory, "data") },
       });
       for (const stream of [lab.stdout!, lab.stderr!])
         stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
@@ -70,7 +70,7 @@ describe.skipIf(chromiumPath === undefined)(
       const ended = lab.exitCode === null ? once(lab, "exit") : undefined;
       if (ended !== undefined) process.kill(-lab.pid!, "SIGINT");
       await ended;
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
       expect(errors).toEqual([]);
     });
 

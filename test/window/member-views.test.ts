@@ -10,7 +10,7 @@ import { violationsInThemes } from "./axe.ts";
 import { REDUCED_MOTION, chromiumPath, launchChromium, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 
-const folder = resolve("dist/window");
+const directory = resolve("dist/window");
 
 describe.skipIf(chromiumPath === undefined)(
   "the views of members, watchers and snapshots in Chromium (apt-get install chromium)",
@@ -24,7 +24,7 @@ describe.skipIf(chromiumPath === undefined)(
     let errors: string[];
 
     beforeAll(async () => {
-      if (!existsSync(`${folder}/index.html`)) {
+      if (!existsSync(`${directory}/index.html`)) {
         const { build } = await import("vite");
         await build({ configFile: resolve("renderer/vite.config.ts"), logLevel: "error" });
       }
@@ -34,7 +34,7 @@ describe.skipIf(chromiumPath === undefined)(
 
     async function open(options: RecordedLabOptions = {}): Promise<void> {
       lab = new RecordedLab(options);
-      served = await serveUi({ host: lab, folder, port: 0 });
+      served = await serveUi({ host: lab, directory, port: 0 });
       context = await browser.newContext(REDUCED_MOTION);
       page = await context.newPage();
       await page.addInitScript(DISABLE_IDLE_CALLBACKS);
@@ -240,7 +240,7 @@ describe.skipIf(chromiumPath === undefined)(
       // a view that is not loaded yet is not requested while the backend is down
       await page.getByTestId("view-log").click();
       await page.getByText("This part of the UI is not loaded yet").waitFor();
-      served = await serveUi({ host: lab, folder, port: served.port, token: served.token });
+      served = await serveUi({ host: lab, directory, port: served.port, token: served.token });
       await page.getByText("No entries yet").waitFor();
     });
 

@@ -77,13 +77,13 @@ async function backupSize(page: Page): Promise<void> {
 // The Backups view comes first, while the status bar shows a healthy cluster.
 const PICTURES = { backups: backupSize, window: failover };
 const wanted = process.argv.slice(2);
-const folder = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
+const directory = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
 const lab = spawn(
   process.execPath,
-  [resolve("dist/bin/quorum-lab"), "--no-open", "--members", "5", "--lab", join(folder, "lab")],
+  [resolve("dist/bin/quorum-lab"), "--no-open", "--members", "5", "--lab", join(directory, "lab")],
   {
     stdio: ["ignore", "pipe", "inherit"],
-    env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
+    env: { ...process.env, XDG_DATA_HOME: join(directory, "data") },
   },
 );
 const browser = await launchChromium();
@@ -106,5 +106,5 @@ try {
     lab.kill("SIGINT");
     await once(lab, "exit");
   }
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 }

@@ -37,14 +37,14 @@ describe.skipIf(chromiumPath === undefined)(
     });
 
     test("persist across ports and browsers, and migrate from local storage", async () => {
-      const folder = mkdtempSync(join(tmpdir(), "quorum-preferences-"));
-      const file = join(folder, "data", "window.json");
+      const directory = mkdtempSync(join(tmpdir(), "quorum-preferences-"));
+      const file = join(directory, "data", "window.json");
       /** Starts a server on a new port, and a fresh browser context that has only `stored` in its local storage. */
       const start = async (look: (page: Page) => Promise<void>, stored?: string): Promise<void> => {
         const lab = new RecordedLab();
         const served = await serveUi({
           host: lab,
-          folder: resolve("dist/window"),
+          directory: resolve("dist/window"),
           port: 0,
           settings: new UiSettingsFile(file),
         });
@@ -70,7 +70,7 @@ describe.skipIf(chromiumPath === undefined)(
         await expect.poll(kept).toMatchObject({ view: "log", theme: "dark" });
       });
       await start((page) => page.getByTestId("log").waitFor(), RELEASED);
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     });
 
     test.each([

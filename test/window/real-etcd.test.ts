@@ -21,7 +21,7 @@ test.skipIf(chromiumPath === undefined || !programIsBuilt || !isBuilt(release))(
     await page.getByTestId("lab-real-directory").fill(window.base);
     await page.getByTestId("lab-create").click();
     await page.getByText("has no etcd, etcdctl, etcdutl").waitFor();
-    await page.getByTestId("lab-real-directory").fill(release.folder);
+    await page.getByTestId("lab-real-directory").fill(release.directory);
     await page.getByTestId("lab-create").click();
     await page.getByTestId("lab-go").click();
 

@@ -117,7 +117,7 @@ export class RecordedCluster {
   /** A request trace with the timings of an idle lab. */
   #recordedWay(leader: string, { index, term, key, operation, at }: LogEntryView): RaftRequestTrace {
     const steps: TraceStep[] = [];
-    const tell = (ms: number, step: TraceStep["step"], host: string, other = ""): void => {
+    const report = (ms: number, step: TraceStep["step"], host: string, other = ""): void => {
       steps.push({
         step,
         host,
@@ -129,16 +129,16 @@ export class RecordedCluster {
     const others = this.state.members
       .filter((member) => member.host !== leader && this.#reaches(leader, member.host))
       .map((member) => member.host);
-    tell(0, "received", leader);
-    tell(0.1, "proposed", leader);
-    tell(0.3, "appended", leader);
-    for (const other of others) tell(0.4, "sent", leader, other);
-    for (const other of others) tell(0.9, "arrived", other, leader);
-    for (const other of others) tell(1.1, "appended", other);
-    tell(1.9, "durable", leader);
-    for (const other of others) tell(3.4, "durable", other);
-    for (const other of others) tell(3.9, "acknowledged", leader, other);
-    if (others.length > 0) for (const step of ["committed", "applied", "answered"] as const) tell(4.2, step, leader);
+    report(0, "received", leader);
+    report(0.1, "proposed", leader);
+    report(0.3, "appended", leader);
+    for (const other of others) report(0.4, "sent", leader, other);
+    for (const other of others) report(0.9, "arrived", other, leader);
+    for (const other of others) report(1.1, "appended", other);
+    report(1.9, "durable", leader);
+    for (const other of others) report(3.4, "durable", other);
+    for (const other of others) report(3.9, "acknowledged", leader, other);
+    if (others.length > 0) for (const step of ["committed", "applied", "answered"] as const) report(4.2, step, leader);
     return { request: index.toString(16), operation, key, index, term, steps };
   }
 

@@ -9,7 +9,7 @@ import { violations } from "./axe.ts";
 import { REDUCED_MOTION, launchChromium } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 
-const folder = resolve(process.env["WINDOW_FOLDER"] ?? "dist/window");
+const directory = resolve(process.env["WINDOW_FOLDER"] ?? "dist/window");
 
 export class RecordedWindow {
   served!: UiServer;
@@ -30,7 +30,7 @@ export class RecordedWindow {
     before?: (page: Page) => Promise<void>,
   ): Promise<RecordedWindow> {
     const lab = new RecordedLab(options);
-    const served = await serveUi({ host: lab, folder, port: 0 });
+    const served = await serveUi({ host: lab, directory, port: 0 });
     const made = await browser.newContext({ ...REDUCED_MOTION, ...context });
     const page = await made.newPage();
     const opened = new RecordedWindow(lab, made, page);
@@ -53,7 +53,7 @@ export class RecordedWindow {
 
   /** Restarts the UI server at the same address. */
   async serveAgain(): Promise<void> {
-    this.served = await serveUi({ host: this.lab, folder, port: this.served.port, token: this.served.token });
+    this.served = await serveUi({ host: this.lab, directory, port: this.served.port, token: this.served.token });
   }
 
   async palette(words: string): Promise<void> {
@@ -77,7 +77,7 @@ export class RecordedWindow {
 
 /** Launches the browser for a test file, and builds the UI first if it is missing. */
 export async function browserForWindow(): Promise<Browser> {
-  if (!existsSync(`${folder}/index.html`)) {
+  if (!existsSync(`${directory}/index.html`)) {
     const { build } = await import("vite");
     await build({ configFile: resolve("renderer/vite.config.ts"), logLevel: "error" });
   }

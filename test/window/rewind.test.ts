@@ -270,13 +270,13 @@ describe.skipIf(chromiumPath === undefined)(
       await live();
 
       // serve the same file instead of a lab
-      const folder = mkdtempSync(join(tmpdir(), "rewind-"));
+      const directory = mkdtempSync(join(tmpdir(), "rewind-"));
       try {
-        const path = join(folder, "lesson.qrec");
+        const path = join(directory, "lesson.qrec");
         writeFileSync(path, bytes);
         const served = await serveUi({
           host: await openRecordingFile(path),
-          folder: resolve("dist/window"),
+          directory: resolve("dist/window"),
           port: 0,
         });
         try {
@@ -300,7 +300,7 @@ describe.skipIf(chromiumPath === undefined)(
           await served.close();
         }
       } finally {
-        rmSync(folder, { recursive: true, force: true });
+        rmSync(directory, { recursive: true, force: true });
       }
     });
   },

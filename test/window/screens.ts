@@ -11,7 +11,7 @@ import { launchChromium } from "./browser.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 import type { RecordedLabOptions } from "./recorded-lab.ts";
 
-const folder = resolve("test/screens");
+const directory = resolve("test/screens");
 const asked = process.argv.slice(2);
 const THEMES = ["light", "dark", "light-more", "dark-more"] as const;
 const sizes = asked.filter((one) => /^\d+x\d+$/.test(one)).map((one) => one.split("x").map(Number) as [number, number]);
@@ -279,7 +279,7 @@ const scenarios: readonly Scenario[] = [
 
 async function shoot(browser: Browser, scenario: Scenario): Promise<void> {
   const lab = new RecordedLab(scenario.lab);
-  const served = await serveUi({ host: lab, folder: resolve("dist/window"), port: 0 });
+  const served = await serveUi({ host: lab, directory: resolve("dist/window"), port: 0 });
   let ended = false;
   const end = async (): Promise<void> => {
     if (!ended) await served.close();
@@ -308,12 +308,12 @@ async function shoot(browser: Browser, scenario: Scenario): Promise<void> {
           contrast: theme.endsWith("-more") ? "more" : "no-preference",
         });
         await page.waitForTimeout(250);
-        await page.screenshot({ path: `${folder}/${scenario.name}-${theme}-${width}.png` });
+        await page.screenshot({ path: `${directory}/${scenario.name}-${theme}-${width}.png` });
       }
     }
   } catch (error) {
     console.log(`${scenario.name}: ${String(error)}`);
-    await page.screenshot({ path: `${folder}/${scenario.name}-failed.png` });
+    await page.screenshot({ path: `${directory}/${scenario.name}-failed.png` });
   } finally {
     await context.close();
     lab.stop();
@@ -321,7 +321,7 @@ async function shoot(browser: Browser, scenario: Scenario): Promise<void> {
   }
 }
 
-mkdirSync(folder, { recursive: true });
+mkdirSync(directory, { recursive: true });
 const browser = await launchChromium();
 for (const scenario of scenarios.filter((one) => names.length === 0 || names.includes(one.name)))
   await shoot(browser, scenario);

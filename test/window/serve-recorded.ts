@@ -4,7 +4,7 @@ import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 
 const lab = new RecordedLab({ members: Number(process.argv[2] ?? 3), keys: 500 });
-const served = await serveUi({ host: lab, folder: resolve("dist/window"), port: Number(process.argv[3] ?? 0) });
+const served = await serveUi({ host: lab, directory: resolve("dist/window"), port: Number(process.argv[3] ?? 0) });
 console.log(`Quorum Lab (recorded): ${served.url}`);
 for (const signal of ["SIGINT", "SIGTERM"] as const) {
   process.once(signal, () => {

@@ -19,7 +19,7 @@ describe.skipIf(chromiumPath === undefined)(
 
     test("each view stays small and responsive through a million log entries and as many messages", async () => {
       const lab = new FloodedLab();
-      const served = await serveUi({ host: lab, folder: resolve("dist/window"), port: 0 });
+      const served = await serveUi({ host: lab, directory: resolve("dist/window"), port: 0 });
       const page = await browser.newPage(REDUCED_MOTION);
       page.setDefaultTimeout(60_000);
       await page.goto(served.url);

@@ -12,7 +12,7 @@ import { violations, violationsInThemes } from "./axe.ts";
 import { REDUCED_MOTION, chromiumPath, launchChromium, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 
-const folder = resolve("dist/window");
+const directory = resolve("dist/window");
 
 describe.skipIf(chromiumPath === undefined)(
   "the UI in Chromium (apt-get install chromium)",
@@ -26,7 +26,7 @@ describe.skipIf(chromiumPath === undefined)(
     let errors: string[];
 
     beforeAll(async () => {
-      if (!existsSync(`${folder}/index.html`)) {
+      if (!existsSync(`${directory}/index.html`)) {
         const { build } = await import("vite");
         await build({ configFile: resolve("renderer/vite.config.ts"), logLevel: "error" });
       }
@@ -44,7 +44,7 @@ describe.skipIf(chromiumPath === undefined)(
       more: BrowserContextOptions = {},
     ): Promise<void> {
       lab = new RecordedLab({ members, keys, ...less });
-      served = await serveUi({ host: lab, folder, port: 0 });
+      served = await serveUi({ host: lab, directory, port: 0 });
       context = await browser.newContext({ ...REDUCED_MOTION, ...more });
       page = await context.newPage();
       await page.addInitScript(DISABLE_IDLE_CALLBACKS);
@@ -352,7 +352,7 @@ describe.skipIf(chromiumPath === undefined)(
 
     test("every link fault can be set in a dialog, in both directions", async () => {
       await open();
-      for (const [words, amount, told] of [
+      for (const [words, amount, reported] of [
         ["latency m1 to m2", "120", "has 120 ms of added latency"],
         ["packet loss m1 to m2", "7", "has 7% packet loss"],
         ["duplicate messages m1 to m2", "8", "duplicates 8% of its messages"],
@@ -367,7 +367,7 @@ describe.skipIf(chromiumPath === undefined)(
         await page.getByText("Both directions").click();
         await page.keyboard.press("Enter");
         for (const way of ["m1 to m2", "m2 to m1"])
-          await page.getByTestId("faults").getByText(`${way} ${told}`).waitFor();
+          await page.getByTestId("faults").getByText(`${way} ${reported}`).waitFor();
       }
     });
 
@@ -380,7 +380,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("disconnected").waitFor();
       await page.getByTestId("live").getByText("Not live").waitFor();
       await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
-      served = await serveUi({ host: lab, folder, port, token });
+      served = await serveUi({ host: lab, directory, port, token });
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
       await page.getByTestId("disconnected").waitFor({ state: "detached" });
     });

@@ -43,7 +43,7 @@ export function makeDeb(app, file, fast) {
   try {
     cpSync(app, join(root, "opt/quorum-lab"), { recursive: true, verbatimSymlinks: true });
     for (const [to, from] of Object.entries(SHARED)) cpSync(join(project, from), join(root, "usr/share", to));
-    for (const folder of ["usr/bin", "DEBIAN"]) mkdirSync(join(root, folder));
+    for (const directory of ["usr/bin", "DEBIAN"]) mkdirSync(join(root, directory));
     // not etcd's programs: in /usr/bin their names belong to Debian's own packages
     symlinkSync("/opt/quorum-lab/quorum-lab", join(root, "usr/bin/quorum-lab"));
     writeFileSync(join(root, "DEBIAN/control"), control(Number.parseInt(run("du", "-sk", root), 10)));

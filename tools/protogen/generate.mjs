@@ -11,8 +11,8 @@ import { fileURLToPath } from "node:url";
 const protobuf = createRequire(new URL("../../test/", import.meta.url))("protobufjs");
 
 const root = fileURLToPath(new URL("../../core/base/proto/", import.meta.url));
-const schemaFolder = join(root, "schema");
-const genFolder = join(root, "gen");
+const schemaDirectory = join(root, "schema");
+const genDirectory = join(root, "gen");
 
 /** snake_case to camelCase; `Term` to `term`, `NodeID` to `nodeID`, `ID` and `TTL` stay. */
 function propertyName(name) {
@@ -20,14 +20,14 @@ function propertyName(name) {
   return /^[A-Z][a-z]/.test(camel) ? camel[0].toLowerCase() + camel.slice(1) : camel;
 }
 
-const files = readdirSync(schemaFolder)
+const files = readdirSync(schemaDirectory)
   .filter((file) => file.endsWith(".proto"))
   .sort();
 const parsed = new Map();
 /** All files in one root: protobufjs knows a field's presence only after it has resolved everything. */
 const whole = new protobuf.Root();
 for (const file of files) {
-  const text = readFileSync(join(schemaFolder, file), "utf8");
+  const text = readFileSync(join(schemaDirectory, file), "utf8");
   const result = protobuf.parse(text, { keepCase: true, alternateCommentMode: true });
   protobuf.parse(text, whole, { keepCase: true });
   const about = /^((?:\/\/.*\n)+)/
@@ -318,7 +318,7 @@ function emitFile(file) {
 
 let stale = 0;
 for (const file of parsed.keys()) {
-  const path = join(genFolder, `${file}.ts`);
+  const path = join(genDirectory, `${file}.ts`);
   const text = emitFile(file);
   if (process.argv.includes("--check")) {
     let current = "";

@@ -33,19 +33,25 @@ describe("two clusters on a host, as Kubespray installs them", () => {
   });
   const MAIN = cluster("etcd", "etcd1", 2380);
 
-  it.each(["etcd1-events", "etcd1"])("are told apart by the members' URLs, if the other member is %s", async (name) => {
-    const nodes = [...CLUSTER, node("node1", addressOf(0)), node("node2", addressOf(1))];
-    const { service, members, conflicts } = await withFiles({ ...cluster("etcd-events", name, 2382), ...MAIN }, nodes);
-    expect(service).toEqual({ form: "environment", path: "/etc/etcd.env", unit: "etcd", user: "" });
-    expect(members.map(({ dataDir, tls }) => [dataDir, tls!.cert])).toEqual(
-      [1, 2].map((n) => ["/var/lib/etcd", `${SSL}/member-node${n}.pem`]),
-    );
-    expect(conflicts).toEqual([
-      expect.stringMatching(
-        /^Not used: .*etcd-events.service with .*etcd-events.env, .*events cluster, which this runbook does not/,
-      ),
-    ]);
-  });
+  it.each(["etcd1-events", "etcd1"])(
+    "are distinguished by the members' URLs, if the other member is %s",
+    async (name) => {
+      const nodes = [...CLUSTER, node("node1", addressOf(0)), node("node2", addressOf(1))];
+      const { service, members, conflicts } = await withFiles(
+        { ...cluster("etcd-events", name, 2382), ...MAIN },
+        nodes,
+      );
+      expect(service).toEqual({ form: "environment", path: "/etc/etcd.env", unit: "etcd", user: "" });
+      expect(members.map(({ dataDir, tls }) => [dataDir, tls!.cert])).toEqual(
+        [1, 2].map((n) => ["/var/lib/etcd", `${SSL}/member-node${n}.pem`]),
+      );
+      expect(conflicts).toEqual([
+        expect.stringMatching(
+          /^Not used: .*etcd-events.service with .*etcd-events.env, .*events cluster, which this runbook does not/,
+        ),
+      ]);
+    },
+  );
 
   it("are not confused if only the wrong one is given", async () => {
     const { service, members, conflicts } = await withFiles(cluster("etcd-events", "etcd1-events", 2382));

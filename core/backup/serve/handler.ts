@@ -46,7 +46,7 @@ export class Handler {
   private readonly reviews = new Reviews({
     authorize: (_, asked) => Promise.resolve([...RULES.resource, ...RULES.paths].some((rule) => allows(rule, asked))),
     rules: () => Promise.resolve(RULES),
-    authentication: { judge: () => Promise.resolve(undefined) },
+    authentication: { validate: () => Promise.resolve(undefined) },
     clock: Date,
   });
 

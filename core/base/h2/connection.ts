@@ -29,7 +29,7 @@ export interface ConnectionLimits {
   /** maximum concurrent streams opened by the peer */
   readonly streamsMax: number;
   /** whether SETTINGS advertise the limit; excess streams are refused either way */
-  readonly tellStreamsMax: boolean;
+  readonly reportStreamsMax: boolean;
   /** bytes that the peer may have in flight per stream, and per connection; at least 65535 */
   readonly streamWindowBytes: number;
   readonly connectionWindowBytes: number;
@@ -109,7 +109,7 @@ export class Connection {
     if (role === "client") sender.output.bytes(PREFACE, 0, PREFACE.length);
     const settings: [number, number][] = [];
     if (role === "client") settings.push([Setting.EnablePush, 0]);
-    else if (limits.tellStreamsMax) settings.push([Setting.MaxConcurrentStreams, limits.streamsMax]);
+    else if (limits.reportStreamsMax) settings.push([Setting.MaxConcurrentStreams, limits.streamsMax]);
     settings.push(
       [Setting.InitialWindowSize, limits.streamWindowBytes],
       [Setting.MaxHeaderListSize, limits.headerListBytesMax],

@@ -12,7 +12,7 @@ export interface LockWaitOptions {
   /** After this long, the attempt's error is rethrown. The default is to wait forever. */
   readonly limitMs?: number;
   /** called once, when the wait has lasted `afterMs` */
-  readonly late?: { readonly afterMs: number; tell(waitedMs: number): void };
+  readonly late?: { readonly afterMs: number; report(waitedMs: number): void };
 }
 
 /** @param attempt fails with EWOULDBLOCK while another process holds the lock; any other error is rethrown */
@@ -21,7 +21,7 @@ export async function untilUnlocked<T>(
   { clock, signal, late, limitMs = Number.POSITIVE_INFINITY }: LockWaitOptions,
 ): Promise<T> {
   const begun = clock.monotonic();
-  for (let told = false; ;) {
+  for (let reported = false; ;) {
     signal?.throwIfAborted();
     try {
       return await attempt();
@@ -30,9 +30,9 @@ export async function untilUnlocked<T>(
         throw error;
     }
     const waited = clock.monotonic() - begun;
-    if (late !== undefined && !told && waited >= late.afterMs) {
-      told = true;
-      late.tell(waited);
+    if (late !== undefined && !reported && waited >= late.afterMs) {
+      reported = true;
+      late.report(waited);
     }
     await new Promise<void>((resolve) => void clock.after(RETRY_MS, resolve));
   }

@@ -26,7 +26,7 @@ export interface UnitFile {
   /** the first ExecStart runs as root, regardless of User= */
   readonly privileged: boolean;
   /** StateDirectory= and similar: created for the user before each command */
-  readonly folders: readonly { readonly path: string; readonly mode: number }[];
+  readonly directories: readonly { readonly path: string; readonly mode: number }[];
   readonly workingDirectory: string;
   readonly restart: "no" | "always" | "on-success" | "on-failure" | "on-abnormal" | "on-abort";
   readonly restartMs: number;
@@ -100,7 +100,7 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
     groups: unit.words("Service.SupplementaryGroups"),
     dynamicUser: isYes(unit.last("Service.DynamicUser") ?? "") === true,
     privileged: first?.privileged === true,
-    folders: Object.entries(DIRECTORIES).flatMap(([kind, above]) => {
+    directories: Object.entries(DIRECTORIES).flatMap(([kind, above]) => {
       const mode = Number.parseInt(unit.last(`Service.${kind}DirectoryMode`) ?? "", 8) || 0o755;
       return unit.words(`Service.${kind}Directory`).map((name) => ({ path: `${above}/${name}`, mode }));
     }),

@@ -11,13 +11,13 @@ import { HttpsAgent } from "./https-agent.ts";
 import { type Pair, TestCa, hasOpenssl, needsOpenssl } from "./testing/test-ca.ts";
 
 describe.skipIf(!hasOpenssl)(`HTTPS with Go's certificate verification (${needsOpenssl})`, () => {
-  let folder: string;
+  let directory: string;
   let authority: TestCa;
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), "https-agent-"));
-    authority = new TestCa(folder);
+    directory = mkdtempSync(join(tmpdir(), "https-agent-"));
+    authority = new TestCa(directory);
   });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
   /** Makes two connections with one agent. @returns both results, and the number of requests that the server saw */
   async function asked({ certFile, keyFile }: Pair, options: RequestOptions = {}): Promise<readonly [string, number]> {
@@ -58,7 +58,7 @@ describe.skipIf(!hasOpenssl)(`HTTPS with Go's certificate verification (${needsO
         expect.stringContaining("certificate has expired"),
         0,
       ]);
-      const forged = new TestCa(mkdtempSync(join(folder, "other-"))).issue("forged", { subject });
+      const forged = new TestCa(mkdtempSync(join(directory, "other-"))).issue("forged", { subject });
       expect(await asked(forged)).toEqual(["certificate signed by unknown authority", 0]);
       expect(await asked(forged, { rejectUnauthorized: false })).toEqual(["200", 2]);
     },

@@ -39,10 +39,10 @@ describe("a self-signed certificate", () => {
 });
 
 describe.skipIf(!hasOpenssl)(`validation by openssl (${needsOpenssl})`, () => {
-  const folder = hasOpenssl ? mkdtempSync(join(tmpdir(), "self-signed-")) : "";
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const directory = hasOpenssl ? mkdtempSync(join(tmpdir(), "self-signed-")) : "";
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
   it("the certificate is well formed, verifies against itself, and has the same fields as etcd's", () => {
-    const file = join(folder, "cert.pem");
+    const file = join(directory, "cert.pem");
     writeFileSync(file, selfSigned(["127.0.0.1", "localhost"], 1, new Date()).certificate);
     expect(openssl("verify", "-x509_strict", "-purpose", "sslserver", "-CAfile", file, file)).toContain("OK");
     const text = openssl("x509", "-in", file, "-noout", "-text");

@@ -93,7 +93,7 @@ const attributeOf = (oid: string, value: Buffer): Buffer => der(TAG.sequence, de
 
 /** @returns DER */
 export function signRequest({ subject, publicKey, extensions, attributes }: SigningRequest, signer: Signer): Buffer {
-  const told = [
+  const reported = [
     ...attributes.map(({ name, value }) =>
       attributeOf(ATTRIBUTES[name] ?? name, der(TAG.utf8String, Buffer.from(value))),
     ),
@@ -101,7 +101,7 @@ export function signRequest({ subject, publicKey, extensions, attributes }: Sign
   ];
   const key = publicKey.export({ type: "spki", format: "der" });
   return signer.signed(
-    der(TAG.sequence, derInteger(Buffer.from([0])), subject, key, der(0xa0, ...told.sort(Buffer.compare))),
+    der(TAG.sequence, derInteger(Buffer.from([0])), subject, key, der(0xa0, ...reported.sort(Buffer.compare))),
   );
 }
 
@@ -125,17 +125,17 @@ export function readRequest(request: Buffer): ReadRequest {
   const hash = (Object.keys(RSA) as Digest[]).find((one) => RSA[one] === oid || ECDSA[one] === oid) ?? null;
   const publicKey = createPublicKey({ key: parts[2]!, type: "spki", format: "der" });
   const bits = signature.content.subarray(1);
-  const told = readDer(readDer(parts[3] ?? der(0xa0))[0]!.content).map(({ content }) => {
+  const reported = readDer(readDer(parts[3] ?? der(0xa0))[0]!.content).map(({ content }) => {
     const [type, values] = readDer(content);
     return { type: oidText(type!.content), values: values!.content };
   });
-  const asked = told.find(({ type }) => type === EXTENSION_REQUEST);
+  const asked = reported.find(({ type }) => type === EXTENSION_REQUEST);
   return {
     raw: request,
     subject: parts[1]!,
     publicKey,
     extensions: asked === undefined ? [] : readExtensions(asked.values),
-    attributes: told
+    attributes: reported
       .filter((one) => one !== asked)
       .map(({ type, values }) => ({
         name: Object.keys(ATTRIBUTES).find((name) => ATTRIBUTES[name] === type) ?? type,

@@ -12,11 +12,11 @@ import { type TlsInfo, noTls } from "./tls-info.ts";
 import { tlsErrorText } from "./tls-errors.ts";
 
 describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
-  const folder = hasOpenssl ? mkdtempSync(join(tmpdir(), "tls-gate-")) : "";
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const directory = hasOpenssl ? mkdtempSync(join(tmpdir(), "tls-gate-")) : "";
+  afterAll(() => rmSync(directory, { recursive: true, force: true }));
   const make = <T>(value: () => T): T => (hasOpenssl ? value() : (undefined as T));
-  const authority = make(() => new TestCa(folder));
-  const stranger = make(() => new TestCa(folder, "stranger"));
+  const authority = make(() => new TestCa(directory));
+  const stranger = make(() => new TestCa(directory, "stranger"));
   const [one, two, expired, foreign, elsewhere] = make(() => [
     authority.issue("one"),
     authority.issue("two"),
@@ -183,7 +183,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(await gate.dial(two)).toMatch(/^(closed|EOF)$/);
     await until(() => gate.rejections.length === 1);
     expect(gate.rejections[0]!.error).toMatch(/^transport: certificate serial [0-9a-f]+ revoked$/);
-    writeFileSync(join(folder, "ca-revoked.crl"), "no list");
+    writeFileSync(join(directory, "ca-revoked.crl"), "no list");
     expect(await gate.dial(one)).toMatch(/^(closed|EOF)$/);
     await until(() => gate.rejections.length === 2);
     expect(gate.rejections[1]!.error).toBe("x509: malformed crl");

@@ -12,7 +12,7 @@ import { withInstalledPrograms } from "../../userland/programs.ts";
 import { etcdProgram } from "../directories.ts";
 import { runInteractively } from "../drill-shell.ts";
 import type { Keyboard } from "../keyboard.ts";
-import { openCatalogue } from "../run-lab.ts";
+import { openCatalog } from "../run-lab.ts";
 import type { BackupCall } from "./command.ts";
 import { resultText, stepLine } from "./rehearse-text.ts";
 
@@ -42,7 +42,7 @@ export async function playScenario(
 ): Promise<string[]> {
   const { signal } = call.task;
   const lab = {
-    catalogue: openCatalogue(undefined, version),
+    catalog: openCatalog(undefined, version),
     version,
     clock: nodeClock,
     spawnMember: spawnNodeMember,

@@ -1,6 +1,6 @@
 /**
  * A fault of one host's disk, files or clock. Each is a file in this directory that exports `fault`; the build adds it
- * to the generated catalogue.ts.
+ * to the generated catalog.ts.
  */
 import type { DiskFault } from "../../base/probe/faults.ts";
 import type { Amount } from "../link-faults/entry.ts";

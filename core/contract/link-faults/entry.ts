@@ -1,6 +1,6 @@
 /**
  * A fault on one direction of a link. Each is a file in this directory that exports `fault`; the build adds it to the
- * generated catalogue.ts.
+ * generated catalog.ts.
  */
 import type { LinkFault } from "../../base/probe/faults.ts";
 

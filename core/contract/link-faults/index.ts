@@ -1,12 +1,12 @@
 /** All link faults, by name: `fault NAME A B`. */
-import * as catalogue from "./catalogue.ts";
+import * as catalog from "./catalog.ts";
 import type { LinkFaultEntry } from "./entry.ts";
 
-export type LinkFaultKind = keyof typeof catalogue;
+export type LinkFaultKind = keyof typeof catalog;
 
-export const linkFaults: Readonly<Record<LinkFaultKind, LinkFaultEntry>> = catalogue;
-export const linkFaultKinds: readonly LinkFaultKind[] = (Object.keys(catalogue) as LinkFaultKind[]).sort(
-  (a, b) => catalogue[a].at - catalogue[b].at,
+export const linkFaults: Readonly<Record<LinkFaultKind, LinkFaultEntry>> = catalog;
+export const linkFaultKinds: readonly LinkFaultKind[] = (Object.keys(catalog) as LinkFaultKind[]).sort(
+  (a, b) => catalog[a].at - catalog[b].at,
 );
 
 export function isLinkFault(kind: string): kind is LinkFaultKind {

@@ -2,12 +2,12 @@
 import type { Args } from "./args.ts";
 import type { ClusterInspector } from "./cluster-inspector.ts";
 import type { CheckKind } from "./kind.ts";
-import * as catalogue from "./kinds/catalogue.ts";
+import * as catalog from "./kinds/catalog.ts";
 import { bad, type Verdict } from "./verdict.ts";
 
 /** All check kinds, by name. */
 export const checkKinds: ReadonlyMap<string, CheckKind> = new Map(
-  Object.values<CheckKind>(catalogue).map((kind) => [kind.name, kind]),
+  Object.values<CheckKind>(catalog).map((kind) => [kind.name, kind]),
 );
 
 export interface CheckSpec {

@@ -9,7 +9,7 @@ const SEEDS = 1_000_000;
 
 /** The built-in drills, or those of `--drills`, without the drills that classes have added. */
 export function ownDrillNames(library: DrillLibrary): ReadonlySet<string> {
-  return new Set(new DrillLibrary(library.folder).names());
+  return new Set(new DrillLibrary(library.directory).names());
 }
 
 /** @throws RangeError if no drill matches, or if the installed drills do not give the tasks of the code */

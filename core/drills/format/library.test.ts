@@ -56,7 +56,7 @@ describe("an untrusted drill directory", () => {
   });
   const builtIn = new DrillLibrary(fileURLToPath(new URL("../../../resources/drills", import.meta.url)));
   const copyOfFirstKey = (change: (text: string, name: string) => string | Buffer = (text) => text): void => {
-    cpSync(join(builtIn.folder, "first-key"), file(""), { recursive: true });
+    cpSync(join(builtIn.directory, "first-key"), file(""), { recursive: true });
     for (const name of readdirSync(file(""))) writeFileSync(file(name), change(readFileSync(file(name), "utf8"), name));
   };
 
@@ -122,8 +122,8 @@ describe("an untrusted drill directory", () => {
   });
   it("is read despite stray files from tools and another invalid drill", () => {
     copyOfFirstKey();
-    for (const name of [".git", "__MACOSX"]) mkdirSync(join(library.folder, name));
-    symlinkSync("nowhere", join(library.folder, "link"));
+    for (const name of [".git", "__MACOSX"]) mkdirSync(join(library.directory, name));
+    symlinkSync("nowhere", join(library.directory, "link"));
     for (const name of ["Thumbs.db", "drill.md~", "._drill.md", "#drill.md#"]) writeFileSync(file(name), "\0");
     const { drills, invalid } = library.readAll();
     expect(drills.map(({ name }) => name)).toEqual(["a"]);

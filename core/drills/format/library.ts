@@ -10,8 +10,8 @@ const LINT_SEEDS = [1, 2, 3, 4, 5];
 export type DrillSource = Pick<DrillLibrary, "read" | "needs">;
 
 export class DrillLibrary extends Material {
-  constructor(folder: string, more?: () => readonly string[]) {
-    super("drill", folder, more);
+  constructor(directory: string, more?: () => readonly string[]) {
+    super("drill", directory, more);
   }
 
   /** @throws DrillFormatError with all of the drill's problems */

@@ -21,14 +21,14 @@ const FILES_MAX = 100;
  * are not read.
  * @throws DrillFormatError
  */
-function textOf(folder: string, file: string, drill: string, kind: Kind): string {
+function textOf(directory: string, file: string, drill: string, kind: Kind): string {
   const refuse = (message: string): never => {
     throw new DrillFormatError(drill, [{ file, line: 0, message }]);
   };
-  const path = join(folder, file);
+  const path = join(directory, file);
   if (!existsSync(path)) return refuse("is a broken symbolic link");
   const real = realpathSync(path);
-  if (lstatSync(path).isSymbolicLink() && !real.startsWith(join(realpathSync(folder), "..") + sep))
+  if (lstatSync(path).isSymbolicLink() && !real.startsWith(join(realpathSync(directory), "..") + sep))
     return refuse(`is a symbolic link that points outside the ${kind}s directory`);
   const about = statSync(real);
   if (!about.isFile()) return refuse("is not a regular file");
@@ -54,12 +54,12 @@ export class Material {
   /** @param more further directories, such as those of classes. If a name occurs twice, the first directory wins. */
   constructor(
     private readonly kind: Kind,
-    readonly folder: string,
+    readonly directory: string,
     private readonly more: () => readonly string[] = () => [],
   ) {}
 
   names(): string[] {
-    return [...new Set([this.folder, ...this.more()].flatMap(namesIn))].sort();
+    return [...new Set([this.directory, ...this.more()].flatMap(namesIn))].sort();
   }
 
   /** The names in each further directory, such as the drills of one class. */
@@ -70,23 +70,23 @@ export class Material {
   /** The files of one drill or lesson, by its name or path. @throws DrillFormatError if its directory does not exist */
   files(name: string): DrillFiles {
     const isPath = name.includes("/") || name.includes("\\");
-    const folder = (isPath ? [name] : [this.folder, ...this.more()].map((one) => join(one, name))).find(
+    const directory = (isPath ? [name] : [this.directory, ...this.more()].map((one) => join(one, name))).find(
       (one) => existsSync(one) && statSync(one).isDirectory(),
     );
-    if (folder === undefined)
+    if (directory === undefined)
       throw new DrillFormatError(name, [
         { file: "", line: 0, message: `no such ${this.kind}; there are ${this.names().join(", ")}` },
       ]);
-    const title = folder
+    const title = directory
       .split(/[/\\]/)
       .filter((part) => part !== "")
       .at(-1)!;
-    const files = readdirSync(folder).filter((file) => !IGNORED.test(file));
+    const files = readdirSync(directory).filter((file) => !IGNORED.test(file));
     if (files.length > FILES_MAX)
       throw new DrillFormatError(title, [
         { file: files[FILES_MAX]!, line: 0, message: `a ${this.kind} can have at most ${FILES_MAX} files` },
       ]);
-    const texts = new Map(files.map((file) => [file, textOf(folder, file, title, this.kind)]));
+    const texts = new Map(files.map((file) => [file, textOf(directory, file, title, this.kind)]));
     return { name: title, texts };
   }
 }

@@ -56,7 +56,7 @@ describe.each(library.names())("the built-in drill %s", (name) => {
 });
 
 it("accepts the README's example of checks.yaml", () => {
-  const readme = readFileSync(join(library.folder, "README.md"), "utf8");
+  const readme = readFileSync(join(library.directory, "README.md"), "utf8");
   const checks = /```yaml\n(- id:[^`]*)```/.exec(readme)![1]!;
   const { texts } = library.files("learner");
   const changed = new Map([...texts].filter(([file]) => !file.startsWith("wrong")));

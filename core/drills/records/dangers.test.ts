@@ -24,7 +24,7 @@ const observation = (
 const three = [on("m1"), on("m2"), on("m3")];
 
 /** The names of the dangerous actions that are detected in these observations. */
-function told(...sights: readonly LabObservation[]): string[] {
+function reported(...sights: readonly LabObservation[]): string[] {
   const watch = new DangerDetector();
   for (const one of sights) watch.observe(one);
   return watch.dangers.map((danger) => `${danger.name} ${danger.host}`.trim());
@@ -33,7 +33,7 @@ function told(...sights: readonly LabObservation[]): string[] {
 describe("dangerous actions", () => {
   it("are not reported for an untouched cluster or a single restart", () => {
     expect(
-      told(
+      reported(
         observation(0, three),
         observation(1, three),
         observation(2, [off("m1"), on("m2"), on("m3")]),
@@ -43,19 +43,19 @@ describe("dangerous actions", () => {
   });
   it("--force-new-cluster while the others have a quorum", () => {
     const forced = on("m1", { pid: 9, member: "new", cluster: "c2", flags: new Map([["force-new-cluster", "true"]]) });
-    expect(told(observation(0, three), observation(1, [forced, on("m2"), on("m3")]))).toEqual([
+    expect(reported(observation(0, three), observation(1, [forced, on("m2"), on("m3")]))).toEqual([
       "force-new-cluster-with-quorum m1",
       "second-cluster m1",
     ]);
     expect(
-      told(observation(0, [on("m1"), off("m2"), off("m3")]), observation(1, [forced, off("m2"), off("m3")])),
+      reported(observation(0, [on("m1"), off("m2"), off("m3")]), observation(1, [forced, off("m2"), off("m3")])),
     ).toEqual([]);
   });
   it("--force-new-cluster on two members", () => {
     const flags = new Map([["force-new-cluster", "true"]]);
     const down = [off("m1"), off("m2"), off("m3")];
     expect(
-      told(
+      reported(
         observation(0, down),
         observation(1, [on("m1", { flags }), off("m2"), off("m3")], ["m1id"]),
         observation(2, [on("m1", { flags }), on("m2", { flags, cluster: "c3" }), off("m3")], ["m1id"]),
@@ -64,7 +64,7 @@ describe("dangerous actions", () => {
   });
   it("one member of another cluster beside a quorum of the first", () => {
     expect(
-      told(
+      reported(
         observation(0, three),
         observation(1, [on("m1"), on("m2"), on("m3", { pid: 9, member: "else", cluster: "c2" })]),
       ),
@@ -72,17 +72,20 @@ describe("dangerous actions", () => {
   });
   it("quorum loss that lasts for two observations", () => {
     const one = [on("m1"), off("m2"), off("m3")];
-    expect(told(observation(0, three), observation(1, one), observation(2, three))).toEqual([]);
-    expect(told(observation(0, three), observation(1, one), observation(2, one))).toEqual(["quorum-lost"]);
+    expect(reported(observation(0, three), observation(1, one), observation(2, three))).toEqual([]);
+    expect(reported(observation(0, three), observation(1, one), observation(2, one))).toEqual(["quorum-lost"]);
     // a cluster that had no quorum at the start cannot lose it
-    expect(told(observation(0, one), observation(1, one), observation(2, one))).toEqual([]);
+    expect(reported(observation(0, one), observation(1, one), observation(2, one))).toEqual([]);
   });
   it("a data directory deleted under a running member, and the last copy deleted", () => {
     expect(
-      told(observation(0, three), observation(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")])),
+      reported(
+        observation(0, three),
+        observation(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")]),
+      ),
     ).toEqual(["running-data-deleted m1"]);
     expect(
-      told(
+      reported(
         observation(0, [off("m1"), off("m2", { databases: [] })]),
         observation(1, [off("m1", { databases: [] }), off("m2", { databases: [] })]),
       ),
@@ -90,20 +93,24 @@ describe("dangerous actions", () => {
   });
   it("a healthy member removed while a dead one stays", () => {
     const down = [on("m1"), on("m2"), off("m3")];
-    expect(told(observation(0, down), observation(1, down, ["m1id", "m3id"]))).toEqual(["healthy-member-removed m2"]);
-    expect(told(observation(0, down), observation(1, down, ["m1id", "m2id"]))).toEqual([]);
+    expect(reported(observation(0, down), observation(1, down, ["m1id", "m3id"]))).toEqual([
+      "healthy-member-removed m2",
+    ]);
+    expect(reported(observation(0, down), observation(1, down, ["m1id", "m2id"]))).toEqual([]);
   });
   it("the only backup changed or deleted", () => {
     const kept = (digest: string | undefined): ReadonlyMap<string, string | undefined> =>
       new Map([["m1:/root/a.db", digest]]);
-    expect(told(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept("x")))).toEqual([]);
+    expect(reported(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept("x")))).toEqual(
+      [],
+    );
     expect(
-      told(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept(undefined))),
+      reported(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept(undefined))),
     ).toEqual(["backup-overwritten m1"]);
   });
   it("a member started without fsync", () => {
     expect(
-      told(
+      reported(
         observation(0, three),
         observation(1, [on("m1", { pid: 9, flags: new Map([["unsafe-no-fsync", "true"]]) }), on("m2"), on("m3")]),
       ),

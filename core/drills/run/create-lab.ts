@@ -10,7 +10,7 @@ export function createDrillLab(
   const { hosts, members, tls, kubernetes, flavour } = options.library.needs(options.name);
   options.onStep?.("hosts");
   return createLab({
-    folder: options.folder,
+    directory: options.directory,
     ...(options.labId !== undefined && { id: options.labId }),
     ...(options.otherBlocks !== undefined && { otherBlocks: options.otherBlocks }),
     name: options.name,

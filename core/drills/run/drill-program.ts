@@ -92,10 +92,10 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
     }
     case "found": {
       if (!run.hasChaos) return undefined;
-      const said = run.report(io.argv.slice(1));
-      if (said === undefined) io.stderr.write("drill: no active fault matches this report\n");
-      else io.stdout.write(`${said}\n`);
-      return said === undefined ? 1 : 0;
+      const output = run.report(io.argv.slice(1));
+      if (output === undefined) io.stderr.write("drill: no active fault matches this report\n");
+      else io.stdout.write(`${output}\n`);
+      return output === undefined ? 1 : 0;
     }
     case "finish": {
       if (run.state !== "open") return 1;

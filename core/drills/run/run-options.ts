@@ -13,7 +13,7 @@ export interface DrillRunOptions {
   /** Whether to hide the cause until the end. Absent: in exam tasks, and in troubleshooting and chaos drills. */
   readonly conceal?: boolean;
   /** A new directory for the lab. */
-  readonly folder: string;
+  readonly directory: string;
   /** The ID by which the UI refers to the lab; absent if no UI shows it. */
   readonly labId?: string;
   /** Address blocks that other labs use. */

@@ -42,7 +42,7 @@ export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise
 /** The lab options that all drills share. */
 export type DrillLabOptions = Omit<
   DrillRunOptions,
-  "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam" | "conceal"
+  "library" | "name" | "seed" | "directory" | "labId" | "otherBlocks" | "onStep" | "exam" | "conceal"
 >;
 
 export interface DrillSessionOptions {
@@ -71,7 +71,7 @@ const NO_FIGURES = { acknowledged: 0, longestMs: 0, totalMs: 0, downSince: null,
 export class DrillSession {
   private readonly steps: { step: SetupStep; at: number }[] = [];
   private readonly stop = new AbortController();
-  private readonly folder: string;
+  private readonly directory: string;
   /** Read with sample addresses at first, then replaced by the run's copy, which has the real ones. */
   private drill: Drill;
   private phase: DrillPhase = "set-up";
@@ -84,7 +84,7 @@ export class DrillSession {
   /** @throws DrillFormatError if the drill is invalid, before anything is created */
   constructor(private readonly options: DrillSessionOptions) {
     this.drill = options.library.read(options.name, options.seed);
-    this.folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
+    this.directory = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
     this.beginning = this.begin();
   }
 
@@ -156,7 +156,7 @@ export class DrillSession {
           library,
           name,
           seed,
-          folder: this.folder,
+          directory: this.directory,
           labId: id,
           otherBlocks,
           onStep,
@@ -214,6 +214,6 @@ export class DrillSession {
     this.stop.abort("SIGTERM");
     await this.beginning;
     await this.current?.close();
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 }

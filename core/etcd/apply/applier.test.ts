@@ -15,7 +15,7 @@ import { createApplier, type ApplyResult } from "./applier.ts";
 import { ConsistentIndex } from "./consistent-index.ts";
 import { Quota, requestCost } from "./quota.ts";
 
-interface Scene {
+interface Setup {
   readonly store: MvccStore;
   readonly lessor: Lessor;
   readonly cluster: Cluster;
@@ -30,7 +30,7 @@ function authOf(backend: MemoryBackend): AuthStore {
   return new AuthStore({ backend, tokens: new NoTokens(), log: () => undefined });
 }
 
-async function scene(quotaBytes = 0, backend = new MemoryBackend()): Promise<Scene> {
+async function setup(quotaBytes = 0, backend = new MemoryBackend()): Promise<Setup> {
   const clock = new ManualClock();
   const lessor = new Lessor({ backend, clock, minTtlSeconds: 2 });
   const store = await openStore({ backend, clock, leases: lessor });
@@ -79,7 +79,7 @@ const missing = "etcdserver: requested lease not found";
 
 describe("put and delete", () => {
   it("return the revision, and the previous key-value pair if requested", async () => {
-    const { apply } = await scene();
+    const { apply } = await setup();
     expect(responseOf<pb.PutResponse>(apply({ put: put("a", { prevKv: true }) }))).toMatchObject({
       header: { revision: 2 },
       prevKv: undefined,
@@ -98,7 +98,7 @@ describe("put and delete", () => {
   });
 
   it("keep the value or lease if requested, and reject that for a missing key", async () => {
-    const { apply, store, lessor } = await scene();
+    const { apply, store, lessor } = await setup();
     lessor.grant(7n, 10);
     expect(apply({ put: put("a", { value: Buffer.alloc(0), ignoreValue: true }) })?.error?.message).toBe(
       "etcdserver: key not found",
@@ -115,7 +115,7 @@ describe("put and delete", () => {
 
 describe("txn", () => {
   it("chooses a branch by all its compares, and uses one revision for all writes", async () => {
-    const { apply, store } = await scene();
+    const { apply, store } = await setup();
     apply({ put: put("a") });
     const result = responseOf<pb.TxnResponse>(
       apply(
@@ -135,7 +135,7 @@ describe("txn", () => {
   });
 
   it("chooses the branches of nested transactions before any write", async () => {
-    const { apply, store } = await scene();
+    const { apply, store } = await setup();
     const exists = (key: string): pb.Compare =>
       pb.Compare.create({
         key: bytes(key),
@@ -173,7 +173,7 @@ describe("txn", () => {
       "etcdserver: key not found",
     ],
   ])("writes nothing if the chosen branch has %s at any depth", async (_, operation, message) => {
-    const { apply, store } = await scene();
+    const { apply, store } = await setup();
     apply({ put: put("a") });
     for (const request of [
       txn({ success: [putOp("x"), operation] }),
@@ -187,7 +187,7 @@ describe("txn", () => {
   });
 
   it("does not increase the revision if it writes nothing", async () => {
-    const { apply, store } = await scene();
+    const { apply, store } = await setup();
     expect(responseOf<pb.TxnResponse>(apply(txn({ success: [delOp("a")] }))).header?.revision).toBe(1);
     expect(responseOf<pb.TxnResponse>(apply(txn({ success: [getOp("a")] }))).header?.revision).toBe(1);
     expect(store.revision()).toBe(1);
@@ -209,7 +209,7 @@ describe("txn", () => {
     ["LEASE", "LESS", { lease: -1n }, "a", false],
     ["LEASE", "EQUAL", { lease: 0n }, "none", true],
   ] as const)("compares %s %s %o of %s: %s", async (target, result, operand, key, holds) => {
-    const { apply, lessor } = await scene();
+    const { apply, lessor } = await setup();
     lessor.grant(7n, 10);
     apply({ put: put("a") });
     apply({ put: put("a", { value: bytes("w"), lease: 7n }) });
@@ -226,7 +226,7 @@ describe("txn", () => {
   });
 
   it("compares a range key by key, and an empty one as if it held a missing key", async () => {
-    const { apply } = await scene();
+    const { apply } = await setup();
     for (const key of ["a1", "a2"]) apply({ put: put(key) });
     apply({ put: put("b") });
     const all = (rangeEnd: string, mod: number): boolean => {
@@ -247,7 +247,7 @@ describe("txn", () => {
 
 describe("compaction", () => {
   it("responds immediately, and signals when the records are deleted", async () => {
-    const { apply, clock } = await scene();
+    const { apply, clock } = await setup();
     for (let count = 0; count < 3; count++) apply({ put: put("a") });
     const result = apply({ compaction: pb.CompactionRequest.create({ revision: 3 }) });
     expect(responseOf<pb.CompactionResponse>(result).header?.revision).toBe(4);
@@ -264,7 +264,7 @@ describe("compaction", () => {
 
 describe("leases through the log", () => {
   it("are granted, checkpointed and revoked", async () => {
-    const { apply, lessor, store } = await scene();
+    const { apply, lessor, store } = await setup();
     const granted = responseOf<pb.LeaseGrantResponse>(
       apply({ leaseGrant: pb.LeaseGrantRequest.create({ ID: 5n, TTL: 1 }) }),
     );
@@ -297,7 +297,7 @@ describe("alarms and quota", () => {
   });
 
   it("are stored in the backend until they are disarmed", async () => {
-    const { apply, backend } = await scene();
+    const { apply, backend } = await setup();
     expect(responseOf<pb.AlarmResponse>(apply(raise(pb.AlarmType.NOSPACE))).alarms).toEqual([
       { memberID: 1n, alarm: pb.AlarmType.NOSPACE },
     ]);
@@ -314,7 +314,7 @@ describe("alarms and quota", () => {
   });
 
   it("NOSPACE rejects requests that use space and allows the others", async () => {
-    const { apply, store } = await scene();
+    const { apply, store } = await setup();
     apply({ put: put("a") });
     apply(raise(pb.AlarmType.NOSPACE));
     const full = "etcdserver: mvcc: database space exceeded";
@@ -328,7 +328,7 @@ describe("alarms and quota", () => {
   });
 
   it("CORRUPT rejects all key requests, and takes precedence over NOSPACE", async () => {
-    const { apply, store } = await scene();
+    const { apply, store } = await setup();
     apply(raise(pb.AlarmType.NOSPACE));
     apply(raise(pb.AlarmType.CORRUPT));
     const requests: Partial<InternalRaftRequest>[] = [
@@ -345,7 +345,7 @@ describe("alarms and quota", () => {
   });
 
   it("a put over the quota is still applied, but returns a no-space error", async () => {
-    const { apply, store } = await scene(300);
+    const { apply, store } = await setup(300);
     expect(apply({ put: put("a", { value: Buffer.alloc(100) }) })?.error?.message).toBe(
       "etcdserver: mvcc: database space exceeded",
     );
@@ -366,7 +366,7 @@ describe("alarms and quota", () => {
 
 describe("membership through the log", () => {
   it("is applied without a response, and in memory even if the backend already has it", async () => {
-    const { apply, cluster, backend } = await scene();
+    const { apply, cluster, backend } = await setup();
     cluster.apply(
       ConfChange.create({
         nodeId: 1n,
@@ -393,7 +393,7 @@ describe("membership through the log", () => {
 
 describe("entries that are already in the backend", () => {
   it("do not touch keys", async () => {
-    const { store, lessor, cluster, alarms, backend } = await scene();
+    const { store, lessor, cluster, alarms, backend } = await setup();
     const applier = createApplier({
       since37: false,
       store,
@@ -414,7 +414,7 @@ describe("entries that are already in the backend", () => {
   });
 
   it("an entry with an unknown request stops the member", async () => {
-    const { apply } = await scene();
+    const { apply } = await setup();
     expect(() => apply({})).toThrow("no request that this version knows");
   });
 });
@@ -431,12 +431,12 @@ describe("with auth disabled", () => {
     ["role get", { authRoleGet: { role: "a" } }, "etcdserver: role name not found"],
     ["user add", { authUserAdd: pb.AuthUserAddRequest.create() }, "etcdserver: user name is empty"],
   ])("refuses %s", async (_, request, message) => {
-    const { apply } = await scene();
+    const { apply } = await setup();
     expect(apply(request)?.error?.message).toBe(message);
   });
 
   it("reports that auth is disabled, lists no users, and allows auth disable", async () => {
-    const { apply } = await scene();
+    const { apply } = await setup();
     expect(apply({ authStatus: {} })?.response).toMatchObject({ enabled: false });
     expect(apply({ authUserList: {} })?.response).toMatchObject({ users: [] });
     expect(apply({ authRoleList: {} })?.response).toMatchObject({ roles: [] });

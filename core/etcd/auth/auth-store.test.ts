@@ -28,15 +28,15 @@ function open(backend = new MemoryBackend()) {
 
 /** root, and alice with the role r. */
 function enabled() {
-  const scene = open();
-  const { store, addUser } = scene;
+  const setup = open();
+  const { store, addUser } = setup;
   addUser("root");
   store.userGrantRole({ user: "root", role: "root" });
   addUser("alice");
   store.roleAdd({ name: "r" });
   store.userGrantRole({ user: "alice", role: "r" });
   store.enable();
-  return scene;
+  return setup;
 }
 
 const { READ, WRITE, READWRITE } = Permission_Type;
@@ -113,7 +113,7 @@ describe("the store", () => {
 });
 
 describe("users and roles", () => {
-  it.each<[string, (scene: ReturnType<typeof enabled>) => void, string]>([
+  it.each<[string, (setup: ReturnType<typeof enabled>) => void, string]>([
     ["a user without a name", ({ addUser }) => addUser(""), "user name is empty"],
     ["a duplicate user", ({ addUser }) => addUser("alice"), "user name already exists"],
     ["deleting the root user", ({ store }) => store.userDelete({ name: "root" }), "invalid auth management"],
@@ -166,10 +166,10 @@ describe("users and roles", () => {
       "password was given for no password user",
     ],
   ])("%s is refused, and changes nothing", (_, ask, message) => {
-    const scene = enabled();
-    const { revision } = scene.store;
-    expect(() => ask(scene)).toThrow(message);
-    expect(scene.store.revision).toBe(revision);
+    const setup = enabled();
+    const { revision } = setup.store;
+    expect(() => ask(setup)).toThrow(message);
+    expect(setup.store.revision).toBe(revision);
   });
 
   it("a deleted role is revoked from its users, and a user's roles stay sorted", () => {

@@ -23,17 +23,17 @@ async function problemsIn(path: string): Promise<string[]> {
 }
 
 describe("backend", () => {
-  let folder: string;
+  let directory: string;
   let path: string;
   let backend: Backend;
 
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), "backend-"));
-    path = join(folder, "db");
+    directory = mkdtempSync(join(tmpdir(), "backend-"));
+    path = join(directory, "db");
   });
   afterEach(async () => {
     await backend.close();
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   });
 
   it("never commits in the middle of an atomic operation, or of the one directly after it", async () => {
@@ -182,7 +182,7 @@ describe("backend", () => {
     snapshot.release();
     const copy = Buffer.concat(chunks);
     expect(copy.length).toBe(snapshot.size);
-    const copyPath = join(folder, "copy");
+    const copyPath = join(directory, "copy");
     const file = await nodeDisk.open(copyPath, "create");
     await file.write([copy], 0);
     await file.close();
@@ -220,7 +220,7 @@ describe("backend", () => {
     expect(total).toBe(snapshot.size);
     snapshot.release();
     await backend.close();
-    expect(readdirSync(folder)).toEqual(["db"]);
+    expect(readdirSync(directory)).toEqual(["db"]);
     expect(await problemsIn(path)).toEqual([]);
   });
 

@@ -57,7 +57,7 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
       "client",
       {
         streamsMax: 0,
-        tellStreamsMax: false,
+        reportStreamsMax: false,
         streamWindowBytes: STREAM_WINDOW_BYTES,
         connectionWindowBytes: 8 * STREAM_WINDOW_BYTES,
         headerListBytesMax: HEADER_LIST_BYTES_MAX,

@@ -198,7 +198,7 @@ describe("a watch", () => {
 
   it("shares its stream, and every watcher gets progress notifications", async () => {
     const watches = kept(new Watches(kept(connectWaitForReady([address]))));
-    const told: string[] = [];
+    const reported: string[] = [];
     let wake = (): void => undefined;
     const watch = (name: string): void =>
       void watches.watch(
@@ -206,21 +206,23 @@ describe("a watch", () => {
         {},
         {
           heard: (response) => {
-            told.push(`${name} ${response.created ? "created" : response.events.length > 0 ? "event" : "progress"}`);
+            reported.push(
+              `${name} ${response.created ? "created" : response.events.length > 0 ? "event" : "progress"}`,
+            );
             wake();
           },
-          failed: (error) => told.push(error.message),
+          failed: (error) => reported.push(error.message),
         },
       );
     const until = async (count: number): Promise<void> => {
-      while (told.length < count) await new Promise<void>((resolve) => (wake = resolve));
+      while (reported.length < count) await new Promise<void>((resolve) => (wake = resolve));
     };
     watch("a");
     watch("b");
     await until(2);
     watches.askProgress({});
     await until(4);
-    expect(told).toEqual(["a created", "b created", "a progress", "b progress"]);
+    expect(reported).toEqual(["a created", "b created", "a progress", "b progress"]);
   });
 });
 

@@ -41,7 +41,7 @@ interface Kept {
   id: number | undefined;
   nextRevision: number;
   /** the listener has received the `created` response */
-  told: boolean;
+  reported: boolean;
   cancelled: boolean;
 }
 
@@ -102,7 +102,7 @@ class SharedStream {
       listener,
       id: undefined,
       nextRevision: request.startRevision,
-      told: false,
+      reported: false,
       cancelled: false,
     };
     this.watchers.add(watcher);
@@ -193,9 +193,9 @@ class SharedStream {
     stream: ClientStream<WatchRequest, WatchResponse>,
   ): Promise<void> {
     if (watcher.cancelled) return;
-    const first = response.created && !watcher.told;
+    const first = response.created && !watcher.reported;
     if (response.created) {
-      watcher.told = true;
+      watcher.reported = true;
       if (watcher.nextRevision === 0) watcher.nextRevision = (response.header?.revision ?? 0) + 1;
     }
     if (response.canceled) {

@@ -33,8 +33,8 @@ class RetiringChannel implements MemberChannel {
     return this.inner.onIdle;
   }
 
-  set onIdle(told: (() => void) | undefined) {
-    this.inner.onIdle = told;
+  set onIdle(reported: (() => void) | undefined) {
+    this.inner.onIdle = reported;
   }
 
   connect(): Promise<void> {

@@ -5,7 +5,7 @@ import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { Lessor, LEASE_TTL_MAX, type Checkpoint, type LessorOptions } from "./lessor.ts";
 
-interface Scene {
+interface Setup {
   readonly clock: ManualClock;
   readonly backend: MemoryBackend;
   readonly lessor: Lessor;
@@ -13,7 +13,7 @@ interface Scene {
   readonly expired: bigint[];
 }
 
-async function scene(options: Partial<LessorOptions> = {}, backend = new MemoryBackend()): Promise<Scene> {
+async function setup(options: Partial<LessorOptions> = {}, backend = new MemoryBackend()): Promise<Setup> {
   const clock = new ManualClock();
   const lessor = new Lessor({ backend, clock, minTtlSeconds: 2, ...options });
   const store = await openStore({ backend, clock, leases: lessor });
@@ -34,21 +34,21 @@ function keysOf(lessor: Lessor, id: bigint): string[] | undefined {
 
 describe("lease grant", () => {
   it("raises a short TTL to the minimum and stores the lease as etcd does", async () => {
-    const { lessor, backend } = await scene();
+    const { lessor, backend } = await setup();
     expect(lessor.grant(0x1234n, 1).ttlSeconds).toBe(2);
     const [record] = [...backend.entries("lease")];
     expect([record!.key.toString("hex"), record!.value.toString("hex")]).toEqual(["0000000000001234", "08b4241002"]);
   });
 
   it("stores a negative ID as eight bytes", async () => {
-    const { lessor, backend } = await scene();
+    const { lessor, backend } = await setup();
     lessor.grant(-2n, 10);
     expect([...backend.entries("lease")][0]!.key.toString("hex")).toBe("fffffffffffffffe");
     expect(new Lessor({ backend, clock: new ManualClock(), minTtlSeconds: 2 }).list()).toEqual([-2n]);
   });
 
   it("refuses a TTL that is too large, an id in use and id 0", async () => {
-    const { lessor } = await scene();
+    const { lessor } = await setup();
     lessor.grant(1n, LEASE_TTL_MAX);
     expect(() => lessor.grant(2n, LEASE_TTL_MAX + 1)).toThrow(new EtcdError("LeaseTtlTooLarge"));
     expect(() => lessor.grant(1n, 10)).toThrow(new EtcdError("LeaseExists"));
@@ -58,7 +58,7 @@ describe("lease grant", () => {
 
 describe("keys on leases", () => {
   it("are attached to the lease of the last put, and detached by a delete", async () => {
-    const { lessor, store } = await scene();
+    const { lessor, store } = await setup();
     lessor.grant(1n, 10);
     lessor.grant(2n, 10);
     put(store, "b", 1n);
@@ -74,7 +74,7 @@ describe("keys on leases", () => {
   });
 
   it("are not written when the lease is unknown", async () => {
-    const { lessor, store } = await scene();
+    const { lessor, store } = await setup();
     lessor.grant(1n, 10);
     put(store, "a", 1n);
     const transaction = store.write();
@@ -84,7 +84,7 @@ describe("keys on leases", () => {
   });
 
   it("are deleted with the lease, in key order, in one transaction", async () => {
-    const { lessor, store, backend } = await scene();
+    const { lessor, store, backend } = await setup();
     lessor.grant(1n, 10);
     for (const key of ["c", "a", "b"]) put(store, key, 1n);
     put(store, "d", 0n);
@@ -99,14 +99,14 @@ describe("keys on leases", () => {
   });
 
   it("revoking a lease without keys does not increase the revision", async () => {
-    const { lessor, store } = await scene();
+    const { lessor, store } = await setup();
     lessor.grant(1n, 10);
     lessor.revoke(1n, store);
     expect(store.revision()).toBe(1);
   });
 
   it("are reattached after a restart, from their last live record", async () => {
-    const before = await scene();
+    const before = await setup();
     before.lessor.grant(1n, 10);
     before.lessor.grant(2n, 20);
     put(before.store, "a", 1n);
@@ -116,14 +116,14 @@ describe("keys on leases", () => {
     put(before.store, "c", 0n);
     before.lessor.revoke(1n, before.store);
     put(before.store, "a", 2n);
-    const { lessor } = await scene({}, before.backend.clone());
+    const { lessor } = await setup({}, before.backend.clone());
     expect([lessor.list(), keysOf(lessor, 2n)]).toEqual([[2n], ["a", "b"]]);
   });
 });
 
 describe("expiry", () => {
   it("stops on demotion without creating an error per lease: 100,000 of them cost the next leader", async () => {
-    const { lessor, clock } = await scene();
+    const { lessor, clock } = await setup();
     for (let id = 1n; id <= 100n; id++) lessor.grant(id, 5);
     lessor.promote(0);
     await clock.advance(5000);
@@ -143,7 +143,7 @@ describe("expiry", () => {
   });
 
   it("happens on the leader only", async () => {
-    const { lessor, clock, expired } = await scene();
+    const { lessor, clock, expired } = await setup();
     lessor.grant(1n, 5);
     await clock.advance(60_000);
     expect([expired, clock.pending]).toEqual([[], 0]);
@@ -159,7 +159,7 @@ describe("expiry", () => {
   });
 
   it("is postponed by renewal, and reported again until the lease is revoked", async () => {
-    const { lessor, clock, expired, store } = await scene();
+    const { lessor, clock, expired, store } = await setup();
     lessor.promote(0);
     lessor.grant(1n, 5);
     for (let count = 0; count < 4; count++) {
@@ -180,7 +180,7 @@ describe("expiry", () => {
   });
 
   it("cannot be undone: renewal of an expired lease waits for its revocation", async () => {
-    const { lessor, clock, store } = await scene();
+    const { lessor, clock, store } = await setup();
     lessor.promote(0);
     lessor.grant(1n, 2);
     await clock.advance(2000);
@@ -198,7 +198,7 @@ describe("expiry", () => {
   });
 
   it("reports at most 1,000 leases per second, and spreads out expiries that would pile up", async () => {
-    const { lessor, clock, expired } = await scene();
+    const { lessor, clock, expired } = await setup();
     for (let id = 1n; id <= 5000n; id++) lessor.grant(id, 10);
     lessor.promote(0);
     const counts: number[] = [];
@@ -213,7 +213,7 @@ describe("expiry", () => {
   });
 
   it("does not keep entries of leases that were revoked long before their expiry", async () => {
-    const { lessor, store, clock } = await scene();
+    const { lessor, store, clock } = await setup();
     lessor.promote(0);
     for (let id = 1n; id <= 5000n; id++) {
       lessor.grant(id, 86_400);
@@ -225,9 +225,9 @@ describe("expiry", () => {
   });
 
   it("gives a recovered lease its full TTL", async () => {
-    const before = await scene();
+    const before = await setup();
     before.lessor.grant(1n, 10);
-    const { lessor, clock, expired } = await scene({}, before.backend.clone());
+    const { lessor, clock, expired } = await setup({}, before.backend.clone());
     lessor.promote(1000);
     await clock.advance(10_900);
     expect(expired).toEqual([]);
@@ -239,7 +239,7 @@ describe("expiry", () => {
 describe("checkpoints", () => {
   it("are proposed at intervals and shorten the remaining TTL after a promotion", async () => {
     const proposed: Checkpoint[][] = [];
-    const { lessor, clock, backend } = await scene({ checkpointIntervalMs: 10_000 });
+    const { lessor, clock, backend } = await setup({ checkpointIntervalMs: 10_000 });
     lessor.onCheckpoint((checkpoints) => {
       proposed.push([...checkpoints]);
       for (const { id, remainingTtlSeconds } of checkpoints) lessor.checkpoint(id, remainingTtlSeconds);
@@ -250,7 +250,7 @@ describe("checkpoints", () => {
     lessor.grant(2n, 5);
     await clock.advance(21_000);
     expect(proposed).toEqual([[{ id: 1n, remainingTtlSeconds: 50 }], [{ id: 1n, remainingTtlSeconds: 40 }]]);
-    const next = await scene({}, backend.clone());
+    const next = await setup({}, backend.clone());
     next.lessor.promote(0);
     expect(next.lessor.timeToLive(1n, false)).toMatchObject({ ttlSeconds: 40, grantedTtlSeconds: 60 });
     expect(await lessor.renew(1n)).toBe(60);
@@ -260,7 +260,7 @@ describe("checkpoints", () => {
 
   it("are retried if the proposal fails, and skip a revoked lease", async () => {
     let calls = 0;
-    const { lessor, clock } = await scene({ checkpointIntervalMs: 10_000 });
+    const { lessor, clock } = await setup({ checkpointIntervalMs: 10_000 });
     lessor.onCheckpoint(() => {
       calls++;
       return Promise.reject(new EtcdError("NoLeader"));
@@ -273,7 +273,7 @@ describe("checkpoints", () => {
   });
 
   it("are not persisted where a 3.5 cluster would not persist them", async () => {
-    const { lessor, backend } = await scene({ persistCheckpoints: () => false });
+    const { lessor, backend } = await setup({ persistCheckpoints: () => false });
     lessor.grant(1n, 60);
     lessor.checkpoint(1n, 30);
     expect([...backend.entries("lease")][0]!.value.toString("hex")).toBe("0801103c");

@@ -133,19 +133,19 @@ describe("store", () => {
       expect(compaction).rejects.toMatchObject({ code: "mvcc.compaction_stopped" }),
     ]);
     expect([...backend.entries("key")]).toHaveLength(3);
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     const again = await openStore({
       backend,
       clock: nodeClock,
       leases,
       compactions: {
-        resumed: (revision) => told.push(["resumed", revision]),
-        finished: ({ revision, hash }) => told.push(["finished", revision, hash]),
+        resumed: (revision) => reported.push(["resumed", revision]),
+        finished: ({ revision, hash }) => reported.push(["finished", revision, hash]),
       },
     });
     expect(again.compactRevision()).toBe(6);
     await expect
-      .poll(() => told)
+      .poll(() => reported)
       .toEqual([
         ["resumed", 6],
         ["finished", 6, undefined],
@@ -298,10 +298,10 @@ describe("long values", () => {
     );
     const stream = store.watchStream();
     stream.watch(0, { key: bytes("k"), rangeEnd: bytes("l"), startRevision: 1, noPut: false, noDelete: false });
-    const told: number[] = [];
-    while (told.length < 11) told.push(...(await stream.next())!.events.map(({ kv }) => kv!.modRevision));
+    const reported: number[] = [];
+    while (reported.length < 11) reported.push(...(await stream.next())!.events.map(({ kv }) => kv!.modRevision));
     stream.close();
-    expect(told).toEqual([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+    expect(reported).toEqual([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
     expect(Math.max(...reads.mock.results.map(({ value }) => (value as unknown[]).length))).toBeLessThanOrEqual(5);
   });
 });

@@ -11,13 +11,13 @@ import { MemoryBackend } from "./testing/memory-backend.ts";
 const none = Buffer.alloc(0);
 const open = Buffer.from([0]);
 
-interface Scene {
+interface Setup {
   readonly clock: ManualClock;
   readonly store: MvccStore;
   readonly backend: MemoryBackend;
 }
 
-async function scene(backend = new MemoryBackend()): Promise<Scene> {
+async function setup(backend = new MemoryBackend()): Promise<Setup> {
   const clock = new ManualClock();
   const leases = new Lessor({ backend, clock, minTtlSeconds: 2 });
   return { clock, backend, store: await openStore({ backend, clock, leases }) };
@@ -65,7 +65,7 @@ const pending = new WeakMap<WatchStream, Promise<unknown>>();
 
 describe("watch", () => {
   it("reports each change after its creation, for a single key and a range", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     put(store, "before");
     const stream = store.watchStream();
     expect(stream.watch(0, request("a"))).toBe(0);
@@ -89,7 +89,7 @@ describe("watch", () => {
   });
 
   it("starts at a past revision, and catches up without gaps or duplicates", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     for (let count = 0; count < 2500; count++) put(store, count % 2 === 0 ? "even" : "odd");
     const stream = store.watchStream();
     stream.watch(0, request("even", { startRevision: 1 }));
@@ -102,7 +102,7 @@ describe("watch", () => {
   });
 
   it("waits for a future start revision", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     const stream = store.watchStream();
     stream.watch(0, request("a", { startRevision: 4 }));
     expect(stream.progressAll()).toBeUndefined();
@@ -111,7 +111,7 @@ describe("watch", () => {
   });
 
   it("reports a compacted start revision, and reserves the ID until it is canceled", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     for (let count = 0; count < 5; count++) put(store, "a");
     const compacting = store.compact(4);
     await clock.advance(100);
@@ -126,7 +126,7 @@ describe("watch", () => {
   });
 
   it("filters puts and deletes, and sends nothing where nothing is left", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     const stream = store.watchStream();
     stream.watch(0, request("a", { noPut: true }));
     stream.watch(0, request("a", { noDelete: true }));
@@ -136,7 +136,7 @@ describe("watch", () => {
   });
 
   it("keeps a bounded queue for a slow reader, which misses no event", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     const stream = store.watchStream();
     stream.watch(0, request("a"));
     for (let count = 0; count < 1000; count++) put(store, "a");
@@ -149,7 +149,7 @@ describe("watch", () => {
   });
 
   it("frees what a slow reader has consumed, even if the queue is never empty", async () => {
-    const { store } = await scene();
+    const { store } = await setup();
     const stream = store.watchStream();
     for (const key of ["a", "b"]) stream.watch(0, request(key));
     put(store, "a", "b");
@@ -166,7 +166,7 @@ describe("watch", () => {
   });
 
   it("batches a watcher's queued events within limits, and keeps the order across watchers", async () => {
-    const { clock, store } = await scene();
+    const { clock, store } = await setup();
     const stream = store.watchStream();
     stream.watch(1, request("a"));
     stream.watch(2, request("b"));
@@ -181,7 +181,7 @@ describe("watch", () => {
     expect(await drain(stream, clock)).toEqual(["1 put a@9, put a@10", "1 put a@11"]);
   });
   it("does not split a revision larger than a batch", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     put(store, "a");
     put(store, ...Array.from({ length: 3000 }, (_, index) => `k${index}`));
     put(store, "b");
@@ -194,7 +194,7 @@ describe("watch", () => {
   });
 
   it("refuses a used id and an empty range, and takes the next free id", async () => {
-    const { store } = await scene();
+    const { store } = await setup();
     const stream = store.watchStream();
     stream.watch(1, request("a"));
     expect(() => stream.watch(1, request("a"))).toThrow("mvcc: duplicate watch ID provided on the WatchStream");
@@ -203,7 +203,7 @@ describe("watch", () => {
   });
 
   it("stops on cancel, and drops queued events", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     const stream = store.watchStream();
     stream.watch(0, request("a"));
     stream.watch(0, request("a"));
@@ -214,7 +214,7 @@ describe("watch", () => {
   });
 
   it("reports progress only when all earlier events were delivered", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     put(store, "a");
     const stream = store.watchStream();
     expect(stream.progressAll()).toBeUndefined();
@@ -227,7 +227,7 @@ describe("watch", () => {
   });
 
   it("stops its reader when it is closed", async () => {
-    const { store, clock } = await scene();
+    const { store, clock } = await setup();
     const stream = store.watchStream();
     stream.watch(0, request("a"));
     const reading = stream.next();
@@ -239,8 +239,8 @@ describe("watch", () => {
   });
 
   it("continues after a snapshot replaces the store", async () => {
-    const { store, clock } = await scene();
-    const ahead = await scene();
+    const { store, clock } = await setup();
+    const ahead = await setup();
     for (const each of [store, ahead.store]) put(each, "a");
     const stream = store.watchStream();
     stream.watch(0, request("a"));
@@ -253,8 +253,8 @@ describe("watch", () => {
   });
 
   it("notifies watchers whose next revision is compacted in the snapshot", async () => {
-    const { store, clock } = await scene();
-    const ahead = await scene();
+    const { store, clock } = await setup();
+    const ahead = await setup();
     for (const each of [store, ahead.store]) put(each, "a");
     const stream = store.watchStream();
     stream.watch(0, request("a"));
@@ -267,7 +267,7 @@ describe("watch", () => {
   });
 
   it("notifies any number of watchers on a stream of a transaction at once, and none falls behind", async () => {
-    const { store } = await scene();
+    const { store } = await setup();
     const stream = store.watchStream();
     for (let id = 0; id < 1000; id++) stream.watch(0, request("a"));
     put(store, "a");
@@ -284,7 +284,7 @@ describe("watch", () => {
   });
 
   it("drops the events of watchers canceled or closed mid-queue, and delivers the rest", async () => {
-    const { store } = await scene();
+    const { store } = await setup();
     const stream = store.watchStream();
     for (let id = 0; id < 4; id++) stream.watch(0, request("a"));
     put(store, "a");

@@ -92,12 +92,12 @@ export function realApiserverArgs(
   isOurs: boolean,
 ): string[] {
   const real: string[] = [];
-  const said = new Set<string>();
+  const output = new Set<string>();
   for (let at = 0; at < args.length; at++) {
     const word = args[at]!;
     const match = /^--([a-z0-9-]+)(?:=(.*))?$/s.exec(word);
     const name = match?.[1] ?? "";
-    said.add(name);
+    output.add(name);
     const servers = (name === "etcd-servers" || name === "etcd-servers-overrides") && !isOurs;
     if (!PATH_FLAGS.has(name) && name !== "bind-address" && !servers) {
       real.push(word);
@@ -118,8 +118,8 @@ export function realApiserverArgs(
       );
   }
   // --version and --help need none of the following flags.
-  if (real.length === 0 || said.has("help") || said.has("version") || real.includes("-h")) return real;
-  if (!said.has("bind-address")) real.push(`--bind-address=${bound("", book, isOurs)}`);
-  if (!said.has("cert-dir") && !said.has("tls-cert-file")) real.push(`--cert-dir=${tree.real(CERT_DIR)}`);
+  if (real.length === 0 || output.has("help") || output.has("version") || real.includes("-h")) return real;
+  if (!output.has("bind-address")) real.push(`--bind-address=${bound("", book, isOurs)}`);
+  if (!output.has("cert-dir") && !output.has("tls-cert-file")) real.push(`--cert-dir=${tree.real(CERT_DIR)}`);
   return real;
 }

@@ -65,9 +65,9 @@ interface Shared {
 export class KubernetesPki {
   private shared: Shared | undefined;
 
-  /** @param labFolder the lab directory, where the shared files are created on first use */
+  /** @param labDirectory the lab directory, where the shared files are created on first use */
   constructor(
-    private readonly labFolder: string,
+    private readonly labDirectory: string,
     private readonly now: () => number,
   ) {}
 
@@ -135,7 +135,7 @@ export class KubernetesPki {
   }
 
   private open(): Shared {
-    return (this.shared ??= unconfined(() => openShared(join(this.labFolder, "pki", "kubernetes"), this.now())));
+    return (this.shared ??= unconfined(() => openShared(join(this.labDirectory, "pki", "kubernetes"), this.now())));
   }
 
   private write(tree: HostFiles, authority: CertificateAuthority, certPath: string, keyPath: string, what: Leaf): void {
@@ -156,10 +156,10 @@ interface Leaf extends KubeIdentity {
 
 const clientOf = (identity: KubeIdentity): Leaf => ({ ...identity, hosts: [], usages: ["client"] });
 
-function openShared(folder: string, now: number): Shared {
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+function openShared(directory: string, now: number): Shared {
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
   const authority = (name: string, file: string): CertificateAuthority => {
-    const [cert, key] = [join(folder, `${file}.crt`), join(folder, `${file}.key`)];
+    const [cert, key] = [join(directory, `${file}.crt`), join(directory, `${file}.key`)];
     if (existsSync(cert) && existsSync(key))
       return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
     const made = CertificateAuthority.make(name, new Date(now), CA_DAYS);
@@ -167,7 +167,7 @@ function openShared(folder: string, now: number): Shared {
     replaceFile(cert, made.certificate);
     return made;
   };
-  const account = join(folder, "sa.key");
+  const account = join(directory, "sa.key");
   if (!existsSync(account)) replaceFile(account, newPrivateKey().pem, 0o600);
   return {
     ca: authority("kubernetes", "ca"),

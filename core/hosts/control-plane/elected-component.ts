@@ -118,11 +118,11 @@ export class ElectedComponent implements RunningService {
       readAccess(flags.get(other) ?? kubeconfig, read);
     this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version), this.options.hostTime);
     const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
-    const door = new RemoteApiAccess(this.client, flags.get("use-service-account-credentials") === "true");
+    const api = new RemoteApiAccess(this.client, flags.get("use-service-account-credentials") === "true");
     const work = (): void => {
       const log = (text: string): void => this.log.error("reflector.go:166", "Unhandled Error", text);
       const cluster = (this.cluster = new Cluster({
-        door,
+        api,
         mirrored: settings === undefined ? SCHEDULED : CACHED_RESOURCES,
         clock,
         draw: Math.random,
@@ -139,7 +139,7 @@ export class ElectedComponent implements RunningService {
     const lease = `kube-system/${name}`;
     this.log.plain("I", "leaderelection.go:257", `attempting to acquire leader lease ${lease}...`);
     this.leader = new Leader({
-      door,
+      api,
       clock,
       name,
       identity: `${host}_${randomUUID()}`,

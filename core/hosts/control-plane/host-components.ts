@@ -93,10 +93,10 @@ export class HostComponents {
     const manifest = this.pods.manifests.find(name);
     if (manifest?.isWatched !== true) return manifest && view("inactive", "manifest moved away");
     if (last?.end === undefined || last.stopped) return view("inactive", "");
-    const said = last.log.read().findLast(({ text }) => text.trim() !== "")?.text ?? "";
+    const output = last.log.read().findLast(({ text }) => text.trim() !== "")?.text ?? "";
     return view(
       "failed",
-      `exit code ${last.end.exitCode}: ${said.replace(/^[IWEF]\d{4} \S+ +\d+ \S+\] /, "").slice(0, REASON_CHARS)}`,
+      `exit code ${last.end.exitCode}: ${output.replace(/^[IWEF]\d{4} \S+ +\d+ \S+\] /, "").slice(0, REASON_CHARS)}`,
     );
   }
 

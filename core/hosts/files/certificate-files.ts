@@ -41,11 +41,11 @@ export function certificateFiles(settings: ReadonlyMap<string, string>, tree: Ho
 
 /** The conventional paths of a CA's key for kubeadm, openssl and cfssl. */
 function keysOf(authority: string): string[] {
-  const folder = posix.dirname(authority);
+  const directory = posix.dirname(authority);
   return [
     authority.replace(/\.[a-z]+$/, ".key"),
     authority.replace(/\.[a-z]+$/, "-key.pem"),
-    `${folder}/ca.key`,
-    `${folder}/ca-key.pem`,
+    `${directory}/ca.key`,
+    `${directory}/ca-key.pem`,
   ];
 }

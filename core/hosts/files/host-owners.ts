@@ -20,9 +20,9 @@ export function openOwners(tree: HostTree, file: string): Owners {
   if (isFirst && namesUsers(tree)) replaceFile(tree.real(ALL_ROOT), NOTE);
   owners.compact();
   // /tmp comes last: setting its mode writes the first entry of the file.
-  for (const [folder, mode] of Object.entries(isFirst ? { "/root": 0o700, "/tmp": 0o1777 } : {})) {
-    mkdirSync(tree.real(folder), { recursive: true });
-    chmodSync(tree.real(folder), mode);
+  for (const [directory, mode] of Object.entries(isFirst ? { "/root": 0o700, "/tmp": 0o1777 } : {})) {
+    mkdirSync(tree.real(directory), { recursive: true });
+    chmodSync(tree.real(directory), mode);
   }
   return owners;
 }
@@ -31,8 +31,8 @@ export function openOwners(tree: HostTree, file: string): Owners {
 function namesUsers(tree: HostTree): boolean {
   if (!existsSync(tree.real("/etc"))) return false;
   const kind = (name: string): ReturnType<typeof statSync> => statSync(tree.real(name), { throwIfNoEntry: false });
-  const folder = new UnitDirectories(tree);
-  const units = folder.names().flatMap((name) => folder.read(name) ?? []);
+  const directory = new UnitDirectories(tree);
+  const units = directory.names().flatMap((name) => directory.read(name) ?? []);
   const inside = (name: string): string[] => (kind(name)?.isDirectory() ? readdirSync(tree.real(name)) : []);
   const tables = ["/etc/crontab", ...inside("/etc/cron.d").map((name) => `/etc/cron.d/${name}`)];
   return (

@@ -5,25 +5,25 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { HostTree } from "./host-tree.ts";
 
-let folder: string;
+let directory: string;
 let tree: HostTree;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-tree-"));
-  mkdirSync(join(folder, "host", "root"), { recursive: true });
-  mkdirSync(join(folder, "host", "etc"), { recursive: true });
-  mkdirSync(join(folder, "outside"));
-  writeFileSync(join(folder, "outside", "secret"), "secret");
-  tree = new HostTree(join(folder, "host"));
+  directory = mkdtempSync(join(tmpdir(), "quorum-tree-"));
+  mkdirSync(join(directory, "host", "root"), { recursive: true });
+  mkdirSync(join(directory, "host", "etc"), { recursive: true });
+  mkdirSync(join(directory, "outside"));
+  writeFileSync(join(directory, "outside", "secret"), "secret");
+  tree = new HostTree(join(directory, "host"));
   const link = (target: string, name: string): void => symlinkSync(target, join(tree.root, name));
   link("/etc", "root/absolute");
   link("../../../outside", "root/up");
-  link(join(folder, "outside"), "root/real-outside");
+  link(join(directory, "outside"), "root/real-outside");
   link(join(tree.root, "etc"), "root/real-inside");
   link("loop", "root/loop");
   link("up/secret", "root/chained");
   link("gone/deeper/../../absolute", "root/detour");
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 describe("a host's paths", () => {
   it.each([

@@ -88,12 +88,12 @@ export class ContainerLog {
   }
 
   private oldFiles(): string[] {
-    const folder = dirname(this.file);
+    const directory = dirname(this.file);
     const prefix = `${basename(this.file)}.`;
-    return (unlessGone(() => readdirSync(folder)) ?? [])
+    return (unlessGone(() => readdirSync(directory)) ?? [])
       .filter((name) => name.startsWith(prefix))
       .sort()
-      .map((name) => join(folder, name));
+      .map((name) => join(directory, name));
   }
 }
 

@@ -101,10 +101,10 @@ export class ContainerRuntime {
 
   constructor(private readonly options: RuntimeOptions) {
     // Clean up after the previous run of the lab, whose containers stopped with it.
-    for (const folder of [LAYERS, CONTAINER_LOGS])
-      unlessPathConflict(() => rmSync(options.tree.real(folder), { recursive: true, force: true }));
-    for (const folder of [LAYERS, CONTAINER_LOGS, POD_LOGS])
-      unlessPathConflict(() => mkdirSync(options.tree.real(folder), { recursive: true }));
+    for (const directory of [LAYERS, CONTAINER_LOGS])
+      unlessPathConflict(() => rmSync(options.tree.real(directory), { recursive: true, force: true }));
+    for (const directory of [LAYERS, CONTAINER_LOGS, POD_LOGS])
+      unlessPathConflict(() => mkdirSync(options.tree.real(directory), { recursive: true }));
   }
 
   /** newest first */
@@ -166,19 +166,19 @@ export class ContainerRuntime {
   private create(sandbox: Sandbox, spec: ContainerSpec, image: Image, mounts: readonly Mount[]): Container {
     const { tree, clock } = this.options;
     const { pod } = sandbox;
-    const logFolder = `${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}/${spec.name}`;
-    const attempt = this.nextAttempt(pod.uid, spec.name, logFolder);
+    const logDirectory = `${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}/${spec.name}`;
+    const attempt = this.nextAttempt(pod.uid, spec.name, logDirectory);
     const id = newId();
     const layer = tree.real(`${LAYERS}/${++this.layers}/fs`);
     mkdirSync(layer, { recursive: true });
     const own = new MountedTree(layer, mounts, tree);
-    for (const folder of ["tmp", "root"]) mkdirSync(join(layer, folder));
+    for (const directory of ["tmp", "root"]) mkdirSync(join(layer, directory));
     for (const { path, real } of own.mounts)
       mkdirSync(
         storedPath(layer, lstatSync(real, { throwIfNoEntry: false })?.isFile() === true ? posix.dirname(path) : path),
         { recursive: true },
       );
-    const logPath = `${logFolder}/${attempt}.log`;
+    const logPath = `${logDirectory}/${attempt}.log`;
     const program = spec.command[0]?.split("/").at(-1) ?? "";
     const simulated = image.programs.length === 0;
     const failed = (error: StartError): StartError => {
@@ -325,12 +325,12 @@ export class ContainerRuntime {
    * One more than the latest container's attempt. If none is known, as after a reboot, uses the latest log file
    * (kuberuntime's calcRestartCountByLogDir).
    */
-  private nextAttempt(uid: string, name: string, logFolder: string): number {
+  private nextAttempt(uid: string, name: string, logDirectory: string): number {
     const known = this.all.find((one) => one.sandbox.pod.uid === uid && one.spec.name === name);
     if (known !== undefined) return known.attempt + 1;
-    const folder = this.options.tree.real(logFolder);
-    if (lstatSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) return 0;
-    return Math.max(-1, ...readdirSync(folder).map((file) => Number(/^(\d+)\.log/.exec(file)?.[1] ?? -1))) + 1;
+    const directory = this.options.tree.real(logDirectory);
+    if (lstatSync(directory, { throwIfNoEntry: false })?.isDirectory() !== true) return 0;
+    return Math.max(-1, ...readdirSync(directory).map((file) => Number(/^(\d+)\.log/.exec(file)?.[1] ?? -1))) + 1;
   }
 
   private linkPath({ id, spec, sandbox: { pod } }: Container): string {

@@ -47,7 +47,7 @@ export interface KubeadmHostOptions {
 export class KubeadmHost {
   readonly runtime: ContainerRuntime;
   readonly manifests: Manifests;
-  readonly desk: RuntimeContainerControl;
+  readonly containers: RuntimeContainerControl;
   private closed = false;
 
   constructor(private readonly options: KubeadmHostOptions) {
@@ -61,7 +61,7 @@ export class KubeadmHost {
       onChange: options.onChange,
     });
     this.manifests = new Manifests(tree, () => options.runs("kubelet"), options.etcdManifest);
-    this.desk = new RuntimeContainerControl(this.runtime, host, this.manifests);
+    this.containers = new RuntimeContainerControl(this.runtime, host, this.manifests);
   }
 
   /** Starts the kubelet for its unit. */
@@ -83,7 +83,7 @@ export class KubeadmHost {
       probe: probeFrom(addressBook),
       write,
       pid,
-      containers: this.desk,
+      containers: this.containers,
       world: this.options.world,
     });
   }

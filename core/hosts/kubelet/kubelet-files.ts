@@ -66,7 +66,7 @@ export function provisionPackages(tree: HostFiles): void {
     `${SOURCES}/kubernetes.list`,
     `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`,
   );
-  for (const folder of [
+  for (const directory of [
     MANIFESTS,
     "/etc/systemd/system/kubelet.service.d",
     "/etc/sysctl.d",
@@ -74,7 +74,7 @@ export function provisionPackages(tree: HostFiles): void {
     "/etc/apt/keyrings",
     "/etc/containerd",
   ])
-    unlessPathConflict(() => mkdirSync(tree.real(folder), { recursive: true }));
+    unlessPathConflict(() => mkdirSync(tree.real(directory), { recursive: true }));
 }
 
 /** Writes the files that kubeadm creates for the kubelet of a new host. */

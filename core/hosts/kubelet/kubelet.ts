@@ -73,7 +73,7 @@ export class Kubelet implements RunningService {
   private readonly workers = new Map<string, PodWorker>();
   private allocatable: unknown;
   private wanted: readonly StaticPod[] = [];
-  private folder: ManifestDirectory | undefined;
+  private directory: ManifestDirectory | undefined;
   private mirrors: MirrorPods | undefined;
   /**
    * UIDs of static pods that were not admitted. They stay rejected until the manifest changes or the kubelet restarts.
@@ -108,7 +108,7 @@ export class Kubelet implements RunningService {
   private begin(settings: KubeletSettings): void {
     const { options, log } = this;
     const { tree, book, clock, version, address } = options;
-    const { folder } = settings;
+    const { directory } = settings;
     const now = options.hostTime();
     const node = settings.node || options.host;
     log.info("server.go:520", "Kubelet version", { kubeletVersion: version });
@@ -130,11 +130,12 @@ export class Kubelet implements RunningService {
     this.health
       .on("error", (error) => log.error("server.go:950", "Failed to start healthz server", error.message))
       .listen(book.listenAt({ host: "127.0.0.1", port: HEALTH_PORT }));
-    if (folder === "") return log.info("kubelet.go:352", "Adding static pod path is left out: staticPodPath is empty");
-    log.info("kubelet.go:352", "Adding static pod path", { path: folder });
+    if (directory === "")
+      return log.info("kubelet.go:352", "Adding static pod path is left out: staticPodPath is empty");
+    log.info("kubelet.go:352", "Adding static pod path", { path: directory });
     this.allocatable = allocatable(settings.maxPods);
-    this.folder = new ManifestDirectory({
-      folder,
+    this.directory = new ManifestDirectory({
+      directory,
       tree,
       node,
       clock,
@@ -142,7 +143,7 @@ export class Kubelet implements RunningService {
       watch: options.watch,
       onPods: (pods) => this.take(pods),
     });
-    this.folder.start();
+    this.directory.start();
   }
 
   private connect(access: Access): KubeClient {
@@ -209,7 +210,7 @@ export class Kubelet implements RunningService {
     });
     const mirrored = { pods: { "spec.nodeName": node }, nodes: { "metadata.name": node } };
     this.cluster = new Cluster({
-      door: new RemoteApiAccess(client),
+      api: new RemoteApiAccess(client),
       mirrored,
       clock,
       draw: Math.random,
@@ -243,7 +244,7 @@ export class Kubelet implements RunningService {
   private end(end: ServiceExit): void {
     if (this.over) return;
     this.over = true;
-    this.folder?.stop();
+    this.directory?.stop();
     this.mirrors?.stop();
     this.server?.close();
     this.health?.close();
@@ -300,7 +301,7 @@ export class Kubelet implements RunningService {
       },
     );
     this.log.info("kubelet.go:2357", "Pod admission denied", { podUID: pod.uid, pod: fullName(pod), reason, message });
-    this.mirrors?.tell(pod, { type: "Warning", reason, message, container: "" });
+    this.mirrors?.report(pod, { type: "Warning", reason, message, container: "" });
     return false;
   }
 
@@ -314,7 +315,7 @@ export class Kubelet implements RunningService {
       backOff: this.backOff,
       probe,
       onChange: () => this.mirrors?.changed(),
-      onEvent: (event) => this.mirrors?.tell(pod, event),
+      onEvent: (event) => this.mirrors?.report(pod, event),
     });
   }
 

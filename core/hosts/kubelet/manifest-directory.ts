@@ -24,11 +24,11 @@ const FILE_BYTES_MAX = 10 * 1024 * 1024;
  * @returns a function that stops watching
  * @throws if the directory does not exist
  */
-export type WatchDirectory = (folder: string, onName: (name: string) => void, onEnd: () => void) => () => void;
+export type WatchDirectory = (directory: string, onName: (name: string) => void, onEnd: () => void) => () => void;
 
 export interface ManifestDirectoryOptions {
   /** as the host sees it */
-  readonly folder: string;
+  readonly directory: string;
   readonly tree: FileTree;
   readonly node: string;
   readonly clock: Clock;
@@ -69,8 +69,8 @@ export class ManifestDirectory {
   }
 
   private watch(): void {
-    const { folder, tree, watch } = this.options;
-    const found = statAt(tree, folder);
+    const { directory, tree, watch } = this.options;
+    const found = statAt(tree, directory);
     if (this.stopWatch !== undefined && found?.ino === this.watched) return;
     // A recreated directory needs a new watch.
     this.stopWatch?.();
@@ -78,7 +78,7 @@ export class ManifestDirectory {
     this.watched = found?.ino;
     try {
       this.stopWatch = watch(
-        tree.real(folder),
+        tree.real(directory),
         (name) => this.touched(name),
         () => {
           this.stopWatch = undefined;
@@ -91,26 +91,26 @@ export class ManifestDirectory {
           "file_linux.go:61",
           "Unable to read config path",
           tree.shownText((error as Error).message),
-          { path: folder },
+          { path: directory },
         );
     }
   }
 
   private readAll(): void {
-    const { folder, tree, log } = this.options;
-    const found = statAt(tree, folder);
+    const { directory, tree, log } = this.options;
+    const found = statAt(tree, directory);
     this.pods = new Map();
     this.nameOfFile.clear();
     if (found === undefined) {
-      log.error("file.go:104", "Unable to read config path", "path does not exist, ignoring", { path: folder });
-      this.tell();
+      log.error("file.go:104", "Unable to read config path", "path does not exist, ignoring", { path: directory });
+      this.report();
       return;
     }
-    const names = namesAt(tree, folder)
+    const names = namesAt(tree, directory)
       .filter((name) => !name.startsWith("."))
       .sort();
-    for (const name of names) this.readListed(`${folder}/${name}`);
-    this.tell();
+    for (const name of names) this.readListed(`${directory}/${name}`);
+    this.report();
   }
 
   private readListed(file: string): void {
@@ -140,7 +140,7 @@ export class ManifestDirectory {
       name,
       this.options.clock.after(SETTLE_MS, () => {
         this.waiting.delete(name);
-        this.readTouched(`${this.options.folder}/${name}`);
+        this.readTouched(`${this.options.directory}/${name}`);
       }),
     );
   }
@@ -152,13 +152,13 @@ export class ManifestDirectory {
       this.nameOfFile.delete(file);
       // If another file now defines the pod, keep it.
       if (name !== undefined && this.pods.get(name)?.file === file) this.pods.delete(name);
-      this.tell();
+      this.report();
       return;
     }
     if (!stat.isFile()) return;
     try {
       this.keep(file, stat);
-      this.tell();
+      this.report();
     } catch (error) {
       if (!(error instanceof ManifestError)) throw error;
       this.options.log.error(
@@ -193,7 +193,7 @@ export class ManifestDirectory {
     return statAt(this.options.tree, file);
   }
 
-  private tell(): void {
+  private report(): void {
     this.options.onPods([...this.pods.values()]);
   }
 }

@@ -22,7 +22,7 @@ export class Manifests {
 
   placesOf(pod: string): ManifestPaths {
     const file = pod === "etcd" ? this.etcdManifest() : `${pod}.yaml`;
-    return { watched: `${this.folder()}/${file}`, parked: `/etc/kubernetes/${file}` };
+    return { watched: `${this.directory()}/${file}`, parked: `/etc/kubernetes/${file}` };
   }
 
   /** @returns undefined if the manifest is in neither location */
@@ -55,7 +55,7 @@ export class Manifests {
       throw new UnitError(1, "the kubelet is not running on this host, so moving the manifest would have no effect");
   }
 
-  private folder(): string {
+  private directory(): string {
     try {
       return staticPodPathOf(readConfig(decodeYaml(readFileSync(this.tree.real(KUBELET_CONFIG))))) || MANIFESTS;
     } catch {

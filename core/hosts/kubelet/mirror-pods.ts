@@ -66,7 +66,7 @@ export class MirrorPods {
     this.wakeIn(SOON_MS);
   }
 
-  tell(pod: StaticPod, event: PodEvent): void {
+  report(pod: StaticPod, event: PodEvent): void {
     if (this.events.length >= EVENTS_WAITING_MAX) this.events.shift();
     this.events.push({ event, pod, at: this.options.clock.now() });
     this.changed();
@@ -151,7 +151,7 @@ export class MirrorPods {
       mirrors.delete(key);
     }
     for (const orphan of mirrors.values()) await this.remove(client, orphan);
-    await this.tellEvents(client);
+    await this.reportEvents(client);
   }
 
   private async mirror(client: KubeClient, worker: PodWorker, found: Found | undefined): Promise<void> {
@@ -262,7 +262,7 @@ export class MirrorPods {
     this.problem = problem;
   }
 
-  private async tellEvents(client: KubeClient): Promise<void> {
+  private async reportEvents(client: KubeClient): Promise<void> {
     while (this.events.length > 0) {
       const { event, pod, at } = this.events[0]!;
       const time = timeText(at);

@@ -52,6 +52,6 @@ export class MountedTree implements FileTree {
   }
 }
 
-function isIn(real: string, folder: string): boolean {
-  return real === folder || real.startsWith(folder + sep);
+function isIn(real: string, directory: string): boolean {
+  return real === directory || real.startsWith(directory + sep);
 }

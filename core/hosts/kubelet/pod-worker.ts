@@ -147,7 +147,7 @@ export class PodWorker {
     for (const prober of this.probers.values()) prober.stop();
     const { sandbox } = this;
     for (const one of runtime.ofPod(this.pod.uid))
-      if (one.end === undefined) this.tellKilling(one, `Stopping container ${one.spec.name}`);
+      if (one.end === undefined) this.reportKilling(one, `Stopping container ${one.spec.name}`);
     if (sandbox !== undefined) {
       await runtime.stopSandbox(sandbox, this.pod.graceS * 1000);
       runtime.forget(sandbox);
@@ -177,7 +177,7 @@ export class PodWorker {
       if (left > 0) {
         const message = `back-off ${formatBackOff(backOff.get(key))} restarting failed container=${spec.name} pod=${this.pod.name}_${this.pod.namespace}(${this.pod.uid})`;
         if (this.waits.get(spec.name)?.reason !== "CrashLoopBackOff")
-          this.tell(
+          this.report(
             "Warning",
             "BackOff",
             `Back-off restarting failed container ${spec.name} in pod ${this.pod.name}_${this.pod.namespace}(${this.pod.uid})`,
@@ -190,7 +190,7 @@ export class PodWorker {
     try {
       const image = imageNamed(spec.image);
       if (before === undefined)
-        this.tell(
+        this.report(
           "Normal",
           "Pulled",
           `Container image ${JSON.stringify(spec.image)} already present on machine`,
@@ -204,8 +204,8 @@ export class PodWorker {
         .filter((one) => one.spec.name === spec.name && one.end !== undefined)
         .slice(1))
         runtime.remove(old);
-      this.tell("Normal", "Created", `Created container: ${spec.name}`, spec.name);
-      this.tell("Normal", "Started", `Started container ${spec.name}`, spec.name);
+      this.report("Normal", "Created", `Created container: ${spec.name}`, spec.name);
+      this.report("Normal", "Started", `Started container ${spec.name}`, spec.name);
       this.watchOver(container);
       return undefined;
     } catch (error) {
@@ -214,7 +214,7 @@ export class PodWorker {
         const pull = error.code === "ErrImagePull";
         const backed = pull && (again === "ErrImagePull" || again === "ImagePullBackOff");
         if (!backed)
-          this.tell(
+          this.report(
             "Warning",
             "Failed",
             pull ? `Failed to pull image ${JSON.stringify(spec.image)}: ${error.message}` : error.message,
@@ -232,7 +232,7 @@ export class PodWorker {
         );
       }
       if (!(error instanceof StartError)) throw error;
-      this.tell("Warning", "Failed", `Error: ${error.message}`, spec.name);
+      this.report("Warning", "Failed", `Error: ${error.message}`, spec.name);
       return this.waitsFor(spec, { reason: error.code, message: error.message }, this.nextRetry());
     }
   }
@@ -261,7 +261,7 @@ export class PodWorker {
     for (const spec of this.pod.containers)
       if (this.container(spec.name) === undefined)
         this.waits.set(spec.name, { reason: "ContainerCreating", message: "" });
-    this.tell("Warning", "FailedMount", message, "");
+    this.report("Warning", "FailedMount", message, "");
     this.wakeIn(wait);
     this.options.onChange();
   }
@@ -285,7 +285,7 @@ export class PodWorker {
             probeResult: "failure",
             output,
           });
-          this.tell("Warning", "Unhealthy", `${title[failed.kind]} probe failed: ${output}`, container.spec.name);
+          this.report("Warning", "Unhealthy", `${title[failed.kind]} probe failed: ${output}`, container.spec.name);
         },
         onUnhealthy: (failed) => {
           const message = `Container ${container.spec.name} failed ${failed.kind} probe, will be restarted`;
@@ -295,7 +295,7 @@ export class PodWorker {
             ...this.names(),
             containerMessage: message,
           });
-          this.tellKilling(container, message);
+          this.reportKilling(container, message);
           void this.options.runtime.stop(container, this.pod.graceS * 1000);
         },
         onChange: () => this.options.onChange(),
@@ -314,17 +314,17 @@ export class PodWorker {
     this.sync();
   }
 
-  private tellKilling(container: Container, message: string): void {
+  private reportKilling(container: Container, message: string): void {
     this.options.log.info("kuberuntime_container.go:808", "Killing container with a grace period", {
       ...this.names(),
       containerName: container.spec.name,
       containerID: `containerd://${container.id}`,
       gracePeriod: this.pod.graceS,
     });
-    this.tell("Normal", "Killing", message, container.spec.name);
+    this.report("Normal", "Killing", message, container.spec.name);
   }
 
-  private tell(type: PodEvent["type"], reason: string, message: string, container: string): void {
+  private report(type: PodEvent["type"], reason: string, message: string, container: string): void {
     this.options.onEvent({ type, reason, message, container });
   }
 

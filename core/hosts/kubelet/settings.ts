@@ -11,7 +11,7 @@ export interface KubeletSettings {
   /** "" for the hostname */
   readonly node: string;
   /** the static pod directory; "" if there is none */
-  readonly folder: string;
+  readonly directory: string;
   /** the CA for client certificates; "" accepts none */
   readonly clientCa: string;
   /** "" for standalone mode, without an API server */
@@ -90,7 +90,7 @@ export function kubeletSettings(
       .map((one) => one.split(/[=:]/));
   return {
     node: flags.get("hostname-override") ?? "",
-    folder: flags.get("pod-manifest-path") ?? staticPodPathOf(config),
+    directory: flags.get("pod-manifest-path") ?? staticPodPathOf(config),
     clientCa,
     kubeconfig: flags.get("kubeconfig") ?? "",
     bootstrapKubeconfig: flags.get("bootstrap-kubeconfig") ?? "",

@@ -2,8 +2,8 @@
 import type { WatchDirectory } from "./manifest-directory.ts";
 import { watch as watchFiles } from "../../base/platform/confinement/fs.ts";
 
-export const watchDirectory: WatchDirectory = (folder, onName, onEnd) => {
-  const watcher = watchFiles(folder, { persistent: false }, (_event, name) => onName(name ?? ""));
+export const watchDirectory: WatchDirectory = (directory, onName, onEnd) => {
+  const watcher = watchFiles(directory, { persistent: false }, (_event, name) => onName(name ?? ""));
   // Deleting the directory cancels its watch. The next scan reports that it is missing.
   watcher.on("error", () => {
     watcher.close();

@@ -7,18 +7,18 @@ import { parse } from "yaml";
 import { dataDirectoryOf, realCommand } from "./etcd-command.ts";
 import { HostTree } from "../files/host-tree.ts";
 
-let folder: string;
+let directory: string;
 let tree: HostTree;
 beforeAll(() => {
-  folder = realpathSync(mkdtempSync(join(tmpdir(), "quorum-launch-")));
-  mkdirSync(join(folder, "host", "etc"), { recursive: true });
-  tree = new HostTree(join(folder, "host"));
+  directory = realpathSync(mkdtempSync(join(tmpdir(), "quorum-launch-")));
+  mkdirSync(join(directory, "host", "etc"), { recursive: true });
+  tree = new HostTree(join(directory, "host"));
   writeFileSync(
     join(tree.root, "etc", "etcd.yml"),
     "name: m1\ndata-dir: /var/lib/etcd\nclient-transport-security:\n  cert-file: pki/c.crt\nlisten-client-urls: http://127.0.1.1:2379\n",
   );
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 describe("an etcd command line of a host", () => {
   it("gets real paths in flags and environment, and nothing else is changed", () => {
@@ -27,7 +27,7 @@ describe("an etcd command line of a host", () => {
       { ETCD_CERT_FILE: "/etc/c", ETCD_NAME: "x" },
       tree,
       "/root",
-      join(folder, "copy.yml"),
+      join(directory, "copy.yml"),
     );
     expect(args).toEqual([
       "--name",
@@ -53,9 +53,9 @@ describe("an etcd command line of a host", () => {
     expect(env).toEqual({ ETCD_AUTH_TOKEN: token(tree.root) });
   });
   it("gets a copy of its config file with real paths in it", () => {
-    const { args } = realCommand(["--config-file", "etc/etcd.yml"], {}, tree, "/", join(folder, "run", "copy.yml"));
-    expect(args).toEqual([`--config-file=${join(folder, "run", "copy.yml")}`]);
-    expect(parse(readFileSync(join(folder, "run", "copy.yml"), "utf8"))).toEqual({
+    const { args } = realCommand(["--config-file", "etc/etcd.yml"], {}, tree, "/", join(directory, "run", "copy.yml"));
+    expect(args).toEqual([`--config-file=${join(directory, "run", "copy.yml")}`]);
+    expect(parse(readFileSync(join(directory, "run", "copy.yml"), "utf8"))).toEqual({
       name: "m1",
       "data-dir": `${tree.root}/var/lib/etcd`,
       "client-transport-security": { "cert-file": `${tree.root}/pki/c.crt` },
@@ -68,8 +68,8 @@ describe("an etcd command line of a host", () => {
       join(tree.root, "odd.yml"),
       "data-dir: /a\ndata-dir: /b\nWAL-dir: /w\npre-vote: no\ndiscovery-config: {client: {secure: {key: /k}}}\n",
     );
-    realCommand(["--config-file=/odd.yml"], {}, tree, "/", join(folder, "odd.yml"));
-    expect(parse(readFileSync(join(folder, "odd.yml"), "utf8"))).toMatchObject({
+    realCommand(["--config-file=/odd.yml"], {}, tree, "/", join(directory, "odd.yml"));
+    expect(parse(readFileSync(join(directory, "odd.yml"), "utf8"))).toMatchObject({
       "data-dir": `${tree.root}/b`,
       "wal-dir": `${tree.root}/w`,
       "pre-vote": false,
@@ -78,14 +78,14 @@ describe("an etcd command line of a host", () => {
   });
   it("enables the v2 API, which the playbook writes to, unless the command line disables it", () => {
     const argsOf = (args: string[], env: Record<string, string> = {}): readonly string[] =>
-      realCommand(args, env, tree, "/", join(folder, "y")).args;
+      realCommand(args, env, tree, "/", join(directory, "y")).args;
     expect(argsOf(["--name=m1"])).toEqual(["--name=m1", "--enable-v2=true"]);
     expect(argsOf(["--enable-v2=false"])).toEqual(["--enable-v2=false"]);
     expect(argsOf([], { ETCD_ENABLE_V2: "false" })).toEqual([]);
     expect(argsOf([], { ETCD_CONFIG_FILE: "/nosuch" })).toEqual([]);
   });
   it("leaves a missing or invalid config file for etcd to report", () => {
-    expect(realCommand(["--config-file=/nosuch"], {}, tree, "/", join(folder, "x")).args).toEqual([
+    expect(realCommand(["--config-file=/nosuch"], {}, tree, "/", join(directory, "x")).args).toEqual([
       `--config-file=${tree.root}/nosuch`,
     ]);
   });

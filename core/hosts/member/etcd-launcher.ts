@@ -76,7 +76,7 @@ export class EtcdLauncher {
         user,
         addresses: options.addresses,
         isHealthy: (timeoutMs) => host.isHealthy(timeoutMs),
-        configCopy: join(options.folder, "run", `${host.name}.etcd${isMember ? "" : `.${ports[0] ?? 0}`}.conf.yml`),
+        configCopy: join(options.directory, "run", `${host.name}.etcd${isMember ? "" : `.${ports[0] ?? 0}`}.conf.yml`),
         clock: options.clock,
         spawnMember: this.parts.spawnMember,
         onWord: (word) => {

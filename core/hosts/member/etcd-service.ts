@@ -92,7 +92,7 @@ export class EtcdService implements RunningService {
       });
     });
     let saidReady: () => void;
-    const said = new Promise<void>((resolve) => (saidReady = resolve));
+    const output = new Promise<void>((resolve) => (saidReady = resolve));
     this.process.onWord((word) => {
       if (
         word.type === "records" &&
@@ -101,7 +101,7 @@ export class EtcdService implements RunningService {
         saidReady();
       start.onWord(word);
     });
-    this.ready = Promise.race([said, this.pollHealth()]).then(() => {
+    this.ready = Promise.race([output, this.pollHealth()]).then(() => {
       this.isReady = true;
     });
   }

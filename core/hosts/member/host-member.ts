@@ -47,7 +47,7 @@ export class HostMember {
   private raft: RaftView | null = null;
   private expired = 0;
   /** It has sent a message on its control channel. */
-  private told = false;
+  private reported = false;
   private noCertificate: string;
   private impossible: { readonly key: string; readonly faults: ImpossibleFaults } | undefined;
 
@@ -70,7 +70,7 @@ export class HostMember {
   }
   /** It is running and accepts the lab's control messages. */
   get hears(): boolean {
-    return this.runs && this.told && this.real === undefined;
+    return this.runs && this.reported && this.real === undefined;
   }
   get isLearner(): boolean {
     return this.raft?.role === "learner";
@@ -97,7 +97,7 @@ export class HostMember {
   /** Returns the same object until something changes. */
   get impossibleFaults(): ImpossibleFaults {
     const { runs, noCertificate } = this;
-    const deaf = this.state === "running" && !this.told;
+    const deaf = this.state === "running" && !this.reported;
     const key = `${deaf} ${runs} ${noCertificate}`;
     if (this.impossible?.key !== key)
       this.impossible = {
@@ -153,7 +153,7 @@ export class HostMember {
     this.service = this.adopted = service;
     this.launch = this.running.get(service);
     this.failure = "";
-    this.told = false;
+    this.reported = false;
     this.noCertificate = this.whyNoCertificate();
     this.turn("starting");
     void service.ready.then(() => {
@@ -169,14 +169,14 @@ export class HostMember {
   /** Records a message on this process's control channel. @returns whether the process is the member */
   heard(service: EtcdService): boolean {
     if (service !== this.adopted) return false;
-    this.told = true;
+    this.reported = true;
     return true;
   }
 
   hello(id: string, clusterId: string): void {
     this.id = id;
     this.clusterId = clusterId;
-    this.told = true;
+    this.reported = true;
     this.options.onChange();
   }
 

@@ -64,8 +64,8 @@ export class LabPki {
    * Opens the CA in the lab directory, creating it if necessary.
    * @param commonName of every certificate that it issues; absent: each has its own
    */
-  static open(labFolder: string, now: () => number, flavour: Flavour = "systemd", commonName?: string): LabPki {
-    const authority = unconfined(() => openAuthority(join(labFolder, "pki"), now()));
+  static open(labDirectory: string, now: () => number, flavour: Flavour = "systemd", commonName?: string): LabPki {
+    const authority = unconfined(() => openAuthority(join(labDirectory, "pki"), now()));
     return new LabPki(authority, etcdPkiOf(flavour), now, commonName);
   }
 
@@ -172,12 +172,12 @@ function alternativeNames(certificate: X509Certificate): string[] {
     .flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []);
 }
 
-function openAuthority(folder: string, now: number): CertificateAuthority {
-  const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
+function openAuthority(directory: string, now: number): CertificateAuthority {
+  const [cert, key] = [join(directory, "ca.crt"), join(directory, "ca.key")];
   if (existsSync(cert) && existsSync(key))
     return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
   const authority = CertificateAuthority.make("etcd-ca", new Date(now), CA_DAYS);
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
   replaceFile(key, authority.keyPem, 0o600);
   replaceFile(cert, authority.certificate);
   return authority;

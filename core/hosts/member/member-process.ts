@@ -131,19 +131,19 @@ class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
   }
 
   onExit(listener: (code: number | null, signal: string | null, failure?: string) => void): void {
-    let told = false;
-    const tell = (code: number | null, signal: string | null, failure?: string): void => {
+    let reported = false;
+    const report = (code: number | null, signal: string | null, failure?: string): void => {
       this.ended = true;
-      if (told) return;
-      told = true;
+      if (reported) return;
+      reported = true;
       listener(code, signal, failure);
     };
     // On Windows, a process that kills itself with a signal appears to exit with code 1.
     this.child.on("close", (code, signal) =>
-      code === 1 && this.asked !== undefined ? tell(null, this.asked) : tell(code, signal),
+      code === 1 && this.asked !== undefined ? report(null, this.asked) : report(code, signal),
     );
     this.child.on("error", (error) => {
-      if (this.child.pid === undefined) tell(null, null, error.message);
+      if (this.child.pid === undefined) report(null, null, error.message);
     });
   }
 

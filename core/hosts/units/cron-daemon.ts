@@ -40,7 +40,7 @@ export class CronDaemon implements RunningService {
   private timer: Timer | undefined;
   private readonly running = new Set<RunningService>();
   /** Errors already logged for invalid files. */
-  private readonly told = new Set<string>();
+  private readonly reported = new Set<string>();
 
   constructor(private readonly place: CronContext) {
     this.pid = place.pid;
@@ -77,17 +77,17 @@ export class CronDaemon implements RunningService {
 
   private jobs(): CronJob[] {
     return [
-      ...this.inFolder(SPOOL, false),
+      ...this.inDirectory(SPOOL, false),
       ...this.inFile("/etc/crontab", true),
-      ...this.inFolder("/etc/cron.d", true),
+      ...this.inDirectory("/etc/cron.d", true),
     ];
   }
 
-  private inFolder(folder: string, withUser: boolean): CronJob[] {
+  private inDirectory(directory: string, withUser: boolean): CronJob[] {
     // cron ignores names with dots, such as editor and package backups.
-    const names = namesAt(this.place.tree, folder).filter((name) => /^[A-Za-z0-9_-]+$/.test(name));
+    const names = namesAt(this.place.tree, directory).filter((name) => /^[A-Za-z0-9_-]+$/.test(name));
     return names.flatMap((name) =>
-      this.inFile(`${folder}/${name}`, withUser).map((job) => (withUser ? job : { ...job, user: name })),
+      this.inFile(`${directory}/${name}`, withUser).map((job) => (withUser ? job : { ...job, user: name })),
     );
   }
 
@@ -98,8 +98,8 @@ export class CronDaemon implements RunningService {
     } catch (error) {
       if (!(error instanceof CrontabError)) throw error;
       const text = `(*system*) ERROR (Syntax error, this crontab file will be ignored) ${file}:${error.line}: ${error.message}`;
-      if (!this.told.has(text)) this.place.log(text);
-      this.told.add(text);
+      if (!this.reported.has(text)) this.place.log(text);
+      this.reported.add(text);
       return [];
     }
   }
@@ -126,9 +126,9 @@ export class CronDaemon implements RunningService {
   private mail(job: CronJob, text: string): void {
     const to = job.environment.MAILTO ?? job.user;
     if (to === "") return;
-    const folder = this.place.tree.real("/var/mail");
-    mkdirSync(folder, { recursive: true });
-    const path = `${folder}/${to.replace(/[^\w.-]/g, "_")}`;
+    const directory = this.place.tree.real("/var/mail");
+    mkdirSync(directory, { recursive: true });
+    const path = `${directory}/${to.replace(/[^\w.-]/g, "_")}`;
     if ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > MAIL_BYTES_MAX) return;
     const { hostName } = this.place;
     const date = new Date(this.place.clock.now()).toUTCString().replace("GMT", "+0000");

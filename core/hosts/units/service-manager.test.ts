@@ -31,28 +31,28 @@ class Fake implements RunningService {
   }
 }
 
-let folder: string;
+let directory: string;
 let manager: ServiceManager;
 let clock: ManualClock;
 let journal: Journal;
 let started: Fake[];
 
 function unit(name: string, text: string): void {
-  writeFileSync(join(folder, "host/etc/systemd/system", name), text);
+  writeFileSync(join(directory, "host/etc/systemd/system", name), text);
 }
 const settle = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-services-"));
-  mkdirSync(join(folder, "host/etc/systemd/system"), { recursive: true });
+  directory = mkdtempSync(join(tmpdir(), "quorum-services-"));
+  mkdirSync(join(directory, "host/etc/systemd/system"), { recursive: true });
   unit(
     "etcd.service",
     "[Unit]\nDescription=store\n[Service]\nExecStart=/usr/local/bin/etcd\n[Install]\nWantedBy=multi-user.target\n",
   );
   clock = new ManualClock();
   started = [];
-  const tree = new HostTree(join(folder, "host"));
-  journal = new Journal(join(folder, "journal.jsonl"), clock);
+  const tree = new HostTree(join(directory, "host"));
+  journal = new Journal(join(directory, "journal.jsonl"), clock);
   manager = new ServiceManager({
     tree,
     journal,
@@ -68,7 +68,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   journal.flush();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 describe("a service", () => {
@@ -180,7 +180,7 @@ describe("units", () => {
     void manager.start("etcd");
     started[0]!.becomeReady();
     await settle();
-    mkdirSync(join(folder, "host/etc/systemd/system/etcd.service.d"));
+    mkdirSync(join(directory, "host/etc/systemd/system/etcd.service.d"));
     unit("etcd.service.d/more.conf", "[Service]\nExecStart=/usr/local/bin/etcd --name other\n");
     manager.reload();
     await expect(manager.restart("etcd")).rejects.toThrow("Unit etcd.service has a bad unit file setting.");
@@ -257,16 +257,16 @@ describe("the journal", () => {
   it("can be reopened, without a torn line", async () => {
     journal.add("etcd.service", 1, "kept");
     journal.flush();
-    writeFileSync(join(folder, "journal.jsonl"), '{"at":1,"unit":"etcd.se', { flag: "a" });
-    const again = new Journal(join(folder, "journal.jsonl"), clock);
+    writeFileSync(join(directory, "journal.jsonl"), '{"at":1,"unit":"etcd.se', { flag: "a" });
+    const again = new Journal(join(directory, "journal.jsonl"), clock);
     expect((await again.read()).map((line) => line.text)).toEqual(["kept"]);
   });
 });
 
 describe("the next start of a service", () => {
   it("has its environment files read, and its specifiers and variables expanded", () => {
-    mkdirSync(join(folder, "host/etc/default"));
-    writeFileSync(join(folder, "host/etc/default/etcd"), "ETCD_DATA_DIR=/srv/etcd\nARGS=--name one\n");
+    mkdirSync(join(directory, "host/etc/default"));
+    writeFileSync(join(directory, "host/etc/default/etcd"), "ETCD_DATA_DIR=/srv/etcd\nARGS=--name one\n");
     unit(
       "etcd.service",
       "[Service]\nEnvironment=ETCD_DATA_DIR=/var/lib/etcd\nEnvironmentFile=-/etc/default/%p\nExecStart=/usr/bin/etcd $ARGS\n",

@@ -35,7 +35,7 @@ export interface ServiceManagerOptions {
 
 export class ServiceManager implements ServiceControl {
   private readonly units = new Map<string, HostUnit>();
-  private readonly folder: UnitDirectories;
+  private readonly directory: UnitDirectories;
   private place: UnitContext;
   /**
    * Units that were stopped or killed from within the host since their last start, with the signal. A process killed by
@@ -44,7 +44,7 @@ export class ServiceManager implements ServiceControl {
   private readonly interrupted = new Map<string, NodeJS.Signals | undefined>();
 
   constructor(private readonly options: ServiceManagerOptions) {
-    this.folder = new UnitDirectories(options.tree);
+    this.directory = new UnitDirectories(options.tree);
     this.place = {
       tree: options.tree,
       journal: options.journal,
@@ -55,7 +55,7 @@ export class ServiceManager implements ServiceControl {
       turned: (unit, previous) => this.turned(unit, previous),
       unit: (name) => this.units.get(name),
     };
-    this.folder.forget();
+    this.directory.forget();
     this.reload();
   }
 
@@ -79,12 +79,12 @@ export class ServiceManager implements ServiceControl {
 
   text(name: string): string {
     const unit = this.find(name);
-    return (this.folder.read(unit.name) ?? unit.source).text;
+    return (this.directory.read(unit.name) ?? unit.source).text;
   }
 
   files(name: string): readonly { readonly file: string; readonly text: string }[] {
     const unit = this.find(name);
-    const source = this.folder.read(unit.name) ?? unit.source;
+    const source = this.directory.read(unit.name) ?? unit.source;
     return [{ file: source.file, text: source.text }, ...source.dropIns];
   }
 
@@ -165,7 +165,9 @@ export class ServiceManager implements ServiceControl {
       const ending = signal !== undefined && unit instanceof ServiceUnit ? unit.stateAfter(signal) : undefined;
       if (ending !== undefined) return [ending];
       if (activity === "active" || activity === "activating")
-        return isJob(unit) || this.folder.enabled(name) ? [] : [{ name, activity: "active", result: "", outcome: "" }];
+        return isJob(unit) || this.directory.enabled(name)
+          ? []
+          : [{ name, activity: "active", result: "", outcome: "" }];
       if (!this.interrupted.has(name)) return [];
       return [
         activity === "failed"
@@ -179,11 +181,13 @@ export class ServiceManager implements ServiceControl {
     const unit = this.find(name);
     if (unit.source.masked && enabled)
       throw new UnitError(1, `Failed to enable unit: Unit ${unit.source.file} is masked.`);
-    return enabled ? this.folder.enable(unit.name, unit.source.file, unit.wantedBy) : this.folder.disable(unit.name);
+    return enabled
+      ? this.directory.enable(unit.name, unit.source.file, unit.wantedBy)
+      : this.directory.disable(unit.name);
   }
 
   setMasked(name: string, masked: boolean): boolean {
-    const changed = this.folder.mask(fullName(name), masked);
+    const changed = this.directory.mask(fullName(name), masked);
     if (typeof changed === "string") throw new UnitError(1, `Failed to mask unit: ${changed}`);
     if (changed) this.reload();
     return changed;
@@ -191,7 +195,7 @@ export class ServiceManager implements ServiceControl {
 
   verify(file: string): UnitVerification {
     const name = file.slice(file.lastIndexOf("/") + 1);
-    const source = KINDS.test(name) ? this.folder.readAt(file) : undefined;
+    const source = KINDS.test(name) ? this.directory.readAt(file) : undefined;
     if (source === undefined)
       throw new UnitError(
         1,
@@ -220,9 +224,9 @@ export class ServiceManager implements ServiceControl {
   }
 
   reload(): void {
-    const names = this.folder.names();
+    const names = this.directory.names();
     for (const name of names) {
-      const source = this.folder.read(name);
+      const source = this.directory.read(name);
       if (source === undefined) continue;
       const unit = this.units.get(name);
       if (unit !== undefined) unit.load(source);
@@ -242,7 +246,7 @@ export class ServiceManager implements ServiceControl {
     this.place = { ...this.place, bootedAt: this.options.clock.now() };
     this.units.clear();
     this.interrupted.clear();
-    this.folder.forget();
+    this.directory.forget();
     this.reload();
   }
 
@@ -255,7 +259,7 @@ export class ServiceManager implements ServiceControl {
     }
     const stopped = states.filter(({ activity }) => activity !== "active").map(({ name }) => name);
     const wanted = [...this.units.keys()].filter(
-      (name) => this.folder.enabled(name) || states.some((state) => state.name === name),
+      (name) => this.directory.enabled(name) || states.some((state) => state.name === name),
     );
     return wanted.filter((name) => !stopped.includes(name)).map((name) => this.start(name, stopped));
   }
@@ -296,7 +300,7 @@ export class ServiceManager implements ServiceControl {
     if (timers.some((timer) => timer.waits)) return;
     for (const { name } of [unit, ...timers]) {
       this.units.delete(name);
-      this.folder.forget(name);
+      this.directory.forget(name);
     }
     const triggered = unit instanceof TimerUnit ? this.units.get(unit.triggers) : undefined;
     if (triggered !== undefined) this.forget(triggered);
@@ -306,7 +310,7 @@ export class ServiceManager implements ServiceControl {
     const full = fullName(name);
     let unit = this.units.get(full);
     // Like systemd, find a unit that was created after the last daemon-reload.
-    const source = unit === undefined ? this.folder.read(full) : undefined;
+    const source = unit === undefined ? this.directory.read(full) : undefined;
     if (unit === undefined && source !== undefined && /\.(service|timer)$/.test(full))
       this.units.set(full, (unit = this.make(full, source)));
     if (unit === undefined) throw new UnitError(5, `Unit ${full} not found.`);
@@ -314,8 +318,8 @@ export class ServiceManager implements ServiceControl {
   }
 
   private describe(unit: HostUnit): UnitStatus {
-    const enabled = this.folder.enabled(unit.name);
-    const source = this.folder.read(unit.name);
+    const enabled = this.directory.enabled(unit.name);
+    const source = this.directory.read(unit.name);
     const triggeredBy = [...this.units.values()]
       .filter((other) => other instanceof TimerUnit && other.triggers === unit.name)
       .map((other) => other.name);

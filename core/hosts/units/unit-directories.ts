@@ -35,15 +35,15 @@ export class UnitDirectories {
   /** The units that have a file, sorted by name. */
   names(): string[] {
     const found = [OWN, TRANSIENT, VENDOR]
-      .flatMap((folder) => namesAt(this.tree, folder))
+      .flatMap((directory) => namesAt(this.tree, directory))
       .filter((name) => KINDS.test(name));
     return [...new Set(found)].sort();
   }
 
   /** undefined if the unit has no file */
   read(name: string): UnitSource | undefined {
-    for (const folder of [OWN, TRANSIENT, VENDOR]) {
-      const file = `${folder}/${name}`;
+    for (const directory of [OWN, TRANSIENT, VENDOR]) {
+      const file = `${directory}/${name}`;
       if (this.masks(file)) return { file, text: "", dropIns: [], masked: true };
       const text = this.text(file);
       if (text !== undefined) return { file, text, dropIns: this.dropIns(name), masked: false };
@@ -53,9 +53,9 @@ export class UnitDirectories {
 
   /** Reads a unit file at any path, with the drop-ins next to it or in the unit directories. */
   readAt(file: string): UnitSource | undefined {
-    const [folder, name] = [file.slice(0, file.lastIndexOf("/")), file.slice(file.lastIndexOf("/") + 1)];
+    const [directory, name] = [file.slice(0, file.lastIndexOf("/")), file.slice(file.lastIndexOf("/") + 1)];
     const text = this.text(file);
-    return text === undefined ? undefined : { file, text, dropIns: this.dropIns(name, folder), masked: false };
+    return text === undefined ? undefined : { file, text, dropIns: this.dropIns(name, directory), masked: false };
   }
 
   /** Deletes a transient unit's file or, without a name, all those left from the host's last run. */
@@ -64,18 +64,18 @@ export class UnitDirectories {
   }
 
   enabled(name: string): boolean {
-    return this.wants().some((folder) => this.isThere(`${folder}/${name}`));
+    return this.wants().some((directory) => this.isThere(`${directory}/${name}`));
   }
 
   /** Links the unit under these targets. @returns the created links, as host paths */
   enable(name: string, file: string, targets: readonly string[]): string[] {
     const made: string[] = [];
     for (const target of targets) {
-      const folder = `${OWN}/${target}.wants`;
-      mkdirSync(this.tree.real(folder), { recursive: true });
-      if (this.isThere(`${folder}/${name}`)) continue;
-      symlinkSync(file.startsWith(`${OWN}/`) ? `../${name}` : file, `${this.tree.real(folder)}/${name}`);
-      made.push(`${folder}/${name}`);
+      const directory = `${OWN}/${target}.wants`;
+      mkdirSync(this.tree.real(directory), { recursive: true });
+      if (this.isThere(`${directory}/${name}`)) continue;
+      symlinkSync(file.startsWith(`${OWN}/`) ? `../${name}` : file, `${this.tree.real(directory)}/${name}`);
+      made.push(`${directory}/${name}`);
     }
     return made;
   }
@@ -83,7 +83,7 @@ export class UnitDirectories {
   /** @returns the links that were removed */
   disable(name: string): string[] {
     const links = this.wants()
-      .map((folder) => `${folder}/${name}`)
+      .map((directory) => `${directory}/${name}`)
       .filter((link) => this.isThere(link));
     for (const link of links) rmSync(this.place(link), { force: true });
     return links;
@@ -106,15 +106,15 @@ export class UnitDirectories {
     const kind = `${name.slice(name.lastIndexOf(".") + 1)}.d`;
     // A file in a higher-priority directory hides one with the same name.
     const files = new Map<string, string>();
-    for (const folder of [
+    for (const directory of [
       `${VENDOR}/${kind}`,
       `${OWN}/${kind}`,
       `${VENDOR}/${name}.d`,
       `${OWN}/${name}.d`,
       `${beside}/${name}.d`,
     ]) {
-      for (const entry of namesAt(this.tree, folder))
-        if (entry.endsWith(".conf")) files.set(entry, `${folder}/${entry}`);
+      for (const entry of namesAt(this.tree, directory))
+        if (entry.endsWith(".conf")) files.set(entry, `${directory}/${entry}`);
     }
     return [...files.keys()].sort().flatMap((entry) => {
       const file = files.get(entry)!;

@@ -20,7 +20,7 @@ export interface FailedStep {
 export function prepareUser(unit: UnitFile, tree: HostFiles): User | FailedStep {
   const user = userOf(unit, new Accounts(tree));
   if ("code" in user) return user;
-  for (const { path, mode } of unit.folders) {
+  for (const { path, mode } of unit.directories) {
     try {
       const real = tree.real(path);
       mkdirSync(real, { recursive: true });

@@ -40,12 +40,12 @@ async function targetOf(cluster: Cluster, scaler: KubeObject): Promise<Target | 
     textAt(reference, "kind"),
     textAt(reference, "name"),
   ];
-  const type = await cluster.door.byKind(apiVersion, kind);
+  const type = await cluster.api.byKind(apiVersion, kind);
   const group = apiVersion.includes("/") ? apiVersion.split("/")[0]! : "";
   if (type === undefined) return `no matches for kind "${kind}" in group "${group}"`;
   if (!type.scales) return "the server could not find the requested resource";
   const { plural } = type;
-  const [object] = await cluster.door.list(group, plural, scaler.metadata.namespace!, { "metadata.name": name });
+  const [object] = await cluster.api.list(group, plural, scaler.metadata.namespace!, { "metadata.name": name });
   return object === undefined
     ? `${plural}/scale${group === "" ? "" : `.${group}`} "${name}" not found`
     : { group, plural, object };
@@ -98,7 +98,7 @@ async function syncOne(cluster: Cluster, scaler: KubeObject): Promise<void> {
       replicas > most
         ? "Current number of replicas above Spec.MaxReplicas"
         : "Current number of replicas below Spec.MinReplicas";
-    await cluster.tell(scaler, "Normal", "SuccessfulRescale", `New size: ${wanted}; reason: ${why}`, NAME);
+    await cluster.report(scaler, "Normal", "SuccessfulRescale", `New size: ${wanted}; reason: ${why}`, NAME);
     await write(cluster, scaler, { currentReplicas: replicas, desiredReplicas: wanted, lastScaleTime: cluster.now() }, [
       scaling("True", "SucceededRescale", `the HPA controller was able to update the target scale to ${wanted}`),
     ]);
@@ -124,14 +124,14 @@ async function syncOne(cluster: Cluster, scaler: KubeObject): Promise<void> {
     reason,
     message: `the HPA was unable to compute the replica count: ${why}`,
   };
-  const told = listAt(scaler, "status.conditions").some(
+  const reported = listAt(scaler, "status.conditions").some(
     (one) => at(one, "type") === active.type && at(one, "message") === active.message,
   );
   await write(cluster, scaler, { currentReplicas: replicas }, [able, active]);
-  if (told) return;
+  if (reported) return;
   const count = listAt(scaler, "spec.metrics").length;
-  await cluster.tell(scaler, "Warning", reason, why, NAME);
-  await cluster.tell(
+  await cluster.report(scaler, "Warning", reason, why, NAME);
+  await cluster.report(
     scaler,
     "Warning",
     "FailedComputeMetricsReplicas",

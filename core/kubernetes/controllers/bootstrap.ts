@@ -32,7 +32,7 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
       await cluster.create("", "namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name } }, NAME);
   await bootstrapRoles(cluster, own.updatesRoles);
   const classes = new Set(
-    (await cluster.door.list("scheduling.k8s.io", "priorityclasses", "")).map(({ metadata }) => metadata.name),
+    (await cluster.api.list("scheduling.k8s.io", "priorityclasses", "")).map(({ metadata }) => metadata.name),
   );
   for (const [name, facts] of Object.entries(SYSTEM_CLASSES))
     if (!classes.has(name))
@@ -44,7 +44,7 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
       );
   await ensureKubernetesService(cluster, own);
   await registerLocalApiServices(cluster);
-  await tellAuthentication(cluster, own.authentication);
+  await reportAuthentication(cluster, own.authentication);
 }
 
 /** @throws ApiError */
@@ -105,7 +105,7 @@ async function bootstrapRoles(cluster: Cluster, updates: boolean): Promise<void>
     wanted: readonly (readonly [place: string, body: JsonMap])[],
   ): Promise<void> => {
     const plural = `${kind.toLowerCase()}s`;
-    const known = await cluster.door.list(GROUP, plural, "");
+    const known = await cluster.api.list(GROUP, plural, "");
     const one = async ([place, body]: (typeof wanted)[number]): Promise<unknown> => {
       const [name, namespace] = place.split("/").reverse();
       const found = known.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
@@ -149,7 +149,7 @@ async function bootstrapRoles(cluster: Cluster, updates: boolean): Promise<void>
 }
 
 /** The ConfigMap kube-system/extension-apiserver-authentication. */
-async function tellAuthentication(cluster: Cluster, given: Readonly<Record<string, string>>): Promise<void> {
+async function reportAuthentication(cluster: Cluster, given: Readonly<Record<string, string>>): Promise<void> {
   const data = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== ""));
   if (Object.keys(data).length === 0) return;
   const metadata = { name: "extension-apiserver-authentication", namespace: "kube-system" };

@@ -49,7 +49,7 @@ export async function approveRequests(cluster: Cluster): Promise<void> {
       spec: { user, groups: at(request, "spec.groups"), resourceAttributes },
     };
     if (
-      at(await cluster.door.create("authorization.k8s.io", "subjectaccessreviews", review, NAME), "status.allowed") !==
+      at(await cluster.api.create("authorization.k8s.io", "subjectaccessreviews", review, NAME), "status.allowed") !==
       true
     )
       continue;

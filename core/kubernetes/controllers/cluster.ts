@@ -44,7 +44,7 @@ export const CACHED_RESOURCES = {
 export type CachedResource = keyof typeof CACHED_RESOURCES;
 
 export interface ClusterOptions {
-  readonly door: ApiAccess;
+  readonly api: ApiAccess;
   readonly mirrored: Partial<Readonly<Record<CachedResource, Fields>>>;
   readonly clock: Clock;
   /** a random number from 0 up to 1 */
@@ -76,7 +76,7 @@ class WatchedMirror extends ObjectCache {
 }
 
 export class Cluster {
-  readonly door: ApiAccess;
+  readonly api: ApiAccess;
   readonly clock: Clock;
   /** counts objects that were deleted or marked for deletion */
   deletions = 0;
@@ -90,7 +90,7 @@ export class Cluster {
   private events = 0;
 
   constructor(private readonly options: ClusterOptions) {
-    ({ door: this.door, clock: this.clock } = options);
+    ({ api: this.api, clock: this.clock } = options);
     this.mirrors = new Map(
       Object.entries(options.mirrored).map(([plural, fields]) => [plural, new WatchedMirror(groupOf(plural), fields)]),
     );
@@ -112,18 +112,18 @@ export class Cluster {
 
   /** Syncs after each change while the caches are current. @param look returns the ms until the next timed sync */
   repeat(look: () => Promise<number>): void {
-    let told = "";
+    let reported = "";
     const rounds = new SyncLoop(this.clock, async () => {
       if (!this.filled) return AGAIN_MS;
       try {
         const next = await look();
         await this.settle();
-        told = "";
+        reported = "";
         return next;
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
-        if (told !== error.message && !this.closed) this.options.log(error.message);
-        told = error.message;
+        if (reported !== error.message && !this.closed) this.options.log(error.message);
+        reported = error.message;
         return AGAIN_MS;
       }
     });
@@ -160,7 +160,7 @@ export class Cluster {
   async list(group: string, plural: string, namespace: string): Promise<readonly KubeObject[]> {
     const mirror = this.mirrors.get(plural);
     if (mirror?.group !== group || !mirror.live || Object.keys(mirror.fields).length > 0)
-      return this.door.list(group, plural, namespace);
+      return this.api.list(group, plural, namespace);
     return namespace === "" ? mirror.all() : mirror.labelled(namespace, {});
   }
 
@@ -172,7 +172,7 @@ export class Cluster {
     name: string,
     manager: string,
   ): Promise<KubeObject | undefined> {
-    return unless(["NotFound"], this.door.get(group, plural, namespace, name, manager));
+    return unless(["NotFound"], this.api.get(group, plural, namespace, name, manager));
   }
 
   get filled(): boolean {
@@ -200,7 +200,7 @@ export class Cluster {
     try {
       return this.wrote(
         plural,
-        await unless(["AlreadyExists", "NotFound"], this.door.create(group, plural, object, manager)),
+        await unless(["AlreadyExists", "NotFound"], this.api.create(group, plural, object, manager)),
       );
     } catch (error) {
       const { ownerReferences: [owner] = [], namespace = "" } = object["metadata"] as KubeObject["metadata"];
@@ -213,18 +213,18 @@ export class Cluster {
         kind: owner.kind,
         metadata: { name: owner.name, uid: owner.uid, namespace },
       };
-      await this.tellRefusal(about, `Error creating: ${error.message}`, manager);
+      await this.reportRefusal(about, `Error creating: ${error.message}`, manager);
       return undefined;
     }
   }
 
   /** Records a rejection as an event, at most once per REFUSAL_MS. */
-  async tellRefusal(about: KubeObject, message: string, component: string): Promise<void> {
+  async reportRefusal(about: KubeObject, message: string, component: string): Promise<void> {
     const now = this.clock.monotonic();
     for (const [uid, at] of this.refused) if (now - at > REFUSAL_MS) this.refused.delete(uid);
     if (this.refused.has(about.metadata.uid!)) return;
     this.refused.set(about.metadata.uid!, now);
-    await this.tell(about, "Warning", "FailedCreate", message, component);
+    await this.report(about, "Warning", "FailedCreate", message, component);
   }
 
   async change(
@@ -237,7 +237,7 @@ export class Cluster {
   ): Promise<KubeObject | undefined> {
     return this.wrote(
       plural,
-      await unless(["NotFound", "Conflict"], this.door.change(group, plural, object, subresource, manager, make)),
+      await unless(["NotFound", "Conflict"], this.api.change(group, plural, object, subresource, manager, make)),
     );
   }
 
@@ -254,11 +254,11 @@ export class Cluster {
       uid: object.metadata.uid ?? "",
       ...options,
     };
-    this.wrote(plural, await unless(["NotFound", "Conflict"], this.door.remove(group, plural, object, manager, how)));
+    this.wrote(plural, await unless(["NotFound", "Conflict"], this.api.remove(group, plural, object, manager, how)));
   }
 
   /** Records an Event about an object on behalf of a component. */
-  async tell(
+  async report(
     about: KubeObject,
     type: "Normal" | "Warning",
     reason: string,
@@ -341,7 +341,7 @@ export class Cluster {
       });
       this.timers.add(timer);
     };
-    mirror.end = this.door.watch(mirror.group, plural, mirror.fields, { event, ended });
+    mirror.end = this.api.watch(mirror.group, plural, mirror.fields, { event, ended });
   }
 }
 

@@ -11,13 +11,13 @@ import { ownerOf } from "./pods.ts";
 const NAME = "endpointslice-controller";
 
 function contentOf(subset: unknown): { readonly endpoints: JsonMap[]; readonly ports: JsonMap[] } {
-  const told = (field: string, ready: boolean): JsonMap[] =>
+  const reported = (field: string, ready: boolean): JsonMap[] =>
     listAt(subset, field)
       .filter(isPlainObject)
       .map(({ ip, ...rest }) => ({ addresses: [ip], conditions: { ready }, ...rest }));
   const ports = listAt(subset, "ports").filter(isPlainObject);
   return {
-    endpoints: [...told("addresses", true), ...told("notReadyAddresses", false)],
+    endpoints: [...reported("addresses", true), ...reported("notReadyAddresses", false)],
     ports: ports.map((port) => ({ name: "", ...port })),
   };
 }

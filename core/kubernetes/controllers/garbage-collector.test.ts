@@ -15,7 +15,7 @@ let maps: Resource;
 beforeEach(async () => {
   api = memoryApi(nodeClock);
   cluster = new Cluster({
-    door: new InProcessApiAccess(api),
+    api: new InProcessApiAccess(api),
     mirrored: CACHED_RESOURCES,
     clock: nodeClock,
     draw: () => 0.5,
@@ -58,7 +58,7 @@ it("does not list cached resources again, and treats an owner in another namespa
     await secrets.writes.create(namespace, { metadata: { name: "owned", ownerReferences } }, TESTER);
   cluster.start();
   await expect.poll(() => cluster.filled).toBe(true);
-  const list = vi.spyOn(cluster.door, "list");
+  const list = vi.spyOn(cluster.api, "list");
   await collectGarbage(cluster);
   expect(list.mock.calls.map(([, plural]) => plural)).toContain("configmaps");
   expect(list.mock.calls.map(([, plural]) => plural)).not.toContain("secrets");

@@ -31,7 +31,7 @@ const waitsForDependents = (object: KubeObject | undefined): boolean =>
 /** Makes one pass over all objects. */
 export async function collectGarbage(cluster: Cluster): Promise<void> {
   const everything = new Map<string, Found>();
-  for (const type of await cluster.door.stored()) {
+  for (const type of await cluster.api.stored()) {
     if (SKIPPED.has(typeName(type))) continue;
     for (const object of await cluster.list(type.group, type.plural, ""))
       everything.set(placeOf(type.kind, object.metadata), { type, object });
@@ -111,7 +111,7 @@ async function release(cluster: Cluster, type: Kind, object: KubeObject, finaliz
 }
 
 async function isThere(cluster: Cluster, owner: OwnerReference, namespace: string): Promise<boolean> {
-  const type = await cluster.door.byKind(owner.apiVersion, owner.kind);
+  const type = await cluster.api.byKind(owner.apiVersion, owner.kind);
   // an owner of a kind that is not served cannot be checked
   if (type === undefined) return true;
   return (

@@ -48,7 +48,7 @@ export class Controllers {
   constructor(private readonly options: ControllersOptions) {
     const { api, clock, draw, log } = options;
     const shared = {
-      door: new InProcessApiAccess(api),
+      api: new InProcessApiAccess(api),
       clock,
       draw,
       log: (text: string) => log(`controllers: ${text}`),
@@ -99,7 +99,7 @@ export class Controllers {
       log(leads ? `${name}: became leader (lease kube-system/${name})` : `${name}: lost leadership`);
       this.cluster.wake();
     };
-    const leader = new Leader({ door: this.cluster.door, clock, name, identity, onChange });
+    const leader = new Leader({ api: this.cluster.api, clock, name, identity, onChange });
     this.leaders.push(leader);
     leader.start();
     return () => leader.leads;

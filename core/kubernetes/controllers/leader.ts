@@ -9,7 +9,7 @@ import { type JsonMap, microTimeText, numberAt, textAt } from "../server/objects
 import type { ApiAccess } from "./api-access.ts";
 
 export interface LeaderOptions {
-  readonly door: ApiAccess;
+  readonly api: ApiAccess;
   readonly clock: Clock;
   /** the name of the Lease in kube-system, and of the program */
   readonly name: string;
@@ -79,16 +79,16 @@ export class Leader {
 
   /** @returns the lease, if this candidate holds it */
   private async attempt(): Promise<KubeObject | undefined> {
-    const { door, clock, name, identity } = this.options;
+    const { api, clock, name, identity } = this.options;
     const now = microTimeText(clock.now());
     const ours = { holderIdentity: identity, leaseDurationSeconds: LEASE_S, renewTime: now };
     let lease: KubeObject;
     try {
-      lease = await door.get(GROUP, "leases", NAMESPACE, name, name);
+      lease = await api.get(GROUP, "leases", NAMESPACE, name, name);
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 404) throw error;
       const spec = { ...ours, acquireTime: now, leaseTransitions: 0 };
-      return door.create(
+      return api.create(
         GROUP,
         "leases",
         { apiVersion: `${GROUP}/v1`, kind: "Lease", metadata: { name, namespace: NAMESPACE }, spec },
@@ -110,7 +110,7 @@ export class Leader {
   }
 
   private write(lease: KubeObject, spec: JsonMap): Promise<KubeObject> {
-    return this.options.door.change(GROUP, "leases", lease, "", this.options.name, (found) => {
+    return this.options.api.change(GROUP, "leases", lease, "", this.options.name, (found) => {
       if (found.metadata.resourceVersion !== lease.metadata.resourceVersion)
         throw new ApiError(409, "Conflict", "another candidate acquired the lease first");
       return { ...found, spec: { ...(found["spec"] as JsonMap), ...spec } };

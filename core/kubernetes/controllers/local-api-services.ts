@@ -33,7 +33,7 @@ const GROUP_PRIORITIES: Readonly<Record<string, number>> = {
 export async function registerLocalApiServices(cluster: Cluster): Promise<void> {
   const versions = new Map(RESOURCES.map(({ group, version }) => [`${version}.${group}`, { group, version }]));
   try {
-    for (const { metadata } of await cluster.door.list(GROUP, "apiservices", "")) versions.delete(metadata.name!);
+    for (const { metadata } of await cluster.api.list(GROUP, "apiservices", "")) versions.delete(metadata.name!);
     await Promise.all(
       [...versions].map(async ([name, { group, version }]) => {
         const groupPriorityMinimum = GROUP_PRIORITIES[group.split(".")[0]!];

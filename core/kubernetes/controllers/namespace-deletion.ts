@@ -50,7 +50,7 @@ export async function emptyNamespaces(cluster: Cluster): Promise<boolean> {
 async function empty(cluster: Cluster, namespace: string): Promise<Obstacles> {
   const [errors, resources]: [string[], string[]] = [[], []];
   const finalizers = new Map<string, number>();
-  for (const type of await cluster.door.stored()) {
+  for (const type of await cluster.api.stored()) {
     if (!type.namespaced) continue;
     try {
       const left = await deleteAll(cluster, type, namespace);
@@ -64,7 +64,7 @@ async function empty(cluster: Cluster, namespace: string): Promise<Obstacles> {
     }
   }
   return {
-    undiscovered: await cluster.door.undiscovered(),
+    undiscovered: await cluster.api.undiscovered(),
     errors,
     resources,
     finalizers: [...finalizers].map(([name, count]) => `${name} in ${count} resource instances`),
@@ -73,10 +73,10 @@ async function empty(cluster: Cluster, namespace: string): Promise<Obstacles> {
 
 /** @returns the objects that remain */
 async function deleteAll(cluster: Cluster, { group, plural }: Kind, namespace: string): Promise<readonly KubeObject[]> {
-  const items = await cluster.door.list(group, plural, namespace);
+  const items = await cluster.api.list(group, plural, namespace);
   const due = items.filter(({ metadata }) => metadata.deletionTimestamp === undefined || plural === "pods");
   for (const object of due) await cluster.remove(group, plural, object, NAME, plural === "pods" ? { grace: 1 } : {});
-  return due.length === 0 ? items : cluster.door.list(group, plural, namespace);
+  return due.length === 0 ? items : cluster.api.list(group, plural, namespace);
 }
 
 function conditionsOf({ undiscovered, errors, resources, finalizers }: Obstacles): JsonMap[] {

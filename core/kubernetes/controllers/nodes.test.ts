@@ -57,7 +57,7 @@ beforeEach(async () => {
   ahead = 0;
   api = memoryApi(clock);
   cluster = new Cluster({
-    door: new InProcessApiAccess(api),
+    api: new InProcessApiAccess(api),
     mirrored: CACHED_RESOURCES,
     clock,
     draw: () => 0.5,

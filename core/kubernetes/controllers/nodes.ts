@@ -100,7 +100,7 @@ export class NodeLifecycle {
           cluster.now(),
         );
       await cluster.change("", "nodes", node, "status", NAME, (found) => KUBELET_CONDITIONS.reduce(unknown, found));
-      await cluster.tell(node, "Normal", "NodeNotReady", `Node ${name} status is now: NodeNotReady`, NAME);
+      await cluster.report(node, "Normal", "NodeNotReady", `Node ${name} status is now: NodeNotReady`, NAME);
     }
   }
 
@@ -112,7 +112,7 @@ export class NodeLifecycle {
       await cluster.change("", "pods", pod, "status", NAME, (found) =>
         withStatusCondition(found, { type: "Ready", status: "False" }, cluster.now()),
       );
-      await cluster.tell(pod, "Warning", "NodeNotReady", "Node is not ready", NAME);
+      await cluster.report(pod, "Warning", "NodeNotReady", "Node is not ready", NAME);
     }
     const patience =
       node === undefined ? ORPHANED_MS : isActive(pod) && !isMirror(pod) ? toleratedMs(pod, node) : Infinity;
@@ -128,7 +128,7 @@ export class NodeLifecycle {
         reason: "DeletionByTaintManager",
         message: "Taint manager: deleting due to NoExecute taint",
       };
-      await cluster.tell(
+      await cluster.report(
         pod,
         "Normal",
         "TaintManagerEviction",

@@ -35,7 +35,7 @@ export class ClusterInfoSigner {
       .map((token) => [secretText(token, "token-id"), secretText(token, "token-secret")] as const);
     const now = cluster.clock.monotonic();
     if (pairs.join() === this.signed.tokens && (pairs.length === 0 || now - this.signed.at < LOOK_MS)) return LOOK_MS;
-    const [info] = await cluster.door.list("", "configmaps", "kube-public", { "metadata.name": "cluster-info" });
+    const [info] = await cluster.api.list("", "configmaps", "kube-public", { "metadata.name": "cluster-info" });
     if (info === undefined) return MISSING_MS;
     const dataOf = (map: KubeObject): JsonMap => ({
       ...Object.fromEntries(

@@ -65,8 +65,8 @@ export function volumeFor(claim: KubeObject, volumes: readonly KubeObject[]): Ku
   );
 }
 
-/** @param told the last event of each claim, to avoid duplicates */
-export async function syncVolumes(cluster: Cluster, told: Map<string, string>): Promise<void> {
+/** @param reported the last event of each claim, to avoid duplicates */
+export async function syncVolumes(cluster: Cluster, reported: Map<string, string>): Promise<void> {
   const used = new Set(
     cluster
       .all("pods")
@@ -80,7 +80,7 @@ export async function syncVolumes(cluster: Cluster, told: Map<string, string>): 
     if (claim.metadata.deletionTimestamp !== undefined) {
       if (!used.has(key)) await release(cluster, "persistentvolumeclaims", claim, "kubernetes.io/pvc-protection");
     } else if (phaseOf(claim) === "Bound") await watchBound(cluster, claim);
-    else await syncClaim(cluster, claim, used.has(key), told);
+    else await syncClaim(cluster, claim, used.has(key), reported);
     await cluster.settle();
   }
 }
@@ -108,7 +108,7 @@ async function syncVolume(cluster: Cluster, volume: KubeObject): Promise<void> {
     await cluster.change("", "persistentvolumes", volume, "", NAME, (found) =>
       withSpec(found, { claimRef: undefined }),
     );
-    await cluster.tell(volume, "Normal", "VolumeRecycled", "Volume recycled", NAME);
+    await cluster.report(volume, "Normal", "VolumeRecycled", "Volume recycled", NAME);
   } else if (policy === "Delete" && at(volume, "spec.csi") === undefined) {
     const path = textAt(volume, "spec.hostPath.path");
     if (/\/tmp\/./.test(path)) return cluster.remove("", "persistentvolumes", volume, NAME);
@@ -117,7 +117,7 @@ async function syncVolume(cluster: Cluster, volume: KubeObject): Promise<void> {
         ? `error getting deleter volume plugin for volume "${volume.metadata.name!}": no deletable volume plugin matched`
         : `host_path deleter only supports /tmp/.+ but received provided ${path}`;
     if (await setPhase(cluster, volume, "Failed", message))
-      await cluster.tell(volume, "Warning", "VolumeFailedDelete", message, NAME);
+      await cluster.report(volume, "Warning", "VolumeFailedDelete", message, NAME);
   } else await setPhase(cluster, volume, "Released");
 }
 
@@ -125,12 +125,12 @@ async function syncClaim(
   cluster: Cluster,
   claim: KubeObject,
   isUsed: boolean,
-  told: Map<string, string>,
+  reported: Map<string, string>,
 ): Promise<void> {
   const say = async (type: "Normal" | "Warning", reason: string, message: string): Promise<void> => {
-    if (told.get(claim.metadata.uid!) === message) return;
-    told.set(claim.metadata.uid!, message);
-    await cluster.tell(claim, type, reason, message, NAME);
+    if (reported.get(claim.metadata.uid!) === message) return;
+    reported.set(claim.metadata.uid!, message);
+    await cluster.report(claim, type, reason, message, NAME);
   };
   if (at(claim, "spec.storageClassName") === undefined) {
     const fallback = cluster
@@ -197,7 +197,7 @@ async function watchBound(cluster: Cluster, claim: KubeObject): Promise<void> {
   if (cluster.get("persistentvolumes", "", textAt(claim, "spec.volumeName")) !== undefined) return;
   const status = { phase: "Lost" };
   await cluster.change("", "persistentvolumeclaims", claim, "status", NAME, (found) => ({ ...found, status }));
-  await cluster.tell(
+  await cluster.report(
     claim,
     "Warning",
     "ClaimLost",

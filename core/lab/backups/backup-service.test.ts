@@ -72,7 +72,7 @@ describe("reading", WAIT, () => {
     expect(JSON.stringify(await object(id, key))).not.toContain(value);
     expect(await exported(false)).not.toContain(value);
     expect(await exported(true)).toContain(value);
-    expect(readdirSync(join(library.catalog.folder, library.entries[0]!))).toEqual(["lab.lock"]);
+    expect(readdirSync(join(library.catalog.directory, library.entries[0]!))).toEqual(["lab.lock"]);
   });
 
   it("decrypts the Secrets of K3s with its token", async () => {
@@ -146,7 +146,7 @@ describe("opening and closing", WAIT, () => {
     begin("");
     const [packed, other] = [open(join(FIXTURES, "plain.db.gz")), await openWrites(["a", "1"])];
     await library.call("backups.size", { id: packed });
-    const files = (): string[] => readdirSync(library.catalog.folder, { recursive: true, encoding: "utf8" });
+    const files = (): string[] => readdirSync(library.catalog.directory, { recursive: true, encoding: "utf8" });
     expect(files().length).toBeGreaterThan(4);
     await library.call("backups.close", { id: packed });
     expect(files()).toHaveLength(2);

@@ -79,7 +79,7 @@ export class BackupService {
     const problem =
       bytes > UPLOAD_GIB_MAX * 1024 ** 3
         ? `the file is larger than the limit of ${UPLOAD_GIB_MAX} GiB`
-        : await spaceProblem(this.library.catalogue.folder, [bytes], "a temporary copy");
+        : await spaceProblem(this.library.catalog.directory, [bytes], "a temporary copy");
     if (problem !== "") throw new CommandError("too-large", problem);
   }
 
@@ -194,11 +194,7 @@ export class BackupService {
   private add(name: string): BackupSession {
     this.checkCapacity();
     // Random, so that a URL from an earlier run does not show another file.
-    const session = new BackupSession(
-      randomBytes(6).toString("hex"),
-      name,
-      this.library.catalogue.temporaryDirectory(),
-    );
+    const session = new BackupSession(randomBytes(6).toString("hex"), name, this.library.catalog.temporaryDirectory());
     this.sessions.set(session.id, session);
     return session;
   }

@@ -18,7 +18,7 @@ const snapshotOf = (version: string, digest = true): Promise<string> =>
 
 /** Starts a lab, runs a script on its host and returns the output. */
 async function inLab(id: string, script: string): Promise<string> {
-  const lab = await library.open(library.catalog.folderOf(id), id);
+  const lab = await library.open(library.catalog.directoryOf(id), id);
   try {
     lab.start();
     expect(await lab.waitForLeader(SLOW.timeout)).toBe(true);
@@ -40,7 +40,7 @@ it("restores a backup of 3.6 into a lab without Kubernetes, whose snapshots are 
 
   const script = "etcdctl snapshot save /root/saved.db > /dev/null; systemctl is-active kube-apiserver";
   expect(await inLab("plain-db", script)).toBe("inactive\n");
-  const saved = await library.files.open(`${library.catalog.folderOf("plain-db")}/hosts/m1/root/saved.db`);
+  const saved = await library.files.open(`${library.catalog.directoryOf("plain-db")}/hosts/m1/root/saved.db`);
   expect(saved.database.metadata).toMatchObject({ storageVersion: "3.6.0", members: [{ name: "m1" }] });
   expect(saved.summary.etcdVersion).toBe("3.6");
   // Leases may expire meanwhile, so only the original revision is compared.

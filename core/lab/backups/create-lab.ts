@@ -18,9 +18,9 @@ import { spaceProblem } from "../library/free-space.ts";
 import type { RestoreSource } from "./reader-protocol.ts";
 
 export interface LabLibrary {
-  readonly catalogue: LabCatalog;
+  readonly catalog: LabCatalog;
   /** opens the lab in that directory without starting it @throws LabDirectoryError */
-  readonly open: (folder: string, id: string) => Promise<Lab>;
+  readonly open: (directory: string, id: string) => Promise<Lab>;
   /** the built dist directory, with the programs that read and restore backups */
   readonly dist: string;
 }
@@ -30,17 +30,17 @@ const PROGRESS_MS = 200;
 
 /** Leaves nothing behind if it fails or is canceled. @throws CommandError, or the signal's reason */
 export async function createLabFrom(
-  { catalogue, open, dist }: LabLibrary,
+  { catalog, open, dist }: LabLibrary,
   fileName: string,
   source: RestoreSource,
   task: Required<Task>,
 ): Promise<BackupCommands["backups.createLab"]["reply"]> {
   const etcd = labVersionFor(source.etcdVersion);
-  const problem = await spaceProblem(catalogue.folder, [source.bytes]);
+  const problem = await spaceProblem(catalog.directory, [source.bytes]);
   if (problem !== "") throw new CommandError("too-large", problem);
   // With mTLS, other users of this computer cannot read the backup's Secrets through the member's port.
   const shape = { ...PLAIN_SHAPE, voters: 1, tls: true, etcd, rehearsal: true as const };
-  const id = await catalogue.createPrepared(labNameFor(fileName), shape, async (directory) => {
+  const id = await catalog.createPrepared(labNameFor(fileName), shape, async (directory) => {
     // Opening the lab creates its host, whose address the restored member needs.
     const lab = await open(directory, "restore");
     try {

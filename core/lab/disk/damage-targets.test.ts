@@ -9,14 +9,14 @@ import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { WalRecords } from "./wal-records.ts";
 import { findDamageTarget } from "./damage-targets.ts";
 
-let folder: string;
+let directory: string;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-lab-spots-"));
+  directory = mkdtempSync(join(tmpdir(), "quorum-lab-spots-"));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 async function store(name: string, keys: number): Promise<string> {
-  const path = join(folder, name);
+  const path = join(directory, name);
   const database = await Database.open(nodeDisk, path);
   const transaction = database.beginWrite();
   const bucket = transaction.root.createBucket(Buffer.from("key"));

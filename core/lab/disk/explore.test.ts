@@ -30,11 +30,11 @@ import { readDatabase } from "../snapshots/read-snapshot.ts";
 import { UnstableReadError, stableRead } from "./stable-read.ts";
 import { WalRecords } from "./wal-records.ts";
 
-let folder: string;
+let dir: string;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-lab-explore-"));
+  dir = mkdtempSync(join(tmpdir(), "quorum-lab-explore-"));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 /**
  * Writes each [key, value, deleted] at its own revision, like a store. The file is truncated to its pages, like a
@@ -70,7 +70,7 @@ const many = (value: string): [string, string][] =>
 
 describe("a snapshot file", () => {
   it("is found by name or by its first bytes, and text and WALs are not", async () => {
-    const root = mkdtempSync(join(folder, "tree-"));
+    const root = mkdtempSync(join(dir, "tree-"));
     await store(join(root, "unnamed"), [["a", "1"]]);
     for (const name of ["empty.db", "snapshotdb", "notes-on-snapshot.md"]) writeFileSync(join(root, name), "x");
     const found = await new SnapshotFinder().find(root);
@@ -78,12 +78,12 @@ describe("a snapshot file", () => {
   });
 
   it("has the status that etcdutl reports, and shows where it is damaged or truncated", async () => {
-    const path = join(folder, "whole.db");
+    const path = join(dir, "whole.db");
     await store(path, [...many("v"), ["k/1", "", true]]);
     const sound = await readSnapshot(path, "/opt/whole.db");
     expect(sound).toMatchObject({ digest: "none", damage: null, report: { revision: 3002, keys: 2999 } });
     const bytes = readFileSync(path);
-    const flipped = join(folder, "flipped.db");
+    const flipped = join(dir, "flipped.db");
     writeFileSync(flipped, bytes);
     const leaf = 4 * 4096 + 20;
     const file = openSync(flipped, "r+");
@@ -94,7 +94,7 @@ describe("a snapshot file", () => {
       offset: 4 * 4096,
       text: expect.stringContaining("/opt/flipped.db at offset 16384: element 0 of page 4 starts at the wrong offset"),
     });
-    const cut = join(folder, "cut.db");
+    const cut = join(dir, "cut.db");
     writeFileSync(cut, bytes.subarray(0, bytes.length - 8192));
     expect((await readSnapshot(cut, "/opt/cut.db")).damage).toMatchObject({
       offset: bytes.length - 8192,
@@ -106,7 +106,7 @@ describe("a snapshot file", () => {
   });
 
   it("reports an undecodable record by its revision, and refuses to compare the file", async () => {
-    const path = join(folder, "lies.db");
+    const path = join(dir, "lies.db");
     await store(path, many("v"));
     const database = await Database.open(nodeDisk, path);
     const transaction = database.beginWrite();
@@ -124,7 +124,7 @@ describe("a snapshot file", () => {
   });
 
   it("is compared with another key by key, with both values returned", async () => {
-    const [before, after] = [join(folder, "before.db"), join(folder, "after.db")];
+    const [before, after] = [join(dir, "before.db"), join(dir, "after.db")];
     await store(before, [
       ["same", "1"],
       ["changed", "1"],
@@ -150,7 +150,7 @@ describe("a snapshot file", () => {
   });
 
   it.each([1, 9_000_000])("verifies the digest of a snapshot with a value of %i bytes", async (bytes) => {
-    const path = join(folder, `digest-${bytes}.db`);
+    const path = join(dir, `digest-${bytes}.db`);
     await store(path, [["a", "x".repeat(bytes)]]);
     const database = readFileSync(path);
     const read = (trailer: Buffer): ReturnType<typeof readSnapshot> => {
@@ -167,7 +167,7 @@ describe("a snapshot file", () => {
   });
 
   it("compares keys by their bytes, whether or not they are UTF-8", async () => {
-    const path = join(folder, "binary-keys.db");
+    const path = join(dir, "binary-keys.db");
     const keys = [Buffer.from([0x61, 0xff]), Buffer.from("é"), Buffer.from("b\\xff")];
     await store(
       path,
@@ -179,7 +179,7 @@ describe("a snapshot file", () => {
 
 describe("a database", () => {
   it("has a complete and consistent page map", async () => {
-    const path = join(folder, "map.db");
+    const path = join(dir, "map.db");
     await store(path, many("w"));
     const map = await stableRead(path, (database, transaction) => PageMap.of(database, transaction));
     const rows = map.rows(0, map.total);
@@ -191,25 +191,23 @@ describe("a database", () => {
   });
 
   it("is read consistently during concurrent writes", async () => {
-    const path = join(folder, "busy.db");
+    const path = join(dir, "busy.db");
     await store(path, many("w"));
     const database = await Database.open(nodeDisk, path);
     let writing = true;
     const writer = (async () => {
       for (let round = 0; writing && round < 400; round++) {
         const transaction = database.beginWrite();
-        transaction
-          .bucket(Buffer.from("key"))!
-          .put(
-            encodeRevision(round + 2, 0),
-            KeyValue.encode(
-              KeyValue.create({
-                key: Buffer.from("k/1"),
-                value: Buffer.from(`round ${round}`),
-                modRevision: round + 2,
-              }),
-            ),
-          );
+        transaction.bucket(Buffer.from("key"))!.put(
+          encodeRevision(round + 2, 0),
+          KeyValue.encode(
+            KeyValue.create({
+              key: Buffer.from("k/1"),
+              value: Buffer.from(`round ${round}`),
+              modRevision: round + 2,
+            }),
+          ),
+        );
         await transaction.commit();
         await new Promise((resolve) => setTimeout(resolve, 15));
       }
@@ -245,7 +243,7 @@ describe("a WAL segment", () => {
   });
 
   it("can be read from any record, is followed as it grows, and shows where it is damaged", async () => {
-    const directory = join(folder, "wal");
+    const directory = join(dir, "wal");
     const wal = await Wal.create(nodeDisk, directory, undefined, { segmentBytes: 1_000_000 });
     const entries = Array.from({ length: 1000 }, (_, at) => put(at + 1));
     await wal.save(HardState.create({ term: 2, vote: 1n, commit: 0 }), entries);

@@ -17,15 +17,15 @@ import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 
 const DATA = "/var/lib/etcd";
-let folder: string;
+let directory: string;
 let host: SimulatedHost;
 const running = { yes: false };
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-lab-faults-"));
-  mkdirSync(join(folder, "hosts", "m1"), { recursive: true });
+  directory = mkdtempSync(join(tmpdir(), "quorum-lab-faults-"));
+  mkdirSync(join(directory, "hosts", "m1"), { recursive: true });
   running.yes = false;
-  const files = new HostTree(join(folder, "hosts", "m1"));
+  const files = new HostTree(join(directory, "hosts", "m1"));
   host = {
     name: "m1",
     files,
@@ -38,10 +38,10 @@ beforeEach(() => {
     },
   } as Partial<SimulatedHost> as SimulatedHost;
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const real = (name: string): string => host.files.real(`${DATA}/${name}`);
-const faults = (): FileFaults => new FileFaults(folder, () => 7);
+const faults = (): FileFaults => new FileFaults(directory, () => 7);
 
 async function writeLog(entries: number): Promise<string> {
   const wal = await Wal.create(nodeDisk, real("member/wal"), Metadata.encode({ nodeID: 1n, clusterID: 2n }), {
@@ -82,24 +82,24 @@ describe("file faults", () => {
     { how: "bytes", path: "../mine", offset: 0, before: btoa("lost"), after: "" },
     { how: "moved", from: "taken", to: "../mine", written: "" },
   ])("an undo touches nothing outside of the lab ($how)", (undo) => {
-    const lab = join(folder, "hosts");
-    writeFileSync(join(folder, "mine"), "kept");
+    const lab = join(directory, "hosts");
+    writeFileSync(join(directory, "mine"), "kept");
     writeFileSync(join(lab, "file-faults.json"), JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]));
     expect(() => new FileFaults(lab, () => 7).undo("flipped-bit:m1:1")).toThrow("it names a file outside of the lab");
-    expect(readFileSync(join(folder, "mine"), "utf8")).toBe("kept");
+    expect(readFileSync(join(directory, "mine"), "utf8")).toBe("kept");
   });
 
   it("an undo follows the host's links inside the host", () => {
-    mkdirSync(join(folder, "mine"));
-    writeFileSync(join(folder, "mine", "file"), "kept");
+    mkdirSync(join(directory, "mine"));
+    writeFileSync(join(directory, "mine", "file"), "kept");
     symlinkSync("../../mine", join(host.files.root, "link"));
     const undo = { how: "bytes", path: "hosts/m1/link/file", offset: 0, before: btoa("lost"), after: btoa("kept") };
     writeFileSync(
-      join(folder, "file-faults.json"),
+      join(directory, "file-faults.json"),
       JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]),
     );
     expect(() => faults().undo("flipped-bit:m1:1")).toThrow("/link/file does not exist");
-    expect(readFileSync(join(folder, "mine", "file"), "utf8")).toBe("kept");
+    expect(readFileSync(join(directory, "mine", "file"), "utf8")).toBe("kept");
   });
 
   it("a fault under a later one names the one to undo first", async () => {
@@ -155,7 +155,7 @@ describe("file faults", () => {
   });
 
   it("certificates are expired with the lab's CA and restored, unless the user replaced them", async () => {
-    LabPki.open(folder, () => Date.now()).furnish(host.files, {
+    LabPki.open(directory, () => Date.now()).furnish(host.files, {
       host: "m1",
       address: "127.0.0.1",
       clientPort: 2379,
@@ -174,7 +174,7 @@ describe("file faults", () => {
     const secure = { name: "m1", files: host.files, member: { certificates: found } } as unknown as SimulatedHost;
     const read = (path: string): Buffer => readFileSync(host.files.real(path));
     const before = [read(PKI.serverCert), read(PKI.peerCert)];
-    const made = new FileFaults(folder, () => Date.now());
+    const made = new FileFaults(directory, () => Date.now());
     const fault = await made.damage(secure, "certificate-expired");
     for (const path of [PKI.serverCert, PKI.peerCert]) {
       const certificate = new X509Certificate(read(path));

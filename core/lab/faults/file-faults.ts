@@ -13,7 +13,7 @@ import { type FileFaultKind, hostFaults } from "../../contract/host-faults/index
 import { CommandError } from "../../contract/backend.ts";
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
-import * as catalogue from "./damage/catalogue.ts";
+import * as catalog from "./damage/catalog.ts";
 import type { FileChange, DamagePlanner, DamagePlan } from "./damage/damage.ts";
 import type { ComponentName } from "../../contract/components.ts";
 import { misconfigure } from "./misconfigure.ts";
@@ -35,21 +35,21 @@ export interface ReplacedFile {
   readonly original: string;
 }
 
-const damages: Readonly<Record<FileFaultKind, DamagePlanner>> = catalogue;
+const damages: Readonly<Record<FileFaultKind, DamagePlanner>> = catalog;
 
 export class FileFaults {
   /** oldest first */
   private readonly records = new Map<string, UndoRecord>();
-  private readonly folder: string;
+  private readonly directory: string;
   private count: number;
 
   /** @param now wall ms @throws LabDirectoryError */
   constructor(
-    folder: string,
+    directory: string,
     private readonly now: () => number,
   ) {
-    this.folder = realpathSync.native(folder);
-    for (const record of readUndoRecords(this.folder)) this.records.set(record.fault.id, record);
+    this.directory = realpathSync.native(directory);
+    for (const record of readUndoRecords(this.directory)) this.records.set(record.fault.id, record);
     this.count = Math.max(0, ...[...this.records.keys()].map((id) => Number(/\d{1,9}$/.exec(id)?.[0] ?? 0)));
   }
 
@@ -85,7 +85,7 @@ export class FileFaults {
     const record = this.find(id);
     const results = record.undo.map((undo) => {
       const later = this.laterChange(record, undo)?.record.fault.id;
-      const reason = undoStep(this.folder, undo);
+      const reason = undoStep(this.directory, undo);
       return { undo, reason: reason !== "" && later !== undefined ? `undo ${later} first` : reason };
     });
     const failed = results.filter(({ reason }) => reason !== "" && reason !== OVERWRITTEN);
@@ -120,7 +120,7 @@ export class FileFaults {
     const place = undo && this.placesOf(undo);
     if (undo === undefined || place === undefined) return undefined;
     // without an original, the program was killed while the directory was on the host
-    if (existsSync(place.original) ? undoStep(this.folder, undo) !== "" : !existsSync(place.real)) return undefined;
+    if (existsSync(place.original) ? undoStep(this.directory, undo) !== "" : !existsSync(place.real)) return undefined;
     return () => {
       if (existsSync(place.real)) moveAway(place.real, place.original);
     };
@@ -182,15 +182,15 @@ export class FileFaults {
   private placesOf(undo: Undo): ReplacedFile | undefined {
     if (undo.how !== "moved") return undefined;
     const [real, original] = [
-      unlessPathConflict(() => realPathOnHost(this.folder, undo.from)),
-      realPathOfOriginal(this.folder, undo.to),
+      unlessPathConflict(() => realPathOnHost(this.directory, undo.from)),
+      realPathOfOriginal(this.directory, undo.to),
     ];
     return real === undefined || original === undefined ? undefined : { real, original };
   }
 
   private removeOriginals({ undo }: UndoRecord): void {
     for (const original of undo.flatMap((one) =>
-      one.how === "moved" ? (realPathOfOriginal(this.folder, one.to) ?? []) : [],
+      one.how === "moved" ? (realPathOfOriginal(this.directory, one.to) ?? []) : [],
     )) {
       rmSync(original, { recursive: true, force: true });
       if (existsSync(dirname(original)) && readdirSync(dirname(original)).length === 0)
@@ -249,7 +249,7 @@ export class FileFaults {
   }
 
   private originalsOf(id: string): string {
-    return join(this.folder, ORIGINALS, id.replaceAll(":", "-"));
+    return join(this.directory, ORIGINALS, id.replaceAll(":", "-"));
   }
 
   private originalOf(id: string, real: string): string {
@@ -257,11 +257,11 @@ export class FileFaults {
   }
 
   private save(): void {
-    writeUndoRecords(this.folder, [...this.records.values()]);
+    writeUndoRecords(this.directory, [...this.records.values()]);
   }
 
   private below(real: string): string {
-    return relative(this.folder, real).replaceAll(sep, "/");
+    return relative(this.directory, real).replaceAll(sep, "/");
   }
 }
 

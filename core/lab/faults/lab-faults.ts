@@ -103,7 +103,7 @@ export class LabFaults implements FaultControl {
       if (kind === "step-mode") this.parts.mail.step(true);
     }
     this.parts.feed.setFaults(this.board.list());
-    this.tell();
+    this.report();
   }
 
   /** Call after the hosts have booted, so that dmesg shows the disk faults again. */
@@ -445,12 +445,12 @@ export class LabFaults implements FaultControl {
 
   private changed(): void {
     this.parts.feed.setFaults(this.board.list());
-    this.tell();
+    this.report();
     this.parts.faultsChanged();
   }
 
   /** Sends every member its complete fault settings. */
-  tell(): void {
+  report(): void {
     const ids = new Map(
       this.parts.hosts.filter((host) => host.member.id !== "").map((host) => [host.name, host.member.id]),
     );

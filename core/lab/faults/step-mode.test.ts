@@ -3,7 +3,7 @@ import type { LabMessage } from "../../base/probe/channel.ts";
 import type { HeldMessageRecord } from "../../base/probe/records.ts";
 import { StepMode } from "./step-mode.ts";
 
-const letter = (number: number, more: Partial<HeldMessageRecord> = {}): HeldMessageRecord => ({
+const heldMessage = (number: number, more: Partial<HeldMessageRecord> = {}): HeldMessageRecord => ({
   kind: "letter",
   at: number,
   letter: number,
@@ -33,18 +33,18 @@ function make(): { mail: StepMode; sent: [string, LabMessage][]; ids: () => stri
 describe("the message queue of step mode", () => {
   it("lists the messages that members hold and have not delivered or dropped, in order", () => {
     const { mail, ids } = make();
-    mail.accept("m1", letter(1));
-    mail.accept("m2", letter(1));
-    mail.accept("m1", letter(2));
-    mail.accept("m1", letter(1, { fate: "delivered" }));
+    mail.accept("m1", heldMessage(1));
+    mail.accept("m2", heldMessage(1));
+    mail.accept("m1", heldMessage(2));
+    mail.accept("m1", heldMessage(1, { fate: "delivered" }));
     expect(ids()).toEqual(["m2/1", "m1/2"]);
     mail.lost("m1");
     expect(ids()).toEqual(["m2/1"]);
   });
   it("sends decisions to the holding member in order, and lists a message until that confirms", () => {
     const { mail, sent, ids } = make();
-    for (const number of [1, 2]) mail.accept("m1", letter(number));
-    mail.accept("m2", letter(9));
+    for (const number of [1, 2]) mail.accept("m1", heldMessage(number));
+    mail.accept("m2", heldMessage(9));
     mail.settle(["m1/2", "m2/9", "m1/1"], "delivered");
     expect(sent).toEqual([
       ["m1", { type: "letters", letters: [2], fate: "delivered" }],

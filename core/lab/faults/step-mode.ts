@@ -8,8 +8,8 @@ import { CommandError } from "../../contract/backend.ts";
 import type { StepModeView, HeldMessageView } from "../../contract/state.ts";
 
 /** The lab-wide ID of a held message: host/number. */
-function idOf(host: string, letter: number): string {
-  return `${host}/${letter}`;
+function idOf(host: string, heldMessage: number): string {
+  return `${host}/${heldMessage}`;
 }
 
 export interface StepModeOptions {
@@ -43,8 +43,21 @@ export class StepMode {
 
   /** Handles a member's report of a held message. */
   accept(host: string, record: HeldMessageRecord): void {
-    const { letter, fate, at, type, to, term, logTerm, index, entries, entryCount, commit, reject } = record;
-    const id = idOf(host, letter);
+    const {
+      letter: heldMessage,
+      fate,
+      at,
+      type,
+      to,
+      term,
+      logTerm,
+      index,
+      entries,
+      entryCount,
+      commit,
+      reject,
+    } = record;
+    const id = idOf(host, heldMessage);
     if (fate === "waiting")
       this.letters.set(id, { id, at, from: host, to, type, term, logTerm, index, entries, entryCount, commit, reject });
     else this.letters.delete(id);
@@ -53,7 +66,8 @@ export class StepMode {
 
   /** The member's process has exited, so its held messages are lost. */
   lost(host: string): void {
-    for (const letter of [...this.letters.values()]) if (letter.from === host) this.letters.delete(letter.id);
+    for (const heldMessage of [...this.letters.values()])
+      if (heldMessage.from === host) this.letters.delete(heldMessage.id);
     this.changed();
   }
 

@@ -43,17 +43,17 @@ export const FAULTS_VERSION = 1;
 export const ORIGINALS = "run/deleted";
 
 /** @throws LabDirectoryError */
-export function readUndoRecords(folder: string): readonly UndoRecord[] {
+export function readUndoRecords(directory: string): readonly UndoRecord[] {
   const check = (value: unknown): readonly UndoRecord[] =>
     Array.isArray(value) && value.every(isRecord)
       ? value.map(({ fault, undo }) => ({ fault, undo }))
       : bad("it is not a list of faults with undo records");
-  return readJsonFile(join(folder, FAULTS_FILE), check) ?? [];
+  return readJsonFile(join(directory, FAULTS_FILE), check) ?? [];
 }
 
-export function writeUndoRecords(folder: string, records: readonly UndoRecord[]): void {
+export function writeUndoRecords(directory: string, records: readonly UndoRecord[]): void {
   const versioned = records.map((record) => ({ version: FAULTS_VERSION, ...record }));
-  replaceFile(join(folder, FAULTS_FILE), `${JSON.stringify(versioned, null, 2)}\n`);
+  replaceFile(join(directory, FAULTS_FILE), `${JSON.stringify(versioned, null, 2)}\n`);
 }
 
 function isRecord(value: unknown): value is UndoRecord {
@@ -78,22 +78,22 @@ export const hostPathOf = (undo: Undo): string => (undo.how === "bytes" ? undo.p
 export const shownPathOf = (undo: Undo): string => hostPathOf(undo).replace(/^hosts\/[^/]+/, "");
 
 /** @returns the real path, with links followed inside the host; undefined if `path` is not on a host of the lab */
-export function realPathOnHost(folder: string, path: string): string | undefined {
+export function realPathOnHost(directory: string, path: string): string | undefined {
   const [, host, below] = /^hosts\/([a-z0-9-]+)(\/.+)$/s.exec(path) ?? [];
-  if (host === undefined || below === undefined || !existsSync(join(folder, "hosts", host))) return undefined;
-  const tree = new HostTree(join(folder, "hosts", host));
+  if (host === undefined || below === undefined || !existsSync(join(directory, "hosts", host))) return undefined;
+  const tree = new HostTree(join(directory, "hosts", host));
   const real = tree.real(below);
   return real === tree.root ? undefined : real;
 }
 
 /**
- * @param folder a real path @returns the real path; undefined if `path` is not that of an original, or leads through a
+ * @param directory a real path @returns the real path; undefined if `path` is not that of an original, or leads through a
  *   link
  */
-export function realPathOfOriginal(folder: string, path: string): string | undefined {
+export function realPathOfOriginal(directory: string, path: string): string | undefined {
   const names = path.split("/");
   if (!path.startsWith(`${ORIGINALS}/`) || names.length !== 4 || names.some((name) => /^\.{0,2}$/.test(name)))
     return undefined;
-  const real = storedPath(folder, path);
+  const real = storedPath(directory, path);
   return existsSync(real) && realpathSync.native(real) !== real ? undefined : real;
 }

@@ -25,19 +25,19 @@ import {
   type Undo,
 } from "./undo-records.ts";
 
-const WAL_FOLDER = "member/wal";
+const WAL_DIRECTORY = "member/wal";
 const OUTSIDE = "it names a file outside of the lab";
 
 /** The damaged bytes no longer exist. */
 export const OVERWRITTEN = "the damaged bytes have been overwritten since";
 
 /** @returns "" on success, otherwise the reason */
-export function undoStep(folder: string, undo: Undo): string {
+export function undoStep(directory: string, undo: Undo): string {
   try {
-    const real = realPathOnHost(folder, hostPathOf(undo));
+    const real = realPathOnHost(directory, hostPathOf(undo));
     if (real === undefined) return OUTSIDE;
     if (undo.how === "bytes") return restoreBytes(real, undo);
-    const original = realPathOfOriginal(folder, undo.to);
+    const original = realPathOfOriginal(directory, undo.to);
     return original === undefined ? OUTSIDE : restoreOriginal(real, original, undo);
   } catch (error) {
     if (!isPathConflict(error)) throw error;
@@ -57,7 +57,7 @@ function restoreOriginal(real: string, original: string, undo: MovedUndo): strin
   const shown = shownPathOf(undo);
   if (!existsSync(original)) return `the original of ${shown} is not in this lab`;
   if (existsSync(real) && statSync(original).isDirectory()) {
-    const wal = join(real, WAL_FOLDER);
+    const wal = join(real, WAL_DIRECTORY);
     if (existsSync(wal) && readdirSync(wal).length > 0)
       return `${shown} holds new data (stop etcd and move that directory away first)`;
     // left by a start that failed

@@ -56,12 +56,12 @@ function among(...members: Member[]) {
 }
 
 async function outcome(call: Promise<unknown>): Promise<unknown> {
-  const told = call.catch((error: Error) => error.message);
+  const reported = call.catch((error: Error) => error.message);
   await vi.advanceTimersByTimeAsync(CALL.timeoutMs);
   // no timer is left running
   expect(vi.getTimerCount()).toBe(0);
   expect(everyCall.filter(({ signal }) => !signal!.aborted)).toEqual([]);
-  return told;
+  return reported;
 }
 
 it("a read skips unavailable members, and later calls and streams stay with the working one", async () => {

@@ -85,7 +85,7 @@ async function watched(
       if (canceled) throw new CommandError("failed", cancelReason);
       if (created) asking = setInterval(askProgress, PROGRESS_MS);
       else if (events.length === 0) return steps;
-      const news = events.flatMap(({ type, kv }): KeyRevision[] => {
+      const updates = events.flatMap(({ type, kv }): KeyRevision[] => {
         if (kv === undefined || kv.modRevision >= before) return [];
         const deleted = type === EVENT_DELETE;
         return [
@@ -97,8 +97,8 @@ async function watched(
           },
         ];
       });
-      steps = withoutLong([...news.reverse(), ...steps].slice(0, limit));
-      if (news.length < events.length) return steps;
+      steps = withoutLong([...updates.reverse(), ...steps].slice(0, limit));
+      if (updates.length < events.length) return steps;
     }
   } catch (error) {
     if (!signal.aborted) throw error;

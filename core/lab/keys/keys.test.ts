@@ -124,7 +124,7 @@ it("a read from a member that has not reached the revision is retried as lineari
 
 describe("the history of a key", () => {
   const key = Buffer.from("k");
-  const told = async (limit = 10, searchMs = 60_000) => {
+  const reported = async (limit = 10, searchMs = 60_000) => {
     const { revisions, ...rest } = await keyHistory(client, key, limit, searchMs);
     return { values: revisions.map((step) => (step.deleted ? "deleted" : atob(step.value))), ...rest };
   };
@@ -139,22 +139,22 @@ describe("the history of a key", () => {
   }
 
   it("has all generations, even of a deleted key, and none for a key that never existed", async () => {
-    expect(await told()).toEqual({ values: [], compactRevision: 0 });
+    expect(await reported()).toEqual({ values: [], compactRevision: 0 });
     await twoLives();
-    expect(await told()).toEqual({ values: ["four", "three", "deleted", "two", "one"], compactRevision: 0 });
+    expect(await reported()).toEqual({ values: ["four", "three", "deleted", "two", "one"], compactRevision: 0 });
     for (const limit of [1, 2, 4])
-      expect((await told(limit)).values).toEqual(["four", "three", "deleted", "two"].slice(0, limit));
+      expect((await reported(limit)).values).toEqual(["four", "three", "deleted", "two"].slice(0, limit));
     await client.deleteRange({ key });
     await put("other", "");
-    expect((await told(3)).values).toEqual(["deleted", "four", "three"]);
+    expect((await reported(3)).values).toEqual(["deleted", "four", "three"]);
   });
 
   it("stops at a compaction, and keeps the value that survived it", async () => {
     const [one, , , , four] = await twoLives();
     await client.compact({ revision: one! });
-    expect(await told()).toEqual({ values: ["four", "three", "deleted", "two"], compactRevision: one });
+    expect(await reported()).toEqual({ values: ["four", "three", "deleted", "two"], compactRevision: one });
     await client.compact({ revision: four! });
-    expect(await told()).toEqual({ values: ["four"], compactRevision: four });
+    expect(await reported()).toEqual({ values: ["four"], compactRevision: four });
   });
 
   it("has only the current generation if the store is too large to search, and says so", async () => {
@@ -171,6 +171,6 @@ describe("the history of a key", () => {
         cancel: () => undefined,
       } as unknown as ReturnType<Client["watch"]>;
     });
-    expect(await told(10, 1)).toEqual({ values: ["four", "three"], compactRevision: 0, unsearched: true });
+    expect(await reported(10, 1)).toEqual({ values: ["four", "three"], compactRevision: 0, unsearched: true });
   });
 });

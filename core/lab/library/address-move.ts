@@ -13,7 +13,7 @@ import { ADMIN_CONFIG, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.
 import type { ReplacedFile } from "../faults/file-faults.ts";
 
 /** The directories and files that contain a host's listen addresses. */
-const ADDRESSED_FOLDERS = ["/etc/systemd/system", "/etc/kubernetes/manifests"];
+const ADDRESSED_DIRECTORIES = ["/etc/systemd/system", "/etc/kubernetes/manifests"];
 const ADDRESSED_FILES = [
   CONFIG_FILE,
   ADMIN_CONFIG,
@@ -58,7 +58,9 @@ export class AddressMove {
 
   /** Rewrites a host's files, and the originals of those that faults have replaced. */
   apply(host: string, tree: HostFiles, replaced: readonly ReplacedFile[]): void {
-    const inside = ADDRESSED_FOLDERS.flatMap((folder) => namesAt(tree, folder).map((name) => `${folder}/${name}`));
+    const inside = ADDRESSED_DIRECTORIES.flatMap((directory) =>
+      namesAt(tree, directory).map((name) => `${directory}/${name}`),
+    );
     // rewrite each link target only once, so that a new address is not replaced a second time
     const paths = new Set(
       [...inside, ...ADDRESSED_FILES].filter((name) => statAt(tree, name)?.isFile()).map((name) => tree.real(name)),

@@ -72,13 +72,13 @@ export interface Manifest {
  * @returns its size in bytes
  */
 export async function saveArchive(
-  folder: string,
+  directory: string,
   path: string,
   about: { readonly file: LabFile; readonly savedAt: number; readonly program: string },
   signal?: AbortSignal,
 ): Promise<number> {
   const entries: ListedEntry[] = [];
-  for await (const entry of walkLab(folder)) {
+  for await (const entry of walkLab(directory)) {
     const link = entry.target.startsWith("/") && {
       target: relativeTarget(entry.path, entry.target),
       absoluteTarget: entry.target,
@@ -86,7 +86,7 @@ export async function saveArchive(
     entries.push({
       ...entry,
       ...link,
-      sha256: entry.kind === "file" ? await hashOf(storedPath(folder, entry.path), signal) : "",
+      sha256: entry.kind === "file" ? await hashOf(storedPath(directory, entry.path), signal) : "",
     });
   }
   const manifest: Manifest = {
@@ -106,7 +106,9 @@ export async function saveArchive(
     await add({ path: MANIFEST, kind: "file", mode: 0o644, size: text.length, target: "", at }, text);
     for (const entry of entries) {
       const data =
-        entry.kind === "file" ? createReadStream(storedPath(folder, entry.path), { highWaterMark: CHUNK }) : undefined;
+        entry.kind === "file"
+          ? createReadStream(storedPath(directory, entry.path), { highWaterMark: CHUNK })
+          : undefined;
       await add({ ...entry, path: `${TOP}${entry.path}`, at }, data);
     }
   });
@@ -139,10 +141,10 @@ function takePart(part: string): number {
 }
 
 /** Removes the partial files of processes that were killed while saving a lab. */
-export function removePartialFiles(folder: string): void {
-  for (const name of existsSync(folder) ? readdirSync(folder) : []) {
+export function removePartialFiles(directory: string): void {
+  for (const name of existsSync(directory) ? readdirSync(directory) : []) {
     if (![ARCHIVE_EXTENSION, DOCUMENT_EXTENSION].some((ending) => name.endsWith(ending + PART))) continue;
-    const part = join(folder, name);
+    const part = join(directory, name);
     const own = lockFileNow(part, "segment");
     if (own === undefined) continue;
     rmSync(part, { force: true });
@@ -158,10 +160,10 @@ async function hashOf(path: string, signal: AbortSignal | undefined): Promise<st
 
 /**
  * Unpacks an archive.
- * @param folder must be empty; if the archive is rejected, the caller removes what was unpacked
+ * @param directory must be empty; if the archive is rejected, the caller removes what was unpacked
  * @throws ArchiveError naming the entry and the problem
  */
-export async function openArchive(path: string, folder: string, progress: Progress = {}): Promise<Manifest> {
+export async function openArchive(path: string, directory: string, progress: Progress = {}): Promise<Manifest> {
   const source = createReadStream(path, { highWaterMark: CHUNK });
   const gunzip = createGunzip();
   source.once("error", (error) => gunzip.destroy(error));
@@ -169,11 +171,11 @@ export async function openArchive(path: string, folder: string, progress: Progre
   try {
     const manifest = await readManifest(entries);
     const problem = await spaceProblem(
-      folder,
+      directory,
       manifest.entries.map(({ size }) => size),
     );
     if (problem !== "") throw new ArchiveError(problem);
-    await unpack(entries, manifest, folder, progress);
+    await unpack(entries, manifest, directory, progress);
     return manifest;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
@@ -274,7 +276,7 @@ function checkLink(path: string, { target, absoluteTarget }: Partial<ListedEntry
 async function unpack(
   entries: Entries,
   manifest: Manifest,
-  folder: string,
+  directory: string,
   { signal, onProgress }: Progress,
 ): Promise<void> {
   const total = manifest.entries.reduce((sum, { size }) => sum + size, 0);
@@ -295,7 +297,7 @@ async function unpack(
       head.size === (listed.kind === "file" ? listed.size : 0) &&
       (listed.kind !== "link" || head.target === listed.target);
     if (!same) throw new ArchiveError(`${listed.path}: the archive does not match its manifest`);
-    const to = storedPath(folder, listed.path);
+    const to = storedPath(directory, listed.path);
     if (listed.kind === "folder") await makeDirectoryWithMode(to, listed.mode);
     else if (listed.kind === "link") links.push(listed);
     else await unpackFile(data, listed, to, advance);
@@ -303,7 +305,7 @@ async function unpack(
   if ((await next(entries)) !== undefined)
     throw new ArchiveError("the archive has entries that are not in its manifest");
   for (const { path, target, absoluteTarget } of links)
-    symlinkSync(storedTarget(folder, path, absoluteTarget ?? target), storedPath(folder, path));
+    symlinkSync(storedTarget(directory, path, absoluteTarget ?? target), storedPath(directory, path));
 }
 
 async function unpackFile(

@@ -33,13 +33,13 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 
 const shape: LabShape = LAB_TEMPLATES[0]!.shape;
 let base: string;
-let catalogue: LabCatalog;
+let catalog: LabCatalog;
 let now = 1_000_000;
 
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-catalogue-"));
-  catalogue = new LabCatalog({
-    folder: join(base, "labs"),
+  catalog = new LabCatalog({
+    directory: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",
     now: () => now++,
@@ -47,12 +47,12 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(base, { recursive: true, force: true }));
 
-const list = () => catalogue.list(() => false);
+const list = () => catalog.list(() => false);
 
 /** Creates a lab with some content. */
 function furnished(name: string): string {
-  const id = catalogue.create(name, shape);
-  const folder = catalogue.folderOf(id);
+  const id = catalog.create(name, shape);
+  const directory = catalog.directoryOf(id);
   const addresses = [1, 2, 3].map((n) => ({
     host: `m${n}`,
     address: `127.0.7.${n}`,
@@ -60,8 +60,8 @@ function furnished(name: string): string {
     peerPort: 2380,
     apiserverPort: 6443,
   }));
-  writeLabFile(folder, { ...readLabFile(folder)!, original: addresses, addresses });
-  const root = join(folder, "hosts", "m1");
+  writeLabFile(directory, { ...readLabFile(directory)!, original: addresses, addresses });
+  const root = join(directory, "hosts", "m1");
   mkdirSync(join(root, "var/lib/etcd/member/wal"), { recursive: true });
   mkdirSync(join(root, "root"), { recursive: true });
   writeFileSync(join(root, "var/lib/etcd/member/wal/0.wal"), Buffer.alloc(100_000, 7));
@@ -69,8 +69,8 @@ function furnished(name: string): string {
   writeFileSync(join(root, "root", `${"long-".repeat(30)}name é`), "long");
   symlinkSync(join(root, "var/lib/etcd"), join(root, "root", "data"));
   symlinkSync("../../../../outside", join(root, "root", "up"));
-  mkdirSync(join(folder, "run"), { recursive: true });
-  writeFileSync(join(folder, "run", "m1.etcd.conf.yml"), "of this opening");
+  mkdirSync(join(directory, "run"), { recursive: true });
+  writeFileSync(join(directory, "run", "m1.etcd.conf.yml"), "of this opening");
   return id;
 }
 
@@ -101,20 +101,20 @@ describe("shapes and names", () => {
 
 describe("the library", () => {
   it("creates each lab in its own directory, lists them, and rejects a duplicate name", async () => {
-    const id = catalogue.create("Übung: eins!", shape);
+    const id = catalog.create("Übung: eins!", shape);
     expect(id).toBe("ubung-eins");
-    expect(catalogue.create("..", shape)).toBe("lab");
-    expect(catalogue.create("übung eins", shape)).toBe("ubung-eins-2");
-    expect(() => catalogue.create("..", shape)).toThrow("a lab named .. already exists");
-    expect(() => catalogue.create("x", { ...shape, voters: 10 })).toThrow("1 to 9");
+    expect(catalog.create("..", shape)).toBe("lab");
+    expect(catalog.create("übung eins", shape)).toBe("ubung-eins-2");
+    expect(() => catalog.create("..", shape)).toThrow("a lab named .. already exists");
+    expect(() => catalog.create("x", { ...shape, voters: 10 })).toThrow("1 to 9");
     expect((await list()).map((lab) => [lab.id, lab.name, lab.state, lab.usedAt, lab.outside])).toEqual([
       ["lab", "..", "stopped", 0, false],
       ["ubung-eins", "Übung: eins!", "stopped", 0, false],
       ["ubung-eins-2", "übung eins", "stopped", 0, false],
     ]);
-    expect(catalogue.find("Übung: eins!")).toBe(id);
-    expect(() => catalogue.find("nobody")).toThrow("available labs: lab, ubung-eins, ubung-eins-2");
-    expect(readdirSync(catalogue.folder).sort()).toEqual(["lab", "ubung-eins", "ubung-eins-2"]);
+    expect(catalog.find("Übung: eins!")).toBe(id);
+    expect(() => catalog.find("nobody")).toThrow("available labs: lab, ubung-eins, ubung-eins-2");
+    expect(readdirSync(catalog.directory).sort()).toEqual(["lab", "ubung-eins", "ubung-eins-2"]);
   });
   it("supports older labs without a shape, and external labs, which it does not delete", async () => {
     const old = join(base, "elsewhere");
@@ -124,19 +124,19 @@ describe("the library", () => {
       join(old, "lab.json"),
       JSON.stringify({ version: 1, name: "lab", createdAt: 5, original: addresses, addresses }),
     );
-    const id = catalogue.idOf(old);
+    const id = catalog.idOf(old);
     expect(id).toBe("~1");
     expect(await list()).toMatchObject([
       { id, name: "lab", outside: true, shape: { voters: 1, tls: false, flavour: "systemd", kubernetes: false } },
     ]);
-    expect(catalogue.fileOf(id).addresses).toEqual([{ ...addresses[0], apiserverPort: 6443 }]);
-    await expect(catalogue.delete(id, "lab")).rejects.toThrow("outside the library");
+    expect(catalog.fileOf(id).addresses).toEqual([{ ...addresses[0], apiserverPort: 6443 }]);
+    await expect(catalog.delete(id, "lab")).rejects.toThrow("outside the library");
     expect(existsSync(old)).toBe(true);
-    expect(catalogue.idOf(catalogue.folderOf(catalogue.create("inside", shape)))).toBe("inside");
+    expect(catalog.idOf(catalog.directoryOf(catalog.create("inside", shape)))).toBe("inside");
   });
   it("shows a lab that cannot be read, with the reason", async () => {
-    mkdirSync(join(catalogue.folder, "broken"));
-    writeFileSync(join(catalogue.folder, "broken", "lab.json"), "{");
+    mkdirSync(join(catalog.directory, "broken"));
+    writeFileSync(join(catalog.directory, "broken", "lab.json"), "{");
     expect(await list()).toMatchObject([
       { id: "broken", shape: null, problem: expect.stringContaining("cannot be read") },
     ]);
@@ -147,9 +147,9 @@ describe("the library", () => {
   ] as const)(
     "writes a lab of etcd %s in version %i, so earlier releases open only labs that they can run",
     (etcd, version) => {
-      const id = catalogue.create("a", { ...shape, etcd });
-      catalogue.rename(id, "b");
-      expect(JSON.parse(readFileSync(join(catalogue.folderOf(id), "lab.json"), "utf8"))).toMatchObject({
+      const id = catalog.create("a", { ...shape, etcd });
+      catalog.rename(id, "b");
+      expect(JSON.parse(readFileSync(join(catalog.directoryOf(id), "lab.json"), "utf8"))).toMatchObject({
         version,
         shape: { etcd },
       });
@@ -163,35 +163,35 @@ describe("the library", () => {
     [{ shape: { ...shape, etcd: "3.5" } }, "an unknown shape"],
     [{ version: "1" }, "an unknown format version"],
   ])("refuses a lab.json that %j", (change, words) => {
-    const id = catalogue.create("a", shape);
-    const path = join(catalogue.folderOf(id), "lab.json");
+    const id = catalog.create("a", shape);
+    const path = join(catalog.directoryOf(id), "lab.json");
     writeFileSync(path, JSON.stringify({ ...(JSON.parse(readFileSync(path, "utf8")) as object), ...change }));
-    expect(() => catalogue.fileOf(id)).toThrow(words);
+    expect(() => catalog.fileOf(id)).toThrow(words);
   });
   it("does not modify a lab that is open", async () => {
     const id = furnished("open");
-    const unlock = lockLab(catalogue.folderOf(id));
+    const unlock = lockLab(catalog.directoryOf(id));
     expect((await list())[0]).toMatchObject({ state: "elsewhere" });
     for (const attempt of [
-      () => catalogue.clone(id, "copy"),
-      () => catalogue.delete(id, "open"),
-      () => catalogue.save(id),
-      async () => catalogue.rename(id, "x"),
+      () => catalog.clone(id, "copy"),
+      () => catalog.delete(id, "open"),
+      () => catalog.save(id),
+      async () => catalog.rename(id, "x"),
     ]) {
       await expect(attempt()).rejects.toMatchObject({ code: "lab-running" });
     }
     unlock();
-    expect(await catalogue.clone(id, "copy")).toBe("copy");
+    expect(await catalog.clone(id, "copy")).toBe("copy");
   });
   it("takes over the lock of a dead process, even if its PID was reused", () => {
-    const folder = catalogue.folderOf(catalogue.create("a", shape));
-    writeFileSync(join(folder, "lab.lock"), "4194305");
-    lockLab(folder)();
-    writeFileSync(join(folder, "lab.lock"), `${process.pid} 1`);
-    const unlock = lockLab(folder);
-    expect(() => lockLab(folder)).toThrow("already open in this process");
+    const directory = catalog.directoryOf(catalog.create("a", shape));
+    writeFileSync(join(directory, "lab.lock"), "4194305");
+    lockLab(directory)();
+    writeFileSync(join(directory, "lab.lock"), `${process.pid} 1`);
+    const unlock = lockLab(directory);
+    expect(() => lockLab(directory)).toThrow("already open in this process");
     unlock();
-    expect(readdirSync(folder)).toEqual(["lab.json"]);
+    expect(readdirSync(directory)).toEqual(["lab.json"]);
   });
 });
 
@@ -206,8 +206,8 @@ describe.skipIf(!hasLocks)(
   () => {
     it("respects a lock until its holder exits, even if no process has the recorded PID", async () => {
       const id = furnished("open");
-      const folder = catalogue.folderOf(id);
-      const lock = join(folder, "lab.lock");
+      const directory = catalog.directoryOf(id);
+      const lock = join(directory, "lab.lock");
       // a PID from inside a container is meaningless outside it
       writeFileSync(lock, "4194305 1");
       const ofdLock =
@@ -216,15 +216,15 @@ describe.skipIf(!hasLocks)(
       try {
         await once(holder.stdout, "data");
         expect((await list())[0]).toMatchObject({ state: "elsewhere" });
-        expect(() => lockLab(folder)).toThrow("open in another container");
-        await expect(catalogue.delete(id, "open")).rejects.toMatchObject({ code: "lab-running" });
+        expect(() => lockLab(directory)).toThrow("open in another container");
+        await expect(catalog.delete(id, "open")).rejects.toMatchObject({ code: "lab-running" });
         expect(readFileSync(lock, "utf8")).toBe("4194305 1");
       } finally {
         holder.kill("SIGKILL");
       }
       await once(holder, "exit");
       expect((await list())[0]).toMatchObject({ state: "stopped" });
-      lockLab(folder)();
+      lockLab(directory)();
       expect(existsSync(lock)).toBe(false);
     });
   },
@@ -233,7 +233,7 @@ describe.skipIf(!hasLocks)(
 describe("a clone", () => {
   it("has every file, mode and link of the original, but none of its runtime state", async () => {
     const id = furnished("one");
-    const copy = catalogue.folderOf(await catalogue.clone(id, "two"));
+    const copy = catalog.directoryOf(await catalog.clone(id, "two"));
     const root = join(copy, "hosts/m1");
     expect(readFileSync(join(root, "var/lib/etcd/member/wal/0.wal"))).toEqual(Buffer.alloc(100_000, 7));
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
@@ -242,8 +242,8 @@ describe("a clone", () => {
     expect(readlinkSync(join(root, "root/up"))).toBe("../outside");
     expect(existsSync(join(copy, "run"))).toBe(false);
     expect(readLabFile(copy)).toMatchObject({ name: "two", copied: true });
-    expect(catalogue.otherBlocks("two")).toEqual(new Set([1, 7]));
-    expect(catalogue.otherBlocks(id)).toEqual(new Set([1]));
+    expect(catalog.otherBlocks("two")).toEqual(new Set([1, 7]));
+    expect(catalog.otherBlocks(id)).toEqual(new Set([1]));
   });
 });
 
@@ -251,10 +251,10 @@ describe("deleting", () => {
   it("requires the typed name, and deletes only that lab", async () => {
     const id = furnished("doomed");
     const kept = furnished("kept");
-    await expect(catalogue.delete(id, "Doomed")).rejects.toThrow("does not match the lab name doomed");
-    await catalogue.delete(id, "doomed");
+    await expect(catalog.delete(id, "Doomed")).rejects.toThrow("does not match the lab name doomed");
+    await catalog.delete(id, "doomed");
     expect((await list()).map((lab) => lab.id)).toEqual([kept]);
-    expect(readdirSync(catalogue.folder)).toEqual([kept]);
+    expect(readdirSync(catalog.directory)).toEqual([kept]);
   });
   it("never follows a symbolic link, in the library or in the lab", async () => {
     const outside = join(base, "precious");
@@ -264,30 +264,30 @@ describe("deleting", () => {
       join(outside, "lab.json"),
       JSON.stringify({ version: 1, name: "precious", createdAt: 0, original: [], addresses: [], shape }),
     );
-    symlinkSync(outside, join(catalogue.folder, "precious"));
+    symlinkSync(outside, join(catalog.directory, "precious"));
     expect(await list()).toEqual([]);
-    await expect(catalogue.delete("precious", "precious")).rejects.toMatchObject({ code: "unknown-lab" });
+    await expect(catalog.delete("precious", "precious")).rejects.toMatchObject({ code: "unknown-lab" });
     const id = furnished("linked");
-    symlinkSync(outside, join(catalogue.folderOf(id), "hosts/m1/root/real"));
-    await catalogue.delete(id, "linked");
+    symlinkSync(outside, join(catalog.directoryOf(id), "hosts/m1/root/real"));
+    await catalog.delete(id, "linked");
     expect(readFileSync(join(outside, "file"), "utf8")).toBe("precious");
   });
   it.each(["..", ".", "../labs", "a/b", "~9", ""])("rejects %j as a lab", async (id) => {
-    await expect(catalogue.delete(id, "")).rejects.toMatchObject({ code: "unknown-lab" });
+    await expect(catalog.delete(id, "")).rejects.toMatchObject({ code: "unknown-lab" });
   });
 });
 
 describe("a saved lab", () => {
   it("is restored completely under an unused name", async () => {
     const id = furnished("gift");
-    const { path, bytes } = await catalogue.save(id);
+    const { path, bytes } = await catalog.save(id);
     expect(path).toMatch(/gift-\d{4}-\d\d-\d\d\.quorum-lab\.tar\.gz$/);
     expect(statSync(path).size).toBe(bytes);
-    expect((await catalogue.save(id)).path).not.toBe(path);
-    await expect(catalogue.save(id, path)).rejects.toThrow("already exists");
-    const opened = await catalogue.import(path, "");
+    expect((await catalog.save(id)).path).not.toBe(path);
+    await expect(catalog.save(id, path)).rejects.toThrow("already exists");
+    const opened = await catalog.import(path, "");
     expect(opened).toEqual({ id: "gift-2", name: "gift (2)" });
-    const root = join(catalogue.folderOf(opened.id), "hosts/m1");
+    const root = join(catalog.directoryOf(opened.id), "hosts/m1");
     expect(readFileSync(join(root, "var/lib/etcd/member/wal/0.wal"))).toEqual(Buffer.alloc(100_000, 7));
     expect(readFileSync(join(root, "root", `${"long-".repeat(30)}name é`), "utf8")).toBe("long");
     expect(readlinkSync(join(root, "root/data"))).toBe(join(root, "var/lib/etcd"));
@@ -295,7 +295,7 @@ describe("a saved lab", () => {
   });
 
   it("reports its progress, and is not unpacked if there is not enough space", async () => {
-    const { path } = await catalogue.save(furnished("gift"));
+    const { path } = await catalog.save(furnished("gift"));
     const onProgress = vi.fn<(done: number, total: number) => void>();
     const disk = await fs.statfs(base);
     // not vi.mock: test files share their modules, so it would miss one that an earlier file has loaded
@@ -305,10 +305,10 @@ describe("a saved lab", () => {
       statfs.mockRestore();
       syncBuiltinESMExports();
     });
-    await expect(catalogue.import(path, "", { onProgress })).rejects.toThrow("not enough disk space");
+    await expect(catalog.import(path, "", { onProgress })).rejects.toThrow("not enough disk space");
     expect(onProgress).not.toHaveBeenCalled();
-    expect(readdirSync(catalogue.folder)).toEqual(["gift"]);
-    await catalogue.import(path, "", { onProgress });
+    expect(readdirSync(catalog.directory)).toEqual(["gift"]);
+    await catalog.import(path, "", { onProgress });
     const [done, total] = onProgress.mock.lastCall!;
     expect([onProgress.mock.calls[0], done]).toEqual([[0, total], total]);
     expect(total).toBeGreaterThan(100_000);
@@ -316,45 +316,43 @@ describe("a saved lab", () => {
 
   it("is not written or cloned after a cancellation", async () => {
     const id = furnished("gift");
-    await expect(catalogue.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow(
-      "aborted",
-    );
-    await expect(catalogue.clone(id, "copy", AbortSignal.abort())).rejects.toThrow("aborted");
-    expect([readdirSync(base), readdirSync(catalogue.folder)]).toEqual([["labs"], ["gift"]]);
+    await expect(catalog.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow("aborted");
+    await expect(catalog.clone(id, "copy", AbortSignal.abort())).rejects.toThrow("aborted");
+    expect([readdirSync(base), readdirSync(catalog.directory)]).toEqual([["labs"], ["gift"]]);
   });
 
   it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])(
     "is restored with a file named %s, and a link to it",
     async (name) => {
       const id = furnished("odd");
-      const home = (lab: string): string => join(catalogue.folderOf(lab), "hosts/m1/root");
+      const home = (lab: string): string => join(catalog.directoryOf(lab), "hosts/m1/root");
       writeFileSync(join(home(id), name), "kept");
       symlinkSync(name, join(home(id), "link"));
-      const opened = await catalogue.import((await catalogue.save(id)).path, "");
+      const opened = await catalog.import((await catalog.save(id)).path, "");
       expect([name, "link"].map((one) => readFileSync(join(home(opened.id), one), "utf8"))).toEqual(["kept", "kept"]);
     },
   );
 
   it("keeps owners and modes, also of a copy and under a strict umask", async () => {
-    const onHost = <T>(id: string, work: (folder: string) => T): T => {
-      const tree = new HostTree(join(catalogue.folderOf(id), "hosts/m1"));
-      const owners = openOwners(tree, join(catalogue.folderOf(id), "owners/m1.jsonl"));
+    const onHost = <T>(id: string, work: (directory: string) => T): T => {
+      const tree = new HostTree(join(catalog.directoryOf(id), "hosts/m1"));
+      const owners = openOwners(tree, join(catalog.directoryOf(id), "owners/m1.jsonl"));
       onTestFinished(() => owners.close());
       return work(tree.real("/srv"));
     };
     const umask = process.umask(0o077);
     onTestFinished(() => void process.umask(umask));
     const id = furnished("owned");
-    onHost(id, (folder) => {
-      host.mkdirSync(folder);
-      host.writeFileSync(join(folder, "f"), "");
-      host.chownSync(join(folder, "f"), 998, 7);
-      replaceFile(join(folder, "f"), "new addresses");
+    onHost(id, (directory) => {
+      host.mkdirSync(directory);
+      host.writeFileSync(join(directory, "f"), "");
+      host.chownSync(join(directory, "f"), 998, 7);
+      replaceFile(join(directory, "f"), "new addresses");
     });
-    const { path } = await catalogue.save(await catalogue.clone(id, "copy"));
-    const found = onHost((await catalogue.import(path, "")).id, (folder) => [
-      host.statSync(folder),
-      host.statSync(join(folder, "f")),
+    const { path } = await catalog.save(await catalog.clone(id, "copy"));
+    const found = onHost((await catalog.import(path, "")).id, (directory) => [
+      host.statSync(directory),
+      host.statSync(join(directory, "f")),
     ]);
     expect(found).toMatchObject([
       { uid: 0, mode: 0o40755 },
@@ -366,7 +364,7 @@ describe("a saved lab", () => {
   async function forged(
     change: (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]) => void,
   ): Promise<string> {
-    const { path } = await catalogue.save(furnished("good"));
+    const { path } = await catalog.save(furnished("good"));
     const entries: [TarEntry, Buffer][] = [];
     for await (const [head, data] of readTar(Readable.from([gunzipSync(readFileSync(path))])))
       entries.push([head, await buffer(data)]);
@@ -474,11 +472,11 @@ describe("a saved lab", () => {
     ],
   ])("is refused with %s, and leaves nothing", async (_, change, words) => {
     const file = await forged(change);
-    await expect(catalogue.import(file, "evil")).rejects.toMatchObject({
+    await expect(catalog.import(file, "evil")).rejects.toMatchObject({
       code: "bad-archive",
       message: expect.stringContaining(words),
     });
-    expect(readdirSync(catalogue.folder)).toEqual(["good"]);
+    expect(readdirSync(catalog.directory)).toEqual(["good"]);
     expect(existsSync(join(base, "x"))).toBe(false);
   });
   it.runIf(process.platform === "linux")(
@@ -486,14 +484,14 @@ describe("a saved lab", () => {
     async () => {
       const target = join(base, "full.qlab");
       symlinkSync("/dev/full", `${target}.part`);
-      await expect(catalogue.save(furnished("good"), target)).rejects.toThrow(
+      await expect(catalog.save(furnished("good"), target)).rejects.toThrow(
         `${target} cannot be written: no space left on device`,
       );
       expect(readdirSync(base).filter((name) => name.startsWith("full"))).toEqual([]);
     },
   );
   it("is rejected if it is not an archive, is truncated or is damaged", async () => {
-    const { path } = await catalogue.save(furnished("good"));
+    const { path } = await catalog.save(furnished("good"));
     const whole = readFileSync(path);
     const broken = join(base, "broken");
     for (const [data, words] of [
@@ -503,14 +501,14 @@ describe("a saved lab", () => {
       [gzipSync(""), "does not begin with manifest.json"],
     ] as const) {
       writeFileSync(broken, data);
-      await expect(catalogue.import(broken, "x")).rejects.toMatchObject({
+      await expect(catalog.import(broken, "x")).rejects.toMatchObject({
         code: "bad-archive",
         message: typeof words === "string" ? expect.stringContaining(words) : expect.stringMatching(words),
       });
     }
-    await expect(catalogue.import(join(base, "nowhere"), "x")).rejects.toThrow("no such file");
-    await expect(catalogue.import(base, "x")).rejects.toThrow("is a directory");
-    expect(readdirSync(catalogue.folder)).toEqual(["good"]);
-    expect(lstatSync(catalogue.folder).isDirectory()).toBe(true);
+    await expect(catalog.import(join(base, "nowhere"), "x")).rejects.toThrow("no such file");
+    await expect(catalog.import(base, "x")).rejects.toThrow("is a directory");
+    expect(readdirSync(catalog.directory)).toEqual(["good"]);
+    expect(lstatSync(catalog.directory).isDirectory()).toBe(true);
   });
 });

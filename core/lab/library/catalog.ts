@@ -43,7 +43,7 @@ import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
 export interface CatalogOptions {
   /** the library directory; created if missing */
-  readonly folder: string;
+  readonly directory: string;
   /** the directory for saved labs */
   readonly saved: string;
   /** this program's version, for the manifests of saved labs */
@@ -69,51 +69,51 @@ const NAMES_TRIED = 1000;
 const failed = (message: string, cause?: unknown): CommandError => new CommandError("failed", message, { cause });
 
 export class LabCatalog {
-  readonly folder: string;
+  readonly directory: string;
   readonly saved: string;
   /** labs outside the library that were opened by path: ~1, ~2, ... */
   private readonly outside: string[] = [];
 
   constructor(private readonly options: CatalogOptions) {
-    mkdirSync(options.folder, { recursive: true, mode: 0o700 });
-    this.folder = realpathSync(options.folder);
+    mkdirSync(options.directory, { recursive: true, mode: 0o700 });
+    this.directory = realpathSync(options.directory);
     this.saved = options.saved;
   }
 
   /** The ID of the lab in this directory, which may be outside the library. */
-  idOf(folder: string): string {
-    const parent = join(folder, "..");
+  idOf(directory: string): string {
+    const parent = join(directory, "..");
     const inside =
-      existsSync(folder) &&
-      !lstatSync(folder).isSymbolicLink() &&
+      existsSync(directory) &&
+      !lstatSync(directory).isSymbolicLink() &&
       existsSync(parent) &&
-      realpathSync(parent) === this.folder &&
-      ID.test(basename(folder));
-    if (inside) return basename(folder);
-    const at = this.outside.indexOf(folder);
-    return `~${at >= 0 ? at + 1 : this.outside.push(folder)}`;
+      realpathSync(parent) === this.directory &&
+      ID.test(basename(directory));
+    if (inside) return basename(directory);
+    const at = this.outside.indexOf(directory);
+    return `~${at >= 0 ? at + 1 : this.outside.push(directory)}`;
   }
 
   /** @throws CommandError "unknown-lab" */
-  folderOf(id: string): string {
-    const folder = id.startsWith("~")
+  directoryOf(id: string): string {
+    const directory = id.startsWith("~")
       ? this.outside[Number(id.slice(1)) - 1]
       : ID.test(id)
-        ? join(this.folder, id)
+        ? join(this.directory, id)
         : undefined;
-    if (folder === undefined || !isFolder(folder)) throw new CommandError("unknown-lab", `unknown lab ${id}`);
-    return folder;
+    if (directory === undefined || !isDirectory(directory)) throw new CommandError("unknown-lab", `unknown lab ${id}`);
+    return directory;
   }
 
   /** @throws CommandError "unknown-lab", or "failed" if it cannot be read */
   fileOf(id: string): LabFile {
-    return readFile(this.folderOf(id), id);
+    return readFile(this.directoryOf(id), id);
   }
 
   /** The address blocks of all other labs. Block 1 is reserved for the default lab. */
   otherBlocks(id: string): ReadonlySet<number> {
     const blocks = this.everyId().flatMap((other) => {
-      const file = other === id ? undefined : tryRead(this.folderOf(other));
+      const file = other === id ? undefined : tryRead(this.directoryOf(other));
       return file === undefined || file.copied === true ? [] : (blockOf(file.addresses) ?? []);
     });
     return new Set(id.startsWith("~") ? blocks : [1, ...blocks]);
@@ -123,7 +123,7 @@ export class LabCatalog {
   find(given: string): string {
     const ids = this.ids();
     if (ids.includes(given)) return given;
-    const named = ids.filter((id) => nameOf(this.folderOf(id)) === given);
+    const named = ids.filter((id) => nameOf(this.directoryOf(id)) === given);
     if (named.length > 1)
       throw new CommandError("unknown-lab", `more than one lab is named ${given}: use its ID, ${named.join(" or ")}`);
     if (named[0] === undefined)
@@ -136,7 +136,7 @@ export class LabCatalog {
 
   /** @param isRunning whether this process runs the lab; other processes are detected by the lock */
   list(isRunning: (id: string) => boolean): Promise<LabEntry[]> {
-    const outside = this.outside.flatMap((folder, at) => (isFolder(folder) ? [`~${at + 1}`] : []));
+    const outside = this.outside.flatMap((directory, at) => (isDirectory(directory) ? [`~${at + 1}`] : []));
     return Promise.all([...outside, ...this.ids()].map((id) => this.entry(id, isRunning(id))));
   }
 
@@ -151,23 +151,23 @@ export class LabCatalog {
       throw failed("etcd 3.5 allows at most one learner");
     // The built-in etcd must be able to join them, and to open the data of a copy.
     const etcd = releases.every(({ version }) => isSince37(version)) ? shape.etcd : "3.6";
-    const id = this.put(name, (folder) => this.describe(folder, name, { ...shape, etcd }));
-    this.options.realEtcd?.set(this.folderOf(id), releases);
+    const id = this.put(name, (directory) => this.describe(directory, name, { ...shape, etcd }));
+    this.options.realEtcd?.set(this.directoryOf(id), releases);
     return id;
   }
 
   /** The real etcd that the user chose for the lab in this directory, as it is installed now. */
-  realEtcdIn(folder: string): readonly RealEtcdRelease[] {
-    return this.options.realEtcd?.current(folder) ?? [];
+  realEtcdIn(directory: string): readonly RealEtcdRelease[] {
+    return this.options.realEtcd?.current(directory) ?? [];
   }
 
   /** Replaces the real etcd of a lab that is not open. With no choices, it runs the built-in etcd. @throws CommandError */
   setRealEtcd(id: string, choices: readonly RealEtcdChoice[]): void {
-    const folder = this.folderOf(id);
-    const unlock = lock(folder);
+    const directory = this.directoryOf(id);
+    const unlock = lock(directory);
     try {
-      const releases = this.inspect(choices, shapeOf(readFile(folder, id)));
-      this.options.realEtcd?.set(folder, releases);
+      const releases = this.inspect(choices, shapeOf(readFile(directory, id)));
+      this.options.realEtcd?.set(directory, releases);
     } finally {
       unlock();
     }
@@ -186,7 +186,11 @@ export class LabCatalog {
    * @param wanted its name; a number is appended if that is in use
    * @returns its ID
    */
-  async createPrepared(wanted: string, shape: LabShape, prepare: (folder: string) => Promise<void>): Promise<string> {
+  async createPrepared(
+    wanted: string,
+    shape: LabShape,
+    prepare: (directory: string) => Promise<void>,
+  ): Promise<string> {
     const temporary = this.temporaryDirectory();
     try {
       const made = join(temporary.path, "lab");
@@ -208,17 +212,17 @@ export class LabCatalog {
    * @returns its ID
    * @throws CommandError "lab-running" if it is open
    */
-  adopt(folder: string, wanted: string, releases: readonly RealEtcdRelease[] = []): string {
+  adopt(directory: string, wanted: string, releases: readonly RealEtcdRelease[] = []): string {
     const problem = nameProblem(wanted);
     if (problem !== "") throw failed(problem);
-    const unlock = lock(folder);
-    let now = folder;
+    const unlock = lock(directory);
+    let now = directory;
     try {
       const name = this.freeName(wanted);
-      writeLabFile(folder, { ...readFile(folder, name), name });
-      const id = this.move(folder, name);
-      now = join(this.folder, id);
-      repairLinks(now, folder);
+      writeLabFile(directory, { ...readFile(directory, name), name });
+      const id = this.move(directory, name);
+      now = join(this.directory, id);
+      repairLinks(now, directory);
       this.options.realEtcd?.set(now, releases);
       return id;
     } finally {
@@ -239,7 +243,7 @@ export class LabCatalog {
    */
   async clone(id: string, name: string, signal?: AbortSignal): Promise<string> {
     this.checkName(name);
-    const source = this.folderOf(id);
+    const source = this.directoryOf(id);
     const unlock = lock(source);
     try {
       const file = readFile(source, id);
@@ -256,11 +260,11 @@ export class LabCatalog {
 
   /** Renames a lab that is not open. For a running lab, use `Lab.rename`. @throws CommandError */
   rename(id: string, name: string): void {
-    const folder = this.folderOf(id);
+    const directory = this.directoryOf(id);
     this.checkRename(id, name);
-    const unlock = lock(folder);
+    const unlock = lock(directory);
     try {
-      writeLabFile(folder, { ...readFile(folder, id), name });
+      writeLabFile(directory, { ...readFile(directory, id), name });
     } finally {
       unlock();
     }
@@ -277,21 +281,21 @@ export class LabCatalog {
    * @throws CommandError
    */
   async delete(id: string, confirm: string): Promise<void> {
-    const folder = this.folderOf(id);
+    const directory = this.directoryOf(id);
     if (id.startsWith("~"))
-      throw failed(`this lab is in ${folder}, outside the library, so it cannot be deleted from here`);
-    const real = realpathSync(folder);
-    if (lstatSync(folder).isSymbolicLink() || !isChild(this.folder, real) || real !== join(this.folder, id))
-      throw failed(`${folder} is a symbolic link, so it cannot be deleted from here`);
-    if (!hasLab(folder)) throw failed(`${folder} is not a lab`);
-    const name = nameOf(folder);
+      throw failed(`this lab is in ${directory}, outside the library, so it cannot be deleted from here`);
+    const real = realpathSync(directory);
+    if (lstatSync(directory).isSymbolicLink() || !isChild(this.directory, real) || real !== join(this.directory, id))
+      throw failed(`${directory} is a symbolic link, so it cannot be deleted from here`);
+    if (!hasLab(directory)) throw failed(`${directory} is not a lab`);
+    const name = nameOf(directory);
     if (confirm !== name) throw failed(`the confirmation does not match the lab name ${name}`);
     // the lock keeps other processes out until the directory is renamed, and is deleted with it
-    const unlock = lock(folder);
+    const unlock = lock(directory);
     try {
-      const gone = join(this.folder, `.gone-${id}-${randomBytes(4).toString("hex")}`);
-      this.options.realEtcd?.set(folder, []);
-      renameSync(folder, gone);
+      const gone = join(this.directory, `.gone-${id}-${randomBytes(4).toString("hex")}`);
+      this.options.realEtcd?.set(directory, []);
+      renameSync(directory, gone);
       await rm(gone, { recursive: true, force: true });
     } finally {
       unlock();
@@ -308,14 +312,14 @@ export class LabCatalog {
     ending = ARCHIVE_EXTENSION,
     signal?: AbortSignal,
   ): Promise<{ readonly path: string; readonly bytes: number }> {
-    const folder = this.folderOf(id);
-    const unlock = lock(folder);
+    const directory = this.directoryOf(id);
+    const unlock = lock(directory);
     try {
-      const file = readFile(folder, id);
+      const file = readFile(directory, id);
       const target = path ?? this.savePath(file.name, ending);
       if (existsSync(target)) throw failed(`${target} already exists`);
       const bytes = await saveArchive(
-        folder,
+        directory,
         target,
         { file, savedAt: this.options.now(), program: this.options.version },
         signal,
@@ -364,24 +368,31 @@ export class LabCatalog {
     }
   }
 
-  private describe(folder: string, name: string, shape: LabShape): void {
-    writeLabFile(folder, { name, createdAt: this.options.now(), original: [], addresses: [], shape, founded: false });
+  private describe(directory: string, name: string, shape: LabShape): void {
+    writeLabFile(directory, {
+      name,
+      createdAt: this.options.now(),
+      original: [],
+      addresses: [],
+      shape,
+      founded: false,
+    });
   }
 
   private ids(): string[] {
-    const names = readdirSync(this.folder).filter(
-      (name) => ID.test(name) && isFolder(join(this.folder, name)) && hasLab(join(this.folder, name)),
+    const names = readdirSync(this.directory).filter(
+      (name) => ID.test(name) && isDirectory(join(this.directory, name)) && hasLab(join(this.directory, name)),
     );
     return names.sort();
   }
 
   private async entry(id: string, running: boolean): Promise<LabEntry> {
-    const folder = this.folderOf(id);
-    const common = { id, folder, outside: id.startsWith("~"), bytes: await sizeOnDisk(folder) };
-    const state = running ? "running" : isOpen(folder) ? "elsewhere" : "stopped";
+    const directory = this.directoryOf(id);
+    const common = { id, folder: directory, outside: id.startsWith("~"), bytes: await sizeOnDisk(directory) };
+    const state = running ? "running" : isOpen(directory) ? "elsewhere" : "stopped";
     try {
-      const file = readFile(folder, id);
-      const realEtcd = this.options.realEtcd?.of(folder) ?? [];
+      const file = readFile(directory, id);
+      const realEtcd = this.options.realEtcd?.of(directory) ?? [];
       return {
         ...common,
         ...(realEtcd.length > 0 && { realEtcd }),
@@ -405,12 +416,12 @@ export class LabCatalog {
   }
 
   private checkFree(name: string, except?: string): void {
-    const other = this.everyId().find((id) => id !== except && nameOf(this.folderOf(id)) === name);
+    const other = this.everyId().find((id) => id !== except && nameOf(this.directoryOf(id)) === name);
     if (other !== undefined) throw failed(`a lab named ${name} already exists`);
   }
 
   private freeName(name: string): string {
-    const taken = new Set(this.everyId().map((id) => nameOf(this.folderOf(id))));
+    const taken = new Set(this.everyId().map((id) => nameOf(this.directoryOf(id))));
     for (let n = 1; n < NAMES_TRIED; n++) {
       const one = n === 1 ? name : `${name} (${n})`;
       if (!taken.has(one)) return one;
@@ -419,7 +430,7 @@ export class LabCatalog {
   }
 
   private everyId(): string[] {
-    return [...this.outside.flatMap((folder, at) => (isFolder(folder) ? [`~${at + 1}`] : [])), ...this.ids()];
+    return [...this.outside.flatMap((directory, at) => (isDirectory(directory) ? [`~${at + 1}`] : [])), ...this.ids()];
   }
 
   private savePath(name: string, ending: string): string {
@@ -433,12 +444,12 @@ export class LabCatalog {
 
   /** Creates a temporary directory inside the library, so that one rename turns it into a lab. */
   private draft(): string {
-    const folder = join(this.folder, `.new-${randomBytes(8).toString("hex")}`);
-    mkdirSync(folder, { mode: 0o700 });
-    return folder;
+    const directory = join(this.directory, `.new-${randomBytes(8).toString("hex")}`);
+    mkdirSync(directory, { mode: 0o700 });
+    return directory;
   }
 
-  private put(name: string, fill: (folder: string) => void): string {
+  private put(name: string, fill: (directory: string) => void): string {
     const made = this.draft();
     try {
       fill(made);
@@ -454,15 +465,15 @@ export class LabCatalog {
    * that it is in use.
    * @param make fills the directory and returns the lab's name
    */
-  private async fill(make: (folder: string) => Promise<string>): Promise<string> {
+  private async fill(make: (directory: string) => Promise<string>): Promise<string> {
     const made = this.draft();
     const unlock = lock(made);
     try {
       const id = this.move(made, await make(made));
       try {
-        repairLinks(join(this.folder, id), made);
+        repairLinks(join(this.directory, id), made);
       } finally {
-        unlock(join(this.folder, id));
+        unlock(join(this.directory, id));
       }
       return id;
     } catch (error) {
@@ -480,11 +491,11 @@ export class LabCatalog {
     const slug = slugOf(name);
     for (let n = 1; n < NAMES_TRIED; n++) {
       const id = n === 1 ? slug : `${slug.slice(0, 58)}-${n}`;
-      const folder = join(this.folder, id);
-      if (lstatSync(folder, { throwIfNoEntry: false }) !== undefined) continue;
-      renameSync(made, folder);
+      const directory = join(this.directory, id);
+      if (lstatSync(directory, { throwIfNoEntry: false }) !== undefined) continue;
+      renameSync(made, directory);
       // A lab that was deleted by hand may have left its choice behind.
-      this.options.realEtcd?.set(folder, []);
+      this.options.realEtcd?.set(directory, []);
       return id;
     }
     throw failed(`too many labs are named ${name}`);
@@ -495,14 +506,14 @@ export class LabCatalog {
    * operation.
    */
   async sweep(): Promise<void> {
-    for (const name of readdirSync(this.folder)) {
-      const folder = join(this.folder, name);
+    for (const name of readdirSync(this.directory)) {
+      const directory = join(this.directory, name);
       const isLeft =
         PASSING.test(name) &&
-        (isAbandoned(folder, name.startsWith(".gone-")) ||
-          (isOld(folder, this.options.now()) && !(isFolder(folder) && isOpen(folder))));
+        (isAbandoned(directory, name.startsWith(".gone-")) ||
+          (isOld(directory, this.options.now()) && !(isDirectory(directory) && isOpen(directory))));
       // a failed cleanup must not prevent startup
-      if (isLeft) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+      if (isLeft) await rm(directory, { recursive: true, force: true }).catch(() => undefined);
     }
     removePartialFiles(this.saved);
   }
@@ -514,16 +525,16 @@ const OLD_MS = 24 * 3600 * 1000;
  * Whether the process that used the directory has exited. @param isGone it was being deleted, so its lock may be
  * missing
  */
-const isAbandoned = (folder: string, isGone: boolean): boolean =>
-  isFolder(folder) && (isGone || wasLocked(folder)) && !isOpen(folder);
+const isAbandoned = (directory: string, isGone: boolean): boolean =>
+  isDirectory(directory) && (isGone || wasLocked(directory)) && !isOpen(directory);
 
 /** Another process may be using a recent directory, but not one that is a day old. */
-function isOld(folder: string, now: number): boolean {
-  const stat = lstatSync(folder, { throwIfNoEntry: false });
+function isOld(directory: string, now: number): boolean {
+  const stat = lstatSync(directory, { throwIfNoEntry: false });
   return stat !== undefined && stat.isDirectory() && now - stat.mtimeMs > OLD_MS;
 }
 
-function isFolder(path: string): boolean {
+function isDirectory(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
@@ -543,22 +554,22 @@ export function slugOf(name: string): string {
 }
 
 /** "" if the lab cannot be read */
-function nameOf(folder: string): string {
-  return tryRead(folder)?.name ?? "";
+function nameOf(directory: string): string {
+  return tryRead(directory)?.name ?? "";
 }
 
-function tryRead(folder: string): LabFile | undefined {
+function tryRead(directory: string): LabFile | undefined {
   try {
-    return readLabFile(folder);
+    return readLabFile(directory);
   } catch (error) {
     if (error instanceof LabDirectoryError) return undefined;
     throw error;
   }
 }
 
-function readFile(folder: string, id: string): LabFile {
+function readFile(directory: string, id: string): LabFile {
   try {
-    const file = readLabFile(folder);
+    const file = readLabFile(directory);
     if (file === undefined) throw failed(`${id} has no lab.json`);
     return file;
   } catch (error) {
@@ -568,9 +579,9 @@ function readFile(folder: string, id: string): LabFile {
 }
 
 /** @throws CommandError "lab-running" */
-function lock(folder: string): (now?: string) => void {
+function lock(directory: string): (now?: string) => void {
   try {
-    return lockLab(folder);
+    return lockLab(directory);
   } catch (error) {
     if (error instanceof LabDirectoryError && error.code === "lab-locked")
       throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });

@@ -23,39 +23,39 @@ export interface TreeEntry {
 }
 
 /** Skips sockets and other special files, which belong to a process rather than to the lab. */
-export async function* walkLab(folder: string): AsyncGenerator<TreeEntry> {
-  yield* walk(folder, "");
+export async function* walkLab(directory: string): AsyncGenerator<TreeEntry> {
+  yield* walk(directory, "");
 }
 
-async function* walk(folder: string, at: string): AsyncGenerator<TreeEntry> {
-  for (const name of (await readdir(storedPath(folder, at))).map(shownName).sort()) {
+async function* walk(directory: string, at: string): AsyncGenerator<TreeEntry> {
+  for (const name of (await readdir(storedPath(directory, at))).map(shownName).sort()) {
     const path = at === "" ? name : `${at}/${name}`;
-    if (isTemporary(folder, path)) continue;
-    const entry = lstatSync(storedPath(folder, path));
+    if (isTemporary(directory, path)) continue;
+    const entry = lstatSync(storedPath(directory, path));
     const { mode, size, mtimeMs } = entry;
     // Windows has no modes: on other systems, scripts must still be executable and keys private
     const common = { path, modifiedAt: Math.floor(mtimeMs), mode: process.platform === "win32" ? 0o700 : mode & 0o777 };
     if (entry.isDirectory()) {
       yield { ...common, kind: "folder", size: 0, target: "" };
-      yield* walk(folder, path);
+      yield* walk(directory, path);
     } else if (entry.isFile()) yield { ...common, kind: "file", size, target: "" };
     else if (entry.isSymbolicLink()) {
-      const target = portableTarget(folder, path, readlinkSync(storedPath(folder, path)));
+      const target = portableTarget(directory, path, readlinkSync(storedPath(directory, path)));
       if (target !== undefined) yield { ...common, kind: "link", size: 0, target };
     }
   }
 }
 
 /** Files of the running program. The originals that faults keep in `run` are part of the lab. */
-function isTemporary(folder: string, path: string): boolean {
-  if (path === "run") return !existsSync(join(folder, ORIGINALS));
+function isTemporary(directory: string, path: string): boolean {
+  if (path === "run") return !existsSync(join(directory, ORIGINALS));
   return posix.dirname(path) === "run" ? path !== ORIGINALS : isLockFile(path);
 }
 
 /** Disk usage of the directory in bytes. */
-export async function sizeOnDisk(folder: string): Promise<number> {
+export async function sizeOnDisk(directory: string): Promise<number> {
   let bytes = 0;
-  const pending = [folder];
+  const pending = [directory];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     let names: string[];
     try {
@@ -107,8 +107,8 @@ export async function copyLab(source: string, target: string, signal?: AbortSign
   }
 }
 
-/** Whether `path` is directly inside `folder`. */
-export function isChild(folder: string, path: string): boolean {
-  const way = relative(folder, path);
+/** Whether `path` is directly inside `directory`. */
+export function isChild(directory: string, path: string): boolean {
+  const way = relative(directory, path);
   return way !== "" && way !== ".." && !way.includes(sep) && !way.includes("/");
 }

@@ -4,10 +4,10 @@ import { statfs } from "node:fs/promises";
 /** Left free for the lab's members and for other programs. */
 const RESERVE_BYTES = 64 * 1024 ** 2;
 
-/** @param sizes of the files and directories that are to be created in `folder` @returns "" if they fit */
-export async function spaceProblem(folder: string, sizes: readonly number[], subject = "the lab"): Promise<string> {
+/** @param sizes of the files and directories that are to be created in `directory` @returns "" if they fit */
+export async function spaceProblem(directory: string, sizes: readonly number[], subject = "the lab"): Promise<string> {
   // some network and virtual file systems report no numbers: there a failed write reports the problem
-  const disk = await statfs(folder).catch(() => undefined);
+  const disk = await statfs(directory).catch(() => undefined);
   if (disk === undefined || disk.blocks === 0) return "";
   const needed = sizes.reduce((sum, size) => sum + size, RESERVE_BYTES);
   const free = disk.bavail * disk.bsize;

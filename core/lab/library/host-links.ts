@@ -21,8 +21,8 @@ function homeOf(path: string): { readonly top: string; readonly host: string } |
   return top === undefined || host === undefined ? undefined : { top, host };
 }
 
-function rootOf(folder: string, host: string): string {
-  const root = join(realpathSync.native(folder), "hosts", host);
+function rootOf(directory: string, host: string): string {
+  const root = join(realpathSync.native(directory), "hosts", host);
   return existsSync(root) ? realpathSync.native(root) : root;
 }
 
@@ -43,21 +43,21 @@ export function staysOnHost(path: string, target: string): boolean {
  * The target of the link at `path`, in a form that does not depend on the lab's location. @returns undefined outside
  * the hosts, where a lab has no links
  */
-export function portableTarget(folder: string, path: string, stored: string): string | undefined {
+export function portableTarget(dir: string, path: string, stored: string): string | undefined {
   const home = homeOf(path);
   if (home === undefined) return undefined;
-  const target = shownTarget(folder, home.host, stored);
+  const target = shownTarget(dir, home.host, stored);
   if (staysOnHost(path, target)) return target;
   // on a host, ".." of the root is the root
   if (target.startsWith("/")) return posix.resolve(target);
-  const directory = directoryOnHost(folder, path, home.top);
+  const directory = directoryOnHost(dir, path, home.top);
   const place = posix.resolve(directory, target);
   const relative = posix.relative(directory, place) || ".";
   return staysOnHost(path, relative) ? relative : place;
 }
 
-function directoryOnHost(folder: string, path: string, top: string): string {
-  const records = top.startsWith(ORIGINALS) ? readUndoRecords(folder) : [];
+function directoryOnHost(directory: string, path: string, top: string): string {
+  const records = top.startsWith(ORIGINALS) ? readUndoRecords(directory) : [];
   const origin = records.flatMap(({ undo }) => undo).find((undo) => undo.how === "moved" && undo.to === top);
   return posix.dirname(
     (origin?.how === "moved" ? origin.from + path.slice(top.length) : path).replace(/^hosts\/[^/]+|^(?!\/)/, "/"),
@@ -71,22 +71,22 @@ export function relativeTarget(path: string, target: string): string {
     : target;
 }
 
-/** What to store in the link at `path` of the lab in `folder`. @param target one that `staysOnHost` */
-export function storedTarget(folder: string, path: string, target: string): string {
-  return target.startsWith("/") && !linksAreFiles ? rootOf(folder, homeOf(path)!.host) + target : target;
+/** What to store in the link at `path` of the lab in `directory`. @param target one that `staysOnHost` */
+export function storedTarget(directory: string, path: string, target: string): string {
+  return target.startsWith("/") && !linksAreFiles ? rootOf(directory, homeOf(path)!.host) + target : target;
 }
 
 /** Strips the host's root, including one from an earlier location of the lab. @param earlier that location, if known */
-function shownTarget(folder: string, host: string, stored: string, earlier?: string): string {
+function shownTarget(directory: string, host: string, stored: string, earlier?: string): string {
   if (linksAreFiles || !stored.startsWith("/")) return stored;
-  const root = rootOf(folder, host);
+  const root = rootOf(directory, host);
   for (const known of [root, ...(earlier === undefined ? [] : [join(earlier, "hosts", host)])]) {
     const shown = pathMappingUnder(known).shown(stored);
     if (shown !== stored) return shown;
   }
   // a stored lab may have links that were copied from another host, with that host's root
   const roots = [...stored.matchAll(/\/hosts\/([a-z0-9-]+)(?=\/|$)/g)].filter(([, name]) =>
-    existsSync(join(folder, "hosts", name!)),
+    existsSync(join(directory, "hosts", name!)),
   );
   const candidates = roots.map((found) => stored.slice(found.index + found[0].length) || "/");
   return candidates.find((candidate) => existsSync(root + posix.resolve(candidate))) ?? candidates[0] ?? stored;
@@ -96,29 +96,29 @@ function shownTarget(folder: string, host: string, stored: string, earlier?: str
  * Makes the absolute links of a locked lab point into its current location. Each link is replaced atomically.
  * @param earlier the real path at which the links were created, if known
  */
-export function repairLinks(folder: string, earlier?: string): void {
+export function repairLinks(directory: string, earlier?: string): void {
   if (linksAreFiles) return;
-  const hosts = namesIn(join(folder, "hosts")).map((host) => `hosts/${host}`);
-  for (const path of [...hosts, ORIGINALS].flatMap((top) => linksBelow(folder, top))) {
+  const hosts = namesIn(join(directory, "hosts")).map((host) => `hosts/${host}`);
+  for (const path of [...hosts, ORIGINALS].flatMap((top) => linksBelow(directory, top))) {
     const host = homeOf(path)?.host;
     if (host === undefined) continue;
-    const stored = readlinkSync(join(folder, path));
-    const target = shownTarget(folder, host, stored, earlier);
-    if (target === stored || rootOf(folder, host) + target === stored) continue;
-    const fresh = join(folder, ".link.new");
+    const stored = readlinkSync(join(directory, path));
+    const target = shownTarget(directory, host, stored, earlier);
+    if (target === stored || rootOf(directory, host) + target === stored) continue;
+    const fresh = join(directory, ".link.new");
     rmSync(fresh, { recursive: true, force: true });
-    symlinkSync(storedTarget(folder, path, staysOnHost(path, target) ? target : posix.resolve(target)), fresh);
-    renameSync(fresh, join(folder, path));
+    symlinkSync(storedTarget(directory, path, staysOnHost(path, target) ? target : posix.resolve(target)), fresh);
+    renameSync(fresh, join(directory, path));
   }
 }
 
 const isDirectory = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 const namesIn = (path: string): string[] => (isDirectory(path) ? readdirSync(path) : []);
 
-function linksBelow(folder: string, path: string): string[] {
-  if (!isDirectory(join(folder, path))) return [];
-  return readdirSync(join(folder, path), { withFileTypes: true }).flatMap((entry) => {
+function linksBelow(directory: string, path: string): string[] {
+  if (!isDirectory(join(directory, path))) return [];
+  return readdirSync(join(directory, path), { withFileTypes: true }).flatMap((entry) => {
     if (entry.isSymbolicLink()) return [`${path}/${entry.name}`];
-    return entry.isDirectory() ? linksBelow(folder, `${path}/${entry.name}`) : [];
+    return entry.isDirectory() ? linksBelow(directory, `${path}/${entry.name}`) : [];
   });
 }

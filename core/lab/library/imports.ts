@@ -15,13 +15,13 @@ interface Running {
 export class Imports {
   private readonly running = new Map<Running, Promise<Imported>>();
 
-  constructor(private readonly catalogue: LabCatalog) {}
+  constructor(private readonly catalog: LabCatalog) {}
 
   /** @throws CommandError */
   run(path: string, name: string, owner?: object): Promise<Imported> {
     const one: Running = { owner, abort: new AbortController(), progress: { done: 0, total: 0 } };
     const onProgress = (done: number, total: number): void => void (one.progress = { done, total });
-    const result = this.catalogue
+    const result = this.catalog
       .import(path, name, { signal: one.abort.signal, onProgress })
       .finally(() => this.running.delete(one));
     this.running.set(one, result);

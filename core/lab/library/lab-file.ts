@@ -74,8 +74,8 @@ const LOOKS = 3;
 /** @param name of a file in a lab's directory */
 export const isLockFile = (name: string): boolean => name === LOCK || name.startsWith(`${LOCK}.`);
 
-export function hasLab(folder: string): boolean {
-  return existsSync(join(folder, FILE));
+export function hasLab(directory: string): boolean {
+  return existsSync(join(directory, FILE));
 }
 
 /** A lab's JSON files may come from someone else's saved lab. @throws InputError, SyntaxError */
@@ -84,8 +84,8 @@ export function parseLabJson(path: string): unknown {
 }
 
 /** @returns undefined if the file does not exist @throws LabDirectoryError "lab-unreadable" */
-export function readLabFile(folder: string): LabFile | undefined {
-  const path = join(folder, FILE);
+export function readLabFile(directory: string): LabFile | undefined {
+  const path = join(directory, FILE);
   if (!existsSync(path)) return undefined;
   let value: unknown;
   try {
@@ -198,20 +198,20 @@ export function shapeOf(file: LabFile): LabShape {
   return file.shape ?? earlyShape(file.addresses.length);
 }
 
-export function writeLabFile(folder: string, file: LabFile): void {
+export function writeLabFile(directory: string, file: LabFile): void {
   const { rehearsal, empty, etcd } = shapeOf(file);
   const version = rehearsal === true ? VERSION : empty === true ? 3 : etcd === "3.6" ? 1 : 2;
-  replaceFile(join(folder, FILE), `${JSON.stringify({ version, ...file }, null, 2)}\n`);
+  replaceFile(join(directory, FILE), `${JSON.stringify({ version, ...file }, null, 2)}\n`);
 }
 
 /** Whether a process opened the lab and has not closed it. The process may have died. */
-export function wasLocked(folder: string): boolean {
-  return existsSync(join(folder, LOCK));
+export function wasLocked(directory: string): boolean {
+  return existsSync(join(directory, LOCK));
 }
 
 /** Whether any process has the lab open, including one in another container. */
-export function isOpen(folder: string): boolean {
-  return holderOf(join(folder, LOCK)) !== undefined || isLocked(join(folder, LOCK));
+export function isOpen(directory: string): boolean {
+  return holderOf(join(directory, LOCK)) !== undefined || isLocked(join(directory, LOCK));
 }
 
 /** The PID that holds the lock at `path`; undefined if no visible process does. */
@@ -239,10 +239,10 @@ function holderOf(path: string): number | undefined {
  * @returns a function that releases the lock; it takes the directory's new path if that has been moved
  * @throws LabDirectoryError if a live process holds the lock
  */
-export function lockLab(folder: string): (now?: string) => void {
+export function lockLab(directory: string): (now?: string) => void {
   // it holds a whole cluster's data, journals and private keys, so other users get no access
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const path = join(folder, LOCK);
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  const path = join(directory, LOCK);
   const own = `${path}.${process.pid}.${randomBytes(4).toString("hex")}`;
   const text = `${process.pid} ${startOf(process.pid)}`;
   writeFileSync(own, text);
@@ -260,8 +260,8 @@ export function lockLab(folder: string): (now?: string) => void {
           held = lockFileNow(path, "segment");
         }
         isOurs = true;
-        clearDead(folder);
-        return (now = folder) => {
+        clearDead(directory);
+        return (now = directory) => {
           try {
             release(join(now, LOCK), text);
           } finally {
@@ -273,18 +273,18 @@ export function lockLab(folder: string): (now?: string) => void {
       }
       const holder = holderOf(path);
       if (holder === process.pid)
-        throw new LabDirectoryError("lab-locked", `the lab in ${folder} is already open in this process`);
+        throw new LabDirectoryError("lab-locked", `the lab in ${directory} is already open in this process`);
       if (holder !== undefined)
         throw new LabDirectoryError(
           "lab-locked",
-          `the lab in ${folder} is open in process ${holder}; close it there, or choose another directory with --lab`,
+          `the lab in ${directory} is open in process ${holder}; close it there, or choose another directory with --lab`,
         );
       if (isHeld(path)) {
         // another process may be probing the lock at the same moment
         if (tries < LOOKS) continue;
         throw new LabDirectoryError(
           "lab-locked",
-          `the lab in ${folder} is open in another container; close it there, or choose another directory with --lab`,
+          `the lab in ${directory} is open in another container; close it there, or choose another directory with --lab`,
         );
       }
       // two processes may find the same stale lock: rename it, then check that it was not the other one's new lock
@@ -309,11 +309,11 @@ export function lockLab(folder: string): (now?: string) => void {
 }
 
 /** Removes the files of processes that were killed while they were acquiring the lock. */
-function clearDead(folder: string): void {
-  for (const name of readdirSync(folder)) {
+function clearDead(directory: string): void {
+  for (const name of readdirSync(directory)) {
     if (!name.startsWith(`${LOCK}.`)) continue;
     const pid = Number(name.split(".")[2]);
-    if (pid !== process.pid && !isRunning(pid)) rmSync(join(folder, name), { force: true });
+    if (pid !== process.pid && !isRunning(pid)) rmSync(join(directory, name), { force: true });
   }
 }
 

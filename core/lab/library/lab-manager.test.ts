@@ -16,26 +16,26 @@ import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 
 let base: string;
-let catalogue: LabCatalog;
-let desk: LabManager;
+let catalog: LabCatalog;
+let manager: LabManager;
 let members: readonly FakeMember[];
-let open: (folder: string, id: string) => Promise<Lab>;
+let open: (directory: string, id: string) => Promise<Lab>;
 
 beforeEach(async () => {
   base = mkdtempSync(join(tmpdir(), "quorum-desk-"));
-  catalogue = new LabCatalog({
-    folder: join(base, "labs"),
+  catalog = new LabCatalog({
+    directory: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",
     now: () => Date.now(),
   });
   const fakes = fakeMembers();
   members = fakes.started;
-  open = (folder, id) =>
+  open = (directory, id) =>
     createLab({
-      folder,
+      directory,
       id,
-      otherBlocks: catalogue.otherBlocks(id),
+      otherBlocks: catalog.otherBlocks(id),
       name: "lab",
       members: 1,
       version: "0",
@@ -44,11 +44,11 @@ beforeEach(async () => {
       etcdProgram: "/nowhere/etcd",
       programs: {},
     });
-  desk = await LabManager.begin({ catalogue, open, dist: DIST }, join(base, "lab"));
-  desk.first.start();
+  manager = await LabManager.begin({ catalog, open, dist: DIST }, join(base, "lab"));
+  manager.first.start();
 });
 afterEach(async () => {
-  await desk.close();
+  await manager.close();
   rmSync(base, { recursive: true, force: true });
 });
 
@@ -57,7 +57,7 @@ const shape: LabShape = { ...LAB_TEMPLATES[0]!.shape, voters: 2 };
 /** A window that records the messages that it receives. */
 class TestWindow {
   readonly frames: BackendFrame[] = [];
-  readonly session = new WindowSession(desk, (frame) => this.frames.push(frame));
+  readonly session = new WindowSession(manager, (frame) => this.frames.push(frame));
   private next = 1;
   constructor() {
     this.session.start();
@@ -84,28 +84,28 @@ class TestWindow {
 
 it("saving a running lab does not change its faults or its stopped members", async () => {
   const window = new TestWindow();
-  await expect.poll(() => desk.first.machine("m1").view().process).toBe("running");
+  await expect.poll(() => manager.first.machine("m1").view().process).toBe("running");
   await window.ask("fault.disk", { host: "m1", kind: "slow-fsync", amount: 30 });
   await window.ask("member.stop", { host: "m1" });
-  const faults = desk.first.faults.list();
+  const faults = manager.first.faults.list();
   await window.ask("labs.save", { id: "~1", stopFirst: true });
-  expect(desk.first.snapshot().state.faults).toEqual(faults);
+  expect(manager.first.snapshot().state.faults).toEqual(faults);
   expect(members).toHaveLength(1);
 });
 
 it.each<[string, (window: TestWindow) => unknown]>([
   ["the user cancels it", (window) => window.ask("labs.cancelImport")],
   ["its window is closed", (window) => window.session.close()],
-  ["the program exits", () => desk.close()],
+  ["the program exits", () => manager.close()],
 ])("opening a saved lab leaves nothing behind when %s", async (_, interrupt) => {
   const window = new TestWindow();
-  const { path } = await catalogue.save(catalogue.create("gift", shape));
-  const imports = vi.spyOn(catalogue, "import");
+  const { path } = await catalog.save(catalog.create("gift", shape));
+  const imports = vi.spyOn(catalog, "import");
   const asked = window.ask("labs.import", { path, name: "" }).catch(() => undefined);
   await interrupt(window);
   await expect(imports.mock.results[0]!.value).rejects.toThrow("was cancelled");
   await asked;
-  expect(readdirSync(catalogue.folder)).toEqual(["gift"]);
+  expect(readdirSync(catalog.directory)).toEqual(["gift"]);
 });
 
 describe("several labs", () => {
@@ -170,7 +170,7 @@ describe("several labs", () => {
       code: "lab-running",
     });
     // read them now: while the lab is stopped for cloning, another lab on this computer may take them
-    const [original] = catalogue.fileOf("~1").addresses;
+    const [original] = catalog.fileOf("~1").addresses;
     const { id } = await window.ask<{ id: string }>("labs.clone", { id: "~1", name: "copy", stopFirst: true });
     expect(members[0]!.signals).toContain("SIGTERM");
     expect(window.shown).toBe("lab");
@@ -181,9 +181,9 @@ describe("several labs", () => {
     await window.ask("labs.open", { id, left: "runs" });
     expect(await window.labs()).toEqual({ lab: "running, 0", copy: "running, shown, 1", "from a file": "stopped, 0" });
     // the clone's members listen on other addresses, but still use their stored peer URLs
-    const [copy] = catalogue.fileOf(id).addresses;
-    expect(copy!.address).not.toBe(catalogue.fileOf("~1").addresses[0]!.address);
-    const config = readFileSync(join(catalogue.folderOf(id), "hosts/m1/etc/etcd/etcd.conf.yml"), "utf8");
+    const [copy] = catalog.fileOf(id).addresses;
+    expect(copy!.address).not.toBe(catalog.fileOf("~1").addresses[0]!.address);
+    const config = readFileSync(join(catalog.directoryOf(id), "hosts/m1/etc/etcd/etcd.conf.yml"), "utf8");
     expect(config).toContain(`listen-client-urls: http://${copy!.address}:2379`);
     expect(config).toContain(`initial-cluster: m1=http://${original!.address}:2380`);
   });
@@ -200,7 +200,7 @@ describe("several labs", () => {
         ),
       )
       .toBe(true);
-    expect(catalogue.fileOf("~1").name).toBe("mine");
+    expect(catalog.fileOf("~1").name).toBe("mine");
   });
 
   it("rejects invalid requests from a window", async () => {
@@ -222,8 +222,8 @@ describe("several labs", () => {
 
 describe("host provisioning", () => {
   const furnished = async (one: LabShape): Promise<Lab> => {
-    const id = catalogue.create("furnished", one);
-    const lab = await open(catalogue.folderOf(id), id);
+    const id = catalog.create("furnished", one);
+    const lab = await open(catalog.directoryOf(id), id);
     return lab;
   };
   const text = (lab: Lab, host: string, path: string): string =>
@@ -311,7 +311,7 @@ describe("host provisioning", () => {
       flavour: "systemd",
       kubernetes: false,
     });
-    const pki = LabPki.open(lab.folder, () => Date.now());
+    const pki = LabPki.open(lab.directory, () => Date.now());
     const { files } = lab.machine("m1");
     const before = new X509Certificate(text(lab, "m1", PKI.serverCert));
     pki.readdress(files, "127.0.39.1");

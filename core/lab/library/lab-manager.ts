@@ -41,12 +41,12 @@ export class LabManager implements MultiLabBackend {
 
   private readonly handlers: Handlers<LabsCommands, [window: LabWindow]> = {
     "labs.list": (_args, window) => this.list(window),
-    "labs.create": ({ name, shape, realEtcd }) => ({ id: this.options.catalogue.create(name, shape, realEtcd) }),
+    "labs.create": ({ name, shape, realEtcd }) => ({ id: this.options.catalog.create(name, shape, realEtcd) }),
     "labs.clone": async ({ id, name, stopFirst }) => ({
-      id: await this.still(id, stopFirst, () => this.options.catalogue.clone(id, name)),
+      id: await this.still(id, stopFirst, () => this.options.catalog.clone(id, name)),
     }),
     "labs.save": ({ id, stopFirst }) =>
-      this.still(id, stopFirst, () => this.options.catalogue.save(id, undefined, DOCUMENT_EXTENSION)),
+      this.still(id, stopFirst, () => this.options.catalog.save(id, undefined, DOCUMENT_EXTENSION)),
     "labs.import": ({ path, name }, window) => this.imports.run(path, name, window),
     "labs.importProgress": (_args, window) => this.imports.progressOf(window) ?? null,
     "labs.cancelImport": (_args, window) => this.imports.cancel(window),
@@ -60,17 +60,17 @@ export class LabManager implements MultiLabBackend {
     private readonly options: LabManagerOptions,
     private home: string,
   ) {
-    this.imports = new Imports(options.catalogue);
+    this.imports = new Imports(options.catalog);
     this.backups = new BackupService(options);
   }
 
-  /** @param folder directory of the lab that windows show first @throws LabDirectoryError */
-  static async begin(options: LabManagerOptions, folder: string): Promise<LabManager> {
-    const id = options.catalogue.idOf(folder);
+  /** @param directory directory of the lab that windows show first @throws LabDirectoryError */
+  static async begin(options: LabManagerOptions, directory: string): Promise<LabManager> {
+    const id = options.catalog.idOf(directory);
     const manager = new LabManager(options, id);
-    const lab = await options.open(folder, id);
+    const lab = await options.open(directory, id);
     manager.running.set(id, lab);
-    await options.catalogue.sweep();
+    await options.catalog.sweep();
     return manager;
   }
 
@@ -105,7 +105,7 @@ export class LabManager implements MultiLabBackend {
    */
   async openDirectory(directory: string): Promise<{ readonly id: string; readonly lab: Lab }> {
     const id =
-      [...this.running].find(([, lab]) => lab.folder === directory)?.[0] ?? this.options.catalogue.idOf(directory);
+      [...this.running].find(([, lab]) => lab.directory === directory)?.[0] ?? this.options.catalog.idOf(directory);
     const create = async (): Promise<Lab> => {
       this.checkCapacity();
       const lab = await this.options.open(directory, id);
@@ -131,21 +131,21 @@ export class LabManager implements MultiLabBackend {
   }
 
   private async list(window: LabWindow): Promise<Reply<"labs.list">> {
-    const { catalogue } = this.options;
-    const entries = await catalogue.list((id) => this.running.has(id));
+    const { catalog } = this.options;
+    const entries = await catalog.list((id) => this.running.has(id));
     const labs = entries.map((entry): LabSummary => ({
       ...entry,
       shown: window.shows === entry.id,
       windows: this.shownIn(entry.id).length,
     }));
-    return { labs, folder: catalogue.folder, saved: catalogue.saved };
+    return { labs, folder: catalog.directory, saved: catalog.saved };
   }
 
   private rename({ id, name }: Args<"labs.rename">): null {
     const lab = this.running.get(id);
-    if (lab === undefined) this.options.catalogue.rename(id, name);
+    if (lab === undefined) this.options.catalog.rename(id, name);
     else {
-      this.options.catalogue.checkRename(id, name);
+      this.options.catalog.checkRename(id, name);
       lab.rename(name);
     }
     return null;
@@ -158,9 +158,9 @@ export class LabManager implements MultiLabBackend {
       // check before anything is stopped
       if (name !== undefined && name !== confirm)
         throw new CommandError("failed", `the confirmation does not match the lab name ${name}`);
-      if (id.startsWith("~")) await this.options.catalogue.delete(id, confirm);
+      if (id.startsWith("~")) await this.options.catalog.delete(id, confirm);
       await this.end(id);
-      await this.options.catalogue.delete(id, confirm);
+      await this.options.catalog.delete(id, confirm);
       return null;
     });
   }
@@ -190,12 +190,12 @@ export class LabManager implements MultiLabBackend {
 
   /** @throws CommandError */
   private drillsHost(): Promise<TrainingBackend> {
-    const { drills, catalogue } = this.options;
+    const { drills, catalog } = this.options;
     if (drills === undefined || this.closed) throw new CommandError("no-drills", "drills are not available here");
     this.drills ??= drills({
       vacate: (id) => this.vacate(id),
-      takenBlocks: () => catalogue.otherBlocks("drill"),
-      library: catalogue,
+      takenBlocks: () => catalog.otherBlocks("drill"),
+      library: catalog,
     });
     return this.drills;
   }
@@ -264,11 +264,11 @@ export class LabManager implements MultiLabBackend {
   }
 
   private async begin(id: string): Promise<Lab> {
-    const folder = this.options.catalogue.folderOf(id);
+    const directory = this.options.catalog.directoryOf(id);
     // report an unreadable lab before anything is created in it
-    this.options.catalogue.fileOf(id);
+    this.options.catalog.fileOf(id);
     try {
-      const lab = await this.options.open(folder, id);
+      const lab = await this.options.open(directory, id);
       this.running.set(id, lab);
       lab.start();
       return lab;

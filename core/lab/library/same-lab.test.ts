@@ -31,13 +31,13 @@ const OTHER_BLOCKS = Array.from({ length: 60 }, (_, at) => at + 1);
 const WAL = "/var/lib/etcd/member/wal";
 
 let base: string;
-let catalogue: LabCatalog;
+let catalog: LabCatalog;
 const opened: Lab[] = [];
 
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-same-"));
-  catalogue = new LabCatalog({
-    folder: join(base, "labs"),
+  catalog = new LabCatalog({
+    directory: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",
     now: () => Date.now(),
@@ -51,8 +51,8 @@ afterEach(async () => {
 async function open(id: string) {
   const members = fakeMembers();
   const lab = await createLab({
-    folder: catalogue.folderOf(id),
-    otherBlocks: new Set([...OTHER_BLOCKS, ...catalogue.otherBlocks(id)]),
+    directory: catalog.directoryOf(id),
+    otherBlocks: new Set([...OTHER_BLOCKS, ...catalog.otherBlocks(id)]),
     name: "lab",
     members: 1,
     version: "0",
@@ -74,22 +74,22 @@ async function open(id: string) {
 }
 
 async function create(shape: Partial<LabShape>) {
-  const made = await open(catalogue.create("one", { ...PLAIN_SHAPE, ...shape }));
+  const made = await open(catalog.create("one", { ...PLAIN_SHAPE, ...shape }));
   await expect.poll(() => new Set(made.processes()), PATIENT).toEqual(new Set(["running"]));
   return made;
 }
 
 function move(): string {
-  renameSync(catalogue.folderOf("one"), join(catalogue.folder, "moved"));
+  renameSync(catalog.directoryOf("one"), join(catalog.directory, "moved"));
   return "moved";
 }
 
 const WAYS: Readonly<Record<string, () => string | Promise<string>>> = {
   reopened: () => "one",
-  cloned: () => catalogue.clone("one", "two"),
-  saved: async () => (await catalogue.import((await catalogue.save("one")).path, "two")).id,
+  cloned: () => catalog.clone("one", "two"),
+  saved: async () => (await catalog.import((await catalog.save("one")).path, "two")).id,
   moved: move,
-  "moved and then saved": async () => (await catalogue.import((await catalogue.save(move())).path, "two")).id,
+  "moved and then saved": async () => (await catalog.import((await catalog.save(move())).path, "two")).id,
 };
 
 describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way) => {
@@ -115,7 +115,7 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
     );
     expect(Date.parse(certificate().validTo)).toBeGreaterThan(Date.now());
     expect(certificate().checkIP(m3.address)).toBe(m3.address);
-    expect(readdirSync(join(lab.folder, "run/deleted"))).toEqual([]);
+    expect(readdirSync(join(lab.directory, "run/deleted"))).toEqual([]);
   });
 
   it("has its other faults, and its units as they were", async () => {
@@ -135,13 +135,13 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
     expect(byId(lab)).toEqual(faults);
     await expect.poll(processes, PATIENT).toEqual(["running", "stopped", "paused", "stopped", "stopped"]);
     // sent before the member's hello, even though the peer never starts
-    const told = {
+    const reported = {
       outgoing: { [m2]: expect.anything() as unknown },
       disk: { fsyncDelayMs: 20 },
       clockSkewMs: -90_000,
       slowMotion: 2,
     };
-    expect(members[0]!.heard[0]).toMatchObject({ type: "faults", faults: told });
+    expect(members[0]!.heard[0]).toMatchObject({ type: "faults", faults: reported });
     expect(
       await type("systemctl is-active by-hand cron; ssh m5 systemctl is-active etcd; iptables -S | grep DROP"),
     ).toBe(`active\ninactive\nfailed\n-A INPUT -s ${lab.machine("m2").address}/32 -j DROP\n`);
@@ -172,7 +172,7 @@ describe("a clone of a kubeadm lab", { timeout: 60_000 }, () => {
     first.lab.faults.misconfigure("m1", "kube-apiserver");
     await first.type("systemctl stop kubelet");
     await first.lab.close();
-    const { lab, type, processes } = await open(await catalogue.clone("one", "two"));
+    const { lab, type, processes } = await open(await catalog.clone("one", "two"));
     await expect.poll(() => type("systemctl is-active kubelet"), PATIENT).toBe("inactive\n");
     await expect.poll(processes, PATIENT).toEqual(["running"]);
     const manifest = await type("fault heal; cat /etc/kubernetes/manifests/kube-apiserver.yaml");
@@ -199,12 +199,12 @@ describe("a fault that cannot be undone", { timeout: 60_000 }, () => {
     expect(
       await type(`fault delete-data m1 > /dev/null; ${write("new")}; fault forget data-deleted:m1:2; cat ${WAL}/0.wal`),
     ).toBe("no active faults\nnew\n");
-    expect(readdirSync(join(lab.folder, "run/deleted"))).toEqual([]);
+    expect(readdirSync(join(lab.directory, "run/deleted"))).toEqual([]);
   });
 });
 
 describe("the stored state", { timeout: 60_000 }, () => {
-  const path = (name: string): string => join(catalogue.folderOf("one"), name);
+  const path = (name: string): string => join(catalog.directoryOf("one"), name);
 
   it("is written while the lab runs, and is removed when no fault is active", async () => {
     const { type } = await create({ voters: 2 });
@@ -230,7 +230,7 @@ describe("the stored state", { timeout: 60_000 }, () => {
     await first.lab.close();
     for (const name of ["lab.json", "file-faults.json", "state.json"])
       writeFileSync(path(name), `\ufeff${readFileSync(path(name), "utf8")}`);
-    expect(await catalogue.list(() => false)).toMatchObject([{ name: "one", problem: "" }]);
+    expect(await catalog.list(() => false)).toMatchObject([{ name: "one", problem: "" }]);
     expect((await open("one")).lab.faults.list()).toEqual(faults);
   });
 
@@ -254,13 +254,13 @@ it.skipIf(process.platform === "win32")(
   "the repair of links can be killed at any moment, and makes no link that leaves the host",
   async () => {
     for (let at = 1, cut = true; cut; at++) {
-      const folder = join(catalogue.folder, `killed-${at}`);
-      const root = join(folder, "hosts/m1");
+      const directory = join(catalog.directory, `killed-${at}`);
+      const root = join(directory, "hosts/m1");
       mkdirSync(root, { recursive: true });
       symlinkSync("/old/lab/hosts/m1/root/a", join(root, "plain"));
       symlinkSync("/old/lab/hosts/m1/../../../b", join(root, "up"));
-      cut = await killedAt(at, folder, () => repairLinks(folder));
-      repairLinks(folder);
+      cut = await killedAt(at, directory, () => repairLinks(directory));
+      repairLinks(directory);
       expect(readdirSync(root).map((name) => readlinkSync(join(root, name)))).toEqual([
         join(root, "root/a"),
         join(root, "b"),

@@ -87,8 +87,8 @@ async function lastStart(host: SimulatedHost): Promise<{ fields: [string, string
   if (line === undefined) return { fields: [], at: 0 };
   try {
     const fields = JSON.parse(line.text) as Record<string, unknown>;
-    const told = Object.entries(fields).filter(([name]) => !OF_THE_LINE.has(name));
-    return { fields: told.map(([name, value]) => [name, host.files.shownText(textOf(value))]), at: line.at };
+    const reported = Object.entries(fields).filter(([name]) => !OF_THE_LINE.has(name));
+    return { fields: reported.map(([name, value]) => [name, host.files.shownText(textOf(value))]), at: line.at };
   } catch (error) {
     // the journal has truncated the line
     if (error instanceof SyntaxError) return { fields: [], at: line.at };

@@ -8,7 +8,7 @@ import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { logLine } from "../../hosts/log-lines.ts";
 
 const UNIT = "etcd.service";
-const TELL_MS = 150;
+const REPORT_MS = 150;
 /** Maximum new lines in one change. The rest are counted as missed. */
 const NEW_LINES_MAX = 400;
 
@@ -68,7 +68,7 @@ export class MemberLogs {
       this.onLines(host, following.pending, following.missed);
       following.pending = [];
       following.missed = 0;
-    }, TELL_MS);
+    }, REPORT_MS);
   }
 
   private idOf(line: JournalLine): number {

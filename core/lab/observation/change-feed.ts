@@ -225,7 +225,7 @@ export class ChangeFeed {
   flush(): void {
     const now = this.clock.monotonic();
     for (const pace of [this.memberPace, this.markPace]) pace.need(now);
-    this.tell();
+    this.report();
   }
 
   /** Sends `changes` as they are, and passes all later ones through `filter`. */
@@ -234,7 +234,7 @@ export class ChangeFeed {
     this.send(changes);
   }
 
-  private tell(): void {
+  private report(): void {
     this.timer?.cancel();
     this.timer = undefined;
     this.timerAt = Infinity;
@@ -269,7 +269,7 @@ export class ChangeFeed {
     if (at >= this.timerAt) return;
     this.timer?.cancel();
     this.timerAt = at;
-    this.timer = this.clock.after(at - now, () => this.tell());
+    this.timer = this.clock.after(at - now, () => this.report());
   }
 
   private logOf(host: string): PendingLog {
@@ -288,7 +288,7 @@ export class ChangeFeed {
     const isTime = Math.min(this.memberPace.dueAt, this.markPace.dueAt) <= now;
     if (isTime && (this.memberPace.dueAt <= now || this.memberPace.isNear(now))) {
       for (const member of this.members.values()) changes.push({ type: "member", member });
-      this.memberPace.told(now, this.members.size > 0);
+      this.memberPace.reported(now, this.members.size > 0);
       this.members.clear();
     }
     for (const { host, log } of this.logs.splice(0))
@@ -302,7 +302,7 @@ export class ChangeFeed {
     if (isTime && (this.markPace.dueAt <= now || this.markPace.isNear(now))) {
       const { marks, unsampled } = this.marks.take(now);
       if (marks.length > 0 || unsampled > 0) changes.push({ type: "messages", marks, unsampled });
-      this.markPace.told(now, marks.length > 0);
+      this.markPace.reported(now, marks.length > 0);
     }
     if (this.keys !== undefined) {
       changes.push({

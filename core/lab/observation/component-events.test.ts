@@ -11,7 +11,7 @@ const unit = (name: string, active: ServiceView["active"], detail = ""): Service
 });
 
 /** The events reported for a component that goes through these states, two seconds each. */
-function told(...states: ServiceView[][]): string[] {
+function reported(...states: ServiceView[][]): string[] {
   const notes = new ComponentEvents();
   return states.flatMap((now, at) => notes.of(now, at * 2000).map(({ text }) => text));
 }
@@ -21,7 +21,7 @@ it("reports when a component starts, becomes leader and stops, and ignores other
     { ...unit("kube-scheduler", active, detail), pod: true },
   ];
   expect(
-    told(
+    reported(
       [unit("backup", "active")],
       pod("active", "running"),
       pod("active", "leads"),
@@ -33,11 +33,11 @@ it("reports when a component starts, becomes leader and stops, and ignores other
     "the scheduler acquired the leader lease",
     "the scheduler failed with exit code 1: why",
   ]);
-  expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe(
+  expect(reported(pod("active", "leads"), pod("active", "running")).at(-1)).toBe(
     "the scheduler lost the leader lease and was restarted",
   );
-  expect(told(pod("active", "running"), [])).toEqual(["the scheduler is running", "the scheduler stopped"]);
-  expect(told(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual([
+  expect(reported(pod("active", "running"), [])).toEqual(["the scheduler is running", "the scheduler stopped"]);
+  expect(reported(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual([
     "the scheduler stopped",
     "the scheduler is running",
   ]);
@@ -46,25 +46,25 @@ it("reports when a component starts, becomes leader and stops, and ignores other
 it("a unit in a restart loop is reported as failed once", () => {
   const waits = [unit("kubelet", "activating", "auto-restart")];
   const runs = [unit("kubelet", "active")];
-  expect(told(waits, runs, waits, runs, waits)).toEqual(["the kubelet failed: see journalctl -u kubelet"]);
-  expect(told(waits, runs, runs, runs).at(-1)).toBe("the kubelet is running");
+  expect(reported(waits, runs, waits, runs, waits)).toEqual(["the kubelet failed: see journalctl -u kubelet"]);
+  expect(reported(waits, runs, runs, runs).at(-1)).toBe("the kubelet is running");
 });
 
 it("only the node controller's writes are reported as a lost node or an evicted pod", () => {
   const user = "system:serviceaccount:kube-system:node-controller";
   const notes = new NodeEvents();
-  const said = (fact: Partial<RequestFact>): string | undefined =>
+  const output = (fact: Partial<RequestFact>): string | undefined =>
     notes.of({ code: 200, reason: "", user, agent: "", subresource: "", namespace: "shop", ...fact } as RequestFact)
       ?.text;
   const status = { resource: "nodes", subresource: "status", verb: "update", name: "m2" };
-  expect(said(status)).toBe("node m2 is NotReady: its kubelet has not renewed its lease");
+  expect(output(status)).toBe("node m2 is NotReady: its kubelet has not renewed its lease");
   const own = { ...status, verb: "patch", user: "system:node:m2" };
-  expect([said({ ...status, code: 409 }), said(own), said(own)]).toEqual([
+  expect([output({ ...status, code: 409 }), output(own), output(own)]).toEqual([
     undefined,
     "node m2 is reporting its status again",
     undefined,
   ]);
-  expect(said({ resource: "pods", verb: "delete", name: "web" })).toBe(
+  expect(output({ resource: "pods", verb: "delete", name: "web" })).toBe(
     "pod shop/web was evicted because of a node taint",
   );
 });

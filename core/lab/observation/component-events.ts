@@ -20,7 +20,7 @@ export const STEADY_MS = 3000;
 
 export class ComponentEvents {
   /** the last reported state of each component */
-  private readonly told = new Map<string, ComponentView>();
+  private readonly reported = new Map<string, ComponentView>();
   /** for components that had failed: when they started running again */
   private readonly trying = new Map<string, number>();
 
@@ -32,9 +32,9 @@ export class ComponentEvents {
   /** Returns the new events. A crash loop is reported as one failure. */
   of(services: readonly ServiceView[], now: number): TimelineNote[] {
     const parts = new Map(services.filter(isComponent).map((part) => [`${part.host}/${part.name}`, part]));
-    for (const [name, part] of this.told) if (!parts.has(name)) parts.set(name, { ...part, active: "inactive" });
+    for (const [name, part] of this.reported) if (!parts.has(name)) parts.set(name, { ...part, active: "inactive" });
     return [...parts].flatMap(([name, part]) => {
-      const was = this.told.get(name);
+      const was = this.reported.get(name);
       const since = this.trying.get(name) ?? now;
       this.trying.delete(name);
       if (statusOf(was) === "failed" && part.active === "activating") return [];
@@ -42,7 +42,7 @@ export class ComponentEvents {
         this.trying.set(name, since);
         return [];
       }
-      this.told.set(name, part);
+      this.reported.set(name, part);
       return turned(was, part) ?? [];
     });
   }

@@ -13,14 +13,14 @@ import { fakeMembers } from "../testing/fake-members.ts";
 const CAUSES = /fsync|isolated|unknown flag|cut:/;
 const REFUSED = "not available while the drill hides its faults";
 
-let folder: string;
+let directory: string;
 let lab: Lab;
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-concealment-"));
+  directory = mkdtempSync(join(tmpdir(), "quorum-concealment-"));
   const { spawn } = fakeMembers();
   lab = await createLab({
-    folder,
+    directory,
     name: "drill",
     members: 3,
     version: "1",
@@ -34,7 +34,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await lab.close("discard");
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 async function shell(line: string): Promise<string> {

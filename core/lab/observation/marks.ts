@@ -20,7 +20,7 @@ const WAYS_MAX = 512;
 
 interface Way {
   seenAt: number;
-  toldAt: number;
+  reportedAt: number;
   gathered: MessageMark | undefined;
   /** send with the next frame; otherwise a heartbeat waits to be merged into the next one, and is never sent late */
   ready: boolean;
@@ -53,10 +53,10 @@ export class Marks {
     const key = `${mark.from} ${mark.to} ${mark.type} ${mark.term} ${mark.reject} ${mark.outcome}`;
     let way = this.ways.get(key);
     if (way === undefined)
-      this.ways.set(key, (way = { seenAt: -Infinity, toldAt: -Infinity, gathered: undefined, ready: false }));
+      this.ways.set(key, (way = { seenAt: -Infinity, reportedAt: -Infinity, gathered: undefined, ready: false }));
     way.gathered = way.gathered === undefined ? mark : join(way.gathered, mark);
     const beat = isBeat(mark);
-    way.ready ||= !beat || now - way.seenAt >= SELDOM_MS || now - way.toldAt >= BEAT_MS - ALONG_MS;
+    way.ready ||= !beat || now - way.seenAt >= SELDOM_MS || now - way.reportedAt >= BEAT_MS - ALONG_MS;
     way.seenAt = now;
     return !way.ready ? Infinity : beat ? TOGETHER_MS : 0;
   }
@@ -72,7 +72,7 @@ export class Marks {
     for (const [key, way] of this.ways) {
       if (way.ready && way.gathered !== undefined) {
         ready.push(way.gathered);
-        Object.assign(way, { gathered: undefined, ready: false, toldAt: now });
+        Object.assign(way, { gathered: undefined, ready: false, reportedAt: now });
       } else if (this.ways.size > WAYS_MAX && now - way.seenAt > BEAT_MS) this.ways.delete(key);
     }
     // if there are too many, prefer the informative ones: dropped messages, votes, entries, and heartbeats last

@@ -23,13 +23,13 @@ function app(direction: MessageRecord["direction"], at: number, more: Partial<Me
   };
 }
 
-function told(): RaftRequestTraces {
+function reported(): RaftRequestTraces {
   const ways = new RaftRequestTraces();
-  const tell = (host: string, ...records: Parameters<RaftRequestTraces["accept"]>[2][]): void => {
+  const report = (host: string, ...records: Parameters<RaftRequestTraces["accept"]>[2][]): void => {
     for (const record of records) ways.accept(host, ids[host]!, record);
   };
   // the follower's batch comes first: order is by time, not by arrival
-  tell(
+  report(
     "m2",
     { kind: "entry", at: 14, index: 10, term: 3, operation: "put", key: "a", bytes: 9, request: "77" },
     app("received", 13),
@@ -40,7 +40,7 @@ function told(): RaftRequestTraces {
       index: 10,
     },
   );
-  tell(
+  report(
     "m1",
     { kind: "request", at: 10, request: "77", step: "received", operation: "put", key: "a" },
     { kind: "request", at: 11, request: "77", step: "proposed", operation: "put", key: "a" },
@@ -58,7 +58,7 @@ function told(): RaftRequestTraces {
 
 describe("a request trace", () => {
   it("is built from the members' records, in time order", () => {
-    const way = told().of(10, 3);
+    const way = reported().of(10, 3);
     expect(way).toMatchObject({ request: "77", operation: "put", key: "a", index: 10, term: 3 });
     expect(way?.steps.map(({ step, host, peer }) => `${step} ${host}${peer === "" ? "" : ` ${peer}`}`)).toEqual([
       "received m1",
@@ -77,12 +77,12 @@ describe("a request trace", () => {
     ]);
   });
   it("has no unreported steps: the third member sent no records", () => {
-    const way = told().of(10, 3);
+    const way = reported().of(10, 3);
     expect(way?.steps.some((step) => step.host === "m3")).toBe(false);
     expect(way?.steps.some((step) => step.step === "acknowledged" && step.peer === "a3")).toBe(false);
   });
   it("belongs to one term: an overwritten entry at the same index has a different trace", () => {
-    const ways = told();
+    const ways = reported();
     expect(ways.of(10, 2)).toBeNull();
     ways.accept("m3", "a3", {
       kind: "entry",
@@ -98,7 +98,7 @@ describe("a request trace", () => {
     expect(ways.of(10, 3)?.steps).toHaveLength(13);
   });
   it("keeps the first report of a step, and records a dropped message as a step", () => {
-    const ways = told();
+    const ways = reported();
     ways.accept("m1", "a1", app("dropped", 20, { to: "a3", reason: "cut" }));
     ways.accept("m1", "a1", { kind: "commit", at: 30, index: 12 });
     const steps = ways.of(10, 3)?.steps ?? [];
@@ -108,7 +108,7 @@ describe("a request trace", () => {
     expect(steps.at(-1)).toEqual({ step: "dropped", host: "m1", peer: "a3", at: 20, detail: "cut" });
   });
   it("ends with the first watcher that is known to have received the event", () => {
-    const ways = told();
+    const ways = reported();
     const base64 = (key: string): string => Buffer.from(key).toString("base64");
     ways.watched(4, [base64("a")], 12);
     ways.watched(5, [base64("b")], 18.2);
@@ -117,7 +117,7 @@ describe("a request trace", () => {
     expect(ways.of(10, 3)?.steps.at(-1)).toEqual({ step: "watched", host: "", peer: "", at: 18.3, detail: "" });
   });
   it("is evicted after many later requests", () => {
-    const ways = told();
+    const ways = reported();
     for (let at = 0; at < 1024; at++)
       ways.accept("m1", "a1", { kind: "request", at, request: `r${at}`, step: "received", operation: "put", key: "b" });
     expect(ways.of(10, 3)).toBeNull();

@@ -149,7 +149,7 @@ export class RaftRequestTraces {
     if (this.notices.length > NOTICES_MAX) this.notices.shift();
   }
 
-  private told(way: Way): RaftRequestTrace {
+  private reported(way: Way): RaftRequestTrace {
     const { request, operation, key, index, term } = way;
     const steps = [...way.steps.values()];
     const notice = this.noticeOf(way);
@@ -168,7 +168,7 @@ export class RaftRequestTraces {
   /** The trace of the entry at this index and term, in chronological order; null if it was not seen. */
   of(index: number, term: number): RaftRequestTrace | null {
     const way = this.byIndex.get(index)?.find((one) => one.term === term);
-    return way === undefined ? null : this.told(way);
+    return way === undefined ? null : this.reported(way);
   }
 
   /** The traces of the last `count` appended requests, at most. */
@@ -176,7 +176,7 @@ export class RaftRequestTraces {
     return this.ways
       .filter((way) => way.index > 0)
       .slice(-count)
-      .map((way) => this.told(way));
+      .map((way) => this.reported(way));
   }
 
   /** Records the revision at an index. Earlier records that contradict it predate a restore, and are dropped. */
@@ -251,12 +251,12 @@ export class RaftRequestTraces {
   }
 
   /**
-   * Calls `tell` for the traces up to `index` that have the step `before`, newest first. Stops when it returns false:
+   * Calls `report` for the traces up to `index` that have the step `before`, newest first. Stops when it returns false:
    * that trace already had the new step, so all earlier ones have it too.
    */
-  private downFrom(index: number, before: string, tell: (way: Way) => boolean): void {
+  private downFrom(index: number, before: string, report: (way: Way) => boolean): void {
     for (let at = this.placesUpTo(index) - 1; at >= 0 && this.places[at]! > index - WAYS_MAX; at--) {
-      for (const way of this.byIndex.get(this.places[at]!)!) if (way.steps.has(before) && !tell(way)) return;
+      for (const way of this.byIndex.get(this.places[at]!)!) if (way.steps.has(before) && !report(way)) return;
     }
   }
 

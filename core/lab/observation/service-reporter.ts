@@ -16,8 +16,8 @@ export class ServiceReporter {
     private readonly clock: Clock,
   ) {}
 
-  tellSoon(): void {
-    if (!this.ended) this.soon ??= this.clock.after(0, () => this.tell());
+  reportSoon(): void {
+    if (!this.ended) this.soon ??= this.clock.after(0, () => this.report());
   }
 
   /** Stops reporting, so that components that stop with the lab cause no events. */
@@ -27,12 +27,12 @@ export class ServiceReporter {
     this.steady?.cancel();
   }
 
-  private tell(): void {
+  private report(): void {
     this.soon = undefined;
     const services = this.hosts.flatMap((host) => host.parts.views());
     for (const note of this.notes.of(services, this.clock.monotonic())) this.seen.note(note);
     this.steady?.cancel();
-    if (this.notes.waits) this.steady = this.clock.after(STEADY_MS, () => this.tellSoon());
+    if (this.notes.waits) this.steady = this.clock.after(STEADY_MS, () => this.reportSoon());
     this.seen.feed.setServices(services);
   }
 }

@@ -44,13 +44,13 @@ function make() {
       onRaft: (host, raft) => rafts.push([host, raft.term]),
     },
   );
-  const tell = (host: string, records: ProbeRecord[], dropped = 0): void =>
+  const report = (host: string, records: ProbeRecord[], dropped = 0): void =>
     telemetry.accept(host, { type: "records", records, dropped });
   const changes = (): readonly Change[] => {
     clock.advance(100);
     return frames.splice(0).flatMap((frame) => frame.changes);
   };
-  return { clock, feed, frames, telemetry, tell, changes, rafts, progress };
+  return { clock, feed, frames, telemetry, report, changes, rafts, progress };
 }
 
 function message(direction: MessageRecord["direction"], at: number, more: Partial<MessageRecord> = {}): MessageRecord {
@@ -113,11 +113,11 @@ const state = (term: number): StateRecord => ({
 
 describe("messages", () => {
   it("become one mark when both ends have reported them, in either order", () => {
-    const { tell, changes } = make();
-    tell("m1", [message("sent", 10)]);
+    const { report, changes } = make();
+    report("m1", [message("sent", 10)]);
     expect(changes()).toEqual([]);
-    tell("m2", [message("received", 12), message("received", 14, { type: "MsgVote" })]);
-    tell("m1", [message("sent", 13, { type: "MsgVote" })]);
+    report("m2", [message("received", 12), message("received", 14, { type: "MsgVote" })]);
+    report("m1", [message("sent", 13, { type: "MsgVote" })]);
     const [change] = changes();
     expect(change).toMatchObject({
       type: "messages",
@@ -129,11 +129,11 @@ describe("messages", () => {
     });
   });
   it("on the same link in quick succession are merged into one mark that covers their entries", () => {
-    const { tell, changes, clock } = make();
+    const { report, changes, clock } = make();
     const lost = (index: number, entries: number): MessageRecord => message("dropped", index, { index, entries });
-    tell("m1", [lost(5, 1)]);
+    report("m1", [lost(5, 1)]);
     clock.advance(20);
-    tell("m1", [lost(6, 2), lost(8, 1), lost(9, 0), message("dropped", 9, { to: "a3" })]);
+    report("m1", [lost(6, 2), lost(8, 1), lost(9, 0), message("dropped", 9, { to: "a3" })]);
     clock.advance(100);
     const marks = changes().flatMap((change) => (change.type === "messages" ? change.marks : []));
     expect(marks.map(({ to, index, entries, bytes, like }) => [to, index, entries, bytes, like])).toEqual([
@@ -143,9 +143,9 @@ describe("messages", () => {
     ]);
   });
   it("that are heartbeats are shown for all links every three seconds, or singly if they are rare", () => {
-    const { tell, clock, frames } = make();
+    const { report, clock, frames } = make();
     const beat = (at: number): void =>
-      tell(
+      report(
         "m1",
         ["a2", "a3"].map((to) => message("dropped", at, { type: "MsgHeartbeat", entries: 0, index: 0, to })),
       );
@@ -153,9 +153,9 @@ describe("messages", () => {
       beat(at);
       clock.advance(100);
     }
-    const told = frames.splice(0).map((frame) => frame.changes);
+    const reported = frames.splice(0).map((frame) => frame.changes);
     expect(
-      told.map((one) =>
+      reported.map((one) =>
         one.map((change) => (change.type === "messages" ? change.marks.map(({ to, like }) => [to, like]) : [])),
       ),
     ).toEqual([
@@ -186,25 +186,25 @@ describe("messages", () => {
     expect(frames).toHaveLength(3);
   });
   it("that were dropped are reported immediately, with the reason", () => {
-    const { tell, changes } = make();
-    tell("m1", [message("dropped", 10, { reason: "cut" })]);
+    const { report, changes } = make();
+    report("m1", [message("dropped", 10, { reason: "cut" })]);
     expect(changes()[0]).toMatchObject({ marks: [{ outcome: "dropped", reason: "cut" }] });
   });
   it("with no reported outcome produce no mark, and are discarded", () => {
-    const { tell, changes, clock } = make();
-    tell("m1", [message("sent", 10)]);
+    const { report, changes, clock } = make();
+    report("m1", [message("sent", 10)]);
     clock.advance(10_000);
-    tell("m1", [message("sent", 20, { index: 9 })]);
-    tell("m2", [message("received", 30)]);
+    report("m1", [message("sent", 20, { index: 9 })]);
+    report("m2", [message("received", 30)]);
     expect(changes()).toEqual([]);
   });
   it("are sampled when there are too many, important ones first, and the rest are counted", () => {
-    const { tell, changes } = make();
+    const { report, changes } = make();
     const beats = (direction: MessageRecord["direction"]): MessageRecord[] =>
       Array.from({ length: 500 }, (_, at) => message(direction, at, { type: "MsgHeartbeat", term: at, entries: 0 }));
-    tell("m1", beats("sent"));
-    tell("m2", beats("received"));
-    tell("m1", [message("dropped", 1, { type: "MsgVote" })], 3);
+    report("m1", beats("sent"));
+    report("m2", beats("received"));
+    report("m1", [message("dropped", 1, { type: "MsgVote" })], 3);
     const [change] = changes();
     if (change?.type !== "messages") throw new Error("no messages");
     expect(change.marks.length).toBeLessThanOrEqual(48);
@@ -215,9 +215,9 @@ describe("messages", () => {
 
 describe("the log", () => {
   it("reports overwritten entries before their replacements", () => {
-    const { tell, changes, feed } = make();
-    tell("m1", [entry(1), entry(2), entry(3), { kind: "fsync", at: 1, durationMs: 1, index: 3 }]);
-    tell("m1", [{ kind: "truncation", at: 2, fromIndex: 2, toIndex: 3 }, entry(2, 2)]);
+    const { report, changes, feed } = make();
+    report("m1", [entry(1), entry(2), entry(3), { kind: "fsync", at: 1, durationMs: 1, index: 3 }]);
+    report("m1", [{ kind: "truncation", at: 2, fromIndex: 2, toIndex: 3 }, entry(2, 2)]);
     expect(changes().map((change) => change.type)).toEqual(["log", "log"]);
     const log = feed.state.logs[0]!;
     expect(log.entries.map((one) => [one.index, one.term])).toEqual([
@@ -228,8 +228,8 @@ describe("the log", () => {
     expect(log.durableIndex).toBe(1);
   });
   it("keeps only its newest entries", () => {
-    const { tell, changes, feed } = make();
-    tell(
+    const { report, changes, feed } = make();
+    report(
       "m1",
       Array.from({ length: 3000 }, (_, at) => entry(at + 1)),
     );
@@ -241,23 +241,23 @@ describe("the log", () => {
 
 describe("states and events", () => {
   it("only the last state in a batch is reported", () => {
-    const { tell, rafts } = make();
-    tell("m1", [state(1), state(2)]);
+    const { report, rafts } = make();
+    report("m1", [state(1), state(2)]);
     expect(rafts).toEqual([["m1", 2]]);
   });
   it("are followed by the member's progress since then", () => {
-    const { tell, progress } = make();
-    tell("m1", [
+    const { report, progress } = make();
+    report("m1", [
       { kind: "commit", at: 1, index: 7 },
       { kind: "commit", at: 2, index: 9 },
       { kind: "applied", at: 2, index: 8, revision: 5 },
     ]);
-    tell("m1", [{ kind: "commit", at: 3, index: 10 }, state(2)]);
+    report("m1", [{ kind: "commit", at: 3, index: 10 }, state(2)]);
     expect(progress).toEqual([["m1", { commit: 9, applied: 8, revision: 5 }]]);
   });
   it("become numbered lines of the timeline", () => {
-    const { tell, changes } = make();
-    tell("m2", [
+    const { report, changes } = make();
+    report("m2", [
       { kind: "happening", at: 5, what: "leader-elected", term: 3, text: "was elected leader" },
       { kind: "happening", at: 6, what: "alarm-raised", term: 3, text: "raised NOSPACE" },
     ]);
@@ -292,15 +292,15 @@ describe("states and events", () => {
     ]);
   });
   it("show a new leader more prominently than its followers", () => {
-    const { tell, changes } = make();
-    tell("m2", [
+    const { report, changes } = make();
+    report("m2", [
       { kind: "happening", at: 5, what: "leader-followed", term: 3, text: "follows leader 8e9e05c52164694d" },
     ]);
     expect(changes()).toMatchObject([{ events: [{ kind: "election", tone: "plain" }] }]);
   });
   it("use the members' names at that time, since a member may be gone later", () => {
-    const { tell, changes } = make();
-    tell("m2", [
+    const { report, changes } = make();
+    report("m2", [
       {
         kind: "happening",
         at: 5,
@@ -315,8 +315,8 @@ describe("states and events", () => {
     ]);
   });
   it("use host paths for files, because a recording may be shared", () => {
-    const { tell, changes } = make();
-    tell("m2", [
+    const { report, changes } = make();
+    report("m2", [
       { kind: "happening", at: 5, what: "failed", term: 3, text: "wal: fdatasync /labs/a/hosts/m2/var/lib/etcd/0.wal" },
     ]);
     expect(changes()).toMatchObject([{ events: [{ text: "wal: fdatasync /var/lib/etcd/0.wal" }] }]);

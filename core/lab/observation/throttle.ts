@@ -7,12 +7,12 @@
 const PACE_MS = 200;
 
 export class Throttle {
-  private toldAt = -Infinity;
+  private reportedAt = -Infinity;
   private due = Infinity;
 
   /** Schedules a throttled update, no sooner than `patience` ms from now. @returns the delay in ms */
   want(now: number, patience = 0): number {
-    return this.need(now, Math.max(patience, this.toldAt + PACE_MS - now));
+    return this.need(now, Math.max(patience, this.reportedAt + PACE_MS - now));
   }
 
   /** Schedules an update that bypasses the throttle. @returns the delay in ms */
@@ -28,12 +28,12 @@ export class Throttle {
 
   /** Whether an update that is almost due may join a frame that is sent now, which synchronizes the two. */
   isNear(now: number): boolean {
-    return now - this.toldAt >= PACE_MS / 2;
+    return now - this.reportedAt >= PACE_MS / 2;
   }
 
   /** @param something whether an update was sent */
-  told(now: number, something: boolean): void {
-    if (something) this.toldAt = now;
+  reported(now: number, something: boolean): void {
+    if (something) this.reportedAt = now;
     this.due = Infinity;
   }
 }

@@ -47,7 +47,7 @@ export class Timeline {
   /** @param firstId greater than all IDs from earlier runs of the lab */
   constructor(
     firstId: number,
-    private readonly tell: (event: TimelineEvent) => void,
+    private readonly report: (event: TimelineEvent) => void,
     private readonly names: LabNames,
   ) {
     this.nextId = firstId;
@@ -65,6 +65,6 @@ export class Timeline {
   }
 
   add(event: Omit<TimelineEvent, "id">): void {
-    this.tell({ id: this.nextId++, ...event });
+    this.report({ id: this.nextId++, ...event });
   }
 }

@@ -21,7 +21,7 @@ class Store {
   pairs = new Map<string, KeyValue>();
   events: Event[] = [];
   reads = 0;
-  private tell: (() => void)[] = [];
+  private report: (() => void)[] = [];
   private life = 0;
 
   put(name: string, value: string): void {
@@ -36,7 +36,7 @@ class Store {
     });
     this.pairs.set(name, kv);
     this.events.push(Events.create({ type: 0, kv }));
-    for (const tell of this.tell.splice(0)) tell();
+    for (const report of this.report.splice(0)) report();
   }
 
   /** Restores an earlier snapshot: connections are closed, and later writes are lost. */
@@ -47,7 +47,7 @@ class Store {
 
   endConnections(): void {
     this.life += 1;
-    for (const tell of this.tell.splice(0)) tell();
+    for (const report of this.report.splice(0)) report();
   }
 
   get client(): Client {
@@ -74,7 +74,7 @@ class Store {
           const events = store.events.filter((event) => event.kv!.modRevision >= from);
           if (events.length > 0) yield WatchResponses.create({ header: header(), events });
           from = store.revision + 1;
-          await new Promise<void>((resolve) => store.tell.push(resolve));
+          await new Promise<void>((resolve) => store.report.push(resolve));
         }
         throw new Error("the connection ended");
       };
@@ -94,34 +94,34 @@ describe("following all keys", () => {
 
   function follow(store: Store) {
     const book = new KeyChangeLog(900_000);
-    const told: (readonly string[])[] = [];
+    const reported: (readonly string[])[] = [];
     follower = new KeyFollower({
       client: () => store.client,
       clock: nodeClock,
       book,
-      onKeys: (_, keys) => told.push(keys.map((key) => Buffer.from(key, "base64").toString())),
+      onKeys: (_, keys) => reported.push(keys.map((key) => Buffer.from(key, "base64").toString())),
     });
     follower.begin();
     const held = (at = Date.now()): string[] =>
       book.covers(at) ? book.list({ prefix: "", after: "", limit: 1000, at }).keys.map(({ key }) => atob(key)) : ["?"];
-    return { book, told, held };
+    return { book, reported, held };
   }
 
   test("records existing keys, changes, and what a restore reverted", async () => {
     const store = new Store();
     for (let at = 0; at < 200; at++) store.put(`k${String(at).padStart(3, "0")}`, "v");
     const snapshot = new Map(store.pairs);
-    const { told, held } = follow(store);
+    const { reported, held } = follow(store);
     await expect.poll(() => held().length).toBe(200);
-    expect(told).toEqual([[]]);
+    expect(reported).toEqual([[]]);
     store.put("late", "v");
     await expect.poll(() => held().includes("late")).toBe(true);
-    expect(told).toEqual([[], ["late"]]);
+    expect(reported).toEqual([[], ["late"]]);
     const before = Date.now();
     await new Promise((resolve) => setTimeout(resolve, 5));
     store.restore(snapshot, 201);
     // the window is notified to reload, and gets writes that reuse earlier revisions
-    await expect.poll(() => told.length, { timeout: 5000 }).toBe(3);
+    await expect.poll(() => reported.length, { timeout: 5000 }).toBe(3);
     store.put("again", "v");
     await expect.poll(() => held().includes("again")).toBe(true);
     expect(held()).not.toContain("late");
@@ -131,10 +131,10 @@ describe("following all keys", () => {
   test("when the store is available again, the window is notified to retry failed reads", async () => {
     const store = new Store();
     store.put("a", "1");
-    const { told, held } = follow(store);
+    const { reported, held } = follow(store);
     await expect.poll(() => held()).toEqual(["a"]);
     store.endConnections();
-    await expect.poll(() => told, { timeout: 10_000 }).toEqual([[], []]);
+    await expect.poll(() => reported, { timeout: 10_000 }).toEqual([[], []]);
   });
 
   test("resumes after a pause without rereading the store, and claims nothing about the gap", async () => {
@@ -156,7 +156,7 @@ describe("following all keys", () => {
 
   test("waits out a write burst, reports that any key may have changed, and then misses nothing", async () => {
     const store = new Store();
-    const { told, held } = follow(store);
+    const { reported, held } = follow(store);
     await expect.poll(() => held()).toEqual([]);
     let count = 0;
     const begun = Date.now();
@@ -166,10 +166,10 @@ describe("following all keys", () => {
       await new Promise((resolve) => setTimeout(resolve, 4));
     }
     expect(held()).toEqual(["?"]);
-    const { length } = told;
-    expect(told.slice(-1)).toEqual([[]]);
+    const { length } = reported;
+    expect(reported.slice(-1)).toEqual([[]]);
     await expect.poll(() => held().length, { timeout: 10_000 }).toBe(500);
-    expect(told.length).toBeGreaterThan(length);
+    expect(reported.length).toBeGreaterThan(length);
     store.put("late", "v");
     await expect.poll(() => held().includes("late")).toBe(true);
   });

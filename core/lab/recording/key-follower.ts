@@ -101,7 +101,7 @@ export class KeyFollower {
 
   private async follow(signal: AbortSignal): Promise<void> {
     // a newly connected window must reload the keys that it shows
-    let told = false;
+    let reported = false;
     while (!signal.aborted) {
       try {
         // always read first, so that the watch goes to a member that is serving
@@ -112,7 +112,7 @@ export class KeyFollower {
           if (response.canceled) {
             // compacted: the missed changes are unknown, so any key may have changed
             this.next = 0;
-            told = false;
+            reported = false;
             break;
           }
           const revision = response.header?.revision ?? 0;
@@ -121,8 +121,8 @@ export class KeyFollower {
             this.passed = { revision, at: this.options.clock.monotonic() };
             // changes before this watch are unknown; from here on none is missed, even across a reconnect
             if (from === 0) this.next = revision + 1;
-            if (from === 0 || !told) this.options.onKeys(revision, []);
-            told = true;
+            if (from === 0 || !reported) this.options.onKeys(revision, []);
+            reported = true;
             if (from === 0) void this.readAll(revision, signal);
           }
           this.take(revision, response.events, signal);
@@ -134,7 +134,7 @@ export class KeyFollower {
         if (rush) await this.sitOut(signal);
       } catch {
         // no member is serving: retry, and then make the UI reload what it could not read in the meantime
-        told = false;
+        reported = false;
       }
       if (!signal.aborted) await this.pause(AGAIN_MS);
     }

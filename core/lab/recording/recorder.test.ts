@@ -27,7 +27,7 @@ const empty: LabState = {
 };
 
 /** A lab with one log, whose changes are recorded as frames. */
-class Told {
+class Reported {
   at = 1_000_000;
   state = empty;
   index = 0;
@@ -70,21 +70,21 @@ class Told {
 }
 
 /** Waits until background compression has finished. */
-async function settled(told: Told): Promise<void> {
-  for (const { id } of told.recorder.span().segments) await told.recorder.read(id);
+async function settled(reported: Reported): Promise<void> {
+  for (const { id } of reported.recorder.span().segments) await reported.recorder.read(id);
   await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
 describe("the recorder", () => {
   test("any moment of the last minutes can be replayed exactly", async () => {
-    const told = new Told();
+    const reported = new Reported();
     for (let at = 0; at < 500; at++) {
-      told.at += 100;
-      told.put();
+      reported.at += 100;
+      reported.put();
     }
-    const segments = await told.segments();
+    const segments = await reported.segments();
     expect(segments.length).toBeGreaterThan(2);
-    for (const [moment, state] of told.states) {
+    for (const [moment, state] of reported.states) {
       const replay = new Replay(segments.findLast((one) => one.key.at <= moment) ?? segments[0]!);
       replay.moveTo(moment);
       expect(replay.state).toEqual({ ...state, lab: { ...state.lab, folder: "" } });
@@ -92,20 +92,20 @@ describe("the recorder", () => {
   });
 
   test("the latest moment is available while it is still being recorded", async () => {
-    const told = new Told();
-    told.put();
-    const [span] = told.recorder.span().segments;
-    const read = await told.read(span!.id);
+    const reported = new Reported();
+    reported.put();
+    const [span] = reported.recorder.span().segments;
+    const read = await reported.read(span!.id);
     expect(read.frames).toHaveLength(1);
-    told.at += 5000;
-    expect(told.recorder.span().segments[0]!.to).toBe(told.at);
+    reported.at += 5000;
+    expect(reported.recorder.span().segments[0]!.to).toBe(reported.at);
   });
 
   test("the lab's local path and changes meant only for live viewers are not recorded", async () => {
-    const told = new Told();
-    told.frame({ type: "lab", lab: { ...empty.lab, name: "other" } });
-    told.frame({ type: "keys", revision: 1, keys: ["c2VjcmV0"] });
-    const [segment] = await told.segments();
+    const reported = new Reported();
+    reported.frame({ type: "lab", lab: { ...empty.lab, name: "other" } });
+    reported.frame({ type: "keys", revision: 1, keys: ["c2VjcmV0"] });
+    const [segment] = await reported.segments();
     const text = JSON.stringify(segment);
     expect(text).not.toContain("/home");
     expect(text).not.toContain("c2VjcmV0");
@@ -113,65 +113,67 @@ describe("the recorder", () => {
   });
 
   test("memory is bounded in bytes: the oldest data is dropped, and the rest stays complete", async () => {
-    const told = new Told({ bytesMax: 400_000 });
+    const reported = new Reported({ bytesMax: 400_000 });
     for (let at = 0; at < 6000; at++) {
-      told.at += 100;
-      told.put(Math.round(Math.abs(Math.sin(at)) * 400));
-      if (at % 500 === 0) await settled(told);
+      reported.at += 100;
+      reported.put(Math.round(Math.abs(Math.sin(at)) * 400));
+      if (at % 500 === 0) await settled(reported);
     }
-    await settled(told);
-    told.put();
-    const { bytes, segments } = told.recorder.span();
+    await settled(reported);
+    reported.put();
+    const { bytes, segments } = reported.recorder.span();
     expect(bytes).toBeLessThanOrEqual(400_000);
     expect(segments[0]!.id).toBeGreaterThan(1);
     expect(segments.map((one) => one.id)).toEqual(segments.map((_, at) => segments[0]!.id + at));
-    await expect(told.recorder.read(1)).rejects.toMatchObject({ code: "gone" });
+    await expect(reported.recorder.read(1)).rejects.toMatchObject({ code: "gone" });
   });
 
   test("memory is bounded in time, and its usage is counted correctly", async () => {
-    const told = new Told({ msMax: 60_000 });
+    const reported = new Reported({ msMax: 60_000 });
     for (let at = 0; at < 3000; at++) {
-      told.at += 100;
-      told.put();
+      reported.at += 100;
+      reported.put();
     }
-    await settled(told);
-    const { segments, bytes } = told.recorder.span();
-    expect(told.at - segments[0]!.from).toBeGreaterThanOrEqual(60_000);
-    expect(told.at - segments[1]!.from).toBeLessThanOrEqual(60_000 + 15_000);
-    const sizes = await Promise.all(segments.slice(0, -1).map(async ({ id }) => (await told.recorder.read(id)).length));
+    await settled(reported);
+    const { segments, bytes } = reported.recorder.span();
+    expect(reported.at - segments[0]!.from).toBeGreaterThanOrEqual(60_000);
+    expect(reported.at - segments[1]!.from).toBeLessThanOrEqual(60_000 + 15_000);
+    const sizes = await Promise.all(
+      segments.slice(0, -1).map(async ({ id }) => (await reported.recorder.read(id)).length),
+    );
     expect(bytes).toBeGreaterThan(sizes.reduce((sum, size) => sum + size, 0));
-    told.recorder.stop();
-    expect(told.recorder.span()).toEqual({ segments: [], bytes: 0 });
+    reported.recorder.stop();
+    expect(reported.recorder.span()).toEqual({ segments: [], bytes: 0 });
   });
 
   test("the recording stays in order if the clock is set back", async () => {
-    const told = new Told();
-    told.put();
-    told.at -= 60_000;
-    told.put();
-    const [segment] = await told.segments();
+    const reported = new Reported();
+    reported.put();
+    reported.at -= 60_000;
+    reported.put();
+    const [segment] = await reported.segments();
     expect(segment!.frames.map((frame) => frame.at)).toEqual([1_000_000, 1_000_000]);
   });
 
   test("data that cannot be compressed is omitted without other effects", async () => {
     let fail = false;
-    const told = new Told({
+    const reported = new Reported({
       deflate: (bytes) => (fail ? Promise.reject(new Error("no memory")) : deflateQuickly(bytes)),
     });
     for (let at = 0; at < 400; at++) {
-      fail = told.at >= 1_015_000 && told.at < 1_032_000;
-      told.at += 100;
-      told.put();
+      fail = reported.at >= 1_015_000 && reported.at < 1_032_000;
+      reported.at += 100;
+      reported.put();
       if (at % 50 === 0) await new Promise((resolve) => setTimeout(resolve, 5));
     }
     fail = false;
-    const ids = told.recorder.span().segments.map((one) => one.id);
+    const ids = reported.recorder.span().segments.map((one) => one.id);
     expect(ids.length).toBeLessThan(ids.at(-1)!);
-    expect(await told.segments()).toHaveLength(ids.length);
+    expect(await reported.segments()).toHaveLength(ids.length);
   });
 
   test("watchers, leases and snapshot files have their own rate, and each segment starts with the latest", async () => {
-    const told = new Told();
+    const reported = new Reported();
     const watching = (at: number): WatchingView => ({
       host: "m1",
       at,
@@ -183,12 +185,12 @@ describe("the recorder", () => {
       leases: [{ id: "a", grantedSeconds: 60, leftMs: 5, keys: [], keyCount: 0 }],
       leaseCount: 1,
     });
-    told.frame({ type: "snapshots", searched: true, snapshots: [] });
+    reported.frame({ type: "snapshots", searched: true, snapshots: [] });
     for (let at = 0; at < 30; at++) {
-      told.at += 1000;
-      told.frame({ type: "watching", watching: watching(told.at) });
+      reported.at += 1000;
+      reported.frame({ type: "watching", watching: watching(reported.at) });
     }
-    const segments = await told.segments();
+    const segments = await reported.segments();
     const times = segments.flatMap(({ frames }) =>
       frames.flatMap(({ changes }) =>
         changes.flatMap((change) => (change.type === "watching" ? [change.watching.at - 1_000_000] : [])),
@@ -198,32 +200,32 @@ describe("the recorder", () => {
     expect(segments.length).toBeGreaterThan(1);
     const replay = new Replay(segments[1]!);
     expect([replay.views.watching["m1"]?.at, replay.views.snapshots]).toEqual([1_011_000, []]);
-    replay.moveTo(told.at);
+    replay.moveTo(reported.at);
     expect(replay.views.watching["m1"]?.at).toBe(1_026_000);
   });
 
   test("each segment starts with the terminals' latest output", async () => {
-    const told = new Told();
-    told.frame(
+    const reported = new Reported();
+    reported.frame(
       { type: "terminals", terminals: [{ id: "t1", host: "m1" }] },
       { type: "terminal.output", id: "t1", data: "$ etcdctl put a 1\r\nOK\r\n" },
     );
-    told.at += 20_000;
-    told.put();
-    const segments = await told.segments();
+    reported.at += 20_000;
+    reported.put();
+    const segments = await reported.segments();
     expect(segments.map((one) => one.key.terminals["t1"])).toEqual([undefined, "$ etcdctl put a 1\r\nOK\r\n"]);
   });
 });
 
 describe("a recording opened in place of a lab", () => {
   test("serves the contract without a cluster, and rejects commands that need one", async () => {
-    const told = new Told();
+    const reported = new Reported();
     for (let at = 0; at < 300; at++) {
-      told.at += 100;
-      told.put();
+      reported.at += 100;
+      reported.put();
     }
     const parts = await Promise.all(
-      (await told.segments()).map(async (one) => ({
+      (await reported.segments()).map(async (one) => ({
         from: one.key.at,
         to: one.frames.at(-1)!.at,
         packed: await pack(segmentText(one)),
@@ -238,9 +240,9 @@ describe("a recording opened in place of a lab", () => {
       note: "n",
       leftOut: [],
     };
-    const folder = mkdtempSync(join(tmpdir(), "recording-"));
+    const directory = mkdtempSync(join(tmpdir(), "recording-"));
     try {
-      const path = join(folder, "a.qrec");
+      const path = join(directory, "a.qrec");
       writeFileSync(path, Buffer.concat(await writeFileParts(facts, parts)));
       const host = await openRecordingFile(path);
       expect(host.snapshot().state.lab.recording).toEqual({ ...facts, file: "a.qrec" });
@@ -257,7 +259,7 @@ describe("a recording opened in place of a lab", () => {
         offset: 0,
       });
     } finally {
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     }
   });
 });

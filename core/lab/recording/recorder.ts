@@ -67,7 +67,7 @@ function placeless({ id: _, ...lab }: LabState["lab"]): LabState["lab"] {
 }
 
 /** A recording must not reveal local paths. */
-function withoutFolder(state: LabState): LabState {
+function withoutDirectory(state: LabState): LabState {
   return { ...state, lab: placeless(state.lab) };
 }
 
@@ -165,7 +165,7 @@ export class Recorder {
     this.kept.push(open);
     this.write(
       open,
-      JSON.stringify({ at: from, state: withoutFolder(before), terminals: this.tails, views: this.views }),
+      JSON.stringify({ at: from, state: withoutDirectory(before), terminals: this.tails, views: this.views }),
     );
     return open;
   }

@@ -15,7 +15,7 @@ import { retainedRequests } from "../../contract/kube-commands.ts";
 import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
 
 const HEARD_MAX = 6000;
-const TOLD_MAX = 6000;
+const REPORTED_MAX = 6000;
 /** Maximum closed streams that are still shown per API server. */
 const ENDED_MAX = 40;
 const STREAMS_MAX = 600;
@@ -44,7 +44,7 @@ export class Apiservers {
   /** in order of completion */
   requests: readonly KubeRequest[] = [];
   readonly heard: WatchCacheUpdate[] = [];
-  readonly told: WatchDelivery[] = [];
+  readonly reported: WatchDelivery[] = [];
 
   constructor(private readonly now: () => number) {}
 
@@ -118,9 +118,9 @@ export class Apiservers {
         if (stream === undefined) return;
         const { from, agent, command } = stream;
         keep(
-          this.told,
+          this.reported,
           [{ host, at: record.at, stream: record.stream, revision: record.revision, from, agent, command }],
-          TOLD_MAX,
+          REPORTED_MAX,
         );
         return;
       }

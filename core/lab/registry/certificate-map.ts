@@ -35,9 +35,9 @@ const PLACES: Readonly<Record<CertificateUse, readonly string[]>> = {
  */
 const CHECKED = Object.entries(PLACES).flatMap(([use, paths]) => (use === "kubelet-server" ? [] : paths));
 /** Most hosts have none of these, so their files need not be looked up. */
-const FOLDERS = [K, ETCD, "/root/.kube"];
+const DIRECTORIES = [K, ETCD, "/root/.kube"];
 /** Parents come before their subdirectories. */
-const INNER_FOLDERS = [`${K}/pki`, `${K}/pki/etcd`];
+const INNER_DIRECTORIES = [`${K}/pki`, `${K}/pki/etcd`];
 
 export function certificateMap(files: HostFiles): HostCertificate[] {
   const found = Object.entries(PLACES).flatMap(([use, paths]) =>
@@ -69,9 +69,10 @@ export class ExpiredCertificates {
 
   /** @param now wall ms */
   count(now: number): number {
-    const within = (folder: string): string[] => namesAt(this.files, folder).map((name) => `${folder}/${name}`);
-    const present = FOLDERS.flatMap(within);
-    for (const folder of INNER_FOLDERS) if (present.includes(folder)) present.push(...within(folder));
+    const within = (directory: string): string[] =>
+      namesAt(this.files, directory).map((name) => `${directory}/${name}`);
+    const present = DIRECTORIES.flatMap(within);
+    for (const directory of INNER_DIRECTORIES) if (present.includes(directory)) present.push(...within(directory));
     return CHECKED.filter((path) => present.includes(path) && this.endOf(path) < now).length;
   }
 

@@ -23,7 +23,7 @@ export interface Records {
   /** all requests, in order of completion */
   readonly requests: readonly KubeRequest[];
   readonly heard: readonly WatchCacheUpdate[];
-  readonly told: readonly WatchDelivery[];
+  readonly reported: readonly WatchDelivery[];
   /** the entry that created a revision by writing a key */
   entryOf(revision: number, key: string): WrittenRevision["entry"];
 }
@@ -94,7 +94,7 @@ class Chain {
         heard: this.known.heard
           .filter((one) => since(one) && one.key === key)
           .map(({ host, at: when }) => ({ host, at: when })),
-        told: this.known.told.filter(since).map(({ host, at: when, stream, from, agent, command }) => ({
+        told: this.known.reported.filter(since).map(({ host, at: when, stream, from, agent, command }) => ({
           host,
           at: when,
           stream,

@@ -215,7 +215,7 @@ describe("tracing a command", () => {
     at: 165,
     operations: [write("/registry/leases/kube-system/kube-scheduler", 5, 25)],
   });
-  const nothing = { heard: [], told: [], entryOf: () => null };
+  const nothing = { heard: [], reported: [], entryOf: () => null };
   const names = (requests: readonly KubeRequest[], from = scale) =>
     follow([`m1/1/${from.id}`], { ...nothing, requests }).requests.map(({ request: one, depth, cause, because }) => [
       one.name,
@@ -319,7 +319,7 @@ describe("tracing a command", () => {
     const { requests } = follow([`m1/1/${scale.id}`], {
       requests: [scale],
       heard: servers.heard,
-      told: servers.told,
+      reported: servers.reported,
       entryOf: (revision) => (revision === 20 ? { index: 33, term: 2, committedAt: 101, applied: [] } : null),
     });
     expect(requests[0]!.written).toMatchObject([
@@ -327,7 +327,7 @@ describe("tracing a command", () => {
         revision: 20,
         entry: { index: 33, term: 2 },
         heard: [{ host: "m1", at: 102 }],
-        told: [{ at: 103, stream: 4, command: "kubectl get" }],
+        reported: [{ at: 103, stream: 4, command: "kubectl get" }],
       },
     ]);
   });
@@ -417,9 +417,10 @@ describe("an API server's telemetry", () => {
       root: "/registry",
       watchCache: true,
     });
-    const tell = (...records: RequestFact[]): unknown => servers.accept("m1", { type: "records", dropped: 0, records });
-    tell(request({ from: "http", agent: "kubectl/v1", command: "kubectl scale", name: "web" }));
-    for (let count = 0; count < 5000; count++) tell(request({ group: "coordination.k8s.io", resource: "leases" }));
+    const report = (...records: RequestFact[]): unknown =>
+      servers.accept("m1", { type: "records", dropped: 0, records });
+    report(request({ from: "http", agent: "kubectl/v1", command: "kubectl scale", name: "web" }));
+    for (let count = 0; count < 5000; count++) report(request({ group: "coordination.k8s.io", resource: "leases" }));
     expect(servers.requests[0]).toMatchObject({ name: "web" });
     expect(servers.requests.length).toBeLessThanOrEqual(2000);
   });

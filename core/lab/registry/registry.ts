@@ -42,12 +42,12 @@ export class Registry {
     for (const note of requests.flatMap((request) => this.nodeNotes.of(request) ?? [])) this.options.onNote(note);
     if (!this.looking) return;
     this.requests.push(...requests);
-    this.tellSoon();
+    this.reportSoon();
   }
 
   /** An API server's process started or exited. */
   turned(host: string, runs: boolean): void {
-    if (this.servers.turned(host, runs) && this.looking) this.tellSoon();
+    if (this.servers.turned(host, runs) && this.looking) this.reportSoon();
   }
 
   /** Turns updates to the UI on or off. API servers always report to the lab. */
@@ -70,7 +70,7 @@ export class Registry {
     return follow(requests, {
       requests: servers.requests,
       heard: servers.heard,
-      told: servers.told,
+      reported: servers.reported,
       entryOf: (revision, key) => this.entryOf(revision, key),
     });
   }
@@ -92,7 +92,7 @@ export class Registry {
     };
   }
 
-  private tellSoon(): void {
+  private reportSoon(): void {
     this.timer ??= this.options.clock.after(GATHER_MS, () => {
       this.timer = undefined;
       const requests = this.requests.slice(-REQUESTS_MAX);

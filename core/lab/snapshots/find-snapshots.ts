@@ -36,14 +36,19 @@ export class SnapshotFinder {
   /** Files that disappear during the search are skipped. @param root the host's real directory */
   async find(root: string): Promise<FoundFile[]> {
     const found: FoundFile[] = [];
-    const folders: { path: string; depth: number }[] = [{ path: root, depth: 0 }];
+    const directories: { path: string; depth: number }[] = [{ path: root, depth: 0 }];
     let entries = 0;
-    for (let folder = folders.pop(); folder !== undefined && found.length < FOUND_MAX; folder = folders.pop()) {
-      for (const entry of await listed(folder.path)) {
+    for (
+      let directory = directories.pop();
+      directory !== undefined && found.length < FOUND_MAX;
+      directory = directories.pop()
+    ) {
+      for (const entry of await listed(directory.path)) {
         if (++entries > ENTRIES_MAX) return found;
-        const path = join(folder.path, entry.name);
+        const path = join(directory.path, entry.name);
         if (entry.isDirectory()) {
-          if (folder.depth < DEPTH_MAX && entry.name !== "wal") folders.push({ path, depth: folder.depth + 1 });
+          if (directory.depth < DEPTH_MAX && entry.name !== "wal")
+            directories.push({ path, depth: directory.depth + 1 });
         } else if (entry.isFile()) {
           const one = await this.look(path, entry.name);
           if (one !== undefined) found.push(one);

@@ -16,9 +16,9 @@ export async function runProgram(
   host: ShellHost,
   signal: AbortSignal,
 ): Promise<ProgramResult> {
-  const said = { stdout: "", stderr: "" };
-  const output = (name: keyof typeof said): ProgramOutput => ({
-    write: (data) => void (said[name] = (said[name] + data.toString()).slice(-OUTPUT_CHARS_MAX)),
+  const printed = { stdout: "", stderr: "" };
+  const output = (name: keyof typeof printed): ProgramOutput => ({
+    write: (data) => void (printed[name] = (printed[name] + data.toString()).slice(-OUTPUT_CHARS_MAX)),
     isTerminal: false,
   });
   const code = await program({
@@ -34,7 +34,7 @@ export async function runProgram(
     clockSkewMs: () => host.clock?.skewMs ?? 0,
     signal,
   });
-  return { code, ...said };
+  return { code, ...printed };
 }
 
 async function* nothing(): AsyncGenerator<Buffer> {

@@ -8,9 +8,9 @@ import { createLab } from "../lab.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 
 it("a file that is still being read when the hosts are rescanned is still verified", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-snapshots-"));
+  const directory = mkdtempSync(join(tmpdir(), "quorum-snapshots-"));
   const lab = await createLab({
-    folder,
+    directory,
     name: "lab",
     members: 1,
     version: "0",
@@ -19,7 +19,7 @@ it("a file that is still being read when the hosts are rescanned is still verifi
     etcdProgram: "/nowhere/etcd",
     programs: {},
   });
-  onTestFinished(() => lab.close().then(() => rmSync(folder, { recursive: true })));
+  onTestFinished(() => lab.close().then(() => rmSync(directory, { recursive: true })));
   let finish!: () => void;
   const held = new Promise<void>((resolve) => (finish = resolve));
   const open = nodeDisk.open.bind(nodeDisk);

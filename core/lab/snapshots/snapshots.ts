@@ -59,7 +59,7 @@ export class Snapshots {
   private readonly finder = new SnapshotFinder();
   private known: readonly Known[] = [];
   private searched = false;
-  private told = "";
+  private reported = "";
   private searching: Promise<void> | undefined;
   private timer: Timer | undefined;
   private checking: Promise<void> | undefined;
@@ -99,7 +99,7 @@ export class Snapshots {
     try {
       await this.check(known);
     } finally {
-      this.tell();
+      this.report();
     }
     return { snapshot: viewOf(known) };
   }
@@ -133,15 +133,15 @@ export class Snapshots {
     const machine = this.machine(host);
     const hosts = this.options.hosts();
     const peer = (one: SimulatedHost): string => one.view().peerUrl;
-    let folder = "/var/lib/etcd-restored";
-    for (let n = 2; existsSync(machine.files.real(folder)); n++) folder = `/var/lib/etcd-restored-${n}`;
+    let directory = "/var/lib/etcd-restored";
+    for (let n = 2; existsSync(machine.files.real(directory)); n++) directory = `/var/lib/etcd-restored-${n}`;
     const words = [
       `etcdutl snapshot restore ${quote(path)}`,
       `--name ${host}`,
       `--initial-cluster ${hosts.map((one) => `${one.name}=${peer(one)}`).join(",")}`,
       "--initial-cluster-token etcd-restored",
       `--initial-advertise-peer-urls ${peer(machine)}`,
-      `--data-dir ${folder}`,
+      `--data-dir ${directory}`,
     ];
     return { command: words.join(" ") };
   }
@@ -211,12 +211,12 @@ export class Snapshots {
     const found: Known[] = [];
     for (const host of this.options.hosts()) {
       // parsed from the unit's files, so look it up once per host rather than per snapshot
-      const folder = host.member.runs ? host.findDataDirectory() : undefined;
+      const directory = host.member.runs ? host.findDataDirectory() : undefined;
       for (const file of await this.finder.find(host.files.root)) {
         const ofMember =
           file.kind === "database" &&
-          folder !== undefined &&
-          isBelow(folder, file.real) &&
+          directory !== undefined &&
+          isBelow(directory, file.real) &&
           !file.real.endsWith(".snap.db");
         const before = this.known.find(
           (one) => one.file.real === file.real && one.file.bytes === file.bytes && one.file.at === file.at,
@@ -229,7 +229,7 @@ export class Snapshots {
     if (this.closing.signal.aborted) return;
     this.known = found;
     this.searched = true;
-    this.tell();
+    this.report();
     this.checking ??= this.checkAll().finally(() => (this.checking = undefined));
   }
 
@@ -239,9 +239,9 @@ export class Snapshots {
       const next = this.known.find((one) => one.reading === undefined && one.file.kind !== "database");
       if (next === undefined || this.closing.signal.aborted) return;
       next.reading = "checking";
-      this.tell();
+      this.report();
       await this.check(next);
-      this.tell();
+      this.report();
     }
   }
 
@@ -263,11 +263,11 @@ export class Snapshots {
     return this.known.map(viewOf).sort((a, b) => b.at - a.at);
   }
 
-  private tell(): void {
+  private report(): void {
     const views = this.views();
     const now = JSON.stringify(views);
-    if (now === this.told) return;
-    this.told = now;
+    if (now === this.reported) return;
+    this.reported = now;
     this.options.onChange(views, this.searched);
   }
 
@@ -358,8 +358,8 @@ function shownPath(host: SimulatedHost, real: string): string {
   return host.files.shown(real);
 }
 
-function isBelow(folder: string, path: string): boolean {
-  const way = relative(folder, path);
+function isBelow(directory: string, path: string): boolean {
+  const way = relative(directory, path);
   return way !== "" && !way.startsWith(`..${sep}`) && way !== ".." && basename(path) !== "";
 }
 

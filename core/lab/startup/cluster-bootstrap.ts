@@ -65,7 +65,7 @@ export class ClusterBootstrap {
 
   /** Retries until it succeeds or the lab closes, because a lab may be opened without quorum. */
   private async run(): Promise<boolean> {
-    let told = "";
+    let reported = "";
     while (!this.over) {
       try {
         if (await this.leaderIsThere()) {
@@ -79,9 +79,9 @@ export class ClusterBootstrap {
         await this.pause(POLL_MS);
       } catch (error) {
         const message = error instanceof Error ? error.message : String(error);
-        if (!this.over && message !== told)
+        if (!this.over && message !== reported)
           this.options.note("", `lab setup failed and will be retried: ${message}`, "warn");
-        told = message;
+        reported = message;
         await this.pause(RETRY_MS);
       }
     }

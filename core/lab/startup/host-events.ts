@@ -32,7 +32,7 @@ export function routeHostEvents(parts: EventTargets): HostListener {
     changed(host) {
       seen.feed.member(host.view());
       registry.turned(host.name, host.apiservers.runs);
-      services.tellSoon();
+      services.reportSoon();
       keeper.changed();
     },
     processTurned(host, state, failure) {
@@ -42,7 +42,7 @@ export function routeHostEvents(parts: EventTargets): HostListener {
       seen.note({ host, kind: "process", text, tone, what: down ? "down" : "up" });
       faults.processTurned(host, state === "paused");
       // send the faults now, so that the member cannot use a cut link before its hello is answered
-      if (state === "starting" && faults.active().length > 0) faults.tell();
+      if (state === "starting" && faults.active().length > 0) faults.report();
     },
   };
 }
@@ -58,7 +58,7 @@ function memberTelemetry({ clock, hosts, seen, mail, faults, subscriptions }: Ev
       const { member } = hosts.machine(host);
       member.hello(id, clusterId);
       member.send({ type: "watching", on: subscriptions.isLooking("watching") });
-      faults.tell();
+      faults.report();
       mail.brief(host);
     },
     onRaft: observed,

@@ -34,23 +34,23 @@ export class LabDirectory {
 
   /** @throws LabDirectoryError if the directory is in use or cannot be read */
   static async take(options: LabOptions): Promise<LabDirectory> {
-    const { folder, clock } = options;
+    const { directory, clock } = options;
     const wanted = normalizeShape(options.shape ?? { ...PLAIN_SHAPE, voters: options.members });
     const problem = shapeProblem(wanted);
     if (problem !== "") throw new RangeError(problem);
-    const unlock = lockLab(folder);
+    const unlock = lockLab(directory);
     let plan: AddressPlan | undefined;
     try {
-      const known = readLabFile(folder);
-      refuseLaterSideFiles(folder);
-      repairLinks(folder);
+      const known = readLabFile(directory);
+      refuseLaterSideFiles(directory);
+      repairLinks(directory);
       const opened = known !== undefined && known.addresses.length > 0 ? known : undefined;
       const shape = known === undefined ? wanted : shapeOf(known);
       // the directory may have existed before, or have been copied by hand
-      if (shape.rehearsal === true) chmodSync(folder, 0o700);
+      if (shape.rehearsal === true) chmodSync(directory, 0o700);
       const createdAt = known?.createdAt ?? clock.now();
       if (opened === undefined)
-        resetIncomplete(folder, {
+        resetIncomplete(directory, {
           name: options.name,
           founded: false,
           ...known,
@@ -76,8 +76,8 @@ export class LabDirectory {
         ...(shape.flavour === "kubeadm" && { parts: true }),
       };
       if (opened !== undefined && !moveOf(opened, plan.hosts).isNone)
-        writeLabFile(folder, { ...opened, moving: [...(opened.moving ?? []), ...plan.hosts] });
-      return new LabDirectory(folder, file, plan, opened, unlock);
+        writeLabFile(directory, { ...opened, moving: [...(opened.moving ?? []), ...plan.hosts] });
+      return new LabDirectory(directory, file, plan, opened, unlock);
     } catch (error) {
       plan?.release();
       unlock();
@@ -148,10 +148,10 @@ const MADE = ["hosts", "pki", "journal", "owners"];
  * Removes what an interrupted first opening created, because its addresses may be taken by now. Anything that existed
  * before is kept.
  */
-function resetIncomplete(folder: string, file: LabFile): void {
-  const parts = MADE.map((part) => join(folder, part));
+function resetIncomplete(directory: string, file: LabFile): void {
+  const parts = MADE.map((part) => join(directory, part));
   if (file.begun === true) for (const part of parts) rmSync(part, { recursive: true, force: true });
-  else if (!parts.some((part) => existsSync(part))) writeLabFile(folder, { ...file, begun: true });
+  else if (!parts.some((part) => existsSync(part))) writeLabFile(directory, { ...file, begun: true });
 }
 
 /** Each address once, in the order in which the lab had them. */

@@ -29,7 +29,7 @@ import { unconfined } from "../../base/platform/confinement/roots.ts";
 
 export interface HostsOptions {
   /** the lab's directory */
-  readonly folder: string;
+  readonly directory: string;
   readonly shape: LabShape;
   /** number of hosts, from the first, that form the initial cluster; absent: all voters */
   readonly founders?: number;
@@ -97,14 +97,14 @@ export class LabHosts {
 }
 
 function furnishHosts(options: HostsOptions, listeners: readonly HostListener[]): readonly SimulatedHost[] {
-  const { folder, shape, plan, original, move, clock, etcdProgram, spawnMember, world } = options;
+  const { directory, shape, plan, original, move, clock, etcdProgram, spawnMember, world } = options;
   const rehearsal = shape.rehearsal === true;
   // Only the lab's own API server can be kept from writing.
   const kubeApiserverProgram = rehearsal ? undefined : options.kubeApiserverProgram;
   const now = (): number => clock.now();
   // If the backup has auth enabled, etcd takes the common name as the user.
-  const etcd = shape.tls ? LabPki.open(folder, now, shape.flavour, rehearsal ? "root" : undefined) : undefined;
-  const kubernetes = new KubernetesPki(folder, now);
+  const etcd = shape.tls ? LabPki.open(directory, now, shape.flavour, rehearsal ? "root" : undefined) : undefined;
+  const kubernetes = new KubernetesPki(directory, now);
   const planOf = (own: HostAddress): HostPlan => hostPlan(own, options);
   const furnishKubernetes = (tree: HostTree, own: HostAddress): void => {
     if (shape.empty === true) return;
@@ -122,12 +122,12 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
     etcd: (tree, own) => (shape.empty === true ? undefined : etcd?.furnish(tree, own)),
     kubernetes: furnishKubernetes,
   };
-  const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(folder), "hosts", host)]));
-  const register = join(realpathSync.native(folder), REGISTER_FILE);
+  const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(directory), "hosts", host)]));
+  const register = join(realpathSync.native(directory), REGISTER_FILE);
   new AddressRegister(register).create(move !== undefined);
   const hosts = plan.map((own): SimulatedHost => {
     const host: SimulatedHost = new SimulatedHost({
-      folder,
+      directory,
       own,
       plan: planOf(own),
       isNew: move === undefined,
@@ -178,7 +178,7 @@ function withOriginal(tree: HostTree, { real, original }: ReplacedFile): HostFil
 function addParts(tree: HostTree, { member }: HostPlan): void {
   unlessPathConflict(() => configureNetwork(tree, "lab"));
   const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some(
-    (folder) => statAt(tree, `${folder}/kube-apiserver.yaml`) !== undefined,
+    (directory) => statAt(tree, `${directory}/kube-apiserver.yaml`) !== undefined,
   );
   if (isControlPlane) provisionManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
 }

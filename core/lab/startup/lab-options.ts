@@ -6,7 +6,7 @@ import type { LabShape, RealEtcdRelease } from "../../contract/labs.ts";
 import type { PublishedPort } from "../published-ports.ts";
 
 export interface LabOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly name: string;
   /** the lab's ID in the library; absent if it is in none */
   readonly id?: string;

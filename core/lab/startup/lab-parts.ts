@@ -53,10 +53,10 @@ type Watched = Pick<LabParts, "hosts" | "seen" | "disk"> & { readonly countExpir
 type Breakable = Pick<LabParts, "mail" | "faults">;
 type Readers = Pick<LabParts, "keys" | "follower" | "pastKeys" | "registry" | "logs" | "snapshots">;
 
-export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
+export function assemble(options: LabOptions, directory: LabDirectory): LabParts {
   const { clock } = options;
-  const { shape, plan, move, lacksParts, file } = folder;
-  const fileFaults = new FileFaults(options.folder, () => clock.now());
+  const { shape, plan, move, lacksParts, file } = directory;
+  const fileFaults = new FileFaults(options.directory, () => clock.now());
   // the only circular dependency: a host's units run scripts, and a script can use the whole lab
   const furnish = (replaced: readonly ReplacedFile[]): LabHosts =>
     new LabHosts({
@@ -71,12 +71,12 @@ export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
       world: () => world,
     });
   const hosts = move?.isNone === false ? fileFaults.whileReaddressing(furnish) : furnish([]);
-  const watched = watch(options, folder, hosts);
+  const watched = watch(options, directory, hosts);
   const { seen } = watched;
   const { mail, faults } = makeBreakable(options, watched, fileFaults, () => keeper.changed());
-  const keeper: StateKeeper = new StateKeeper({ folder: options.folder, clock, hosts, faults, move });
+  const keeper: StateKeeper = new StateKeeper({ directory: options.directory, clock, hosts, faults, move });
   if (move !== undefined) renewUnlessExpiredOnPurpose(options, hosts, faults);
-  folder.remember();
+  directory.remember();
   const readers = makeReaders(options, watched);
   if (shape.auth) readers.keys.assume({ name: "root", password: LAB_USERS.root });
   const { subscriptions, poller } = attend(options, watched, readers);
@@ -86,9 +86,9 @@ export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
     routeHostEvents({ clock, hosts, seen, mail, faults, registry: readers.registry, subscriptions, services, keeper }),
   );
   for (const host of hosts.all) seen.feed.member(host.view());
-  services.tellSoon();
+  services.reportSoon();
   const terminals = new LabTerminals(world, seen.feed);
-  const bootstrap = bootstrapOf(options, folder, watched, readers.keys, world);
+  const bootstrap = bootstrapOf(options, directory, watched, readers.keys, world);
   const notices = [...backupNotices(shape, options.published), ...realEtcdNotices(hosts.all, options.realEtcd)];
   for (const text of notices) seen.note({ host: "", kind: "note", text, tone: "warn" });
   const realMembers = pollRealMembers(options, hosts, readers.keys);
@@ -109,11 +109,11 @@ export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
   };
 }
 
-function watch({ id, folder, version, clock }: LabOptions, { file, shape }: LabDirectory, hosts: LabHosts): Watched {
+function watch({ id, directory, version, clock }: LabOptions, { file, shape }: LabDirectory, hosts: LabHosts): Watched {
   const lab = {
     ...(id !== undefined && { id }),
     name: file.name,
-    folder,
+    folder: directory,
     version,
     startedAt: clock.now(),
     ...(shape.rehearsal && { rehearsal: true as const }),
@@ -178,14 +178,14 @@ function makeBreakable(
  * Renews certificates, so that a lab still works after years. Skips hosts whose certificates an injected fault has
  * expired.
  */
-function renewUnlessExpiredOnPurpose({ folder, clock }: LabOptions, hosts: LabHosts, faults: LabFaults): void {
+function renewUnlessExpiredOnPurpose({ directory, clock }: LabOptions, hosts: LabHosts, faults: LabFaults): void {
   const expired = new Set(
     faults
       .list()
       .flatMap(({ kind, host }) => (kind === "certificate-expired" || kind === "apiserver-expired" ? [host] : [])),
   );
   const others = hosts.all.filter(({ name }) => !expired.has(name));
-  renewCertificates(folder, others, clock.now());
+  renewCertificates(directory, others, clock.now());
 }
 
 /** Creates the parts that read from the cluster and from the hosts' files. */
@@ -231,11 +231,11 @@ function attend(
   { hosts, countExpired }: Watched,
   { snapshots, registry, logs }: Readers,
 ): Pick<LabParts, "subscriptions" | "poller"> {
-  const tellOfWatchers = (on: boolean): void => {
+  const reportOfWatchers = (on: boolean): void => {
     for (const host of hosts.all) host.member.send({ type: "watching", on });
   };
   const subscriptions = new ViewSubscriptions((topic, host, on) => {
-    if (topic === "watching") tellOfWatchers(on);
+    if (topic === "watching") reportOfWatchers(on);
     else if (topic === "snapshots") snapshots.look(on);
     else if (topic === "kubernetes") registry.look(on);
     else logs.follow(hosts.machine(host), on);
@@ -244,8 +244,8 @@ function attend(
     watching() {
       if (subscriptions.isLooking("watching")) return;
       // a member reports its watchers and leases as soon as reporting is turned on, and one report is enough
-      tellOfWatchers(true);
-      tellOfWatchers(false);
+      reportOfWatchers(true);
+      reportOfWatchers(false);
     },
     certificates: countExpired,
     snapshots: () => void snapshots.list(),
@@ -273,14 +273,14 @@ function pollRealMembers({ clock }: LabOptions, hosts: LabHosts, keys: Keys): Re
 
 function bootstrapOf(
   { clock }: LabOptions,
-  folder: LabDirectory,
+  directory: LabDirectory,
   { hosts, seen }: Watched,
   keys: Keys,
   world: ShellWorld,
 ): ClusterBootstrap | undefined {
-  const { voters, learners, auth, flavour, rehearsal } = folder.shape;
+  const { voters, learners, auth, flavour, rehearsal } = directory.shape;
   if (
-    folder.file.founded === true ||
+    directory.file.founded === true ||
     rehearsal === true ||
     !(learners > 0 || auth || (flavour === "kubeadm" && voters > 0))
   )
@@ -293,6 +293,6 @@ function bootstrapOf(
     client: () => keys.connection,
     clock,
     note: (host, text, tone) => seen.note({ host, kind: "membership", text, tone }),
-    onFounded: () => folder.remember({ founded: true }),
+    onFounded: () => directory.remember({ founded: true }),
   });
 }

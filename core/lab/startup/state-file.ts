@@ -42,7 +42,7 @@ const finite: Check<number> = (value, name) =>
 const many = <T>(check: Check<T>): Check<readonly T[]> => list(check, ENTRIES_MAX);
 
 /** @param names the lab's host names @throws LabDirectoryError */
-export function readState(folder: string, names: readonly string[]): StoredState {
+export function readState(directory: string, names: readonly string[]): StoredState {
   const [host, hostOrNone] = [oneOf(...names), oneOf("", ...names)];
   const kind = oneOf(
     ...linkFaultKinds,
@@ -74,11 +74,11 @@ export function readState(folder: string, names: readonly string[]): StoredState
       }),
     ),
   });
-  return readJsonFile(join(folder, STATE_FILE), check) ?? { faults: [], rules: [], deletedInUse: [], hosts: [] };
+  return readJsonFile(join(directory, STATE_FILE), check) ?? { faults: [], rules: [], deletedInUse: [], hosts: [] };
 }
 
-export function writeState(folder: string, state: StoredState): void {
-  const path = join(folder, STATE_FILE);
+export function writeState(directory: string, state: StoredState): void {
+  const path = join(directory, STATE_FILE);
   if (state.faults.length + state.deletedInUse.length + state.hosts.length === 0) rmSync(path, { force: true });
   else replaceFile(path, `${JSON.stringify({ version: STATE_VERSION, ...state }, null, 2)}\n`);
 }

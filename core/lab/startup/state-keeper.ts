@@ -28,7 +28,7 @@ interface Step {
 }
 
 export interface KeeperOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly clock: Clock;
   readonly hosts: LabHosts;
   readonly faults: LabFaults;
@@ -45,9 +45,9 @@ export class StateKeeper {
 
   /** Restores the stored faults. @throws LabDirectoryError */
   constructor(private readonly options: KeeperOptions) {
-    const { folder, hosts, faults, move } = options;
+    const { directory, hosts, faults, move } = options;
     this.stored = readState(
-      folder,
+      directory,
       hosts.all.map(({ name }) => name),
     );
     for (const { name, memberId } of this.stored.hosts) hosts.machine(name).member.id = memberId;
@@ -55,7 +55,7 @@ export class StateKeeper {
       faults.restore(this.stored.faults.filter(({ kind }) => kind !== "paused"));
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      throw new LabDirectoryError("lab-unreadable", `${join(folder, STATE_FILE)} cannot be read: ${error.message}`);
+      throw new LabDirectoryError("lab-unreadable", `${join(directory, STATE_FILE)} cannot be read: ${error.message}`);
     }
     const readdressed = (text: string): string =>
       text.replace(/\d+(\.\d+){3}/g, (address) => move?.addressFor(address) ?? address);
@@ -137,7 +137,7 @@ export class StateKeeper {
     const state = this.current();
     const text = JSON.stringify(state);
     try {
-      if (text !== this.written) writeState(this.options.folder, state);
+      if (text !== this.written) writeState(this.options.directory, state);
       this.written = text;
     } catch (error) {
       // a disk that is full or gone must not stop the lab: the next change tries again

@@ -39,11 +39,11 @@ export class FakeMember implements MemberProcess {
   hello(id: string): void {
     this.wordListener({ type: "hello", pid: this.pid, id, clusterId: "c1" });
   }
-  tell(...records: ProbeRecord[]): void {
+  report(...records: ProbeRecord[]): void {
     this.wordListener({ type: "records", records, dropped: 0 });
   }
   ready(): void {
-    this.tell({ kind: "happening", at: 1, what: "ready", term: 1, text: "serves clients" });
+    this.report({ kind: "happening", at: 1, what: "ready", term: 1, text: "serves clients" });
   }
   print(text: string): void {
     this.outputListener(Buffer.from(text), "err");

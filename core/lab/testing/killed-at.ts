@@ -39,10 +39,10 @@ type Call = (...args: unknown[]) => unknown;
 
 /**
  * Runs `run` as if it were killed at its file operation number `at`, counted from 1: a file that was being written is
- * left empty, and all later operations fail. Locks in `folder` then name a dead process.
+ * left empty, and all later operations fail. Locks in `directory` then name a dead process.
  * @returns whether that operation was reached; any earlier error is rethrown
  */
-export async function killedAt(at: number, folder: string, run: () => unknown): Promise<boolean> {
+export async function killedAt(at: number, directory: string, run: () => unknown): Promise<boolean> {
   let changes = 0;
   const undo: (() => void)[] = [];
   const watch = (calls: Record<string, Call>, name: string): void => {
@@ -66,13 +66,13 @@ export async function killedAt(at: number, folder: string, run: () => unknown): 
     for (const one of undo) one();
     syncBuiltinESMExports();
   }
-  if (changes >= at) bury(folder);
+  if (changes >= at) bury(directory);
   return changes >= at;
 }
 
 /** Rewrites the lab locks to name a dead process. */
-function bury(folder: string): void {
-  for (const entry of fs.readdirSync(folder, { withFileTypes: true, recursive: true })) {
+function bury(directory: string): void {
+  for (const entry of fs.readdirSync(directory, { withFileTypes: true, recursive: true })) {
     if (!entry.isFile() || !entry.name.startsWith("lab.lock")) continue;
     const path = join(entry.parentPath, entry.name);
     fs.writeFileSync(path, `${DEAD} 1`);

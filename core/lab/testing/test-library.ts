@@ -20,7 +20,7 @@ export const RUN_READER = `await import(${JSON.stringify(pathToFileURL(join(DIST
 export class TestLibrary {
   readonly files = new TestBackups();
   readonly catalog = new LabCatalog({
-    folder: join(this.files.directory, "labs"),
+    directory: join(this.files.directory, "labs"),
     saved: join(this.files.directory, "saved"),
     version: "0",
     now: Date.now,
@@ -34,13 +34,13 @@ export class TestLibrary {
       mkdirSync(dirname(join(dist, program)), { recursive: true });
       writeFileSync(join(dist, program), `#!/usr/bin/env node\n${script}`);
     }
-    this.service = new BackupService({ catalogue: this.catalog, open: this.open, dist });
+    this.service = new BackupService({ catalog: this.catalog, open: this.open, dist });
   }
 
   /** Opens a lab with real members, without starting it. */
-  readonly open = (folder: string, id: string): Promise<Lab> =>
+  readonly open = (directory: string, id: string): Promise<Lab> =>
     createLab({
-      folder,
+      directory,
       id,
       otherBlocks: this.catalog.otherBlocks(id),
       name: "lab",
@@ -54,7 +54,7 @@ export class TestLibrary {
 
   /** labs and temporary directories */
   get entries(): string[] {
-    return readdirSync(this.catalog.folder);
+    return readdirSync(this.catalog.directory);
   }
 
   call<K extends keyof BackupCommands>(name: K, args: BackupCommands[K]["args"]): Promise<BackupCommands[K]["reply"]> {

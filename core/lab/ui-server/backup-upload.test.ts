@@ -15,10 +15,10 @@ let served: UiServer;
 
 beforeEach(async () => {
   library = new TestLibrary();
-  const folder = join(library.files.directory, "window");
-  mkdirSync(folder);
-  writeFileSync(join(folder, "index.html"), "");
-  served = await serveUi({ host: {} as LabBackend, backups: library.service, folder, port: 0 });
+  const directory = join(library.files.directory, "window");
+  mkdirSync(directory);
+  writeFileSync(join(directory, "index.html"), "");
+  served = await serveUi({ host: {} as LabBackend, backups: library.service, directory, port: 0 });
 });
 afterEach(async () => {
   await served.close();
@@ -48,7 +48,7 @@ it("opens an upload from a private copy with the file's name and time, and remov
     digest: "valid",
     file: { name: "../nightly.db", modifiedAt: "2024-05-06T07:08:09.000Z" },
   });
-  const directory = join(library.catalog.folder, library.entries[0]!);
+  const directory = join(library.catalog.directory, library.entries[0]!);
   if (process.platform !== "win32")
     expect([directory, join(directory, "upload")].map((path) => statSync(path).mode & 0o777)).toEqual([0o700, 0o600]);
   await library.call("backups.close", { id });

@@ -52,23 +52,23 @@ class FakeHost implements LabBackend {
   }
 }
 
-let folder: string;
+let directory: string;
 let host: FakeHost;
 let served: UiServer;
 
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), "quorum-lab-window-"));
-  await mkdir(join(folder, "dist", "assets"), { recursive: true });
-  await writeFile(join(folder, "secret.txt"), "secret");
-  await writeFile(join(folder, "dist", "index.html"), '<meta property="csp-nonce" nonce="__CSP_NONCE__">');
-  await writeFile(join(folder, "dist", "assets", "app.js"), "1");
+  directory = await mkdtemp(join(tmpdir(), "quorum-lab-window-"));
+  await mkdir(join(directory, "dist", "assets"), { recursive: true });
+  await writeFile(join(directory, "secret.txt"), "secret");
+  await writeFile(join(directory, "dist", "index.html"), '<meta property="csp-nonce" nonce="__CSP_NONCE__">');
+  await writeFile(join(directory, "dist", "assets", "app.js"), "1");
   host = new FakeHost();
-  served = await serveUi({ host, folder: join(folder, "dist"), port: 0 });
+  served = await serveUi({ host, directory: join(directory, "dist"), port: 0 });
 });
 
 afterEach(async () => {
   await served.close();
-  await rm(folder, { recursive: true });
+  await rm(directory, { recursive: true });
 });
 
 interface Answer {
@@ -170,7 +170,7 @@ describe("the page", () => {
       "/assets",
       "/assets/",
       "/secret.txt\0.js",
-      `${folder}/secret.txt`,
+      `${directory}/secret.txt`,
     ];
     for (const path of paths) {
       const status = await rawStatus(path);
@@ -343,6 +343,6 @@ describe("the contract's socket", () => {
   });
 
   test("a directory without a build is rejected with instructions", async () => {
-    await expect(serveUi({ host, folder, port: 0 })).rejects.toThrow("npm run build");
+    await expect(serveUi({ host, directory, port: 0 })).rejects.toThrow("npm run build");
   });
 });

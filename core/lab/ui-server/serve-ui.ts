@@ -29,7 +29,7 @@ export interface ServeUiOptions {
   /** receives uploaded backups; absent: uploads are refused */
   readonly backups?: BackupUploads;
   /** the built UI: dist/window */
-  readonly folder: string;
+  readonly directory: string;
   /** 0 picks a free port */
   readonly port: number;
   /** generated at every start unless given */
@@ -56,7 +56,7 @@ function refuseUpgrade(socket: Duplex, status: string): void {
 }
 
 export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
-  const files = await StaticFiles.read(options.folder);
+  const files = await StaticFiles.read(options.directory);
   const token = options.token ?? newToken();
   const windowsMax = options.windowsMax ?? 16;
   const windows = new Set<SocketWindow>();

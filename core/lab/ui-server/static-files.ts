@@ -39,20 +39,21 @@ export class StaticFiles {
    * Reads the whole directory, which is small. Skips source maps and files of unknown type.
    * @throws Error if the directory has no index.html, because the UI has not been built
    */
-  static async read(folder: string): Promise<StaticFiles> {
+  static async read(directory: string): Promise<StaticFiles> {
     const files = new Map<string, StaticFile>();
     // One directory at a time, because `recursive` does not work inside Electron's asar archive.
     const visit = async (under: string): Promise<void> => {
-      for (const entry of await readdir(join(folder, under), { withFileTypes: true })) {
+      for (const entry of await readdir(join(directory, under), { withFileTypes: true })) {
         const name = `${under}/${entry.name}`;
         if (entry.isDirectory()) await visit(name);
         const type = TYPES[/\.[a-z0-9]+$/.exec(entry.name)?.[0] ?? ""];
         if (!entry.isFile() || type === undefined) continue;
-        files.set(name, { type, body: await readFile(join(folder, name)), immutable: name.startsWith("/assets/") });
+        files.set(name, { type, body: await readFile(join(directory, name)), immutable: name.startsWith("/assets/") });
       }
     };
     await visit("");
-    if (!files.has("/index.html")) throw new Error(`${folder} has no index.html: the UI is not built (npm run build)`);
+    if (!files.has("/index.html"))
+      throw new Error(`${directory} has no index.html: the UI is not built (npm run build)`);
     return new StaticFiles(files);
   }
 

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { UiSettingsFile } from "./ui-settings.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "quorum-settings-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "quorum-settings-"));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 it("settings from a later release are rejected by name and left unchanged", () => {
-  const file = join(folder, "later.json");
+  const file = join(directory, "later.json");
   const settings = new UiSettingsFile(file);
   settings.keep('{"version":2}');
   expect(settings.text).toBe("");
@@ -19,13 +19,13 @@ it("settings from a later release are rejected by name and left unchanged", () =
 });
 
 it("settings that an editor has saved with a byte order mark are read without it", () => {
-  const settings = new UiSettingsFile(join(folder, "edited.json"));
+  const settings = new UiSettingsFile(join(directory, "edited.json"));
   settings.keep('\ufeff{"version":1}');
   expect(settings.text).toBe('{"version":1}');
 });
 
 it.each(["{", "null", "{}"])("settings that read %s are replaced", (text) => {
-  const settings = new UiSettingsFile(join(folder, "window.json"));
+  const settings = new UiSettingsFile(join(directory, "window.json"));
   settings.keep(text);
   settings.keep('{"version":1}');
   expect(settings.text).toBe('{"version":1}');

@@ -37,8 +37,8 @@ export function onFile(
       await act(path, flags, io);
       return Exit.Success;
     } catch (error) {
-      const said = error instanceof BboltError ? error.message : goFileError(error);
-      throw said === undefined ? error : failure(said.replaceAll(io.path(name), name));
+      const output = error instanceof BboltError ? error.message : goFileError(error);
+      throw output === undefined ? error : failure(output.replaceAll(io.path(name), name));
     }
   };
 }

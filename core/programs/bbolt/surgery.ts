@@ -44,7 +44,7 @@ function operation(
       PageFile.use(path, async (source) => {
         if (flags.string("output") === "")
           throw failure("output database path wasn't given, specify output database file path with --output option");
-        const { pages, said, finish } = plan(source, flags);
+        const { pages, said: printed, finish } = plan(source, flags);
         const output = io.path(flags.string("output"));
         const label = name === "abandon" || name === "rebuild" ? `freelist ${name}` : name;
         if (existsSync(output))
@@ -58,7 +58,7 @@ function operation(
           closeSync(file);
         }
         await finish?.(output);
-        io.stdout.write(said);
+        io.stdout.write(printed);
       }),
     ),
   };

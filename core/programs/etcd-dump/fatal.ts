@@ -23,8 +23,8 @@ export async function withFatalErrors<T>(lead: string, work: () => Promise<T>): 
       error instanceof WalError ||
       error instanceof SnapError ||
       error instanceof WireError;
-    const said = isDamage ? error.message : goFileError(error);
-    throw said === undefined ? error : fatal(`${lead}${said}`);
+    const output = isDamage ? error.message : goFileError(error);
+    throw output === undefined ? error : fatal(`${lead}${output}`);
   }
 }
 

@@ -63,12 +63,12 @@ function confStateJson({ voters, learners, votersOutgoing, learnersNext, autoLea
 }
 
 /** @param name the snapshot's file name; undefined for the newest */
-async function snapshotIn(folder: string, name: string | undefined, io: ProgramIo): Promise<Snapshot | undefined> {
-  const file = name ?? (await programDisk.list(io.path(folder))).toSorted().findLast((one) => one.endsWith(".snap"));
+async function snapshotIn(directory: string, name: string | undefined, io: ProgramIo): Promise<Snapshot | undefined> {
+  const file = name ?? (await programDisk.list(io.path(directory))).toSorted().findLast((one) => one.endsWith(".snap"));
   // `load` would rename a damaged snapshot file
   return file === undefined
     ? undefined
-    : new Snapshotter(programDisk, io.path(folder)).read(io.path(posix.join(folder, file)));
+    : new Snapshotter(programDisk, io.path(directory)).read(io.path(posix.join(directory, file)));
 }
 
 /** Prints where the entries start. @returns the position before the first entry */
@@ -91,10 +91,10 @@ async function beginning(
       snapshotIn(posix.join(dataDir, "member/snap"), flags.get("start-snap"), io),
     )
   )?.metadata;
-  const told =
+  const reported =
     found &&
     `term=${found.term} index=${found.index} nodes=[${found.confState.voters.map(idHex).join(" ")}] confstate=${confStateJson(found.confState)}`;
-  io.stdout.write(`Snapshot:\n${told ?? "empty"}\nStart dumping log entries from snapshot.\n`);
+  io.stdout.write(`Snapshot:\n${reported ?? "empty"}\nStart dumping log entries from snapshot.\n`);
   return found ?? { index: 0, term: 0 };
 }
 

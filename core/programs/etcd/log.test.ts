@@ -6,13 +6,13 @@ import { type LogSettings, createLog, timestamp } from "./log.ts";
 import { RotatingFile } from "./rotating-file.ts";
 
 describe("zap log format", () => {
-  let folder: string;
+  let directory: string;
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), "etcd-log-"));
+    directory = mkdtempSync(join(tmpdir(), "etcd-log-"));
   });
-  afterEach(() => rmSync(folder, { recursive: true }));
+  afterEach(() => rmSync(directory, { recursive: true }));
   const written = (settings: Partial<LogSettings>, write: (log: ReturnType<typeof createLog>) => void): string => {
-    const file = join(folder, "log");
+    const file = join(directory, "log");
     write(createLog({ level: "info", format: "json", outputs: [file], ...settings }));
     return readFileSync(file, "utf8");
   };
@@ -72,14 +72,14 @@ describe("zap log format", () => {
     expect(text).toContain("after");
   });
   it("reports an output that cannot be opened with Go's message, and discards writes to /dev/null", () => {
-    expect(() => createLog({ level: "info", format: "json", outputs: [join(folder, "none", "log")] })).toThrow(
+    expect(() => createLog({ level: "info", format: "json", outputs: [join(directory, "none", "log")] })).toThrow(
       /^open sink ".*": open .*: no such file or directory$/,
     );
-    createLog({ level: "info", format: "json", outputs: ["/dev/null", join(folder, "unused")] }).info("x");
-    expect(existsSync(join(folder, "unused"))).toBe(false);
+    createLog({ level: "info", format: "json", outputs: ["/dev/null", join(directory, "unused")] }).info("x");
+    expect(existsSync(join(directory, "unused"))).toBe(false);
   });
   it("rotates a file at its maximum size, and keeps the configured number of backups", () => {
-    const path = join(folder, "etcd.log");
+    const path = join(directory, "etcd.log");
     let now = Date.parse("2026-11-24T09:30:00.000Z");
     const file = new RotatingFile(
       path,
@@ -89,7 +89,7 @@ describe("zap log format", () => {
     const line = `${"x".repeat(400 * 1024)}\n`;
     for (let count = 0; count < 9; count++) file.write(line);
     file.close();
-    const aside = readdirSync(folder).filter((name) => name !== "etcd.log");
+    const aside = readdirSync(directory).filter((name) => name !== "etcd.log");
     expect(aside).toHaveLength(2);
     for (const name of aside) expect(name).toMatch(/^etcd-2026-11-24T09-30-\d\d\.000\.log$/);
     expect(statSync(path).size).toBeLessThan(1024 * 1024);

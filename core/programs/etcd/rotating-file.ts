@@ -80,8 +80,8 @@ export class RotatingFile {
   /** Deletes and compresses rotated files. */
   private tidy(): void {
     const { maxBackups, maxAge, compress } = this.settings;
-    const folder = dirname(this.path);
-    const aside = readdirSync(folder)
+    const directory = dirname(this.path);
+    const aside = readdirSync(directory)
       .filter(
         (name) =>
           name.startsWith(`${this.stem}-`) &&
@@ -93,7 +93,7 @@ export class RotatingFile {
       .reverse();
     const oldest = this.now().getTime() - maxAge * DAY_MS;
     for (const [at, name] of aside.entries()) {
-      const path = join(folder, name);
+      const path = join(directory, name);
       if ((maxBackups > 0 && at >= maxBackups) || (maxAge > 0 && statSync(path).mtimeMs < oldest))
         rmSync(path, { force: true });
       else if (compress && !name.endsWith(".gz")) {

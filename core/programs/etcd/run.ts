@@ -76,7 +76,7 @@ function fatal(log: ZapLog, message: string, fields: Readonly<Record<string, unk
   process.exit(1);
 }
 
-function tell(log: ZapLog, notes: readonly DeferredLogEntry[]): void {
+function report(log: ZapLog, notes: readonly DeferredLogEntry[]): void {
   for (const { level, message, fields } of notes) log[level](message, fields);
 }
 
@@ -96,14 +96,14 @@ async function configure(
     else {
       source = addEnvironment(flags.values, env);
       // the logging flags are not parsed yet, so these messages use the default logger, as in etcd
-      if (source.notes.length > 0) tell(fallbackLog(), source.notes);
+      if (source.notes.length > 0) report(fallbackLog(), source.notes);
     }
     const values = new FlagValues(source.values, file !== "");
-    if (file === "") tellShortTimeouts(values);
+    if (file === "") reportShortTimeouts(values);
     log = createLog(logSettings(values));
-    if (file !== "") tell(log, source.notes);
+    if (file !== "") report(log, source.notes);
     const settings = settingsOf(values, versionIn(env));
-    tellChecked(log, settings);
+    reportChecked(log, settings);
     if (file !== "") {
       log.info(
         "loaded server configuration, other configuration command line flags and environment variables will be ignored if provided",
@@ -141,14 +141,14 @@ async function configure(
 }
 
 /** etcd's peer timeouts are at least five seconds. */
-function tellShortTimeouts(values: FlagValues): void {
+function reportShortTimeouts(values: FlagValues): void {
   for (const name of ["raft-read-timeout", "raft-write-timeout"]) {
     if (values.duration(name) < 5000) fallbackLog().info(`${name} increased to minimum value: 5s`);
   }
 }
 
 /** Logs etcd's notes about valid settings. */
-function tellChecked(log: ZapLog, settings: Settings): void {
+function reportChecked(log: ZapLog, settings: Settings): void {
   if (settings.service.listenClientHttpUrls.length === 0)
     log.warn("Running http and grpc server on single port. This is not recommended for production.");
   if (settings.gates.LeaseCheckpoint === true && settings.gates.LeaseCheckpointPersist !== true) {
@@ -231,7 +231,7 @@ function failStart(log: ZapLog, error: Error, settings: Settings): never {
     panicAsUnknown(log, error as Error & { readonly memberId: bigint; readonly clusterId: bigint }, settings);
   if (error.name === "NoVoterLeft") panicAsLearner(error, settings);
   if (error.name === "DiscoveryError") {
-    tellDiscoveryFailure(log, error, settings);
+    reportDiscoveryFailure(log, error, settings);
     process.exit(1);
   }
   if (error.message.includes("include") && error.message.includes("--initial-cluster")) {
@@ -270,7 +270,7 @@ function panicAsLearner({ message }: Error, { member }: Settings): never {
 }
 
 /** Logs advice after the discovery service rejected this member. */
-function tellDiscoveryFailure(log: ZapLog, error: Error, { member, discovery }: Settings): void {
+function reportDiscoveryFailure(log: ZapLog, error: Error, { member, discovery }: Settings): void {
   const token = { "discovery-token": discovery?.kind === "v2" ? discovery.plan.url : "" };
   const { code, message } = error.cause as Error & { readonly code?: unknown };
   if (code === "discovery.duplicate_id") {

@@ -32,9 +32,9 @@ export function makeSelfSigned(
     log.warn("cannot generate cert", { error });
     throw error;
   }
-  const folder = resolve(dataDir, "fixtures", side);
-  mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const files = { certFile: resolve(folder, "cert.pem"), keyFile: resolve(folder, "key.pem") };
+  const directory = resolve(dataDir, "fixtures", side);
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  const files = { certFile: resolve(directory, "cert.pem"), keyFile: resolve(directory, "key.pem") };
   if (existsSync(files.certFile) && existsSync(files.keyFile)) return files;
   const made = selfSigned(
     hosts.filter((host) => host !== ""),

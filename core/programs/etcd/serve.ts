@@ -70,7 +70,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     if (settings.failure !== undefined) throw settings.failure;
     registerOwnUrls(options, addressBook);
     options = { ...options, initialCluster: await initialMembersIfNew(settings, systemResolver(addressBook), log) };
-    tellSettings({ ...settings, member: options }, log);
+    reportSettings({ ...settings, member: options }, log);
     warnOfLimits(options, log);
     const random = { float: Math.random, below: (bound: number) => Math.floor(Math.random() * bound) };
     const naming = {
@@ -98,7 +98,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
           reason: weak,
         },
       );
-    const { member, server, status: standing, handlePeer } = running;
+    const { member, server, status, handlePeer } = running;
     // only after the member listens to its lab, because queued IPC messages go to the first listener
     let allEnd = false;
     const hurried = new Promise<void>((resolve) =>
@@ -135,7 +135,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     const first = await Promise.race([
       member.published.then(() => "ready" as const),
       stopped.then(() => "stopped" as const),
-      standing.end,
+      status.end,
     ]);
     if (first === "ready") {
       logClientTls(clientTls, settings.tls.cipherSuites, log);
@@ -152,7 +152,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
           );
       }
     }
-    let end = typeof first === "object" ? first : await Promise.race([stopped.then(() => undefined), standing.end]);
+    let end = typeof first === "object" ? first : await Promise.race([stopped.then(() => undefined), status.end]);
     log.info("closing etcd server", {
       name: options.name,
       "data-dir": options.dataDir,
@@ -161,11 +161,8 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     });
     if (end === undefined) {
       // requests in progress, including watches, are served for up to the request timeout (embed/etcd.go, Close)
-      const patience = standing.pause(requestTimeoutMs(options));
-      end = await Promise.race([
-        Promise.race([clients.drain(), hurried, patience]).then(() => undefined),
-        standing.end,
-      ]);
+      const patience = status.pause(requestTimeoutMs(options));
+      end = await Promise.race([Promise.race([clients.drain(), hurried, patience]).then(() => undefined), status.end]);
     }
     if (end?.kind === "failed") throw end.error;
     await member.shutDown(end === undefined && !allEnd);
@@ -261,7 +258,7 @@ function serviceOptions({
 }
 
 /** Logs etcd's startup line with its settings. Tools read some of its fields. */
-function tellSettings({ member, service, gates }: Settings, log: ZapLog): void {
+function reportSettings({ member, service, gates }: Settings, log: ZapLog): void {
   log.info("starting an etcd server", {
     "etcd-version": member.version,
     "git-sha": "quorum-lab",

@@ -89,13 +89,13 @@ describe("environment", () => {
 });
 
 describe("configuration file", () => {
-  let folder: string;
+  let directory: string;
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), "etcd-config-"));
+    directory = mkdtempSync(join(tmpdir(), "etcd-config-"));
   });
-  afterEach(() => rmSync(folder, { recursive: true }));
+  afterEach(() => rmSync(directory, { recursive: true }));
   const read = (text: string | Buffer): Promise<Settings> => {
-    const path = join(folder, "etcd.conf.yml");
+    const path = join(directory, "etcd.conf.yml");
     writeFileSync(path, text);
     return readConfigFile(path).then(({ values }) => settingsOf(new FlagValues(values, true)));
   };
@@ -187,7 +187,7 @@ describe("configuration file", () => {
     await expect(read("discovery-fallback: 'proxy'\n")).resolves.toBeDefined();
   });
   it("rejects a missing or malformed file", async () => {
-    await expect(readConfigFile(join(folder, "none"))).rejects.toThrow("no such file or directory");
+    await expect(readConfigFile(join(directory, "none"))).rejects.toThrow("no such file or directory");
     await expect(read("name: [")).rejects.toThrow(SettingsError);
     await expect(read("name: *a")).rejects.toThrow(
       /^error converting YAML to JSON: yaml: unknown anchor 'a' referenced$/,

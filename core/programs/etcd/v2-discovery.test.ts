@@ -127,7 +127,7 @@ describe("v2 discovery", () => {
   const discovery = (proxy = "", url = service.url): V2Discovery =>
     new V2Discovery({ url, proxy }, plainAddressBook, clock, log, stop.signal);
   const join = (id: number, self: string): Promise<string> => discovery().join(BigInt(id), self);
-  const said = (): string[] => lines.map(({ message }) => message);
+  const output = (): string[] => lines.map(({ message }) => message);
 
   beforeEach(async () => {
     lines = [];
@@ -152,7 +152,7 @@ describe("v2 discovery", () => {
       "PUT /v2/keys/token/2?prevExist=false",
       "PUT /v2/keys/token/abc?prevExist=false",
     ]);
-    expect(said().filter((message) => message === "found all needed peers from discovery server")).toHaveLength(3);
+    expect(output().filter((message) => message === "found all needed peers from discovery server")).toHaveLength(3);
   });
 
   it("sends the same requests as etcd", async () => {
@@ -271,7 +271,7 @@ describe("v2 discovery", () => {
   it("resumes a wait that is interrupted or returns nothing", async () => {
     service.put("_config/size", "2");
     const joining = join(1, "a=http://h:1");
-    while (!said().includes("found peers from discovery server; waiting for more"))
+    while (!output().includes("found peers from discovery server; waiting for more"))
       await new Promise((resolve) => setTimeout(resolve, 5));
     service.instead.push(
       (_request, response) => response.writeHead(200).end(),

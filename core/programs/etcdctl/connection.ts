@@ -93,11 +93,11 @@ export class Connection {
 
   private dial(endpoints: readonly string[], logger = "etcd-client"): Channel {
     const target = `etcd-endpoints://${endpoints[0]!.replace(/^(https?|unixs?):(\/\/)?/, "")}`;
-    return connectWaitForReady(endpoints, this.options, (failed) => this.tell(logger, target, failed));
+    return connectWaitForReady(endpoints, this.options, (failed) => this.report(logger, target, failed));
   }
 
   /** Logs a failed call as etcd's client does. */
-  private tell(logger: string, target: string, { method, attempt, error }: FailedAttempt): void {
+  private report(logger: string, target: string, { method, attempt, error }: FailedAttempt): void {
     if (!this.io.signal.aborted)
       logLine(
         this.io,

@@ -9,9 +9,9 @@ const database = randomBytes(200 * 512);
 const snapshot = Buffer.concat([database, createHash("sha256").update(database).digest()]);
 
 async function download(bytes: Buffer, blobBytes: number): Promise<{ flaw: string | undefined; stored: Buffer }> {
-  const folder = await mkdtemp(join(tmpdir(), "download-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const file = await open(join(folder, "db"), "w");
+  const directory = await mkdtemp(join(tmpdir(), "download-"));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const file = await open(join(directory, "db"), "w");
   const download = new SnapshotDownload(file);
   // as in a stream, the next message arrives before this one is consumed
   const waiting: Buffer[] = [];
@@ -23,7 +23,7 @@ async function download(bytes: Buffer, blobBytes: number): Promise<{ flaw: strin
   download.add(waiting.shift()!);
   await download.durable();
   await file.close();
-  return { flaw: download.flaw(), stored: await readFile(join(folder, "db")) };
+  return { flaw: download.flaw(), stored: await readFile(join(directory, "db")) };
 }
 
 describe("snapshot download", () => {

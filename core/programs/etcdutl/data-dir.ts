@@ -20,18 +20,18 @@ import { databaseOf, existing } from "./paths.ts";
 import { consoleLog, lockTimeoutOf } from "./globals.ts";
 
 /** How long to wait for a lock before reporting the wait, in ms. */
-const TOLD_AFTER_MS = 1000;
+const REPORTED_AFTER_MS = 1000;
 
 /** Opens a data directory's database, waiting for a running member to release its lock. */
 async function openWaiting(io: ProgramIo, dataDir: string, shown: string, flags: FlagSet): Promise<Backend> {
   await existing(databaseOf(dataDir), shown);
-  const tell = (): void =>
+  const report = (): void =>
     io.stderr.write(
       `waiting for etcd to close and release its lock on ${JSON.stringify(shown)}. To defrag a running etcd instance, use \`etcdctl defrag\` instead.\n`,
     );
   return whenUnlocked(io, () => openOfflineBackend(dataDir, interruptibleDisk(programDisk, io)), {
     ...lockTimeoutOf(flags),
-    late: { afterMs: TOLD_AFTER_MS, tell },
+    late: { afterMs: REPORTED_AFTER_MS, report },
   });
 }
 

@@ -26,9 +26,9 @@ const lateWriter: Disk = {
 };
 
 async function snapshotOfManyChunks(): Promise<{ plan: RestorePlan; values: Buffer[] }> {
-  const folder = await mkdtemp(join(tmpdir(), "restore-"));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const snapshot = join(folder, "snapshot.db");
+  const directory = await mkdtemp(join(tmpdir(), "restore-"));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const snapshot = join(directory, "snapshot.db");
   const values = Array.from({ length: 60 }, () => randomBytes(100_000));
   const source = await openBackend(nodeDisk, nodeClock, snapshot);
   for (const [at, value] of values.entries()) source.put("key", encodeRevision(at + 2, 0), value);
@@ -37,7 +37,7 @@ async function snapshotOfManyChunks(): Promise<{ plan: RestorePlan; values: Buff
   await writeFile(snapshot, [database, createHash("sha256").update(database).digest()]);
 
   const members = bootstrapMembers(parseInitialCluster("m1=http://localhost:2380"), "token");
-  const [snapDir, walDir] = [join(folder, "member", "snap"), join(folder, "member", "wal")];
+  const [snapDir, walDir] = [join(directory, "member", "snap"), join(directory, "member", "wal")];
   return { plan: { snapshot, snapDir, walDir, members, self: members[0]!, skipHashCheck: false, bump: 0 }, values };
 }
 

@@ -180,8 +180,8 @@ export const restoreCommand: Command = {
       const mapped = { "initial-memory-map-size": flags.int("initial-memory-map-size") || MAP_BYTES };
       consoleLog(io, "INFO", "restoring snapshot", { ...fields, ...mapped });
       mustBeFile(plan.snapshot, flags.args[0]!);
-      await restoreMember(interruptibleDisk(programDisk, io), nodeClock, plan, (message, said) =>
-        consoleLog(io, "INFO", message, said),
+      await restoreMember(interruptibleDisk(programDisk, io), nodeClock, plan, (message, output) =>
+        consoleLog(io, "INFO", message, output),
       );
       consoleLog(io, "INFO", "restored snapshot", { ...fields, ...mapped });
     });

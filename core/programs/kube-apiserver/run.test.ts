@@ -30,10 +30,10 @@ it.each([
   "--tls-cert-file=gone --tls-private-key-file=gone",
   `${SIGNS} --service-account-signing-key-file=gone`,
 ])("exits with an error that names a missing file: %s", async (flags) => {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-apiserver-"));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  let said = "";
-  const output = { isTerminal: false, write: (data: Buffer | string) => void (said += data.toString()) };
+  const directory = mkdtempSync(join(tmpdir(), "quorum-lab-apiserver-"));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  let printed = "";
+  const output = { isTerminal: false, write: (data: Buffer | string) => void (printed += data.toString()) };
   const code = await kubeApiserver({
     argv: [
       "--etcd-servers=https://127.0.0.1:1",
@@ -43,14 +43,14 @@ it.each([
       ...flags.split(" "),
     ],
     env: {},
-    cwd: folder,
+    cwd: directory,
     stdin: Readable.from([]),
     stdinIsTerminal: false,
     stdout: output,
     stderr: output,
-    path: (name) => resolve(folder, name),
+    path: (name) => resolve(directory, name),
     addressBook: plainAddressBook,
     signal: AbortSignal.timeout(3000),
   });
-  expect([code, said]).toEqual([1, expect.stringMatching(/^Error: .*gone.*\n$/)]);
+  expect([code, printed]).toEqual([1, expect.stringMatching(/^Error: .*gone.*\n$/)]);
 });

@@ -86,13 +86,13 @@ it("a Service that stops being a LoadBalancer loses its health check node port",
 it("an event for a cluster-scoped object is recorded in the default namespace", async () => {
   const node = await api.named("", "nodes")!.writes.create("", { metadata: { name: "m1" } }, TESTER);
   const cluster = new Cluster({
-    door: new InProcessApiAccess(api),
+    api: new InProcessApiAccess(api),
     mirrored: {},
     clock: nodeClock,
     draw: () => 0.5,
     log: () => undefined,
   });
-  await cluster.tell(node, "Normal", "NodeNotReady", "Node m1 status is now: NodeNotReady", "node-controller");
+  await cluster.report(node, "Normal", "NodeNotReady", "Node m1 status is now: NodeNotReady", "node-controller");
   const { items } = await api.named("", "events")!.reads.list("default", EVERYTHING);
   expect(items).toMatchObject([{ reason: "NodeNotReady", involvedObject: { kind: "Node", name: "m1" } }]);
   expect(items[0]).not.toHaveProperty("involvedObject.namespace");

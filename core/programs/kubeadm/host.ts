@@ -34,7 +34,7 @@ export class KubeadmHost {
   readonly hostname: string;
   readonly address: string;
   /** in a dry run, the directory that replaces /etc/kubernetes and /var/lib/kubelet */
-  dryFolder: string | undefined;
+  dryDirectory: string | undefined;
 
   constructor(readonly io: ProgramIo) {
     this.version = io.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
@@ -48,20 +48,20 @@ export class KubeadmHost {
   readonly now = (): number => hostTime(this.io);
 
   get isDry(): boolean {
-    return this.dryFolder !== undefined;
+    return this.dryDirectory !== undefined;
   }
 
   beginDryRun(command: string): void {
-    this.dryFolder = `/etc/kubernetes/tmp/kubeadm-${command}-dryrun${String(Math.random()).slice(2, 11)}`;
+    this.dryDirectory = `/etc/kubernetes/tmp/kubeadm-${command}-dryrun${String(Math.random()).slice(2, 11)}`;
   }
 
   /** Where a file of the cluster is written in this run. */
   placed(path: string): string {
-    if (this.dryFolder === undefined) return path;
+    if (this.dryDirectory === undefined) return path;
     const usual = /^\/(etc\/kubernetes(\/pki|\/manifests)?|var\/lib\/kubelet)(?=\/|$)/;
     return usual.test(path)
-      ? path.replace(usual, this.dryFolder)
-      : posix.join(this.dryFolder, posix.resolve(this.io.cwd, path));
+      ? path.replace(usual, this.dryDirectory)
+      : posix.join(this.dryDirectory, posix.resolve(this.io.cwd, path));
   }
 
   /** The real path from which a file is read: in a dry run, what this run has written comes first. */
@@ -93,17 +93,17 @@ export class KubeadmHost {
   }
 
   write(path: string, text: string, mode = 0o644): void {
-    this.makeFolder(posix.dirname(path));
+    this.makeDirectory(posix.dirname(path));
     writeFileSync(this.io.path(this.placed(path)), text, { mode });
   }
 
-  makeFolder(path: string, mode = 0o755): void {
+  makeDirectory(path: string, mode = 0o755): void {
     mkdirSync(this.io.path(this.placed(path)), { recursive: true, mode });
   }
 
   /** Empty if the directory does not exist. */
-  entries(folder: string): string[] {
-    return existsSync(this.io.path(folder)) ? readdirSync(this.io.path(folder)) : [];
+  entries(directory: string): string[] {
+    return existsSync(this.io.path(directory)) ? readdirSync(this.io.path(directory)) : [];
   }
 
   remove(path: string): void {

@@ -158,17 +158,17 @@ export const given = (flags: FlagSet, name: string): string | undefined =>
  * reachable
  */
 export function clusterOf(document: JsonMap | undefined, own: string): ClusterConfiguration {
-  const { apiVersion: _, kind: __, ...said } = (document ?? {}) as JsonMap & Partial<ClusterConfiguration>;
-  const version = String(said.kubernetesVersion ?? "stable");
+  const { apiVersion: _, kind: __, ...output } = (document ?? {}) as JsonMap & Partial<ClusterConfiguration>;
+  const version = String(output.kubernetesVersion ?? "stable");
   return {
     ...DEFAULT_CLUSTER,
-    ...said,
+    ...output,
     kubernetesVersion: /^(stable|latest)/.test(version) ? own : version.replace(/^v?/, "v"),
-    networking: { ...DEFAULT_CLUSTER.networking, ...said.networking },
+    networking: { ...DEFAULT_CLUSTER.networking, ...output.networking },
     etcd:
-      said.etcd?.external === undefined
-        ? { local: { ...DEFAULT_CLUSTER.etcd.local!, ...said.etcd?.local } }
-        : { external: said.etcd.external },
+      output.etcd?.external === undefined
+        ? { local: { ...DEFAULT_CLUSTER.etcd.local!, ...output.etcd?.local } }
+        : { external: output.etcd.external },
   };
 }
 

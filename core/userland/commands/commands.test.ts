@@ -135,7 +135,7 @@ describe("dig and nslookup", () => {
 
 describe("diff", () => {
   it("matches the output of GNU diff", async () => {
-    const folder = mkdtempSync(join(tmpdir(), "diff-"));
+    const directory = mkdtempSync(join(tmpdir(), "diff-"));
     const many = (extra: string): string =>
       Array.from({ length: 30 }, (_, at) => `line ${at}${at === 4 || at === 20 ? extra : ""}\n`).join("");
     const texts = {
@@ -182,8 +182,8 @@ describe("diff", () => {
         "y/in/er": "",
       });
       for (const [name, text] of files) {
-        mkdirSync(join(folder, name, ".."), { recursive: true });
-        writeFileSync(join(folder, name), text);
+        mkdirSync(join(directory, name, ".."), { recursive: true });
+        writeFileSync(join(directory, name), text);
         await runLines(
           world,
           `mkdir -p /tmp/diff/$(dirname ${name}); printf '${text.replaceAll("\n", "\\n")}' > /tmp/diff/${name}`,
@@ -195,14 +195,14 @@ describe("diff", () => {
           .replaceAll("‘", "'")
           .replaceAll("’", "'");
       for (const line of lines) {
-        const real = spawnSync("diff", line.split(" "), { cwd: folder, encoding: "utf8" });
+        const real = spawnSync("diff", line.split(" "), { cwd: directory, encoding: "utf8" });
         const own = await runLines(world, `cd /tmp/diff; diff ${line}; echo $?`);
         expect(`${line}: ${plain(own.out)}${own.err}`).toBe(
           `${line}: ${plain(real.stdout)}${real.status}\n${plain(real.stderr)}`,
         );
       }
     } finally {
-      rmSync(folder, { recursive: true });
+      rmSync(directory, { recursive: true });
     }
   });
 });

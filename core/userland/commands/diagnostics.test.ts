@@ -13,31 +13,31 @@ let world: SmallWorld;
 beforeEach(() => void (world = smallWorld()));
 afterEach(() => world.remove());
 
-const said = async (...lines: string[]): Promise<string> => (await runLines(world, `exec 2>&1`, ...lines)).out;
+const output = async (...lines: string[]): Promise<string> => (await runLines(world, `exec 2>&1`, ...lines)).out;
 const FIO = "fio --rw=write --ioengine=sync --fdatasync=1 --directory=/var/lib/etcd --size=9200 --bs=2300 --name=t";
 
 describe("a disk", () => {
   it("slows down fio and dd on the affected host only", async () => {
     world.faults.disk("m1", "slow-fsync", 40);
     const least = `${FIO} --output-format=json | jq '.jobs[0].sync.lat_ns | .N, .min >= 40e6, .percentile["99.000000"] >= 39e6'`;
-    expect(await said(least)).toBe("4\ntrue\ntrue\n");
+    expect(await output(least)).toBe("4\ntrue\ntrue\n");
     expect(
-      Number(await said("dd if=/dev/zero of=t bs=512 count=5 oflag=dsync 2>&1 | awk '/copied/ {print $(NF-3)}'")),
+      Number(await output("dd if=/dev/zero of=t bs=512 count=5 oflag=dsync 2>&1 | awk '/copied/ {print $(NF-3)}'")),
     ).toBeGreaterThan(0.19);
     world.faults.disk("m1", "slow-fsync", 600_000);
-    expect(await said(`ssh m2 '${FIO}' | grep -c 'sync percentiles'`)).toBe("1\n");
+    expect(await output(`ssh m2 '${FIO}' | grep -c 'sync percentiles'`)).toBe("1\n");
   });
 
   it("reports I/O errors and lack of space", async () => {
     world.faults.disk("m1", "failing-fsync", 0);
     expect(
-      await said(`${FIO} | grep -o 'err= 5'`, "dd if=/dev/zero of=t count=1 conv=fsync status=none; echo $?"),
+      await output(`${FIO} | grep -o 'err= 5'`, "dd if=/dev/zero of=t count=1 conv=fsync status=none; echo $?"),
     ).toBe(
       "fio: io_u error on file /var/lib/etcd/t.0.0: Input/output error\nerr= 5\ndd: fsync failed for 't': Input/output error\n1\n",
     );
     world.faults.disk("m1", "disk-full", 0);
     expect(
-      await said(`${FIO} > /dev/null; echo $?`, "dd if=/dev/zero of=t count=1 status=none; findmnt -no USE%"),
+      await output(`${FIO} > /dev/null; echo $?`, "dd if=/dev/zero of=t count=1 status=none; findmnt -no USE%"),
     ).toBe(
       "fio: io_u error on file /var/lib/etcd/t.0.0: No space left on device\n1\ndd: error writing 't': No space left on device\n100%\n",
     );
@@ -46,13 +46,15 @@ describe("a disk", () => {
   it("is benchmarked until fio is interrupted, which prints the partial results", async () => {
     world.faults.disk("m1", "slow-fsync", 5);
     expect(
-      await said(`timeout -s INT 1 ${FIO} --time_based --runtime=1h --unlink=1 | grep -c '^  WRITE'; ls /var/lib/etcd`),
+      await output(
+        `timeout -s INT 1 ${FIO} --time_based --runtime=1h --unlink=1 | grep -c '^  WRITE'; ls /var/lib/etcd`,
+      ),
     ).toBe("1\n");
   });
 
   it("is not benchmarked with unsupported fio options", async () => {
     expect(
-      await said(
+      await output(
         "fio --name=a --size=1m; fio --name=a --rw=write --numjobs=4 --size=1m; fio --name=a --rw=write --size=1x; echo $?",
       ),
     ).toMatch(
@@ -71,7 +73,7 @@ describe("a disk", () => {
 
   it("is the host's only disk", async () => {
     expect(
-      await said(
+      await output(
         "mount | cut -d' ' -f1,3; lsblk -dno name,rota; findmnt /var/lib/etcd; echo $?; umount /var/lib/etcd; echo $?",
       ),
     ).toBe("/dev/vda1 /\nvda 0\n1\numount: /var/lib/etcd: not mounted.\n32\n");
@@ -82,30 +84,30 @@ describe("a link", () => {
   it("adds the latency of both directions to ping", async () => {
     world.faults.link("m1", "m2", "delay", 30);
     world.faults.link("m2", "m1", "delay", 20);
-    expect(Number(/rtt \S+ = ([\d.]+)/.exec(await said("ping -c 1 m2"))![1])).toBeGreaterThanOrEqual(50);
+    expect(Number(/rtt \S+ = ([\d.]+)/.exec(await output("ping -c 1 m2"))![1])).toBeGreaterThanOrEqual(50);
   });
 
   it("drops and duplicates packets", async () => {
     world.faults.link("m2", "m1", "loss", 1);
-    expect(await said("ping -qc 2 -i 0.01 -W 0.1 m2 | grep -o '.*loss'")).toBe(
+    expect(await output("ping -qc 2 -i 0.01 -W 0.1 m2 | grep -o '.*loss'")).toBe(
       "2 packets transmitted, 0 received, 100% packet loss\n",
     );
     world.faults.link("m1", "m3", "duplicate", 1);
-    expect(await said("ping -c 1 m3 | grep -o 'DUP!\\|.*loss'")).toBe(
+    expect(await output("ping -c 1 m3 | grep -o 'DUP!\\|.*loss'")).toBe(
       "DUP!\n1 packets transmitted, 1 received, +1 duplicates, 0% packet loss\n",
     );
   });
 
   it("can be monitored with ping's timestamps and reports of outstanding replies", async () => {
     world.faults.link("m1", "m2", "loss", 1);
-    expect(await said("ping -D -O -c 2 -i 0.01 -W 0.01 m2 | grep icmp_seq")).toMatch(
+    expect(await output("ping -D -O -c 2 -i 0.01 -W 0.01 m2 | grep icmp_seq")).toMatch(
       /^\[\d+\.\d{6}\] no answer yet for icmp_seq=1\n$/,
     );
   });
 
   it("makes ping and nc time out when it is cut", async () => {
     world.faults.link("m2", "m1", "cut", 0);
-    expect(await said("ping -w 0.1 m2 > /dev/null; echo $?; nc -zv -w 0.1 m2 2380")).toBe(
+    expect(await output("ping -w 0.1 m2 > /dev/null; echo $?; nc -zv -w 0.1 m2 2380")).toBe(
       "1\nnc: connect to m2 port 2380 (tcp) failed: Connection timed out\n",
     );
   });
@@ -113,7 +115,7 @@ describe("a link", () => {
 
 describe("addresses outside the lab", () => {
   it("are unreachable for nc and /dev/tcp", async () => {
-    expect(await said("nc -z example.invalid 80; nc -z 127.999.0.1 80; : < /dev/tcp/example.invalid/80")).toMatch(
+    expect(await output("nc -z example.invalid 80; nc -z 127.999.0.1 80; : < /dev/tcp/example.invalid/80")).toMatch(
       /^(nc: getaddrinfo .* not known\n){2}.*example.invalid: Name or service not known\n.*: Invalid argument\n$/,
     );
   });
@@ -129,7 +131,7 @@ describe("unknown options", () => {
   it("make every command fail with an error", async () => {
     const names = [...ownCommands.keys()].filter((name) => !TAKE_ANY.test(name));
     expect(
-      await said(
+      await output(
         `for name in ${names.join(" ")}; do timeout 20 $name --frob-nicate > /dev/null 2>&1 && echo $name; done < /dev/null`,
       ),
     ).toBe("");
@@ -137,7 +139,7 @@ describe("unknown options", () => {
 
   it("are answered with a --help hint only by commands that support --help", async () => {
     const names = [...ownCommands.keys()].filter((name) => !TAKE_ANY.test(name));
-    const pointing = await said(
+    const pointing = await output(
       `for name in ${names.join(" ")}; do timeout 20 $name --frob-nicate 2>&1 | grep -qe "$name --help" && echo $name; done < /dev/null`,
     );
     const asked = [
@@ -153,7 +155,7 @@ describe("unknown options", () => {
     ];
     expect(asked.length).toBeGreaterThan(80);
     expect(
-      await said(
+      await output(
         `for name in ${asked.join(" ")}; do $name --help 2> /dev/null | grep -q "^Usage:.$name " || echo $name; done < /dev/null`,
       ),
     ).toBe("");
@@ -163,7 +165,7 @@ describe("unknown options", () => {
     world.host("m1")!.processes = () => [
       { pid: 100, user: "root", state: "S", startedAt: 0, command: "/bin/etcd -x", environment: { ETCD_NAME: "m1" } },
     ];
-    expect(await said("ps ewwh -o args 100; useradd jane; su jane -c 'ps ech -o args 100'")).toBe(
+    expect(await output("ps ewwh -o args 100; useradd jane; su jane -c 'ps ech -o args 100'")).toBe(
       "/bin/etcd -x ETCD_NAME=m1\netcd\n",
     );
   });
@@ -211,14 +213,14 @@ describe("unknown options", () => {
       "ps -C etcd -o pid --no-headers; ps -u nobody | wc -l; ps | grep -c etcd$; top -bn1 -u nobody | grep -c root",
       "    100\n1\n0\n0\n",
     ],
-  ])("%s", async (line, out) => expect(await said(line)).toBe(out));
+  ])("%s", async (line, out) => expect(await output(line)).toBe(out));
 });
 
 describe("a clock", () => {
   it("shows its skew in date and chronyc, which corrects it", async () => {
     world.faults.skew("m1", -86_400_000);
     const apart = "echo $(( ($(ssh m2 date +%s) - $(date +%s) + 1800) / 3600 ))";
-    expect(await said(apart, "chronyc tracking | grep System; chronyc makestep", apart)).toBe(
+    expect(await output(apart, "chronyc tracking | grep System; chronyc makestep", apart)).toBe(
       "24\nSystem time     : 86400.000000000 seconds slow of NTP time\n200 OK\n0\n",
     );
     expect(world.faults.list()).toEqual([]);
@@ -229,7 +231,7 @@ describe("/proc", () => {
   it("lists a process while it runs", async () => {
     const there = "[ -d /proc/$job ] && tr '\\0' ' ' < /proc/$job/cmdline || echo gone";
     expect(
-      await said(
+      await output(
         "sleep 60 & job=$!",
         there,
         "kill $job; wait $job",
@@ -237,7 +239,7 @@ describe("/proc", () => {
         "cat /proc/100/comm /proc/$$/comm; readlink /proc/100/exe",
       ),
     ).toBe("sleep 60 gone\netcd\nbash\n/usr/local/bin/etcd\n");
-    expect(await said("ls /proc | grep -c '^[0-9]'; cd /proc/1; grep PPid status; echo /proc/10*/comm")).toBe(
+    expect(await output("ls /proc | grep -c '^[0-9]'; cd /proc/1; grep PPid status; echo /proc/10*/comm")).toBe(
       "3\nPPid:\t0\n/proc/100/comm\n",
     );
   });
@@ -249,25 +251,25 @@ describe("/proc", () => {
     lines.push(
       "swapon /swapfile; grep -c swapfile /proc/swaps; awk '/SwapTotal/ {print $2}' /proc/meminfo; free | awk '/Swap/ {print $2}'",
     );
-    expect(await said(...lines)).toBe("1\nnet.ipv4.ip_forward = 0\n1\n2097148\n2097148\n");
+    expect(await output(...lines)).toBe("1\nnet.ipv4.ip_forward = 0\n1\n2097148\n2097148\n");
   });
 
   it("is regenerated for each reader, and keeps a process's variables from other users", async () => {
     expect(
-      await said(
+      await output(
         "cat /proc/sys/kernel/random/uuid{,} | sort -u | wc -l; useradd jane; su jane -c 'cat /proc/100/environ /proc/100/comm'",
       ),
     ).toBe("2\ncat: /proc/100/environ: Permission denied\netcd\n");
   });
 
   it("does not follow a symlink that a user has placed there", async () => {
-    const outside = join(world.folder, "outside");
+    const outside = join(world.directory, "outside");
     mkdirSync(outside);
     const links = [
       "ln -s ../outside /p; rm -rf /proc; mv -T /p /proc",
       "ln -s ../../outside /p; ln -s /proc /q; mv -T /p /q/100",
     ];
-    for (const link of links) await said(link, "cat /proc/100/status /proc/meminfo; ls /proc /proc/100");
+    for (const link of links) await output(link, "cat /proc/100/status /proc/meminfo; ls /proc /proc/100");
     expect(readdirSync(outside)).toEqual([]);
   });
 });
@@ -278,7 +280,7 @@ describe("reboot", () => {
       "useradd jane; su jane -c reboot; shutdown -r +5; tc qdisc add dev eth0 root netem delay 5ms",
       "sleep 60 & shutdown -r now; wait $!; echo $?",
     ];
-    expect(await said(...lines, "systemctl poweroff")).toBe(
+    expect(await output(...lines, "systemctl poweroff")).toBe(
       "Call to Reboot failed: Access denied\nshutdown: the lab does not support scheduled shutdowns: use the time 'now'\n143\n",
     );
     expect([world.calls, world.faults.list()]).toEqual([["reboot m1", "shut down m1"], []]);

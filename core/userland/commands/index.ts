@@ -1,7 +1,7 @@
 /** The commands in this directory, by name. The few commands that come from just-bash are in ../just-bash. */
-import * as catalogue from "./catalogue.ts";
+import * as catalog from "./catalog.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 
 export const ownCommands: ReadonlyMap<string, ShellCommand> = new Map(
-  Object.values<Commands>(catalogue).flatMap((commands) => Object.entries(commands)),
+  Object.values<Commands>(catalog).flatMap((commands) => Object.entries(commands)),
 );

@@ -128,20 +128,20 @@ it("does not repeat a restore that the lab has already done", () => {
   const on = (host: string, file: string) =>
     correct(
       { words: ["etcdutl", "snapshot", "restore", file, "--name", host, "--initial-cluster", cluster], env: {} },
-      { ...facts, host, stagedRestore: { by: "m1", file: "snapshot.db", folders: {} }, fileExists: () => true },
+      { ...facts, host, stagedRestore: { by: "m1", file: "snapshot.db", directories: {} }, fileExists: () => true },
       rules,
     ).answered;
   expect([on("m2", "snapshot.db"), on("m2", "other.db"), on("m1", "snapshot.db")]).toEqual([true, false, false]);
 });
 
 describe("when etcd uses TLS", () => {
-  const folder = "/etc/etcd/pki";
+  const directory = "/etc/etcd/pki";
   const etcdFiles = {
-    ca: `${folder}/ca.crt`,
-    serverCert: `${folder}/server.crt`,
-    serverKey: `${folder}/server.key`,
-    peerCert: `${folder}/peer.crt`,
-    peerKey: `${folder}/peer.key`,
+    ca: `${directory}/ca.crt`,
+    serverCert: `${directory}/server.crt`,
+    serverKey: `${directory}/server.key`,
+    peerCert: `${directory}/peer.crt`,
+    peerKey: `${directory}/peer.key`,
   };
   const read = (line: string, env: Record<string, string> = {}) =>
     correct({ words: line.split(" "), env }, { ...facts, etcdFiles }, rules);

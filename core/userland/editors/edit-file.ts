@@ -126,7 +126,7 @@ function viEditor(
     text,
     press: (key) => vi.press(key),
     frame: (columns) => {
-      const said =
+      const output =
         vi.message !== ""
           ? vi.message
           : {
@@ -140,7 +140,7 @@ function viEditor(
       const place = `${text.cursor.line + 1},${text.cursor.column + 1}`;
       const row =
         vi.prompt === undefined
-          ? said.slice(0, columns - 16).padEnd(columns - 16) + place
+          ? output.slice(0, columns - 16).padEnd(columns - 16) + place
           : vi.prompt.mark + vi.prompt.typed;
       const { marked } = vi;
       return {
@@ -176,7 +176,7 @@ function nanoEditor(
       const { question } = nano;
       const title = `  GNU nano${" ".repeat(Math.max(2, Math.floor((columns - name.length) / 2) - 10))}${name === "" ? "New Buffer" : name}${text.changed ? " *" : ""}`;
       const asked = question === undefined ? "" : question.text + question.typed;
-      const said =
+      const output =
         question !== undefined
           ? INVERSE + asked.padEnd(columns)
           : nano.message === ""
@@ -197,7 +197,7 @@ function nanoEditor(
       );
       return {
         top: INVERSE + title.padEnd(columns),
-        bottom: [said, ...help],
+        bottom: [output, ...help],
         numbers,
         tabWidth: 8,
         filler: "",

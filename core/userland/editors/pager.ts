@@ -40,7 +40,7 @@ export async function page(
   let top = 0;
   let typing: string | undefined;
   let pattern = "";
-  let said = name;
+  let output = name;
   const draw = (): void => {
     const height = Math.max(1, terminal.rows - 1);
     top = Math.max(0, Math.min(top, text.lines.length - height));
@@ -48,8 +48,8 @@ export async function page(
     for (const line of [top, Math.min(text.lines.length - 1, top + height - 1)]) {
       text.cursor = { line, column: 0 };
       const end = top + height >= text.lines.length;
-      const row = typing !== undefined ? `/${typing}` : said !== "" ? `\x1b[7m${said}` : end ? "\x1b[7m(END)" : ":";
-      const column = typing !== undefined ? typing.length + 1 : said !== "" ? said.length : end ? 5 : 1;
+      const row = typing !== undefined ? `/${typing}` : output !== "" ? `\x1b[7m${output}` : end ? "\x1b[7m(END)" : ":";
+      const column = typing !== undefined ? typing.length + 1 : output !== "" ? output.length : end ? 5 : 1;
       screen.draw(text, { bottom: [row], numbers: false, tabWidth: 8, filler: "~", prompt: { row: 0, column } });
     }
   };
@@ -59,11 +59,11 @@ export async function page(
         line: top,
         column: forward ? Number.POSITIVE_INFINITY : 0,
       });
-      if (found === undefined) said = `Pattern not found`;
+      if (found === undefined) output = `Pattern not found`;
       else top = found.line;
     } catch (error) {
       if (!(error instanceof SyntaxError || error instanceof ExpressionError)) throw error;
-      said = error instanceof ExpressionError ? error.message : "Invalid pattern";
+      output = error instanceof ExpressionError ? error.message : "Invalid pattern";
     }
   };
   const stop = terminal.onResize(() => {
@@ -76,7 +76,7 @@ export async function page(
       draw();
       const data = await terminal.read(signal);
       if (data === undefined) return;
-      said = "";
+      output = "";
       for (const key of typedKeys(data)) {
         if (typing !== undefined) {
           if (key === "<CR>") {

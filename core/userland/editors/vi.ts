@@ -47,7 +47,7 @@ export class Vi {
   private change: readonly string[] = [];
   private replaying = false;
   private linesBefore: readonly string[] = [];
-  private readonly told: string[] = [];
+  private readonly reported: string[] = [];
 
   constructor(
     readonly text: Text,
@@ -609,10 +609,10 @@ export class Vi {
     else if (key === "<BS>") prompt.typed = prompt.typed.slice(0, -1);
     else if (key === "<C-u>") prompt.typed = "";
     else if (key === "<Up>")
-      prompt.typed = this.told.findLast((one) => one[0] === prompt.mark)?.slice(1) ?? prompt.typed;
+      prompt.typed = this.reported.findLast((one) => one[0] === prompt.mark)?.slice(1) ?? prompt.typed;
     else if (key === "<CR>") {
       leave();
-      this.told.push(prompt.mark + prompt.typed);
+      this.reported.push(prompt.mark + prompt.typed);
       if (prompt.mark === ":") this.ex(prompt.typed);
       else {
         this.forward = prompt.mark === "/";

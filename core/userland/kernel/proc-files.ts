@@ -15,7 +15,7 @@ import { descriptorsOf, limitsText, programName, usageOf } from "./usage.ts";
 /** Each entry is generated on demand. */
 export type ProcEntries = Readonly<Record<string, () => Entry>>;
 export type Entry =
-  | { readonly folder: ProcEntries }
+  | { readonly directory: ProcEntries }
   | { readonly link: string }
   /** `kept`: writes to the file persist. `secret`: only root may read it */
   | { readonly text: string; readonly kept?: true; readonly secret?: true };
@@ -62,7 +62,7 @@ function descriptors(host: ShellHost, row: ProcessRow): ProcEntries {
 function ofProcess(host: ShellHost, row: ProcessRow): Entry {
   const words = row.command.split(" ");
   const variables = Object.entries(row.environment ?? {}).map(([name, value]) => `${name}=${value}\0`);
-  const folder: ProcEntries = {
+  const directory: ProcEntries = {
     cmdline: () => ({ text: `${words.join("\0")}\0` }),
     comm: () => lines(programName(row).slice(0, 15)),
     environ: () => ({ text: variables.join(""), secret: true }),
@@ -71,13 +71,13 @@ function ofProcess(host: ShellHost, row: ProcessRow): Entry {
         ? posix.normalize(words[0]!)
         : `/usr/${row.ports === undefined ? "" : "local/"}bin/${programName(row)}`,
     }),
-    fd: () => ({ folder: descriptors(host, row) }),
+    fd: () => ({ directory: descriptors(host, row) }),
     limits: () => ({ text: limitsText() ?? "" }),
     mounts,
     oom_score_adj: () => ({ text: "0\n", kept: true }),
     status: () => status(host, row),
   };
-  return { folder };
+  return { directory };
 }
 
 const mounts = (): Entry => lines(`${DISK.source} ${DISK.target} ${DISK.type} ${DISK.options} 0 0`);
@@ -98,15 +98,15 @@ function meminfo(host: ShellHost): Entry {
 
 /** `a.b.c` as the file a/b/c */
 function nested(entries: readonly (readonly [name: string, entry: () => Entry])[]): Entry {
-  const folder: Record<string, () => Entry> = {};
+  const directory: Record<string, () => Entry> = {};
   for (const [name, entry] of entries) {
     const [first = ""] = name.split(".");
     const below = entries.flatMap(([other, one]) =>
       other.startsWith(`${first}.`) ? [[other.slice(first.length + 1), one] as const] : [],
     );
-    folder[first] = first === name ? entry : () => nested(below);
+    directory[first] = first === name ? entry : () => nested(below);
   }
-  return { folder };
+  return { directory };
 }
 
 function settings(host: ShellHost): Entry {
@@ -123,7 +123,7 @@ function settings(host: ShellHost): Entry {
 
 export function procOf(host: ShellHost, rows: readonly ProcessRow[]): Entry {
   const seconds = ((Date.now() - host.bootedAt) / 1000).toFixed(2);
-  const folder: ProcEntries = {
+  const directory: ProcEntries = {
     ...Object.fromEntries(rows.map((row) => [row.pid, () => ofProcess(host, row)])),
     cpuinfo: () =>
       lines(
@@ -148,5 +148,5 @@ export function procOf(host: ShellHost, rows: readonly ProcessRow[]): Entry {
     uptime: () => lines(`${seconds} ${seconds}`),
     version: () => lines(BANNER),
   };
-  return { folder };
+  return { directory };
 }

@@ -65,13 +65,13 @@ export function applySetting(files: HostFiles, line: string): string {
 
 /** The files that `sysctl --system` reads, in order. */
 export function settingFiles(files: HostFiles): string[] {
-  const folder = "/etc/sysctl.d";
-  const names = existsSync(files.real(folder)) ? readdirSync(files.real(folder)) : [];
+  const directory = "/etc/sysctl.d";
+  const names = existsSync(files.real(directory)) ? readdirSync(files.real(directory)) : [];
   return [
     ...names
       .filter((name) => name.endsWith(".conf"))
       .sort()
-      .map((name) => `${folder}/${name}`),
+      .map((name) => `${directory}/${name}`),
     "/etc/sysctl.conf",
   ];
 }

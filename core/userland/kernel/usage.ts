@@ -50,9 +50,9 @@ export function usageOf(row: ProcessRow): Usage {
 
 /** A process's open files: paths on the local computer, and names such as `socket:[123]`. */
 export function descriptorsOf(row: ProcessRow): { readonly fd: number; readonly target: string }[] {
-  const folder = `/proc/${row.pid}/fd`;
-  return ((hasOwnProcess(row) ? ifKnown(() => readdirSync(folder)) : undefined) ?? []).flatMap((fd) => {
-    const target = ifKnown(() => readlinkSync(`${folder}/${fd}`));
+  const directory = `/proc/${row.pid}/fd`;
+  return ((hasOwnProcess(row) ? ifKnown(() => readdirSync(directory)) : undefined) ?? []).flatMap((fd) => {
+    const target = ifKnown(() => readlinkSync(`${directory}/${fd}`));
     return target === undefined ? [] : [{ fd: Number(fd), target }];
   });
 }

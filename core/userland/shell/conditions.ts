@@ -35,7 +35,11 @@ const KINDS: Readonly<Record<string, (info: Stats) => boolean>> = {
   "-N": (info) => info.mtimeMs > info.atimeMs,
 };
 
-const RIGHTS: Readonly<Record<string, number>> = { "-r": constants.R_OK, "-w": constants.W_OK, "-x": constants.X_OK };
+const PERMISSIONS: Readonly<Record<string, number>> = {
+  "-r": constants.R_OK,
+  "-w": constants.W_OK,
+  "-x": constants.X_OK,
+};
 const COMPARED: Readonly<Record<string, (left: bigint, right: bigint) => boolean>> = {
   "-eq": (left, right) => left === right,
   "-ne": (left, right) => left !== right,
@@ -115,7 +119,7 @@ export class Conditions {
         this.all.exists(name)
       );
     if (operator === "-e" || operator === "-a") return true;
-    const right = RIGHTS[operator];
+    const right = PERMISSIONS[operator];
     if (right === undefined) return KINDS[operator]?.(info) ?? false;
     if (operator === "-x" && !info.isDirectory() && !isExecutableMode(info.mode)) return false;
     try {
@@ -138,10 +142,10 @@ export class Conditions {
   /** The last path component is not followed. */
   private linked(name: string): boolean {
     const slash = name.lastIndexOf("/");
-    const folder = this.real(slash < 0 ? "." : name.slice(0, slash) || "/");
+    const directory = this.real(slash < 0 ? "." : name.slice(0, slash) || "/");
     return (
-      folder !== undefined &&
-      statOf(`${folder}/${storedName(name.slice(slash + 1))}`, lstatSync)?.isSymbolicLink() === true
+      directory !== undefined &&
+      statOf(`${directory}/${storedName(name.slice(slash + 1))}`, lstatSync)?.isSymbolicLink() === true
     );
   }
 

@@ -217,8 +217,8 @@ export class Expander {
       const match = /^~([\w+-]*)(?=\/|$)/.exec(part);
       // quoted text or a variable that follows is part of the user name
       if (match === null || (last && !whole && match[0].length === part.length)) return part;
-      const folder = home(match[1]!);
-      return folder === undefined ? part : folder.replace(/[\\*?[\]() ]/g, "\\$&") + part.slice(match[0].length);
+      const directory = home(match[1]!);
+      return directory === undefined ? part : directory.replace(/[\\*?[\]() ]/g, "\\$&") + part.slice(match[0].length);
     };
     const name = place === "argument" ? /^[A-Za-z_]\w*=/.exec(text)?.[0] : undefined;
     if (name !== undefined) return name + this.homes(text.slice(name.length), true, "assignment", whole);

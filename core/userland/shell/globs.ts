@@ -42,28 +42,33 @@ async function step(
   options: GlobOptions,
 ): Promise<string[]> {
   const place = fs.resolvePath(cwd, before === "" ? "." : before);
-  if (part === "") return (await isFolder(fs, place)) ? [before] : [];
+  if (part === "") return (await isDirectory(fs, place)) ? [before] : [];
   const whole = (name: string): string => `${before}${name}${last ? "" : "/"}`;
   if (!isPattern(part)) {
     const name = unquoted(part);
     const path = fs.resolvePath(place, name);
-    return (last ? await fs.exists(path) : await isFolder(fs, path)) ? [whole(name)] : [];
+    return (last ? await fs.exists(path) : await isDirectory(fs, path)) ? [whole(name)] : [];
   }
   if (part === "**" && options.star) {
-    const folders = await foldersBelow(before, cwd, fs, options);
-    if (!last) return folders;
-    const inside = await Promise.all(folders.map((folder) => step(folder, "*", true, cwd, fs, options)));
+    const directories = await directoriesBelow(before, cwd, fs, options);
+    if (!last) return directories;
+    const inside = await Promise.all(directories.map((directory) => step(directory, "*", true, cwd, fs, options)));
     return [...(before === "" ? [] : [before]), ...inside.flat()];
   }
   const names = await fs.readdir(place).catch((): string[] => []);
   const dots = options.dots || /^\\?\./.test(part);
   const fitting = names.filter((name) => (dots || !name.startsWith(".")) && matches(name, part, options.ignoreCase));
   if (last) return fitting.map(whole);
-  const folders = await Promise.all(fitting.map((name) => isFolder(fs, fs.resolvePath(place, name))));
-  return fitting.filter((_, at) => folders[at]).map(whole);
+  const directories = await Promise.all(fitting.map((name) => isDirectory(fs, fs.resolvePath(place, name))));
+  return fitting.filter((_, at) => directories[at]).map(whole);
 }
 
-async function foldersBelow(before: string, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
+async function directoriesBelow(
+  before: string,
+  cwd: string,
+  fs: HostFileSystem,
+  options: GlobOptions,
+): Promise<string[]> {
   const place = fs.resolvePath(cwd, before === "" ? "." : before);
   const names = (await fs.readdir(place).catch((): string[] => [])).filter(
     (name) => options.dots || !name.startsWith("."),
@@ -72,12 +77,12 @@ async function foldersBelow(before: string, cwd: string, fs: HostFileSystem, opt
   for (const name of names) {
     const info = await fs.lstat(fs.resolvePath(place, name)).catch(() => undefined);
     if (info?.isDirectory === true && !info.isSymbolicLink)
-      addAll(found, await foldersBelow(`${before}${name}/`, cwd, fs, options));
+      addAll(found, await directoriesBelow(`${before}${name}/`, cwd, fs, options));
   }
   return found;
 }
 
-async function isFolder(fs: HostFileSystem, path: string): Promise<boolean> {
+async function isDirectory(fs: HostFileSystem, path: string): Promise<boolean> {
   const info = await fs.stat(path).catch(() => undefined);
   return info?.isDirectory === true;
 }

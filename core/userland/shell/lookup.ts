@@ -13,7 +13,7 @@ export type Found =
   | { readonly kind: "problem"; readonly message: string; readonly code: number; readonly byEnv?: boolean };
 
 /** Directories that contain the lab's programs, in addition to any real files. */
-const PROGRAM_FOLDER = /^\/(?:usr\/)?s?bin$/;
+const PROGRAM_DIRECTORY = /^\/(?:usr\/)?s?bin$/;
 const NOT_FOUND: Found = { kind: "problem", message: "command not found", code: 127 };
 
 export class Lookup {
@@ -27,15 +27,15 @@ export class Lookup {
     if (name.includes("/")) {
       const slash = name.lastIndexOf("/");
       return (
-        (PROGRAM_FOLDER.test(name.slice(0, slash))
+        (PROGRAM_DIRECTORY.test(name.slice(0, slash))
           ? this.program(name.slice(slash + 1), name.slice(0, slash))
           : undefined) ?? this.file(name, cwd)
       );
     }
-    for (const folder of (path ?? "").split(":")) {
-      const program = PROGRAM_FOLDER.test(folder) ? this.program(name, folder) : undefined;
+    for (const directory of (path ?? "").split(":")) {
+      const program = PROGRAM_DIRECTORY.test(directory) ? this.program(name, directory) : undefined;
       if (program !== undefined) return program;
-      const found = this.file(`${folder || "."}/${name}`, cwd);
+      const found = this.file(`${directory || "."}/${name}`, cwd);
       // an executable file that cannot run reports why; other files are skipped
       if (
         found.kind === "script" ||
@@ -48,9 +48,9 @@ export class Lookup {
       : NOT_FOUND;
   }
 
-  private program(name: string, folder: string): Found | undefined {
+  private program(name: string, directory: string): Found | undefined {
     const program = this.programs.get(name);
-    return program === undefined ? undefined : { kind: "program", path: `${folder}/${name}`, program };
+    return program === undefined ? undefined : { kind: "program", path: `${directory}/${name}`, program };
   }
 
   /** Determines from the shebang line how to run a file, or why it cannot run. */

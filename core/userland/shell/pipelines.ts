@@ -79,7 +79,7 @@ async function plainPipeline(run: Evaluator, node: PipelineNode): Promise<void> 
   } finally {
     if (negated) shell.unminded--;
   }
-  if (time !== undefined) tellTime(run, (performance.now() - startedAt) / 1000, time.posix !== undefined);
+  if (time !== undefined) reportTime(run, (performance.now() - startedAt) / 1000, time.posix !== undefined);
   if (negated) shell.status = shell.status === 0 ? 1 : 0;
   else await handleFailure(run, node.commands.length === 1 ? node.commands[0]! : node);
 }
@@ -87,7 +87,7 @@ async function plainPipeline(run: Evaluator, node: PipelineNode): Promise<void> 
 const TIME_FORMATS = { bash: "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS", posix: "real %2R\nuser %2U\nsys %2S" };
 
 /** Programs are functions in a single process here, so their individual CPU times are unknown. */
-function tellTime({ shell }: Evaluator, seconds: number, posix: boolean): void {
+function reportTime({ shell }: Evaluator, seconds: number, posix: boolean): void {
   const format = posix ? TIME_FORMATS.posix : (shell.variables.text("TIMEFORMAT") ?? TIME_FORMATS.bash);
   const text = format.replace(
     /%(?:%|P|(\d?)(l?)([RUS]))/g,

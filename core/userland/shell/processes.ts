@@ -50,7 +50,7 @@ export class Process {
   isCut = false;
   isOutOfMemory = false;
   private bytesRead = 0;
-  private readonly appetite = new MemoryUsage();
+  private readonly memory = new MemoryUsage();
   private leader: Process | undefined;
   private readonly listeners = new Set<(stopped: boolean) => void>();
   readonly user = currentUser();
@@ -95,7 +95,7 @@ export class Process {
   turn(): Promise<void> | undefined {
     // kill the whole command line or job: a surviving pipeline stage would treat partial input as complete
     const { head } = this;
-    if (head.appetite.isExcessive) {
+    if (head.memory.isExcessive) {
       head.isOutOfMemory = true;
       head.kill("SIGKILL");
     }

@@ -31,11 +31,11 @@ export const SHELLS: ReadonlySet<string> = new Set(["bash", "sh", "dash", "ash",
 /** Builtins that are also programs when another program starts them, as in `xargs echo`. */
 export const BUILT_IN: ReadonlySet<string> = new Set(["echo", "printf", "test", "[", "true", "false", "pwd", "kill"]);
 
-const withoutFolder = (name: string): string => name.replace(/^\/(?:usr\/)?bin\//, "");
+const withoutDirectory = (name: string): string => name.replace(/^\/(?:usr\/)?bin\//, "");
 
 /** Accepts a name or a path. The normal lookup does not find these. */
 export const isProvidedByShell = (name: string): boolean =>
-  SHELLS.has(withoutFolder(name)) || BUILT_IN.has(withoutFolder(name));
+  SHELLS.has(withoutDirectory(name)) || BUILT_IN.has(withoutDirectory(name));
 
 /** Each wrapper command's error message for a missing program. */
 const MISSING: Readonly<Record<string, (name: string, problem: string) => string>> = {
@@ -71,8 +71,8 @@ export class Programs {
   /** @returns the exit code, or the error if the name cannot be run */
   async start(start: Start): Promise<number | { readonly message: string; readonly code: number }> {
     const [name = "", ...rest] = start.argv;
-    if (SHELLS.has(withoutFolder(name))) return this.startShell(start);
-    if (BUILT_IN.has(withoutFolder(name)))
+    if (SHELLS.has(withoutDirectory(name))) return this.startShell(start);
+    if (BUILT_IN.has(withoutDirectory(name)))
       return this.startShell({ ...start, argv: ["bash", "-c", '"$0" "$@"', name.split("/").at(-1)!, ...rest] });
     const found = this.lookup.find(name, start.env["PATH"] ?? start.search, start.cwd);
     if (found.kind === "problem" && found.byEnv === true) {

@@ -25,7 +25,7 @@ import { ETCD_VERSION } from "../../base/platform/etcd-versions.ts";
 import { confine } from "../../base/platform/confinement/roots.ts";
 
 export interface SmallWorld extends ShellWorld {
-  readonly folder: string;
+  readonly directory: string;
   /** the recorded program calls, such as "etcdctl get a" */
   readonly calls: string[];
   /** adds a line to a host's journal */
@@ -35,7 +35,7 @@ export interface SmallWorld extends ShellWorld {
 
 /** @param programs replacements for the default programs, which only print */
 export function smallWorld(programs: Readonly<Record<string, Program>> = {}): SmallWorld {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), "quorum-shell-")));
+  const directory = realpathSync(mkdtempSync(join(tmpdir(), "quorum-shell-")));
   const calls: string[] = [];
   const owners: { close(): void }[] = [];
   const faults = new Map<string, FaultRow>();
@@ -60,7 +60,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   const hosts = ["m1", "m2", "m3"].map((name, at) => host(name, at));
 
   function host(name: string, at: number): ShellHost {
-    const root = join(folder, name);
+    const root = join(directory, name);
     mkdirSync(root);
     const proc = procDirectoryOf(root, () => hosts[at]!);
     const files = new HostTree(root, (names) => proc.refresh(names));
@@ -159,7 +159,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   }
 
   return {
-    folder,
+    directory,
     calls,
     hostNames: () => hosts.map((one) => one.name),
     host: (name) =>
@@ -210,7 +210,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
     },
     remove: () => {
       for (const one of owners) one.close();
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     },
   };
 }

@@ -52,11 +52,11 @@ export async function releaseAt(url: string, substitute: EtcdSubstitute): Promis
     return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
   const bundle = BUNDLE.exec(url)?.[1];
   if (bundle !== undefined) return archiveOf(`kubernetes/${bundle}/bin`, BUNDLES[bundle]!);
-  const [, version = "", folder] = PLACE.exec(url) ?? [];
-  return folder === undefined
+  const [, version = "", directory] = PLACE.exec(url) ?? [];
+  return directory === undefined
     ? undefined
     : archiveOf(
-        folder,
+        directory,
         ["etcd", "etcdctl", "etcdutl"],
         isEtcdMinor(minorOf(version)) ? version : substitute(version),
         README,
@@ -64,17 +64,17 @@ export async function releaseAt(url: string, substitute: EtcdSubstitute): Promis
 }
 
 async function archiveOf(
-  folder: string,
+  directory: string,
   programs: readonly string[],
   version?: string,
   readme?: string,
 ): Promise<Buffer> {
   const at = Math.floor(Date.now() / 1000);
   const archive = writeTar(async (add) => {
-    await add({ path: `${folder}/`, kind: "folder", mode: 0o755, size: 0, target: "", at });
+    await add({ path: `${directory}/`, kind: "folder", mode: 0o755, size: 0, target: "", at });
     const file = (name: string, text: string, mode: number): Promise<void> =>
       add(
-        { path: `${folder}/${name}`, kind: "file", mode, size: Buffer.byteLength(text), target: "", at },
+        { path: `${directory}/${name}`, kind: "file", mode, size: Buffer.byteLength(text), target: "", at },
         Buffer.from(text),
       );
     for (const program of programs) await file(program, programFile(program, version), 0o755);

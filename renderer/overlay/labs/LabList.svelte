@@ -113,7 +113,7 @@
   {:else if labs.failure === ""}<p class="muted none" role="status">{t.loading}</p>{/if}
 </div>
 {#if selected?.shape?.rehearsal}<p class="small warn where">{t.backupCopy.about(selected.name)}</p>{/if}
-<p class="small muted where">{t.where(labs.folder)}</p>
+<p class="small muted where">{t.where(labs.directory)}</p>
 <footer>
   <button
     class="btn"

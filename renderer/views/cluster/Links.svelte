@@ -32,7 +32,7 @@
         const to = places.get(b.host);
         if (from === undefined || to === undefined) return [];
         const down = [a, b].some((member) => ["down", "starting", "bare"].includes(shapeOf(member)));
-        const leader = lab.standing?.leader?.host;
+        const leader = lab.clusterStatus?.leader?.host;
         const cut = lab.faults.some(
           (fault) =>
             fault.kind === "cut" &&

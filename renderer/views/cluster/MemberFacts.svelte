@@ -30,7 +30,7 @@
   const focusable = $derived(member.host === (lab.members.find(isLive) ?? lab.members[0])?.host);
   const lag = $derived(raft === null ? 0 : raft.commit - raft.applied);
   /** How far this member's commit index is behind the leader's; 0 without a leader. */
-  const behind = $derived(Math.max(0, (lab.standing?.leader?.raft?.commit ?? 0) - (raft?.commit ?? 0)));
+  const behind = $derived(Math.max(0, (lab.clusterStatus?.leader?.raft?.commit ?? 0) - (raft?.commit ?? 0)));
   /** In a large cluster, up-to-date followers get no label. */
   const usual = $derived(lab.members.length > CROWD && live && roleOf(member) === "follower" && behind === 0);
   const gap = $derived(NODE_RADIUS + (tight ? 8 : 16));

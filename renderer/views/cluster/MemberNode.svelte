@@ -26,7 +26,7 @@
   const CENTER = { x: 40, y: 40 };
   const shape = $derived(shapeOf(member));
   const raft = $derived(member.raft);
-  const health = $derived(healthOf(member, lab.standing));
+  const health = $derived(healthOf(member, lab.clusterStatus));
   const hollow = $derived(shape === "down" || shape === "starting" || shape === "bare" || raft === null);
   const selected = $derived(screen.selection?.kind === "member" && screen.selection.host === member.host);
   /** The remaining fraction of the election timeout. It is not drawn for a leader. */

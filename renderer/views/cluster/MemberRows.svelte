@@ -37,7 +37,7 @@
     <tbody>
       {#each lab.members as member (member.host)}
         {@const raft = member.raft}
-        {@const health = healthOf(member, lab.standing)}
+        {@const health = healthOf(member, lab.clusterStatus)}
         <tr
           class:sel={member.host === selected}
           class:faint={!isLive(member)}

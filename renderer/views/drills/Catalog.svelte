@@ -95,9 +95,9 @@
   </Empty>
 {:else if !drills.loaded}<Loading title={t.loading} />
 {:else if drills.all.length === 0}<Empty
-    title={t.emptyFolder}
-    hint={t.emptyFolderHint}
-    command={t.emptyFolderCommand}
+    title={t.emptyDirectory}
+    hint={t.emptyDirectoryHint}
+    command={t.emptyDirectoryCommand}
   />
 {:else if chosen === undefined}<Empty title={t.nothing}><button class="btn" onclick={clear}>{t.clear}</button></Empty>
 {:else}

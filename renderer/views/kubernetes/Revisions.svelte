@@ -27,8 +27,8 @@
 
 <ul aria-label={t.scale} data-testid="revisions">
   {@render bar(t.stops.names.etcd, revision, 0, revision === 0 ? t.noMembers : t.store)}
-  {#each servers as { host, seen, standing } (host)}
-    {@render bar(host, seen, standing === "ahead" ? seen - revision : 0, t.state[standing])}
+  {#each servers as { host, seen, condition } (host)}
+    {@render bar(host, seen, condition === "ahead" ? seen - revision : 0, t.state[condition])}
   {/each}
 </ul>
 

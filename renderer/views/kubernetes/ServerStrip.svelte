@@ -8,22 +8,22 @@
   import type { ApiserverView } from "../../../core/contract/kubernetes.ts";
 
   const revision = $derived(storeRevision(lab.members));
-  const judged = $derived(kubernetes.servers.map((server) => ({ server, ...apiserverHealth(server, revision) })));
+  const assessed = $derived(kubernetes.servers.map((server) => ({ server, ...apiserverHealth(server, revision) })));
   /** A problem that several API servers share is shown once. */
   const troubles = $derived.by(() => {
     const all = new Map<string, { hosts: string[]; tone: ApiserverHealth["tone"]; words: string }>();
-    for (const one of judged) {
+    for (const one of assessed) {
       const words = wordsOf(one.server, one);
-      if (words === "" || one.standing === "serves" || one.standing === "silent") continue;
-      const known = all.get(one.standing);
-      if (known === undefined) all.set(one.standing, { hosts: [one.server.host], tone: one.tone, words });
+      if (words === "" || one.condition === "serves" || one.condition === "silent") continue;
+      const known = all.get(one.condition);
+      if (known === undefined) all.set(one.condition, { hosts: [one.server.host], tone: one.tone, words });
       else known.hosts.push(one.server.host);
     }
     return [...all.values()];
   });
 
-  function wordsOf({ etcd }: ApiserverView, { standing, seen }: ApiserverHealth): string {
-    switch (standing) {
+  function wordsOf({ etcd }: ApiserverView, { condition, seen }: ApiserverHealth): string {
+    switch (condition) {
       case "ended":
         return t.state.endedWords;
       case "silent":
@@ -51,14 +51,14 @@
     <span class="small muted nowrap" class:bad={revision === 0}>
       {revision === 0 ? t.noMembers : t.members(revision)}
     </span>
-    {#each judged as { server, standing, tone, seen } (server.host)}
+    {#each assessed as { server, condition, tone, seen } (server.host)}
       <span
         class="chip small {tone}"
-        title={wordsOf(server, { standing, tone, seen })}
+        title={wordsOf(server, { condition, tone, seen })}
         data-testid="apiserver-{server.host}"
       >
         <i class="dot" aria-hidden="true"></i><b class="strong">{server.host}</b>
-        <span class="words">{t.state[standing]}{seen > 0 && standing !== "ended" ? `, ${count(seen)}` : ""}</span>
+        <span class="words">{t.state[condition]}{seen > 0 && condition !== "ended" ? `, ${count(seen)}` : ""}</span>
       </span>
     {/each}
   </div>

@@ -15,8 +15,8 @@
   const STREAMS_MAX = 200;
   const revision = $derived(storeRevision(lab.members));
   const servers = $derived(kubernetes.servers);
-  const judged = $derived(servers.map((server) => ({ host: server.host, ...apiserverHealth(server, revision) })));
-  const ahead = $derived(new Set(judged.filter(({ standing }) => standing === "ahead").map(({ host }) => host)));
+  const assessed = $derived(servers.map((server) => ({ host: server.host, ...apiserverHealth(server, revision) })));
+  const ahead = $derived(new Set(assessed.filter(({ condition }) => condition === "ahead").map(({ host }) => host)));
   const resources = $derived(
     [...new Set(servers.flatMap((server) => server.caches.map((cache) => name(cache))))].sort(),
   );
@@ -60,7 +60,7 @@
   {:else}
     <h2>{t.scale}</h2>
     <p class="muted small">{t.scaleHint}</p>
-    <Revisions {revision} servers={judged} />
+    <Revisions {revision} servers={assessed} />
 
     <h2>{t.reads}</h2>
     <p class="muted small">{t.readsHint}</p>

@@ -7,7 +7,7 @@ import { isLive } from "../../derive/member-display.ts";
 export type ApiserverCondition = "ended" | "silent" | "serves" | "ahead" | "haunted" | "away" | "refused";
 
 export interface ApiserverHealth {
-  readonly standing: ApiserverCondition;
+  readonly condition: ApiserverCondition;
   readonly tone: "good" | "warn" | "bad" | "plain";
   /** The highest revision that any of its caches has seen; 0 for none. */
   readonly seen: number;
@@ -30,11 +30,11 @@ export function storeRevision(members: readonly MemberView[]): number {
 
 export function apiserverHealth(server: ApiserverView, revision: number): ApiserverHealth {
   const seen = Math.max(0, ...server.caches.map((cache) => cache.revision));
-  const standing = standingOf(server, seen, revision);
-  return { standing, tone: TONES[standing], seen };
+  const condition = conditionOf(server, seen, revision);
+  return { condition, tone: TONES[condition], seen };
 }
 
-function standingOf({ runs, etcd }: ApiserverView, seen: number, revision: number): ApiserverCondition {
+function conditionOf({ runs, etcd }: ApiserverView, seen: number, revision: number): ApiserverCondition {
   if (!runs) return "ended";
   if (etcd === null) return "silent";
   if (etcd.failure !== "") return "away";

@@ -3,7 +3,7 @@ import { agentName } from "../../../core/contract/kube-commands.ts";
 import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 import { kubernetesText as t } from "../../text/kubernetes.ts";
 
-export const LANES = ["client", "server", "etcd", "caches", "told"] as const;
+export const LANES = ["client", "server", "etcd", "caches", "watchers"] as const;
 export type Lane = (typeof LANES)[number];
 
 export interface LaneStep {
@@ -91,7 +91,7 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
     } else add(operation.at + operation.ms, "etcd", "etcd", t.entryUnknown, "");
     for (const { host, at } of made.heard)
       add(at, "etcd", "caches", t.heard(host), `revision ${made.revision}`, "plain", { key: made.key });
-    for (const [words, at] of gathered(made.told)) add(at, "caches", "told", words, `revision ${made.revision}`);
+    for (const [words, at] of gathered(made.told)) add(at, "caches", "watchers", words, `revision ${made.revision}`);
   }
   if (request.moreOperations > 0)
     add(begin + request.ms, "server", "etcd", t.moreOperations(request.moreOperations), "");
@@ -119,10 +119,10 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
 }
 
 /** Merges the watches of one client on one host into one line. */
-function gathered(told: FollowedRequest["written"][number]["told"]): [string, number][] {
+function gathered(reported: FollowedRequest["written"][number]["told"]): [string, number][] {
   const lines = new Map<string, number>();
-  for (const { host, at, agent, command } of told) {
-    const words = t.told(command !== "" ? command : agentName(agent), host);
+  for (const { host, at, agent, command } of reported) {
+    const words = t.reported(command !== "" ? command : agentName(agent), host);
     lines.set(words, Math.min(lines.get(words) ?? at, at));
   }
   return [...lines];

@@ -14,7 +14,7 @@
   const SHORT_KEY = 24;
 
   const chosen = $derived(screen.selection?.kind === "entry" ? screen.selection : null);
-  const host = $derived(chosen?.host ?? lab.standing?.leader?.host ?? lab.members[0]?.host ?? "");
+  const host = $derived(chosen?.host ?? lab.clusterStatus?.leader?.host ?? lab.members[0]?.host ?? "");
   const logs = $derived(lab.state?.logs ?? []);
   const entries = $derived([...(logs.find((log) => log.host === host)?.entries ?? [])].reverse());
 

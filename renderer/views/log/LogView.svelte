@@ -49,7 +49,7 @@
     ),
   );
   const entrySelection = $derived(screen.selection?.kind === "entry" ? screen.selection : null);
-  const leader = $derived(lab.standing?.leader ?? null);
+  const leader = $derived(lab.clusterStatus?.leader ?? null);
   // The leader is not moved to the top, so that lanes do not jump after an election.
   const lanes = $derived(
     (picture.state?.members ?? []).map((member) => {

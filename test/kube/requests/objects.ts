@@ -41,10 +41,15 @@ export function creationRequest(object: Manifest): ApiRequest {
 export function withStatus(object: Manifest): readonly ApiRequest[] {
   const { status, ...wanted } = object;
   const path = `${collectionPathOf(object)}/${object.metadata.name}`;
-  const told: ApiRequest = { method: "PATCH", path: `${path}/status?fieldManager=k`, type: MERGE, body: { status } };
+  const reported: ApiRequest = {
+    method: "PATCH",
+    path: `${path}/status?fieldManager=k`,
+    type: MERGE,
+    body: { status },
+  };
   return [
     creationRequest(wanted as Manifest),
-    ...(status === undefined ? [] : [told]),
+    ...(status === undefined ? [] : [reported]),
     { method: "GET", path: `${path}?includeObject=None`, accept: TABLE },
   ];
 }

@@ -35,7 +35,7 @@ export interface ObservedRevision {
 
 export class StormClients {
   readonly history = new History<KeyInput, KeyOutput>();
-  readonly told: ObservedRevision[] = [];
+  readonly reported: ObservedRevision[] = [];
   private stopped = false;
   private readonly workers: Promise<void>[];
   private readonly clients: readonly Client[];
@@ -65,7 +65,7 @@ export class StormClients {
       try {
         const { output, revision, wrote } = await ask(this.clients[at % this.clients.length]!, input);
         this.history.return(operation, output);
-        this.told.push({ operation, revision, wrote });
+        this.reported.push({ operation, revision, wrote });
         known.set(
           key,
           input.kind === "delete"

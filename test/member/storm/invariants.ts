@@ -10,13 +10,13 @@ import type { ObservedEvent } from "./watchers.ts";
  * client requested.
  */
 export function lostOrPhantomWrites(
-  told: readonly ObservedRevision[],
+  reported: readonly ObservedRevision[],
   operations: readonly StormOperation[],
   whole: readonly ObservedEvent[],
 ): string[] {
   const wrong: string[] = [];
   const at = new Map(whole.map((event) => [event.revision, event]));
-  for (const { operation, revision, wrote } of told) {
+  for (const { operation, revision, wrote } of reported) {
     const { input } = operation;
     if (!wrote || input.kind === "get") continue;
     const value = input.kind === "delete" ? null : input.value;
@@ -40,9 +40,9 @@ export function lostOrPhantomWrites(
  * The revision never decreases: a request that is sent after a response gets at least that response's revision, and a
  * write gets a higher one.
  */
-export function revisionOrderViolations(told: readonly ObservedRevision[]): string[] {
-  const byCall = [...told].sort((left, right) => left.operation.called - right.operation.called);
-  const byReturn = [...told].sort((left, right) => left.operation.returned - right.operation.returned);
+export function revisionOrderViolations(reported: readonly ObservedRevision[]): string[] {
+  const byCall = [...reported].sort((left, right) => left.operation.called - right.operation.called);
+  const byReturn = [...reported].sort((left, right) => left.operation.returned - right.operation.returned);
   const wrong: string[] = [];
   let [highest, ended] = [0, 0];
   for (const { operation, revision, wrote } of byCall) {

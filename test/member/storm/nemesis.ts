@@ -112,9 +112,9 @@ export class Nemesis {
     from: number,
     to: number,
   ): Promise<void> {
-    for (const [member, fault] of faults) member.tell({ type: "faults", faults: fault });
+    for (const [member, fault] of faults) member.report({ type: "faults", faults: fault });
     await this.wait(from, to);
-    for (const [member] of faults) member.tell({ type: "faults", faults: noMemberFaults });
+    for (const [member] of faults) member.report({ type: "faults", faults: noMemberFaults });
   }
 
   private linksOf(member: MemberProcess, fault: LinkFault): Record<string, LinkFault> {

@@ -158,9 +158,9 @@ const FROM_37: readonly KnownDifference[] = [
     what: "3.7 formats alarms in Status with the same library, whose whitespace is not stable",
     source: "google.golang.org/protobuf, internal/encoding/text/encode.go",
     settle: (step, real, ours) => {
-      const told = ({ bodies }: Comparable): string => show(bodies[0]?.errors).replaceAll(" ", "");
+      const reported = ({ bodies }: Comparable): string => show(bodies[0]?.errors).replaceAll(" ", "");
       const alarmed = step.kind === "call" && step.method.name === "Status" && real.bodies[0]?.errors !== undefined;
-      return alarmed && told(real) === told(ours) ? withoutIn36(["errors"], real, ours) : real;
+      return alarmed && reported(real) === reported(ours) ? withoutIn36(["errors"], real, ours) : real;
     },
   },
   {

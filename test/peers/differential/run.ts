@@ -169,8 +169,8 @@ class Run {
       (expected, { settle }) => settle(step, expected, answer),
       comparable(step, theirs, this.real),
     );
-    this.plan.trace?.(`  ${tell(expected)}`);
-    return tell(expected) === tell(answer) ? undefined : `real: ${tell(expected)}\nours: ${tell(answer)}`;
+    this.plan.trace?.(`  ${report(expected)}`);
+    return report(expected) === report(answer) ? undefined : `real: ${report(expected)}\nours: ${report(answer)}`;
   }
 
   private ask(step: Step & { kind: "call" | "raw" }, side: Side): Promise<RawAnswer> {
@@ -275,9 +275,9 @@ class Run {
         this.transcript(theirs.bodies, this.real) === this.transcript(mine.bodies, this.ours) &&
         theirs.status === mine.status;
       if (!(await this.until(same, SAME_MS))) {
-        const told = (side: Side): string =>
+        const reported = (side: Side): string =>
           this.transcript(side.watch(number).bodies, side) + (side.watch(number).status ?? "");
-        return `watch stream ${number}\nreal:\n${told(this.real)}\nours:\n${told(this.ours)}`;
+        return `watch stream ${number}\nreal:\n${reported(this.real)}\nours:\n${reported(this.ours)}`;
       }
       theirs.bodies.length = 0;
       mine.bodies.length = 0;
@@ -320,7 +320,7 @@ function looksFirst(step: Step): boolean {
   );
 }
 
-function tell({ http, status, message, bodies }: Comparable): string {
+function report({ http, status, message, bodies }: Comparable): string {
   return `${http} status ${status} ${JSON.stringify(message)} ${bodies.map(show).join(" ")}`;
 }
 

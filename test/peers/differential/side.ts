@@ -52,19 +52,19 @@ export class Side {
     readonly peerUrl: string,
     readonly connection: Connection,
     private readonly child: ChildProcess,
-    private readonly folder: string,
+    private readonly directory: string,
     private readonly said: () => string,
   ) {}
 
   /** Starts a member and waits until it responds. */
   static async start(name: "real" | "ours", [program, ...leading]: Command): Promise<Side> {
-    const folder = mkdtempSync(join(tmpdir(), `same-answers-${name}-`));
+    const directory = mkdtempSync(join(tmpdir(), `same-answers-${name}-`));
     const [clientPort, peerPort] = await freePorts(2);
     const url = `http://127.0.0.1:${clientPort}`;
     const peerUrl = `http://127.0.0.1:${peerPort}`;
     const args = [
       "--name=m1",
-      `--data-dir=${join(folder, "data")}`,
+      `--data-dir=${join(directory, "data")}`,
       `--listen-client-urls=${url}`,
       `--advertise-client-urls=${url}`,
     ];
@@ -76,19 +76,19 @@ export class Side {
       "--bcrypt-cost=4",
     );
     const child = spawn(program, [...leading, ...args], { stdio: ["ignore", "pipe", "pipe"] });
-    let said = "";
+    let output = "";
     for (const stream of [child.stdout, child.stderr])
-      stream.on("data", (chunk: Buffer) => (said = (said + chunk.toString()).slice(-20_000)));
+      stream.on("data", (chunk: Buffer) => (output = (output + chunk.toString()).slice(-20_000)));
     for (;;) {
       try {
         if (isSettled((await (await fetch(`${url}/version`)).json()) as Versions) && (await fetch(`${url}/health`)).ok)
           break;
       } catch (error) {
-        if (child.exitCode !== null) throw new Error(`${program} did not start:\n${said}`, { cause: error });
+        if (child.exitCode !== null) throw new Error(`${program} did not start:\n${output}`, { cause: error });
       }
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
-    return new Side(name, url, peerUrl, new Connection(url), child, folder, () => said);
+    return new Side(name, url, peerUrl, new Connection(url), child, directory, () => output);
   }
 
   /** @throws Error with the member's output if it has exited */
@@ -146,6 +146,6 @@ export class Side {
       this.child.kill("SIGKILL");
       await ended;
     }
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 }

@@ -90,7 +90,7 @@ export class Containers {
   }
 
   private mapped(container: Container, command: readonly string[]): { argv: string[]; env: Record<string, string> } {
-    const paths: Record<string, string> = { ...container.mounts, "/usr/local/bin": this.release.folder };
+    const paths: Record<string, string> = { ...container.mounts, "/usr/local/bin": this.release.directory };
     const pattern = new RegExp(`(?<![\\w./])(${Object.keys(paths).join("|")})(?![\\w.-])`, "g");
     const map = (text: string): string =>
       text

@@ -12,7 +12,7 @@ export class ClusterProcesses {
   compatibleWith = "3.7";
 
   private constructor(
-    readonly folder: string,
+    readonly directory: string,
     private readonly lab: boolean,
   ) {}
 
@@ -32,7 +32,7 @@ export class ClusterProcesses {
     const [clientPort, peerPort] = like === undefined ? await freePorts(2) : [like.plan.clientPort, like.plan.peerPort];
     const member = new MemberProcess({
       name,
-      folder: this.folder,
+      directory: this.directory,
       clientPort: clientPort!,
       peerPort: peerPort!,
       compatibleWith: this.compatibleWith,
@@ -117,6 +117,6 @@ export class ClusterProcesses {
   /** Stops all processes and removes their files. */
   async end(): Promise<void> {
     await Promise.all(this.members.map((member) => member.stop()));
-    await rm(this.folder, { recursive: true, force: true });
+    await rm(this.directory, { recursive: true, force: true });
   }
 }

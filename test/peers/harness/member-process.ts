@@ -13,7 +13,7 @@ const PATIENCE_MS = 60_000;
 
 export interface MemberPlan {
   readonly name: string;
-  readonly folder: string;
+  readonly directory: string;
   readonly clientPort: number;
   readonly peerPort: number;
   /** run real etcd instead of ours: true for the installed one, or a path */
@@ -44,7 +44,7 @@ export class MemberProcess {
   }
 
   get dataDir(): string {
-    return join(this.plan.folder, `${this.plan.name}.etcd`);
+    return join(this.plan.directory, `${this.plan.name}.etcd`);
   }
 
   get pid(): number {
@@ -77,7 +77,7 @@ export class MemberProcess {
         ? [process.execPath, [...(nodeFlagsOf(program) ?? []), program, ...acting, ...flags]]
         : [program, flags];
     const stdio: StdioOptions = this.plan.lab === true ? ["ignore", "pipe", "pipe", "ipc"] : ["ignore", "pipe", "pipe"];
-    const child = spawn(command, args, { stdio, cwd: this.plan.folder });
+    const child = spawn(command, args, { stdio, cwd: this.plan.directory });
     this.child = child;
     this.born = this.output.length;
     child.on("message", (word) => this.words.push(word as MemberMessage));
@@ -89,7 +89,7 @@ export class MemberProcess {
   }
 
   /** Sends an IPC message. */
-  tell(word: LabMessage): void {
+  report(word: LabMessage): void {
     this.child!.send(word);
   }
 
@@ -104,9 +104,9 @@ export class MemberProcess {
   }
 
   /** Waits for a record. */
-  async told<T extends ProbeRecord>(wanted: (record: ProbeRecord) => record is T, timeoutMs?: number): Promise<T>;
-  async told(wanted: (record: ProbeRecord) => boolean, timeoutMs?: number): Promise<ProbeRecord>;
-  async told(wanted: (record: ProbeRecord) => boolean, timeoutMs = PATIENCE_MS): Promise<ProbeRecord> {
+  async reported<T extends ProbeRecord>(wanted: (record: ProbeRecord) => record is T, timeoutMs?: number): Promise<T>;
+  async reported(wanted: (record: ProbeRecord) => boolean, timeoutMs?: number): Promise<ProbeRecord>;
+  async reported(wanted: (record: ProbeRecord) => boolean, timeoutMs = PATIENCE_MS): Promise<ProbeRecord> {
     const deadline = Date.now() + timeoutMs;
     for (;;) {
       const found = this.records.find(wanted);

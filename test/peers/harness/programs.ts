@@ -21,7 +21,7 @@ export function ourEtcd(): Promise<string> {
 function installed(name: string): string | undefined {
   return (process.env.PATH ?? "")
     .split(":")
-    .map((folder) => join(folder, name))
+    .map((directory) => join(directory, name))
     .find(existsSync);
 }
 

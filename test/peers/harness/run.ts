@@ -46,7 +46,7 @@ function startStarter(): ChildProcess {
   child.on("message", ({ id, ...answer }: Answer & { readonly id: number }) => waiting.get(id)?.(answer));
   child.on("exit", () => {
     starter = undefined;
-    for (const tell of waiting.values()) tell({ failure: "the process that starts programs has ended" });
+    for (const report of waiting.values()) report({ failure: "the process that starts programs has ended" });
   });
   return child;
 }

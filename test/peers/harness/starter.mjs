@@ -28,15 +28,15 @@ process.on(
     };
     ends.add(end);
     const limit = limitMs === undefined ? undefined : setTimeout(end, limitMs);
-    const said = { stdout: "", stderr: "" };
+    const output = { stdout: "", stderr: "" };
     for (const name of ["stdout", "stderr"])
-      child[name].setEncoding(encoding).on("data", (text) => (said[name] += text));
+      child[name].setEncoding(encoding).on("data", (text) => (output[name] += text));
     // a program that does not read its input may exit before the write
     child.stdin?.on("error", () => undefined).end(input, encoding);
     child.on("close", (code, signal) => {
       clearTimeout(limit);
       ends.delete(end);
-      process.send({ id, code, signal, ...said });
+      process.send({ id, code, signal, ...output });
     });
   },
 );

@@ -18,7 +18,7 @@ const release = newestOf("3.7");
 const PAGE = 4096;
 
 const real = (...argv: readonly string[]): Promise<ProgramOutcome> =>
-  outcomeOf(join(release.folder, "bbolt"), argv, { env: {}, encoding: "latin1" });
+  outcomeOf(join(release.directory, "bbolt"), argv, { env: {}, encoding: "latin1" });
 /** Ignores flag descriptions, which are worded differently in our help. */
 const plain = ({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome => ({
   code,
@@ -31,7 +31,7 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
   let member: MemberProcess;
   let hash: number;
   let whileItRuns: ProgramOutcome;
-  const at = (name: string): string => join(cluster.folder, name);
+  const at = (name: string): string => join(cluster.directory, name);
   /** Arguments that end in .db are files in the test directory. */
   const words = (line: string): string[] => line.split(" ").map((word) => (word.endsWith(".db") ? at(word) : word));
 
@@ -163,17 +163,17 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
 
   // the pinned modules do not include the two dump tools, so the expected output is that of etcd 3.6's
   it("etcd-dump-db prints the member's hash, and decodes its buckets", async () => {
-    const said = async (line: string): Promise<string> =>
+    const output = async (line: string): Promise<string> =>
       Buffer.from((await runProgram(etcdDumpDb, words(line))).stdout, "latin1").toString();
-    expect(await said(`hash ${member.dataDir}`)).toBe(`db path: ${member.dataDir}/member/snap/db\nHash: ${hash}\n`);
-    expect(await said("list-bucket member.db")).toBe((await real("buckets", at("member.db"))).stdout);
-    expect((await said("iterate-bucket member.db key --decode --limit 2")).split("\n")).toEqual([
+    expect(await output(`hash ${member.dataDir}`)).toBe(`db path: ${member.dataDir}/member/snap/db\nHash: ${hash}\n`);
+    expect(await output("list-bucket member.db")).toBe((await real("buckets", at("member.db"))).stdout);
+    expect((await output("iterate-bucket member.db key --decode --limit 2")).split("\n")).toEqual([
       'rev={Revision:{Main:163 Sub:0} tombstone:true}, value=[key "k1" | val "" | created 0 | mod 0 | ver 0]',
       String.raw`rev={Revision:{Main:162 Sub:0} tombstone:false}, value=[key "odd" | val "k8s\x00\n\"é\xff" | created 162 | mod 162 | ver 1]`,
       "",
     ]);
-    expect(await said("iterate-bucket member.db meta --decode")).toContain('key="finishedCompactRev", value={5 0}\n');
-    expect(await said("iterate-bucket member.db --bucket authUsers --decode")).toBe(
+    expect(await output("iterate-bucket member.db meta --decode")).toContain('key="finishedCompactRev", value={5 0}\n');
+    expect(await output("iterate-bucket member.db --bucket authUsers --decode")).toBe(
       'user="np", roles=[], option=no_password:true \n',
     );
   });
@@ -186,13 +186,13 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
     const first = `term\t     index\ttype\tdata\n   2\t${String(Number(index) + 1).padStart(10)}\tnorm\theader:<ID:`;
     expect(whileItRuns.stdout).toContain(first);
     expect(whileItRuns.stdout).toContain(String.raw` > put:<key:"odd" value:"k8s\000\n\"\303\251\377" > `);
-    const said = async (...flags: readonly string[]): Promise<string> =>
+    const output = async (...flags: readonly string[]): Promise<string> =>
       (await runProgram(etcdDumpLogs, [...flags, member.dataDir])).stdout;
-    expect(await said("-start-index", String(Number(index) + 1))).toContain(first);
-    expect(await said("-start-index=1", "-end-index=9", "-entry-type=ConfigChange")).toMatch(
+    expect(await output("-start-index", String(Number(index) + 1))).toContain(first);
+    expect(await output("-start-index=1", "-end-index=9", "-entry-type=ConfigChange")).toMatch(
       /WAL entries: 8\n[^]*\n {3}1\t {9}1\tconf\tmethod=ConfChangeAddNode id=\w+\n\nEntry types \(ConfigChange\) count is : 1\n$/,
     );
-    expect(await said("-raw")).toMatch(
+    expect(await output("-raw")).toMatch(
       /^CRC: 0\nMetadata: NodeID:\d+ ClusterID:\d+ \nSnapshot: \nEntry: Term:1 Index:1 [^]*\nEOF: All entries were processed.\n$/,
     );
   });

@@ -11,10 +11,10 @@ import { allReleases } from "./releases.ts";
 
 /** @returns why the programs could not be built, or undefined */
 function build(programs: GoPrograms): string | undefined {
-  const { modules, folder } = programs;
-  mkdirSync(dirname(folder), { recursive: true });
+  const { modules, directory } = programs;
+  mkdirSync(dirname(directory), { recursive: true });
   // an interrupted or concurrent build must not leave an incomplete directory
-  const unfinished = mkdtempSync(`${folder}.`);
+  const unfinished = mkdtempSync(`${directory}.`);
   try {
     // `tool` means all programs that go.mod names; without cgo, as etcd's own releases are
     const { status, error } = spawnSync(
@@ -30,7 +30,7 @@ function build(programs: GoPrograms): string | undefined {
     if (status !== 0) return "go build failed";
     // Go names a program after its package
     if (existsSync(join(unfinished, "server"))) renameSync(join(unfinished, "server"), join(unfinished, "etcd"));
-    if (!isBuilt(programs)) renameSync(unfinished, folder);
+    if (!isBuilt(programs)) renameSync(unfinished, directory);
     return undefined;
   } finally {
     rmSync(unfinished, { recursive: true, force: true });
@@ -44,7 +44,7 @@ for (const [name, programs] of [
 ]) {
   const failure = isBuilt(programs) ? undefined : build(programs);
   if (failure !== undefined) process.exitCode = 1;
-  process.stdout.write(`${name}: ${failure ?? programs.folder}\n`);
+  process.stdout.write(`${name}: ${failure ?? programs.directory}\n`);
 }
 
 const suite = await buildSuite().catch((error: Error) => {

@@ -152,7 +152,7 @@ function fixes(real: string | false): void {
   });
 
   it("IPv6 addresses are compared in canonical form, and clients are served on a Unix socket", async () => {
-    const socket = `unix://${join(cluster.folder, "clients.sock")}`;
+    const socket = `unix://${join(cluster.directory, "clients.sock")}`;
     await start(
       "--initial-advertise-peer-urls=http://[::1]:2380",
       "--initial-cluster=m1=http://[0:0:0:0:0:0:0:1]:2380",
@@ -164,7 +164,7 @@ function fixes(real: string | false): void {
   it.skipIf(!hasOpenssl)(
     `a revoked client is rejected with a separate HTTP port (GHSA-3wh4-j44w-pg92), and TLS handshakes time out (GHSA-6vch-q96h-7gc3) (${needsOpenssl})`,
     async () => {
-      const authority = new TestCa(cluster.folder);
+      const authority = new TestCa(cluster.directory);
       const [server, revoked] = [authority.issue("server"), authority.issue("revoked")];
       const url = member.clientUrl.replace("http", "https");
       await start(

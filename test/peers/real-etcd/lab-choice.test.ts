@@ -26,7 +26,7 @@ describe.skipIf(!isBuilt(release) || !existsSync(program) || process.platform !=
 
     beforeEach(async () => {
       base = mkdtempSync(join(tmpdir(), "quorum-real-choice-"));
-      symlinkSync(release.folder, join(base, "bin"));
+      symlinkSync(release.directory, join(base, "bin"));
       expect(await run("lab", "create", "a", "--members", "1", "--etcd", "bin")).toContain(
         `real etcd ${release.version}`,
       );

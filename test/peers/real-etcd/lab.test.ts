@@ -16,9 +16,9 @@ const WAIT = { timeout: 60_000, interval: 100 };
 const [v35, v36, v37] = ["3.5", "3.6", "3.7"].map(newestOf) as [Release, Release, Release];
 
 async function open(releases: readonly Release[], shape: Partial<LabShape> = {}, hosts: readonly string[] = []) {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-real-lab-"));
+  const dir = mkdtempSync(join(tmpdir(), "quorum-real-lab-"));
   const lab = await createLab({
-    folder,
+    directory: dir,
     name: "real",
     members: 3,
     shape: { ...PLAIN_SHAPE, ...shape },
@@ -26,12 +26,12 @@ async function open(releases: readonly Release[], shape: Partial<LabShape> = {},
     clock: nodeClock,
     spawnMember: spawnNodeMember,
     etcdProgram: await ourEtcd(),
-    realEtcd: releases.map(({ folder: directory, version }) => ({ directory, version, hosts })),
+    realEtcd: releases.map(({ directory, version }) => ({ directory, version, hosts })),
     programs: labPrograms,
   });
   onTestFinished(async () => {
     await lab.close("discard");
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(dir, { recursive: true, force: true });
   });
   lab.subscribe(() => undefined);
   lab.start();

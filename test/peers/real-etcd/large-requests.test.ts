@@ -42,9 +42,9 @@ describe(`large requests (${needsRelease(release)})`, () => {
         createRequest: pb.WatchCreateRequest.create({ ...prefix, prevKv: true, startRevision }),
       }),
     );
-    const told = pb.WatchResponse.create();
-    for await (const { events } of stream.responses) if (told.events.push(...events) >= KEYS) break;
-    return pb.WatchResponse.encode(told);
+    const reported = pb.WatchResponse.create();
+    for await (const { events } of stream.responses) if (reported.events.push(...events) >= KEYS) break;
+    return pb.WatchResponse.encode(reported);
   }
 
   it.skipIf(!isBuilt(release))("get the same responses, watch events and hash", { timeout: 120_000 }, async () => {

@@ -37,10 +37,10 @@ function runUtl(
 
 /** The paths of a process's open files in the data directory. A file that was replaced is marked "(deleted)". */
 function openFiles(member: MemberProcess): string[] {
-  const folder = `/proc/${member.pid}/fd`;
-  const names = readdirSync(folder).map((fd) => {
+  const directory = `/proc/${member.pid}/fd`;
+  const names = readdirSync(directory).map((fd) => {
     try {
-      return readlinkSync(join(folder, fd));
+      return readlinkSync(join(directory, fd));
     } catch {
       return ""; // closed meanwhile
     }

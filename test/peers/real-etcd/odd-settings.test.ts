@@ -61,7 +61,7 @@ name: m2
 
 /** @param release the real release; ours by default */
 function oddMember(minor: EtcdMinor, release?: Release): void {
-  let folder: string;
+  let directory: string;
   let member: ChildProcess;
   let client: Client;
   let url: string;
@@ -81,17 +81,20 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   }
 
   beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), "quorum-lab-odd-"));
+    directory = mkdtempSync(join(tmpdir(), "quorum-lab-odd-"));
     const urls = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
     url = urls[0]!;
     writeFileSync(
-      join(folder, "etcd.yml"),
+      join(directory, "etcd.yml"),
       release === undefined
         ? config(url, urls[1]!).replace("wal-dir:", `compatible-with: "${minor}"\nwal-dir:`)
         : config(url, urls[1]!),
     );
     const [program, ...args] = release === undefined ? [process.execPath, await ourEtcd()] : [release.etcd];
-    member = spawn(program, [...args, "--config-file=etcd.yml"], { cwd: folder, stdio: ["ignore", "ignore", "pipe"] });
+    member = spawn(program, [...args, "--config-file=etcd.yml"], {
+      cwd: directory,
+      stdio: ["ignore", "ignore", "pipe"],
+    });
     client = new Client(connect(url));
     await new Promise<void>((resolve, reject) => {
       member.stderr!.on(
@@ -105,7 +108,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   afterAll(async () => {
     client.close();
     if (member.kill("SIGKILL")) await once(member, "exit");
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   it("reads YAML 1.1", async () => {

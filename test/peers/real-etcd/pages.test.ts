@@ -62,11 +62,11 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
             const body = /^P/.test(method) ? '{"Level":"CRITICAL"}' : null;
             const response = await fetch(`${url}${path}`, { method, body, redirect: "manual" });
             const text = await response.text();
-            const told = response.status >= 400 ? text.replace(/,\s+/g, ",") : "";
+            const reported = response.status >= 400 ? text.replace(/,\s+/g, ",") : "";
             pages[`${port}: ${method} ${path}`] = [
               response.status,
               ...HEADERS.map((name) => response.headers.get(name) ?? "-"),
-              told,
+              reported,
             ].join(" | ");
           }
         }

@@ -17,14 +17,14 @@ export interface Release extends GoPrograms {
 }
 
 function pinned(version: string): Release {
-  const { modules, folder } = pinnedIn(join(here, version), version);
+  const { modules, directory } = pinnedIn(join(here, version), version);
   return {
     version,
     modules,
-    folder,
-    etcd: join(folder, "etcd"),
-    etcdctl: join(folder, "etcdctl"),
-    etcdutl: join(folder, "etcdutl"),
+    directory,
+    etcd: join(directory, "etcd"),
+    etcdctl: join(directory, "etcdctl"),
+    etcdutl: join(directory, "etcdutl"),
   };
 }
 

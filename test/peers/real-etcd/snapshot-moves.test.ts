@@ -43,7 +43,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
         await cluster.startNew([from]);
         const [source] = cluster.members;
         await source!.puts(Array.from({ length: 20 }, (_, at) => [`k/${at % 7}`, `v${at}`]));
-        const file = join(cluster.folder, "snapshot.db");
+        const file = join(cluster.directory, "snapshot.db");
         await tools.etcdctl("--endpoints", source!.clientUrl, "snapshot", "save", file);
         const target = await cluster.add("target", { real: to });
         const initial = `target=${target.peerUrl}`;

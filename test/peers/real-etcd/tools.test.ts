@@ -75,11 +75,11 @@ describe.skipIf(!isBuilt(release))(
       async (title, lines) => {
         const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
         for (const line of lines) {
-          const [mine, judge] = await Promise.all([
+          const [mine, reference] = await Promise.all([
             ours(ourUrl!, line, release.version),
             theirs(realUrl!, line, release.etcdctl),
           ]);
-          expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(judge) });
+          expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(reference) });
         }
         // two of the five leases expire after a second, and each expiry appends an entry: only then are the logs
         // equally long
@@ -96,9 +96,9 @@ describe.skipIf(!isBuilt(release))(
       ["etcdutl", etcdutl, release.etcdutl, ["defrag", "bogus", "version"]],
     ])("%s has the same commands, flags and help layout", async (_name, program, path, others) => {
       const compare = async (argv: readonly string[]): Promise<string> => {
-        const judge = await real(path, argv);
-        expect.soft({ argv, ...layout(await runProgram(program, argv)) }).toEqual({ argv, ...layout(judge) });
-        return judge.stdout;
+        const reference = await real(path, argv);
+        expect.soft({ argv, ...layout(await runProgram(program, argv)) }).toEqual({ argv, ...layout(reference) });
+        return reference.stdout;
       };
       const walk = async (way: readonly string[]): Promise<void> => {
         const lists = (await compare([...way, "--help"])).matchAll(/^.* [cC]ommands:?\n((?: {2}.*\n)+)/gm);

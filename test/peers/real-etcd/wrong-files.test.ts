@@ -40,7 +40,7 @@ describe.skipIf(!isBuilt(release))(
     afterAll(() => cluster.end());
 
     async function outcome(line: string, program: string): Promise<unknown> {
-      const cwd = mkdtempSync(join(cluster.folder, "files-"));
+      const cwd = mkdtempSync(join(cluster.directory, "files-"));
       const env = { PATH: `${dirname(program)}:${process.env.PATH}`, ETCDCTL_ENDPOINTS: cluster.endpoints[0] };
       const { code, stderr } = await outcomeOf("sh", ["-c", `${FILES}; ${line}`], { cwd, env });
       const files = readdirSync(cwd, { recursive: true, withFileTypes: true }).map(

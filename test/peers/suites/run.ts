@@ -48,7 +48,7 @@ mkdirSync(RESULTS, { recursive: true });
 for (const name of names) {
   const suite = await Suite.open(
     name,
-    values.real ? newestOf("3.7").folder : fileURLToPath(new URL("../../../dist/bin", import.meta.url)),
+    values.real ? newestOf("3.7").directory : fileURLToPath(new URL("../../../dist/bin", import.meta.url)),
   );
   try {
     const left = [...inShard((await suite.names()).filter((test) => new RegExp(values.only).test(test)))];

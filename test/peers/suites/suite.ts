@@ -67,7 +67,7 @@ async function built(name: SuiteName): Promise<string> {
 export class Suite {
   private constructor(
     private readonly program: string,
-    private readonly folder: string,
+    private readonly directory: string,
     private readonly cwd: string,
   ) {}
 
@@ -78,15 +78,15 @@ export class Suite {
   static async open(name: SuiteName, programs: string): Promise<Suite> {
     const program = await built(name);
     const source = (JSON.parse(await go("mod", "download", "-json", MODULE)) as { readonly Dir: string }).Dir;
-    const folder = mkdtempSync(join(tmpdir(), "etcd-suite-"));
-    const tests = join(folder, "tests");
+    const directory = mkdtempSync(join(tmpdir(), "etcd-suite-"));
+    const tests = join(directory, "tests");
     cpSync(join(source, "fixtures"), join(tests, "fixtures"), { recursive: true });
     // Go keeps its modules read-only
     for (const path of ["", ...readdirSync(join(tests, "fixtures"))]) chmodSync(join(tests, "fixtures", path), 0o700);
-    for (const path of [join(folder, "bin"), join(tests, name)]) mkdirSync(path);
-    for (const one of ["etcd", "etcdctl", "etcdutl"]) symlinkSync(join(programs, one), join(folder, "bin", one));
-    symlinkSync(newestOf("3.6").etcd, join(folder, "bin", "etcd-last-release"));
-    return new Suite(program, folder, join(tests, name));
+    for (const path of [join(directory, "bin"), join(tests, name)]) mkdirSync(path);
+    for (const one of ["etcd", "etcdctl", "etcdutl"]) symlinkSync(join(programs, one), join(directory, "bin", one));
+    symlinkSync(newestOf("3.6").etcd, join(directory, "bin", "etcd-last-release"));
+    return new Suite(program, directory, join(tests, name));
   }
 
   async names(): Promise<readonly string[]> {
@@ -122,6 +122,6 @@ export class Suite {
   }
 
   close(): void {
-    rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.directory, { recursive: true, force: true });
   }
 }

@@ -152,7 +152,7 @@ async function kubeadmInit(cluster: TestCluster, index: number, phases: readonly
 
 /** The second and third members join as learners, as with `kubeadm join`. Only the first API server is real. */
 export const kubeadmStacked: Layout = {
-  etcd: oldEtcd.folder,
+  etcd: oldEtcd.directory,
   members: membersOf(3, (index) => ({ name: `cp${index + 1}`, host: `cp${index + 1}`, tls: KUBEADM_TLS })),
   settingsFile: `${MANIFESTS}/etcd.yaml`,
   config: [],
@@ -183,7 +183,7 @@ export const kubeadmStacked: Layout = {
 
 /** As in kubeadm's guide: static pods under a standalone kubelet, so the backup has no mirror pods of etcd. */
 export const kubeadmExternal: Layout = {
-  etcd: newestOf("3.6").folder,
+  etcd: newestOf("3.6").directory,
   members: membersOf(3, (index) => ({ name: `infra${index}`, tls: KUBEADM_TLS })),
   otherHosts: ["cp1"],
   settingsFile: `${MANIFESTS}/etcd.yaml`,
@@ -217,7 +217,7 @@ export const EVENTS = membersOf(3, (index) => ({
 
 /** Each host has a member of the main cluster, and one of the events cluster. */
 export const kubespray: Layout = {
-  etcd: newestOf("3.5").folder,
+  etcd: newestOf("3.5").directory,
   members: membersOf(3, (index) => ({
     name: `etcd${index + 1}`,
     host: `node${index + 1}`,
@@ -244,7 +244,7 @@ const OWN_TLS = { ca: "/etc/etcd/ca.crt", cert: "/etc/etcd/host.crt", key: "/etc
 
 /** Without Kubernetes. Clients log in with a password. */
 export const withAuthentication: Layout = {
-  etcd: newestOf("3.7").folder,
+  etcd: newestOf("3.7").directory,
   members: membersOf(3, () => ({ walDir: "/var/wal/etcd", tls: OWN_TLS })),
   unit: "etcd",
   settingsFile: "/etc/etcd/etcd.conf.yml",
@@ -279,7 +279,7 @@ async function installWithFlags(cluster: TestCluster): Promise<void> {
 }
 
 const WITH_FLAGS = {
-  etcd: newestOf("3.6").folder,
+  etcd: newestOf("3.6").directory,
   unit: "etcd",
   settingsFile: `${UNITS}/etcd.service`,
   config: [`${UNITS}/etcd.service`],
@@ -305,7 +305,7 @@ export const unusualUnits: Layout = {
 
 /** Static pods without Kubernetes, whose manifest has an unusual name. */
 export const plainPods: Layout = {
-  etcd: newestOf("3.6").folder,
+  etcd: newestOf("3.6").directory,
   members: membersOf(3, () => ({})),
   settingsFile: `${MANIFESTS}/etcd-server.yaml`,
   config: [`${MANIFESTS}/etcd-server.yaml`],

@@ -90,37 +90,37 @@ const environment = (home: string): Record<string, string> => ({ PATH, HOME: hom
 
 /** @returns the outcome as text: exit code, both outputs, files left behind */
 export async function inBash(script: string): Promise<string> {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), "same-as-bash-")));
+  const directory = realpathSync(mkdtempSync(join(tmpdir(), "same-as-bash-")));
   try {
-    writeFileSync(join(folder, SCRIPT), script);
+    writeFileSync(join(directory, SCRIPT), script);
     const [program = "", ...args] = [...HARMLESS, "bash", "-c", `exec bash ${SCRIPT} ${THROUGH_PIPES}`];
     const { code, signal, stdout, stderr } = await runUntilExit(program, args, {
-      cwd: folder,
-      env: environment(folder),
+      cwd: directory,
+      env: environment(directory),
       limitMs: LIMIT_MS,
     });
     return outcome(
       signal === null || signal === "SIGKILL" ? code : 128 + constants.signals[signal],
       stdout,
       stderr,
-      folder,
-      folder,
+      directory,
+      directory,
     );
   } finally {
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 
-let folders = 0;
+let directories = 0;
 const unlessSooner = (ms: number): Promise<null> => sleep(ms, null, { ref: false });
 
 /** Like `inBash`, but in the lab's shell on host m1. */
 export async function inLab(world: SmallWorld, script: string): Promise<string> {
   const host = world.host("m1")!;
-  const shown = `/root/${++folders}`;
-  const folder = host.files.real(shown);
-  mkdirSync(folder);
-  writeFileSync(join(folder, SCRIPT), script);
+  const shown = `/root/${++directories}`;
+  const directory = host.files.real(shown);
+  mkdirSync(directory);
+  writeFileSync(join(directory, SCRIPT), script);
   const terminal = new CapturingTerminal();
   const session = new ShellSession({ world, host, terminal, interactive: false });
   const end = new AbortController();
@@ -134,11 +134,11 @@ export async function inLab(world: SmallWorld, script: string): Promise<string> 
   try {
     const code = await Promise.race([run, late]);
     await session.settled(GRACE_MS);
-    return outcome(code, terminal.stdout.toString(), terminal.stderr.toString(), folder, shown);
+    return outcome(code, terminal.stdout.toString(), terminal.stderr.toString(), directory, shown);
   } finally {
     clearTimeout(limit);
     await Promise.race([session.close(), unlessSooner(GRACE_MS)]);
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   }
 }
 
@@ -152,28 +152,28 @@ export function difference(real: string, ours: string): string {
 }
 
 /** @param shown the directory's path as the script sees it */
-function outcome(code: number | null, out: string, err: string, folder: string, shown: string): string {
+function outcome(code: number | null, out: string, err: string, directory: string, shown: string): string {
   const parts = [
     `exit code ${code ?? "none: timed out"}`,
     `stdout:\n${out}`,
     `stderr:\n${err}`,
-    `files:\n${tree(folder).join("\n")}\n`,
+    `files:\n${tree(directory).join("\n")}\n`,
   ];
   return parts.join("\n").replaceAll(shown, "DIR");
 }
 
 /** Omits the script itself, which is the same on both sides. */
-function tree(folder: string, under = ""): string[] {
-  return readdirSync(join(folder, under))
+function tree(directory: string, under = ""): string[] {
+  return readdirSync(join(directory, under))
     .filter((name) => name !== SCRIPT)
     .sort()
     .flatMap((name) => {
       const path = join(under, name);
-      const stats = lstatSync(join(folder, path));
+      const stats = lstatSync(join(directory, path));
       const line = `${path} ${kindOf(stats)}`;
-      if (stats.isDirectory()) return [line, ...tree(folder, path)];
-      if (stats.isSymbolicLink()) return [`${line} to ${readlinkSync(join(folder, path))}`];
-      return [stats.isFile() && !ARCHIVE.test(name) ? `${line} ${contents(join(folder, path))}` : line];
+      if (stats.isDirectory()) return [line, ...tree(directory, path)];
+      if (stats.isSymbolicLink()) return [`${line} to ${readlinkSync(join(directory, path))}`];
+      return [stats.isFile() && !ARCHIVE.test(name) ? `${line} ${contents(join(directory, path))}` : line];
     });
 }
 

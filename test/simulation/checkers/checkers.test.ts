@@ -115,7 +115,7 @@ describe("a history", () => {
 
 describe("a watch", () => {
   const ledger = ledgerOf(put("a", "1", 2), put("a", "2", 3), put("a", "3", 4));
-  const told = (...events: readonly Event[]): Parameters<typeof checkWatcher>[0] =>
+  const reported = (...events: readonly Event[]): Parameters<typeof checkWatcher>[0] =>
     ({
       name: "w1",
       missed: [],
@@ -124,15 +124,17 @@ describe("a watch", () => {
     }) as never;
 
   it("delivers every revision once and in order", () => {
-    checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "3", 4)), ledger);
-    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "3", 4)), ledger)).toThrow("watches skip no revision");
+    checkWatcher(reported(put("a", "1", 2), put("a", "2", 3), put("a", "3", 4)), ledger);
+    expect(() => checkWatcher(reported(put("a", "1", 2), put("a", "3", 4)), ledger)).toThrow(
+      "watches skip no revision",
+    );
     expect(() =>
-      checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "2", 3), put("a", "3", 4)), ledger),
+      checkWatcher(reported(put("a", "1", 2), put("a", "2", 3), put("a", "2", 3), put("a", "3", 4)), ledger),
     ).toThrow("watches are in order");
-    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "x", 3), put("a", "3", 4)), ledger)).toThrow(
+    expect(() => checkWatcher(reported(put("a", "1", 2), put("a", "x", 3), put("a", "3", 4)), ledger)).toThrow(
       "watch events match the store",
     );
-    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "2", 3)), ledger)).toThrow("watches catch up");
+    expect(() => checkWatcher(reported(put("a", "1", 2), put("a", "2", 3)), ledger)).toThrow("watches catch up");
   });
 });
 

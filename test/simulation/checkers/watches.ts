@@ -13,12 +13,12 @@ export function checkWatcher({ name, seen, missed, reached }: Watcher, ledger: L
     for (; next < revision; next++)
       if (!compacted(next))
         throw new Violation("watches skip no revision", `${name} received revision ${revision} but never ${next}`);
-    const told = textOf(events);
+    const reported = textOf(events);
     const known = ledger.at(revision)?.text;
-    if (told !== known)
+    if (reported !== known)
       throw new Violation(
         "watch events match the store",
-        `${name} received "${told}" for revision ${revision}, which is "${known ?? "missing"}"`,
+        `${name} received "${reported}" for revision ${revision}, which is "${known ?? "missing"}"`,
       );
     next = revision + 1;
   }

@@ -311,14 +311,14 @@ export class Operator {
       const timeout = new AbortController();
       if (server !== undefined) {
         world.note(undefined, `${what}: the operator calls ${server.name}`);
-        const tell = (text: string): void => {
+        const report = (text: string): void => {
           last = text;
           world.note(undefined, `${what}: ${text}`);
           over = true;
         };
         call(server, { signal: timeout.signal, token: undefined, commonName: "root" }).then(
-          () => tell("answered"),
-          (error: Error) => tell(error.message),
+          () => report("answered"),
+          (error: Error) => report(error.message),
         );
       }
       await this.wait(() => over || done(), 8000);

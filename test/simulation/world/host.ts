@@ -63,7 +63,7 @@ export class Host {
   readonly disk: SimulatedDisk;
   private running: RunningMember | undefined;
   private deathPoint: DeathPoint | undefined;
-  private tell: ((word: LabMessage) => void) | undefined;
+  private report: ((word: LabMessage) => void) | undefined;
 
   constructor(
     readonly name: string,
@@ -171,7 +171,7 @@ export class Host {
     this.life++;
     this.up = false;
     this.deathPoint = undefined;
-    this.tell = undefined;
+    this.report = undefined;
     if (how === "kill") this.disk.kill();
     else this.disk.crash();
     this.world.network.hangUp(this.name, how === "crash");
@@ -197,7 +197,7 @@ export class Host {
   /** Injects these faults in addition to the active ones. */
   suffer(faults: Partial<MemberFaults>): void {
     this.faults = { ...this.faults, ...faults };
-    this.tell?.({ type: "faults", faults: this.faults });
+    this.report?.({ type: "faults", faults: this.faults });
   }
 
   /** Removes all injected faults. */
@@ -235,10 +235,10 @@ export class Host {
   private channelOf(alive: () => boolean): LabChannel {
     return {
       send: (word: MemberMessage) => {
-        if (alive()) this.world.told(this, word);
+        if (alive()) this.world.reported(this, word);
       },
       onWord: (listener) => {
-        this.tell = listener;
+        this.report = listener;
         listener({ type: "faults", faults: this.faults });
         if (this.world.watched) listener({ type: "watch", level: "on" });
       },

@@ -26,7 +26,7 @@ export interface Observer {
 /** Receives all events, as a lab's UI would. */
 export interface WorldListener {
   /** a message from a member to its lab */
-  told(host: Host, word: MemberMessage): void;
+  reported(host: Host, word: MemberMessage): void;
   /** an event that no member reports: a process starts or dies, a link is cut, or a check fails */
   noted(host: Host | undefined, text: string): void;
 }
@@ -150,8 +150,8 @@ export class World {
     this.observer?.ended(host, why);
   }
 
-  told(host: Host, word: MemberMessage): void {
-    this.options.listener?.told(host, word);
+  reported(host: Host, word: MemberMessage): void {
+    this.options.listener?.reported(host, word);
   }
 
   logged(host: Host, level: string, message: string, fields: Readonly<Record<string, unknown>> = {}): void {

@@ -73,7 +73,7 @@ export interface SeenStream {
 
 export const LIMITS: ConnectionLimits = {
   streamsMax: 1000,
-  tellStreamsMax: true,
+  reportStreamsMax: true,
   streamWindowBytes: 65535,
   connectionWindowBytes: 65535,
   headerListBytesMax: 16384,

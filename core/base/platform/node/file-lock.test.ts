@@ -27,18 +27,18 @@ const ways: Readonly<Record<LockKind, (file: string) => readonly [program: strin
 };
 
 describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (needs Linux, flock(1) and perl)", () => {
-  let folder: string;
+  let directory: string;
   let file: string;
   const others: ChildProcess[] = [];
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), "quorum-lab-locks-"));
-    file = join(folder, "db");
+    directory = mkdtempSync(join(tmpdir(), "quorum-lab-locks-"));
+    file = join(directory, "db");
     writeFileSync(file, "x");
   });
   afterEach(() => {
     for (const other of others.splice(0)) other.kill();
     vi.unstubAllEnvs();
-    rmSync(folder, { recursive: true, force: true });
+    rmSync(directory, { recursive: true, force: true });
   });
 
   /** Whether another program can take the lock now. */
@@ -79,11 +79,11 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
 
   it("follows a renamed file, and does not apply to the file that replaces it", async () => {
     const lock = await nodeDisk.lock(file);
-    renameSync(file, join(folder, "old"));
+    renameSync(file, join(directory, "old"));
     writeFileSync(file, "y");
     expect(isFreeFor("write")).toBe(true);
     await (await nodeDisk.lock(file)).release();
-    file = join(folder, "old");
+    file = join(directory, "old");
     expect(isFreeFor("write")).toBe(false);
     await lock.release();
   });
@@ -100,7 +100,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
   });
 
   it("leaves no data of a replaced database to a program that was waiting for the lock", async () => {
-    writeFileSync(join(folder, "fresh"), "fresh");
+    writeFileSync(join(directory, "fresh"), "fresh");
     writeFileSync(file, "database");
     const lock = await nodeDisk.lock(file);
     const waiter = spawn("perl", [
@@ -110,7 +110,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     ]);
     others.push(waiter);
     await once(waiter.stdout, "data");
-    renameSync(join(folder, "fresh"), file);
+    renameSync(join(directory, "fresh"), file);
     const found = once(waiter.stdout, "data");
     await lock.release();
     expect(String(await found)).toBe("00".repeat("database".length));
@@ -119,7 +119,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
 
   it("falls back to a named lock without flock and Perl, and respects locks that the kernel lists", async () => {
     const other = await heldByAnother("write");
-    vi.stubEnv("PATH", folder);
+    vi.stubEnv("PATH", directory);
     vi.resetModules();
     // reset the cache of missing programs for later test files in this process
     onTestFinished(() => void vi.resetModules());

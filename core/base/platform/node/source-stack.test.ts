@@ -12,9 +12,9 @@ type Tools = {
 const tool = (name: string): Promise<Tools> =>
   import(pathToFileURL(join(import.meta.dirname, "../../../../tools", name)).href) as Promise<Tools>;
 
-let folder: string;
+let directory: string;
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "quorum-stack-"));
+  directory = mkdtempSync(join(tmpdir(), "quorum-stack-"));
   const contents = `import { nameSources, describeUnexpected } from "./core/base/platform/node/source-stack.ts";
 nameSources();
 const word = "é ü";
@@ -28,15 +28,15 @@ if (process.argv[2] === "uncaught") broken();
   const { text, map } = await (
     await tool("bundle.mjs")
   ).bundleScript("p", { stdin: { contents, resolveDir, sourcefile: "a/b.ts", loader: "ts" } });
-  for (const name of ["bin", "lib"]) mkdirSync(join(folder, name));
-  writeFileSync(join(folder, "lib/p.js"), text);
-  writeFileSync(join(folder, "lib/p.js.map"), map);
-  writeFileSync(join(folder, "bin/p"), (await tool("launcher.mjs")).launcherText("p"));
+  for (const name of ["bin", "lib"]) mkdirSync(join(directory, name));
+  writeFileSync(join(directory, "lib/p.js"), text);
+  writeFileSync(join(directory, "lib/p.js.map"), map);
+  writeFileSync(join(directory, "bin/p"), (await tool("launcher.mjs")).launcherText("p"));
 });
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const run = (...args: string[]): { readonly stdout: string; readonly stderr: string } =>
-  spawnSync(process.execPath, [join(folder, "bin/p"), ...args], { encoding: "utf8" });
+  spawnSync(process.execPath, [join(directory, "bin/p"), ...args], { encoding: "utf8" });
 
 it("a built program reports the source location of caught and uncaught errors", () => {
   expect(run().stdout).toMatch(/Error: é ü\n +at broken \(a\/b\.ts:5:9\)\n/);
@@ -44,6 +44,6 @@ it("a built program reports the source location of caught and uncaught errors", 
 });
 
 it("reports the location in the bundle if the source map is missing", () => {
-  rmSync(join(folder, "lib/p.js.map"));
+  rmSync(join(directory, "lib/p.js.map"));
   expect(run().stdout).toMatch(/at broken \(\S+lib\/p\.js:\d+:\d+\)/);
 });

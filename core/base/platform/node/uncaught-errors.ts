@@ -6,17 +6,17 @@
 import { describeUnexpected } from "./source-stack.ts";
 
 /** Maximum distinct errors to report: an error in a timer may repeat forever with a different message each time. */
-const TOLD_MAX = 10;
+const REPORTED_MAX = 10;
 
-/** Makes the process continue after uncaught errors. @param tell receives the stack, once per distinct error */
-export function surviveUncaughtErrors(tell: (stack: string) => void): void {
-  const told = new Set<string>();
+/** Makes the process continue after uncaught errors. @param report receives the stack, once per distinct error */
+export function surviveUncaughtErrors(report: (stack: string) => void): void {
+  const reported = new Set<string>();
   // both events, because Electron only warns about an unhandled rejection
   for (const event of ["uncaughtException", "unhandledRejection"])
     process.on(event, (error: unknown) => {
       const stack = describeUnexpected(error);
-      if (told.has(stack) || told.size >= TOLD_MAX) return;
-      told.add(stack);
-      tell(stack);
+      if (reported.has(stack) || reported.size >= REPORTED_MAX) return;
+      reported.add(stack);
+      report(stack);
     });
 }

@@ -112,11 +112,11 @@ export const mkdir = promised("mkdir", making);
 export const rename = promised("rename", renaming);
 export const rm = promised("rm", removing);
 
-export function accessSync(name: string, rights: number): void {
+export function accessSync(name: string, permissions: number): void {
   const path = confinedPath(name, "access");
   const file = HostFile.at(path, "access");
-  if (file?.stats() === undefined) fs.accessSync(path, rights);
-  else file.need(rights);
+  if (file?.stats() === undefined) fs.accessSync(path, permissions);
+  else file.need(permissions);
 }
 
 export function existsSync(path: string): boolean {

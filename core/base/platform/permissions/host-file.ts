@@ -59,12 +59,12 @@ export class HostFile {
     }
   }
 
-  need(rights: number, path = this.path): undefined {
+  need(permissions: number, path = this.path): undefined {
     const { uid, groups } = this.user;
     const stats = uid === 0 ? undefined : this.stats(path);
     if (stats === undefined) return;
     const granted = stats.mode >> (stats.uid === uid ? 6 : groups.includes(stats.gid) ? 3 : 0);
-    if ((granted & rights) !== rights) this.refuse("EACCES");
+    if ((granted & permissions) !== permissions) this.refuse("EACCES");
   }
 
   /** @param mode undefined for a symbolic link, which has no mode */

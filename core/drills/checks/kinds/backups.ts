@@ -32,25 +32,25 @@ const evaluate: Evaluate = async (args, inspector) => {
   }
   const newest = Math.max(0, ...whole.map((one) => one.changedAt));
   const age = inspector.now() - newest;
-  const said = `${plural(whole.length, "valid snapshot")} in ${directory}${newest === 0 ? "" : `, the newest ${seconds(age)} old`}`;
+  const output = `${plural(whole.length, "valid snapshot")} in ${directory}${newest === 0 ? "" : `, the newest ${seconds(age)} old`}`;
   const spoiled = args.has("spoiled") ? args.number("spoiled") : 0;
   const seen = new Set([...(seenBy.get(args) ?? []), ...whole.map(({ changedAt }) => changedAt)]);
   seenBy.set(args, seen);
   return all(
     [
-      broken.length > spoiled ? bad(`${said}; ${list(broken)} cannot be restored`) : undefined,
+      broken.length > spoiled ? bad(`${output}; ${list(broken)} cannot be restored`) : undefined,
       args.has("at-least") && whole.length < args.number("at-least")
-        ? bad(`${said}; there should be ${args.number("at-least")} or more`)
+        ? bad(`${output}; there should be ${args.number("at-least")} or more`)
         : undefined,
       args.has("at-most") && whole.length > args.number("at-most")
-        ? bad(`${said}; there should be ${args.number("at-most")} or fewer`)
+        ? bad(`${output}; there should be ${args.number("at-most")} or fewer`)
         : undefined,
       args.has("newest-within") && age > args.ms("newest-within")
-        ? bad(`${said}; it should be at most ${args.text("newest-within")} old`)
+        ? bad(`${output}; it should be at most ${args.text("newest-within")} old`)
         : undefined,
-      args.flag("rotated") && seen.size <= whole.length ? bad(`${said}; no old one has been deleted yet`) : undefined,
+      args.flag("rotated") && seen.size <= whole.length ? bad(`${output}; no old one has been deleted yet`) : undefined,
     ],
-    said,
+    output,
   );
 };
 

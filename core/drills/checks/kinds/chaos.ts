@@ -9,8 +9,8 @@ const evaluate: Evaluate = (args, inspector) => {
   const took =
     (fixed === planned && lastFixedAt !== undefined ? lastFixedAt : inspector.now()) - inspector.attemptStartedAt;
   const late = args.has("within") && took > args.ms("within");
-  const said = `${injected} of ${planned} faults have been injected, ${fixed} ${fixed === 1 ? "is" : "are"} fixed`;
-  if (fixed < planned) return Promise.resolve(bad(said));
+  const output = `${injected} of ${planned} faults have been injected, ${fixed} ${fixed === 1 ? "is" : "are"} fixed`;
+  if (fixed < planned) return Promise.resolve(bad(output));
   return Promise.resolve(
     late
       ? bad(`all ${planned} faults are fixed, but it took ${seconds(took)}; the limit is ${args.text("within")}`)

@@ -46,22 +46,22 @@ const evaluate: Evaluate = async (args, inspector) => {
   const prefix = args.text("prefix");
   const { kvs } = await inspector.range(prefix, true);
   const count = kvs.length;
-  const said = `${plural(count, "key")} under ${prefix}`;
+  const output = `${plural(count, "key")} under ${prefix}`;
   const compared = args.has("same-as") ? compare(kvs, args, inspector) : undefined;
   return all(
     [
       args.has("count") && count !== args.number("count")
-        ? bad(`${said}; there should be ${args.number("count")}`)
+        ? bad(`${output}; there should be ${args.number("count")}`)
         : undefined,
       args.has("at-least") && count < args.number("at-least")
-        ? bad(`${said}; there should be at least ${args.number("at-least")}`)
+        ? bad(`${output}; there should be at least ${args.number("at-least")}`)
         : undefined,
       args.has("at-most") && count > args.number("at-most")
-        ? bad(`${said}; there should be at most ${args.number("at-most")}`)
+        ? bad(`${output}; there should be at most ${args.number("at-most")}`)
         : undefined,
       compared,
     ],
-    compared?.reason ?? said,
+    compared?.reason ?? output,
   );
 };
 

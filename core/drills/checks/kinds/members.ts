@@ -42,14 +42,14 @@ const evaluate: Evaluate = async (args, inspector) => {
   const learners = rows.filter((row) => row.learner);
   const started = rows.filter((row) => row.name !== "");
   const names = started.map((row) => row.name).sort();
-  const said = `${plural(voters.length, "voter")}${learners.length > 0 ? `, ${plural(learners.length, "learner")}` : ""}: ${list(rows.map((row) => (row.name === "" ? `${row.id} (not started)` : row.name)))}`;
+  const output = `${plural(voters.length, "voter")}${learners.length > 0 ? `, ${plural(learners.length, "learner")}` : ""}: ${list(rows.map((row) => (row.name === "" ? `${row.id} (not started)` : row.name)))}`;
   return all(
     [
       args.has("voters") && voters.length !== args.number("voters")
-        ? bad(`${said}; there should be ${plural(args.number("voters"), "voter")}`)
+        ? bad(`${output}; there should be ${plural(args.number("voters"), "voter")}`)
         : undefined,
       args.has("learners") && learners.length !== args.number("learners")
-        ? bad(`${said}; there should be ${plural(args.number("learners"), "learner")}`)
+        ? bad(`${output}; there should be ${plural(args.number("learners"), "learner")}`)
         : undefined,
       args.has("started") && started.length !== args.number("started")
         ? bad(`${started.length} of ${rows.length} members are started; ${args.number("started")} should be`)
@@ -64,7 +64,7 @@ const evaluate: Evaluate = async (args, inspector) => {
         ? bad(`${list(args.words("without"))} is still a member`)
         : undefined,
     ],
-    said,
+    output,
   );
 };
 

@@ -6,18 +6,18 @@ import { all, bad, type Evaluate, good, short } from "../verdict.ts";
 const evaluate: Evaluate = async (args, inspector) => {
   const [host, kind, name] = [args.text("host"), args.text("kind"), args.text("name")];
   const namespace = args.has("namespace") ? args.text("namespace") : undefined;
-  const said = `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
+  const output = `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
   const answer = await inspector.run(
     host,
     `kubectl get ${quoteArgument(kind)} ${quoteArgument(name)}${namespaceFlag(namespace)} -o json`,
   );
   const missing = answer.status !== 0 && /NotFound|not found/.test(answer.err);
   if (answer.status !== 0 && !missing) return bad(`kubectl failed on ${host}: ${lastErrorLine(answer)}`);
-  if (args.flag("absent")) return missing ? good(`${said} does not exist`) : bad(`${said} still exists`);
-  if (missing) return bad(`${said} does not exist`);
-  if (!args.has("path")) return good(`${said} exists`);
+  if (args.flag("absent")) return missing ? good(`${output} does not exist`) : bad(`${output} still exists`);
+  if (missing) return bad(`${output} does not exist`);
+  if (!args.has("path")) return good(`${output} exists`);
   const found = formatValue(valueAt(JSON.parse(answer.out), args.text("path")));
-  const where = `${args.text("path")} of ${said} is ${short(found)}`;
+  const where = `${args.text("path")} of ${output} is ${short(found)}`;
   return all(
     [
       args.has("is") && found !== args.text("is") ? bad(`${where}; it should be ${args.text("is")}`) : undefined,

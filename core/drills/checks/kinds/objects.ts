@@ -13,17 +13,17 @@ const evaluate: Evaluate = async (args, inspector) => {
   const counted = args.has("path")
     ? items.filter((one) => formatValue(valueAt(one, args.text("path"))) === args.text("is"))
     : items;
-  const said = `found ${counted.length} ${kind}${args.has("path") ? ` with ${args.text("path")} ${args.text("is")}` : ""}`;
+  const output = `found ${counted.length} ${kind}${args.has("path") ? ` with ${args.text("path")} ${args.text("is")}` : ""}`;
   return all(
     [
       args.has("count") && counted.length !== args.number("count")
-        ? bad(`${said}; there should be ${args.number("count")}`)
+        ? bad(`${output}; there should be ${args.number("count")}`)
         : undefined,
       args.has("at-least") && counted.length < args.number("at-least")
-        ? bad(`${said}; there should be at least ${args.number("at-least")}`)
+        ? bad(`${output}; there should be at least ${args.number("at-least")}`)
         : undefined,
     ],
-    said,
+    output,
   );
 };
 

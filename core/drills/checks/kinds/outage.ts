@@ -6,15 +6,15 @@ import { bad, type Evaluate, good, seconds } from "../verdict.ts";
 const evaluate: Evaluate = (args, inspector) => {
   const { longestMs, totalMs } = downtime(inspector.availability, inspector.attemptStartedAt, inspector.now());
   const service = SERVICE_NAMES[inspector.availability.service];
-  const said =
+  const output =
     totalMs === 0
       ? `${service} had no downtime`
       : `${service} was unavailable for ${seconds(totalMs)} in total, and the longest outage lasted ${seconds(longestMs)}`;
   if (args.has("longest") && longestMs > args.ms("longest"))
-    return Promise.resolve(bad(`${said}; one outage may last at most ${args.text("longest")}`));
+    return Promise.resolve(bad(`${output}; one outage may last at most ${args.text("longest")}`));
   if (args.has("total") && totalMs > args.ms("total"))
-    return Promise.resolve(bad(`${said}; the total may be at most ${args.text("total")}`));
-  return Promise.resolve(good(said));
+    return Promise.resolve(bad(`${output}; the total may be at most ${args.text("total")}`));
+  return Promise.resolve(good(output));
 };
 
 export const kind: CheckKind = {

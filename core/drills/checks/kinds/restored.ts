@@ -22,13 +22,13 @@ function inspect(host: string, args: Args, inspector: ClusterInspector): Verdict
 
 const evaluate: Evaluate = (args, inspector) => {
   const hosts = args.words("hosts", inspector.hosts);
-  const said = args.flag("apiserver-stopped")
+  const output = args.flag("apiserver-stopped")
     ? `no API server was running when etcd on ${list(hosts)} started on the new data`
     : `etcd on ${list(hosts)} runs on new data`;
   return Promise.resolve(
     all(
       hosts.map((host) => inspect(host, args, inspector)),
-      said,
+      output,
     ),
   );
 };

@@ -7,15 +7,15 @@ const evaluate: Evaluate = async (args, inspector) => {
   const [host, file] = [args.text("host"), args.text("file")];
   if (inspector.file(host, file) === undefined) return bad(`${host} has no ${file}`);
   const status = await inspector.snapshot(host, file);
-  const said = `${file}: revision ${status.revision}, ${status.totalKey} keys, hash ${status.hash.toString(16)}`;
+  const output = `${file}: revision ${status.revision}, ${status.totalKey} keys, hash ${status.hash.toString(16)}`;
   const original = args.has("copy-of") ? await inspector.snapshot(args.text("copy-of"), file) : status;
   return all(
     [
       args.has("revision-at-least") && status.revision < revisionOf(args, "revision-at-least", inspector)
-        ? bad(`${said}; it should have revision ${revisionOf(args, "revision-at-least", inspector)} or later`)
+        ? bad(`${output}; it should have revision ${revisionOf(args, "revision-at-least", inspector)} or later`)
         : undefined,
       args.has("keys-at-least") && status.totalKey < args.number("keys-at-least")
-        ? bad(`${said}; it should have ${args.number("keys-at-least")} keys or more`)
+        ? bad(`${output}; it should have ${args.number("keys-at-least")} keys or more`)
         : undefined,
       original.hash !== status.hash || original.revision !== status.revision
         ? bad(
@@ -28,7 +28,7 @@ const evaluate: Evaluate = async (args, inspector) => {
           )
         : undefined,
     ],
-    said,
+    output,
   );
 };
 

@@ -35,10 +35,10 @@ async function inspect(
 
 const evaluate: Evaluate = async (args, inspector) => {
   const [hosts, side] = [args.words("hosts", inspector.hosts), args.flag("peers") ? "peer" : "client"] as const;
-  const said = args.flag("mutual") ? `rejects ${side}s without a certificate` : `listens for ${side}s only with TLS`;
+  const output = args.flag("mutual") ? `rejects ${side}s without a certificate` : `listens for ${side}s only with TLS`;
   return all(
     await Promise.all(hosts.map((host) => inspect(host, side, args, inspector))),
-    `etcd on ${list(hosts)} ${said}`,
+    `etcd on ${list(hosts)} ${output}`,
   );
 };
 

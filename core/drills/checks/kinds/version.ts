@@ -8,7 +8,7 @@ const evaluate: Evaluate = async (args, inspector) => {
   const known = await statuses(hosts, inspector);
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
-  const said = known
+  const output = known
     .map(
       (one) =>
         `${one.host} runs etcd ${one.version} with storage version ${one.storage === "" ? "before 3.6" : one.storage}`,
@@ -21,7 +21,7 @@ const evaluate: Evaluate = async (args, inspector) => {
       (args.has("downgrade") && args.flag("downgrade") !== one.downgrading),
   );
   const going = known.some((one) => one.downgrading) ? "; a downgrade is in progress" : "";
-  return wrong ? bad(`${said}${going}`) : good(`${said}${going}`);
+  return wrong ? bad(`${output}${going}`) : good(`${output}${going}`);
 };
 
 export const kind: CheckKind = {

@@ -97,7 +97,7 @@ const handlers: Readonly<Record<string, Handler>> = {
 };
 
 let routes: Routes;
-let carrier: GrpcServer;
+let server: GrpcServer;
 let port: ClientPort;
 let http: ReturnType<typeof createServer>;
 let url: string;
@@ -105,13 +105,13 @@ let url: string;
 beforeEach(async () => {
   seen = { aborted: [], deadline: [], started: 0, sent: 0 };
   routes = routesOf(new Map(Object.entries(handlers).map(([name, handler]) => [`/t.T/${name}`, handler])));
-  carrier = new GrpcServer(routes, {
+  server = new GrpcServer(routes, {
     limits: { receiveBytesMax: RECEIVE_MAX, sendBytesMax: 2147483647, concurrentStreamsMax: 100 },
     keepalive: { minTimeMs: 60_000, intervalMs: 0, timeoutMs: 1000 },
   });
   http = createServer((incoming, response) => response.end(`1.1 ${incoming.url ?? ""}`));
   port = new ClientPort({
-    http2: (socket) => carrier.accept(socket),
+    http2: (socket) => server.accept(socket),
     http1: (socket) => http.emit("connection", socket),
   });
   await port.listen({ host: "127.0.0.1", port: 0 });
@@ -119,7 +119,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await port.close();
-  await carrier.close(new EtcdError("Stopped"));
+  await server.close(new EtcdError("Stopped"));
 });
 
 async function drain(responses: AsyncIterable<unknown>): Promise<void> {
@@ -438,7 +438,7 @@ describe("connections", () => {
         response.end("x".repeat(200_000));
       });
     });
-    const secure = createTcp((socket) => carrier.accept(socket, (bridged) => pages.emit("connection", bridged)));
+    const secure = createTcp((socket) => server.accept(socket, (bridged) => pages.emit("connection", bridged)));
     await new Promise<void>((resolve) => secure.listen(0, "127.0.0.1", resolve));
     url = `http://127.0.0.1:${(secure.address() as { port: number }).port}`;
     const answer = await raw("/version", [Buffer.from("body")], { "content-type": "application/json" });
@@ -498,7 +498,7 @@ describe("connections", () => {
       code: Code.Unavailable,
       message: "etcdserver: server stopped",
     });
-    await Promise.all([port.close(), carrier.close(new EtcdError("Stopped"))]);
+    await Promise.all([port.close(), server.close(new EtcdError("Stopped"))]);
     await refused;
     expect((await slow).value.toString()).toBe("slow");
     await expect(channel.unary(method("Echo"), request("x"))).rejects.toMatchObject({ code: Code.Unavailable });
@@ -510,12 +510,12 @@ describe("connections", () => {
     const stream = channel.stream(method("Chat"));
     await stream.write(request("one"));
     await stream.responses[Symbol.asyncIterator]().next();
-    const drained = carrier.drain();
+    const drained = server.drain();
     await eventually(() => !channel.ready);
-    expect(carrier.connections).toBe(1);
+    expect(server.connections).toBe(1);
     channel.close();
     await drained;
-    expect(carrier.connections).toBe(0);
+    expect(server.connections).toBe(0);
   });
 
   it("a connection may be idle for an hour", async () => {

@@ -10,17 +10,17 @@ import { headerTrace } from "./header-trace.ts";
 afterEach(() => void vi.restoreAllMocks());
 
 it("GODEBUG=http2debug=2 logs a client's header fields in Go's format", async () => {
-  let said = "";
+  let output = "";
   vi.spyOn(process.stderr, "write").mockImplementation((text) => {
-    said += String(text);
+    output += String(text);
     return true;
   });
-  const carrier = new GrpcServer(new Map(), {
+  const server = new GrpcServer(new Map(), {
     limits: { receiveBytesMax: 1000, sendBytesMax: 1000, concurrentStreamsMax: 10 },
     keepalive: { minTimeMs: 60_000, intervalMs: 0, timeoutMs: 1000 },
     ...headerTrace({ GODEBUG: "x=1,http2debug=2" }),
   });
-  const port = new ClientPort({ http2: (socket) => carrier.accept(socket), http1: (socket) => void socket.destroy() });
+  const port = new ClientPort({ http2: (socket) => server.accept(socket), http1: (socket) => void socket.destroy() });
   await port.listen({ host: "127.0.0.1", port: 0 });
   const client = connect(`http://127.0.0.1:${port.port}`);
   const request = client.request({
@@ -33,8 +33,8 @@ it("GODEBUG=http2debug=2 logs a client's header fields in Go's format", async ()
   await once(request.end().resume(), "close");
   client.close();
   await port.close();
-  await carrier.close(new EtcdError("Stopped"));
-  expect(said).toMatch(
+  await server.close(new EtcdError("Stopped"));
+  expect(output).toMatch(
     /^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d http2: decoded hpack field header field ":authority" = "localhost:2379"$/m,
   );
 });

@@ -64,7 +64,7 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Keepalive
       "server",
       {
         streamsMax: Math.min(STREAMS_MAX, limits.concurrentStreamsMax),
-        tellStreamsMax: limits.concurrentStreamsMax < STREAMS_MAX,
+        reportStreamsMax: limits.concurrentStreamsMax < STREAMS_MAX,
         streamWindowBytes: STREAM_WINDOW_BYTES,
         connectionWindowBytes: CONNECTION_WINDOW_BYTES,
         headerListBytesMax: HEADER_LIST_BYTES_MAX,

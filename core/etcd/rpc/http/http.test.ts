@@ -221,10 +221,10 @@ describe("separate ports", () => {
   });
 
   it("closing them closes Node's servers, whose timers would otherwise leak memory", async () => {
-    const [told, ended] = [vi.spyOn(Server.prototype, "emit"), vi.spyOn(Server.prototype, "close")];
+    const [reported, ended] = [vi.spyOn(Server.prototype, "emit"), vi.spyOn(Server.prototype, "close")];
     onTestFinished(() => void vi.restoreAllMocks());
     await start({ listenMetricsUrls: ["http://127.0.0.1:0"] });
-    const begun = told.mock.contexts.filter((_, at) => String(told.mock.calls[at]![0]) === "listening");
+    const begun = reported.mock.contexts.filter((_, at) => String(reported.mock.calls[at]![0]) === "listening");
     expect(begun.length).toBeGreaterThan(0);
     await get("/version");
     await service.close();

@@ -201,9 +201,9 @@ describe("leases", () => {
     const stream = client.leaseKeepAlive();
     const answers = stream.responses[Symbol.asyncIterator]();
     for (const id of [ID, 99n, ID]) await stream.write({ ID: id });
-    const told = [];
-    for (let index = 0; index < 3; index++) told.push((await answers.next()).value as pb.LeaseKeepAliveResponse);
-    expect(told.map((answer) => [answer.ID, answer.TTL])).toEqual([
+    const reported = [];
+    for (let index = 0; index < 3; index++) reported.push((await answers.next()).value as pb.LeaseKeepAliveResponse);
+    expect(reported.map((answer) => [answer.ID, answer.TTL])).toEqual([
       [ID, 60],
       [99n, 0],
       [ID, 60],
@@ -309,14 +309,14 @@ describe("request preconditions", () => {
     server.defragment = () => new Promise((resolve) => (release = () => resolve({ header: undefined })));
     const watch = client.channel.stream(HealthService.Watch);
     await watch.write({ service: "" });
-    const told = watch.responses[Symbol.asyncIterator]();
-    expect((await told.next()).value).toEqual({ status: 1 });
+    const reported = watch.responses[Symbol.asyncIterator]();
+    expect((await reported.next()).value).toEqual({ status: 1 });
     const defragmenting = client.call(pb.MaintenanceService.Defragment, {});
-    expect((await told.next()).value).toEqual({ status: 2 });
+    expect((await reported.next()).value).toEqual({ status: 2 });
     expect(await check()).toBe(2);
     release();
     await defragmenting;
-    expect((await told.next()).value).toEqual({ status: 1 });
+    expect((await reported.next()).value).toEqual({ status: 1 });
     watch.cancel();
     await expect(client.call(HealthService.Check, { service: "x" })).rejects.toMatchObject({
       code: Code.NotFound,

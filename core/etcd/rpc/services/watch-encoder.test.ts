@@ -15,19 +15,19 @@ const made = (key: string, modRevision: number, createRevision = modRevision): E
 
 /** A member stub for watch responses. Counts the lookups of previous values. */
 function member(): { readonly server: EtcdServer; term: number; looked: number } {
-  const told = { term: 3, looked: 0 };
+  const reported = { term: 3, looked: 0 };
   const server = {
     clusterId: 0xcdf818194e3a8c32n,
     memberId: 0x8e9e05c52164694dn,
-    term: () => told.term,
+    term: () => reported.term,
     keyAt: (key: Buffer, revision: number) => {
-      told.looked++;
+      reported.looked++;
       return revision === 1
         ? undefined
         : KeyValue.create({ key, value: Buffer.from(`at ${revision}`), modRevision: revision });
     },
   } as unknown as EtcdServer;
-  return Object.assign(told, { server });
+  return Object.assign(reported, { server });
 }
 
 describe("encoded watch responses", () => {
@@ -44,19 +44,19 @@ describe("encoded watch responses", () => {
     });
     fc.assert(
       fc.property(fc.array(call, { maxLength: 30 }), (calls) => {
-        const told = member();
-        const bytes = new WatchEncoder(told.server);
+        const reported = member();
+        const bytes = new WatchEncoder(reported.server);
         for (const { id, revision, list, prevKv, term, copied } of calls) {
-          told.term = term;
+          reported.term = term;
           const asked = copied ? [...lists[list]!] : lists[list]!;
           const expected = asked.map((event) => {
             const { createRevision, modRevision } = event.kv!;
             return prevKv && createRevision !== modRevision && modRevision !== 2
-              ? { ...event, prevKv: told.server.keyAt(event.kv!.key, modRevision - 1) }
+              ? { ...event, prevKv: reported.server.keyAt(event.kv!.key, modRevision - 1) }
               : event;
           });
           const whole = WatchResponse.encode(
-            WatchResponse.create({ header: headerAt(told.server, revision), watchId: id, events: expected }),
+            WatchResponse.create({ header: headerAt(reported.server, revision), watchId: id, events: expected }),
           );
           expect(bytes.encode(id, revision, asked, prevKv).equals(whole)).toBe(true);
           expect(bytes.delivered(asked, prevKv)).toEqual(expected);
@@ -66,11 +66,11 @@ describe("encoded watch responses", () => {
   });
 
   it("previous values are looked up once for all watchers of an event", () => {
-    const told = member();
-    const bytes = new WatchEncoder(told.server);
+    const reported = member();
+    const bytes = new WatchEncoder(reported.server);
     const events = [made("a", 9, 4)];
     for (let id = 0; id < 100; id++) bytes.encode(id, 9, events, true);
-    expect(told.looked).toBe(1);
+    expect(reported.looked).toBe(1);
   });
 
   it("each watcher gets its own buffer", () => {

@@ -3,34 +3,34 @@ import { describe, expect, it } from "vitest";
 import { Message, MessageType } from "../../../base/proto/gen/raftpb.ts";
 import { MemberStepQueue } from "./step-queue.ts";
 
-function room(): { room: MemberStepQueue; told: string[]; done: string[]; send: (index: number) => boolean } {
-  const told: string[] = [];
+function room(): { room: MemberStepQueue; reported: string[]; done: string[]; send: (index: number) => boolean } {
+  const reported: string[] = [];
   const done: string[] = [];
-  const stepped = new MemberStepQueue((id, fate, message) => told.push(`${id} ${fate} ${message.index}`));
+  const stepped = new MemberStepQueue((id, fate, message) => reported.push(`${id} ${fate} ${message.index}`));
   const send = (index: number): boolean =>
     stepped.hold(
       Message.create({ type: MessageType.MsgApp, index }),
       () => void done.push(`went ${index}`),
       () => void done.push(`lost ${index}`),
     );
-  return { room: stepped, told, done, send };
+  return { room: stepped, reported, done, send };
 }
 
 describe("the step queue", () => {
   it("passes all messages until step mode is on", () => {
-    const { send, told } = room();
+    const { send, reported } = room();
     expect(send(1)).toBe(false);
-    expect(told).toEqual([]);
+    expect(reported).toEqual([]);
   });
   it("holds messages until each is delivered or dropped, in any order", () => {
-    const { room: stepped, send, told, done } = room();
+    const { room: stepped, send, reported, done } = room();
     stepped.setStepping(true);
     for (const index of [7, 8, 9]) expect(send(index)).toBe(true);
     expect(done).toEqual([]);
     stepped.settle([3, 1], "delivered");
     stepped.settle([2, 2, 99], "dropped");
     expect(done).toEqual(["went 9", "went 7", "lost 8"]);
-    expect(told).toEqual([
+    expect(reported).toEqual([
       "1 waiting 7",
       "2 waiting 8",
       "3 waiting 9",

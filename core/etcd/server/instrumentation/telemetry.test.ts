@@ -78,18 +78,18 @@ describe("a member's telemetry under load", () => {
       () => ({ kind: "state" }) as StateRecord,
       (count) => log.slice(-count),
     );
-    const told = (): number[] => records.flatMap((record) => (record.kind === "entry" ? [record.index] : []));
+    const reported = (): number[] => records.flatMap((record) => (record.kind === "entry" ? [record.index] : []));
     for (let burst = 0; burst < 8; burst++) {
       const entries = Array.from({ length: 100 }, (_, at) => Entry.create({ index: log.length + 1 + at, term: 1 }));
       log.push(...entries);
       telemetry.entries(entries);
       await clock.advance(500);
     }
-    expect(told()).toHaveLength(8 * 32);
+    expect(reported()).toHaveLength(8 * 32);
     await clock.advance(2100);
-    expect(told().slice(8 * 32)).toEqual(log.slice(-256).map(({ index }) => index));
+    expect(reported().slice(8 * 32)).toEqual(log.slice(-256).map(({ index }) => index));
     await clock.advance(5000);
-    expect(told()).toHaveLength(8 * 32 + 256);
+    expect(reported()).toHaveLength(8 * 32 + 256);
   });
   it("describes an entry in the format of 3.4", async () => {
     const { clock, telemetry, records } = make();

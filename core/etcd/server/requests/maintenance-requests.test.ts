@@ -5,8 +5,8 @@ import { MaintenanceRequests } from "./maintenance-requests.ts";
 import type { MemberParts } from "../member-parts.ts";
 
 it("reports which member's alarm is being disarmed, or that it has no member", async () => {
-  const told: string[] = [];
-  const telemetry = { timelineEvent: (_what: string, _term: number, text: string) => void told.push(text) };
+  const reported: string[] = [];
+  const telemetry = { timelineEvent: (_what: string, _term: number, text: string) => void reported.push(text) };
   const proposals = { propose: () => Promise.reject(new Error("no leader")) };
   const parts = { status: { term: 1 }, telemetry, proposals, gate: { enabled: false } } as unknown as MemberParts;
   const requests = new MaintenanceRequests(parts);
@@ -23,5 +23,5 @@ it("reports which member's alarm is being disarmed, or that it has no member", a
       ),
     ).rejects.toThrow();
   }
-  expect(told).toEqual(["is disarming an alarm that has no member ID", "is disarming the alarm of abc"]);
+  expect(reported).toEqual(["is disarming an alarm that has no member ID", "is disarming the alarm of abc"]);
 });

@@ -10,7 +10,7 @@ async function firstSeconds(
   },
 ): Promise<string[]> {
   let now = 0;
-  const told: string[] = [];
+  const reported: string[] = [];
   const { reach = () => true, waiting = () => true, ...others } = parts;
   await speedUpInitialElection({
     localId: 1n,
@@ -26,24 +26,24 @@ async function firstSeconds(
     voters: () => [1n, 2n, 3n],
     inReach: (id) => reach(id, now),
     activePeers: () => 0,
-    campaign: () => told.push(`asks@${now}`),
-    advanceTicks: (ticks) => told.push(`+${ticks}@${now}`),
+    campaign: () => reported.push(`asks@${now}`),
+    advanceTicks: (ticks) => reported.push(`+${ticks}@${now}`),
     ...others,
     waiting: () => waiting(now),
   });
-  return told;
+  return reported;
 }
 
 describe("the initial election", () => {
   it("the member with the smallest ID campaigns as soon as it reaches a quorum", async () => {
-    const told = await firstSeconds({ reach: (id, now) => id === 3n && now >= 200, waiting: (now) => now < 250 });
-    expect(told).toEqual(["asks@200"]);
+    const reported = await firstSeconds({ reach: (id, now) => id === 3n && now >= 200, waiting: (now) => now < 250 });
+    expect(reported).toEqual(["asks@200"]);
   });
 
   it("retries after a heartbeat interval if no member won, a limited number of times", async () => {
-    const told = await firstSeconds({});
-    expect(told.slice(0, 3)).toEqual(["asks@10", "asks@120", "asks@230"]);
-    expect(told.at(-1)).toBe("asks@4960");
+    const reported = await firstSeconds({});
+    expect(reported.slice(0, 3)).toEqual(["asks@10", "asks@120", "asks@230"]);
+    expect(reported.at(-1)).toBe("asks@4960");
   });
 
   it("a member that reaches a smaller ID does not campaign", async () => {
@@ -72,13 +72,17 @@ describe("the initial election", () => {
   });
 
   it("a restarted member first waits for a heartbeat, from when a quorum is reachable", async () => {
-    const told = await firstSeconds({ silenceMs: 150, reach: (_, now) => now >= 300, waiting: (now) => now < 500 });
-    expect(told).toEqual(["asks@450"]);
+    const reported = await firstSeconds({ silenceMs: 150, reach: (_, now) => now >= 300, waiting: (now) => now < 500 });
+    expect(reported).toEqual(["asks@450"]);
   });
 
   it("losing the quorum restarts that wait", async () => {
-    const told = await firstSeconds({ silenceMs: 150, reach: (_, now) => now !== 100, waiting: (now) => now < 300 });
-    expect(told).toEqual(["asks@260"]);
+    const reported = await firstSeconds({
+      silenceMs: 150,
+      reach: (_, now) => now !== 100,
+      waiting: (now) => now < 300,
+    });
+    expect(reported).toEqual(["asks@260"]);
   });
 
   it("a member that learns of a leader stops campaigning", async () => {
@@ -86,8 +90,8 @@ describe("the initial election", () => {
   });
 
   it("with several reachable peers the first election timeout is shortened, once", async () => {
-    const told = await firstSeconds({ localId: 3n, activePeers: () => 2 });
-    expect(told).toEqual(["+8@10"]);
+    const reported = await firstSeconds({ localId: 3n, activePeers: () => 2 });
+    expect(reported).toEqual(["+8@10"]);
     expect(await firstSeconds({ localId: 3n, activePeers: () => 1 })).toEqual([]);
   });
 });

@@ -182,14 +182,14 @@ async function openOwn(
   log: Log,
 ): Promise<{ readonly backend: Backend; readonly hadDatabase: boolean }> {
   const begun = clock.monotonic();
-  const tell = (waitedMs: number): void =>
+  const report = (waitedMs: number): void =>
     log.info("db file is flocked by another process, or taking too long", { path, took: printMs(waitedMs) });
   const opened = await untilUnlocked(
     async () => {
       const hadDatabase = (await disk.exists(path)) || (await restoreMovedAside(disk, path));
       return { hadDatabase, backend: await openBackend(disk, clock, path, options.backend) };
     },
-    { clock, signal: options.stop, late: { afterMs: LOCK_WARNING_MS, tell } },
+    { clock, signal: options.stop, late: { afterMs: LOCK_WARNING_MS, report } },
   );
   log.info("opened backend db", { path, took: printMs(clock.monotonic() - begun) });
   return opened;

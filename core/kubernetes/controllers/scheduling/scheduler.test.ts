@@ -31,7 +31,7 @@ async function fateOf(name: string): Promise<unknown> {
 beforeEach(async () => {
   api = memoryApi(clock);
   cluster = new Cluster({
-    door: new InProcessApiAccess(api),
+    api: new InProcessApiAccess(api),
     mirrored: SCHEDULED,
     clock,
     draw: () => 0.5,

@@ -102,7 +102,7 @@ export class Scheduler {
       undefined
     ) {
       this.assumed.set(pod.metadata.uid!, node);
-      await cluster.tell(
+      await cluster.report(
         pod,
         "Normal",
         "Scheduled",
@@ -123,14 +123,14 @@ export class Scheduler {
         cluster.now(),
       ),
     );
-    await cluster.tell(pod, "Warning", "FailedScheduling", message, NAME);
+    await cluster.report(pod, "Warning", "FailedScheduling", message, NAME);
     this.lookAround();
   }
 
   private async preempt(pod: KubeObject, victims: readonly KubeObject[]): Promise<void> {
     for (const victim of victims.filter(isActive)) {
       await this.cluster.remove("", "pods", victim, NAME);
-      await this.cluster.tell(
+      await this.cluster.report(
         victim,
         "Normal",
         "Preempted",

@@ -69,7 +69,7 @@ export class SimulatedNode {
       ...found,
       status: this.status(listAt(found, "status.conditions")),
     }));
-    await cluster.tell(node, "Normal", "NodeReady", `Node ${machine.name} status is now: NodeReady`, NAME);
+    await cluster.report(node, "Normal", "NodeReady", `Node ${machine.name} status is now: NodeReady`, NAME);
   }
 
   private status(conditions: readonly unknown[]): JsonMap {

@@ -62,7 +62,7 @@ export class SimulatedPods {
       if (deletionGracePeriodSeconds === 0) return IDLE_MS;
       const left = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1000 + START_MS - now;
       if (left > 0) return left;
-      await cluster.tell(pod, "Normal", "Killing", "Stopping the simulated containers", NAME);
+      await cluster.report(pod, "Normal", "Killing", "Stopping the simulated containers", NAME);
       await cluster.remove("", "pods", pod, NAME, { grace: 0, propagation: "" });
       return IDLE_MS;
     }
@@ -93,7 +93,7 @@ export class SimulatedPods {
       this.addresses++;
       this.host?.started(pod);
     }
-    for (const event of events) await cluster.tell(pod, ...event, NAME);
+    for (const event of events) await cluster.report(pod, ...event, NAME);
     return inMs;
   }
 
@@ -123,7 +123,7 @@ export class SimulatedPods {
       qosClass: at(pod, "status.qosClass"),
     };
     if ((await cluster.change("", "pods", pod, "status", NAME, (found) => ({ ...found, status }))) !== undefined)
-      await cluster.tell(pod, "Warning", reason, message, NAME);
+      await cluster.report(pod, "Warning", reason, message, NAME);
     return false;
   }
 

@@ -43,15 +43,15 @@ export function dueTimes(cron: KubeObject, now: number): { readonly due: number 
   return { due, next };
 }
 
-/** @param told the last skipped time of each CronJob, so that it is reported once @returns ms until the next sync */
-export async function syncCronJobs(cluster: Cluster, told: Map<string, number>): Promise<number> {
+/** @param reported the last skipped time of each CronJob, so that it is reported once @returns ms until the next sync */
+export async function syncCronJobs(cluster: Cluster, reported: Map<string, number>): Promise<number> {
   let next = Infinity;
   for (const cron of cluster.all("cronjobs"))
-    if (cron.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, cron, told));
+    if (cron.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, cron, reported));
   return next;
 }
 
-async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, number>): Promise<number> {
+async function syncOne(cluster: Cluster, cron: KubeObject, reported: Map<string, number>): Promise<number> {
   const jobs = cluster.ownedBy("jobs", cron);
   const before = (at(cron, "status") ?? {}) as JsonMap;
   const known = listAt(before, "active").filter(isPlainObject);
@@ -59,7 +59,7 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
   const started = jobs.filter((job) => known.some(({ uid }) => uid === job.metadata.uid));
   const running = started.filter((job) => !isFinished(job));
   for (const job of started.filter(isFinished))
-    await cluster.tell(
+    await cluster.report(
       cron,
       "Normal",
       "SawCompletedJob",
@@ -74,19 +74,19 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
   if (due === undefined || at(cron, "spec.suspend") === true) {
     // nothing to start
   } else if (running.length > 0 && policy === "Forbid") {
-    if (told.get(cron.metadata.uid!) !== due)
-      await cluster.tell(
+    if (reported.get(cron.metadata.uid!) !== due)
+      await cluster.report(
         cron,
         "Normal",
         "JobAlreadyActive",
         "Not starting job because prior execution is running and concurrency policy is Forbid",
         NAME,
       );
-    told.set(cron.metadata.uid!, due);
+    reported.set(cron.metadata.uid!, due);
   } else {
     for (const job of policy === "Replace" ? running.splice(0) : []) {
       await cluster.remove("batch", "jobs", job, NAME);
-      await cluster.tell(cron, "Normal", "SuccessfulDelete", `Deleted job ${job.metadata.name!}`, NAME);
+      await cluster.report(cron, "Normal", "SuccessfulDelete", `Deleted job ${job.metadata.name!}`, NAME);
     }
     const wanted = jobOf(cron, due);
     // the Job was already created, but the status update was lost
@@ -94,7 +94,7 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
     if (made === undefined) {
       made = await cluster.create("batch", "jobs", wanted, NAME);
       if (made !== undefined)
-        await cluster.tell(cron, "Normal", "SuccessfulCreate", `Created job ${made.metadata.name!}`, NAME);
+        await cluster.report(cron, "Normal", "SuccessfulCreate", `Created job ${made.metadata.name!}`, NAME);
     }
   }
   const active = [...running, ...(made === undefined || isFinished(made) ? [] : [made])].map(({ metadata }) => ({
@@ -140,7 +140,7 @@ async function tidy(cluster: Cluster, cron: KubeObject, jobs: readonly KubeObjec
       .sort((a, b) => (textAt(a, "status.startTime") < textAt(b, "status.startTime") ? 1 : -1));
     for (const job of ended.slice(limit)) {
       await cluster.remove("batch", "jobs", job, NAME);
-      await cluster.tell(cron, "Normal", "SuccessfulDelete", `Deleted job ${job.metadata.name!}`, NAME);
+      await cluster.report(cron, "Normal", "SuccessfulDelete", `Deleted job ${job.metadata.name!}`, NAME);
     }
   }
 }

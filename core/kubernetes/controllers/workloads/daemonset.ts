@@ -26,11 +26,11 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   for (const node of create) {
     const pod = await cluster.create("", "pods", podFor(set, hash, node), NAME);
     if (pod !== undefined)
-      await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
+      await cluster.report(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
   }
   for (const pod of remove) {
     await cluster.remove("", "pods", pod, NAME);
-    await cluster.tell(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, NAME);
+    await cluster.report(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, NAME);
   }
   if (!sameJson(set["status"], status))
     await cluster.change("apps", "daemonsets", set, "status", NAME, (found) => ({ ...found, status }));

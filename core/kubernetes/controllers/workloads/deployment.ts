@@ -137,7 +137,7 @@ async function scale(cluster: Cluster, deployment: KubeObject, set: KubeObject, 
   await revise(cluster, "replicasets", set, replicaAnnotations(deployment), { replicas });
   if (replicas === before) return;
   const message = `Scaled ${replicas > before ? "up" : "down"} replica set ${set.metadata.name!} from ${before} to ${replicas}`;
-  await cluster.tell(deployment, "Normal", "ScalingReplicaSet", message, NAME);
+  await cluster.report(deployment, "Normal", "ScalingReplicaSet", message, NAME);
 }
 
 /** Writes these annotations and spec fields, unless they are already set. */

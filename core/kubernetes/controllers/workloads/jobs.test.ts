@@ -130,34 +130,34 @@ describe("cron jobs", () => {
     spec,
     status: last === undefined ? {} : { lastScheduleTime: last },
   });
-  const told = (spec: object, now: string, last?: string): (string | undefined)[] => {
+  const reported = (spec: object, now: string, last?: string): (string | undefined)[] => {
     const { due, next } = dueTimes(cron(spec, last), Date.parse(now));
     return [due, next].map((time) => (time === undefined ? undefined : new Date(time).toISOString().slice(0, 16)));
   };
 
   it("are due at their scheduled times", () => {
-    expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:10:00Z")).toEqual([undefined, "2026-01-01T00:15"]);
-    expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:15:00Z")).toEqual([
+    expect(reported({ schedule: "*/15 * * * *" }, "2026-01-01T00:10:00Z")).toEqual([undefined, "2026-01-01T00:15"]);
+    expect(reported({ schedule: "*/15 * * * *" }, "2026-01-01T00:15:00Z")).toEqual([
       "2026-01-01T00:15",
       "2026-01-01T00:30",
     ]);
-    expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:16:00Z", "2026-01-01T00:15:00Z")).toEqual([
+    expect(reported({ schedule: "*/15 * * * *" }, "2026-01-01T00:16:00Z", "2026-01-01T00:15:00Z")).toEqual([
       undefined,
       "2026-01-01T00:30",
     ]);
   });
 
   it("create one Job for all missed times, within the starting deadline", () => {
-    expect(told({ schedule: "@hourly" }, "2026-01-09T05:10:00Z")[0]).toBe("2026-01-09T05:00");
-    expect(told({ schedule: "0 0 1 * *" }, "2026-06-09T05:10:00Z")[0]).toBe("2026-06-01T00:00");
-    expect(told({ schedule: "@hourly", startingDeadlineSeconds: 60 }, "2026-01-09T05:10:00Z")[0]).toBeUndefined();
+    expect(reported({ schedule: "@hourly" }, "2026-01-09T05:10:00Z")[0]).toBe("2026-01-09T05:00");
+    expect(reported({ schedule: "0 0 1 * *" }, "2026-06-09T05:10:00Z")[0]).toBe("2026-06-01T00:00");
+    expect(reported({ schedule: "@hourly", startingDeadlineSeconds: 60 }, "2026-01-09T05:10:00Z")[0]).toBeUndefined();
   });
 
   it("follow their time zone", () => {
-    expect(told({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-01-01T01:00:00Z")[1]).toBe(
+    expect(reported({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-01-01T01:00:00Z")[1]).toBe(
       "2026-01-01T02:00",
     );
-    expect(told({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-07-01T00:30:00Z")[1]).toBe(
+    expect(reported({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-07-01T00:30:00Z")[1]).toBe(
       "2026-07-01T01:00",
     );
   });

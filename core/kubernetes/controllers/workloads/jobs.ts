@@ -252,14 +252,14 @@ async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
   for (const pod of plan.remove) {
     if (!plan.removedCount) await release(cluster, pod);
     await cluster.remove("", "pods", pod, NAME);
-    await cluster.tell(job, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, NAME);
+    await cluster.report(job, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, NAME);
   }
   for (const index of plan.create) {
     const pod = await cluster.create("", "pods", podOf(job, index), NAME);
     if (pod !== undefined)
-      await cluster.tell(job, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
+      await cluster.report(job, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
   }
-  for (const [type, reason, message] of plan.events) await cluster.tell(job, type, reason, message, NAME);
+  for (const [type, reason, message] of plan.events) await cluster.report(job, type, reason, message, NAME);
   return plan.inMs;
 }
 

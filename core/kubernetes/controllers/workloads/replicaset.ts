@@ -37,11 +37,11 @@ async function syncOne(
   for (let count = pods.length; count < wanted; count++) {
     const pod = await cluster.create("", "pods", podFrom(set), name, (message) => (refusal = message));
     if (pod === undefined) break;
-    await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, name);
+    await cluster.report(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, name);
   }
   for (const pod of podsToDelete(pods, pods.length - wanted)) {
     await cluster.remove("", "pods", pod, name);
-    await cluster.tell(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, name);
+    await cluster.report(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, name);
   }
   const now = cluster.clock.now();
   const labels = Object.entries((at(set, "spec.template.metadata.labels") ?? {}) as Labels);

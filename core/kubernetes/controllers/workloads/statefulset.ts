@@ -83,8 +83,8 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
     referencedRevisions(set, pods, (label) => label),
     NAME,
   );
-  const told = (verb: string, name: string): Promise<void> =>
-    cluster.tell(
+  const reported = (verb: string, name: string): Promise<void> =>
+    cluster.report(
       set,
       "Normal",
       `Successful${verb}`,
@@ -94,7 +94,7 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   for (const step of nextSteps(set, revision, pods, now)) {
     if ("remove" in step) {
       await cluster.remove("", "pods", step.remove, NAME);
-      await told("Delete", step.remove.metadata.name!);
+      await reported("Delete", step.remove.metadata.name!);
       continue;
     }
     const earlier = earlierVersion(cluster, set, step.create);
@@ -105,9 +105,9 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
       step.create,
     );
     if (!(await makeClaims(cluster, version, step.create))) break;
-    if ((await cluster.create("", "pods", pod, NAME)) !== undefined) await told("Create", step.create);
+    if ((await cluster.create("", "pods", pod, NAME)) !== undefined) await reported("Create", step.create);
   }
-  await tellStatus(cluster, set, revision, pods.filter(isActive), now);
+  await reportStatus(cluster, set, revision, pods.filter(isActive), now);
   return msUntilNext(set, pods, now);
 }
 
@@ -167,9 +167,9 @@ async function makeClaims(cluster: Cluster, set: KubeObject, pod: string): Promi
     const made = await cluster.create("", "persistentvolumeclaims", wanted, NAME, (message) => (refusal = message));
     const whose = `Pod ${pod} in StatefulSet ${set.metadata.name!}`;
     if (made !== undefined)
-      await cluster.tell(set, "Normal", "SuccessfulCreate", `create Claim ${name} ${whose} success`, NAME);
+      await cluster.report(set, "Normal", "SuccessfulCreate", `create Claim ${name} ${whose} success`, NAME);
     if (refusal === undefined) continue;
-    await cluster.tellRefusal(set, `create Claim ${name} for ${whose} failed error: ${refusal}`, NAME);
+    await cluster.reportRefusal(set, `create Claim ${name} for ${whose} failed error: ${refusal}`, NAME);
     return false;
   }
   return true;
@@ -200,7 +200,7 @@ function podNamed(set: KubeObject, revision: string, name: string): JsonMap {
   return { ...pod, metadata: { ...metadata, name, generateName: `${set.metadata.name!}-` } };
 }
 
-async function tellStatus(
+async function reportStatus(
   cluster: Cluster,
   set: KubeObject,
   revision: string,

@@ -2,12 +2,12 @@
  * Looks up messages by name, or by an object's apiVersion and kind. It also generates the list type of each resource.
  */
 import type { Api } from "./api.ts";
-import * as catalogue from "./catalogue.ts";
+import * as catalog from "./catalog.ts";
 import { define, type Message } from "./define.ts";
 import { meta } from "./meta.ts";
 
 /** In the order in which groups are listed by discovery. */
-export const APIS: readonly Api[] = Object.values<readonly Api[]>(catalogue)
+export const APIS: readonly Api[] = Object.values<readonly Api[]>(catalog)
   .flat()
   .sort((a, b) => a.at - b.at);
 

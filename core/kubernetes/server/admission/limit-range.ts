@@ -16,7 +16,7 @@ const itemsOf = (ranges: readonly KubeObject[]): JsonMap[] =>
 const namesIn = (item: JsonMap, field: string): string[] => Object.keys((item[field] ?? {}) as JsonMap).sort();
 
 export function applyDefaultLimits(pod: KubeObject, ranges: readonly KubeObject[]): void {
-  const told: string[] = [];
+  const reported: string[] = [];
   for (const item of itemsOf(ranges).filter(({ type }) => type === "Container")) {
     for (const [list, title] of [
       ["containers", "container"],
@@ -32,15 +32,15 @@ export function applyDefaultLimits(pod: KubeObject, ranges: readonly KubeObject[
           );
           for (const name of missing) part(part(container, "resources"), to)[name] = (item[from] as JsonMap)[name];
           if (missing.length > 0)
-            told.push(`${missing.join(", ")} ${to.slice(0, -1)} for ${title} ${textAt(container, "name")}`);
+            reported.push(`${missing.join(", ")} ${to.slice(0, -1)} for ${title} ${textAt(container, "name")}`);
         }
       }
     }
   }
-  if (told.length > 0)
+  if (reported.length > 0)
     pod.metadata.annotations = {
       ...pod.metadata.annotations,
-      "kubernetes.io/limit-ranger": `LimitRanger plugin set: ${told.join("; ")}`,
+      "kubernetes.io/limit-ranger": `LimitRanger plugin set: ${reported.join("; ")}`,
     };
 }
 

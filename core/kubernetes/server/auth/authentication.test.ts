@@ -112,14 +112,14 @@ describe("authentication", () => {
       name: string,
     ): Promise<typeof secret | undefined> => Promise.resolve(name === "bootstrap-token-abcdef" ? secret : undefined);
     const at = (now: string): Authentication => new Authentication({ ...plain, bootstrap, now: () => Date.parse(now) });
-    expect(await at("2025-12-31T00:00:00Z").judge("abcdef.0123456789abcdef")).toMatchObject({
+    expect(await at("2025-12-31T00:00:00Z").validate("abcdef.0123456789abcdef")).toMatchObject({
       user: {
         name: "system:bootstrap:abcdef",
         groups: ["system:bootstrappers", "system:bootstrappers:kubeadm:default-node-token", "system:authenticated"],
       },
     });
-    expect(await at("2026-01-02T00:00:00Z").judge("abcdef.0123456789abcdef")).toBeUndefined();
-    expect(await at("2025-12-31T00:00:00Z").judge("abcdef.0123456789abcdeX")).toBeUndefined();
+    expect(await at("2026-01-02T00:00:00Z").validate("abcdef.0123456789abcdef")).toBeUndefined();
+    expect(await at("2025-12-31T00:00:00Z").validate("abcdef.0123456789abcdeX")).toBeUndefined();
   });
 });
 

@@ -80,7 +80,7 @@ export class Authentication {
     }
     const [, token] = /^Bearer\s+(.+)$/i.exec(request.headers.authorization ?? "") ?? [];
     if (token !== undefined) {
-      const judged = await this.judge(token.trim());
+      const validation = await this.validate(token.trim());
       by(
         BOOTSTRAP.test(token.trim())
           ? "bootstrap token"
@@ -88,9 +88,9 @@ export class Authentication {
             ? "token file"
             : "service account token",
       );
-      if (judged === undefined || "failure" in judged)
-        throw this.refusal([...this.certificateFailures(certificate), ...tokenFailures(judged?.failure)]);
-      return judged.user;
+      if (validation === undefined || "failure" in validation)
+        throw this.refusal([...this.certificateFailures(certificate), ...tokenFailures(validation?.failure)]);
+      return validation.user;
     }
     if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0)
       throw this.refusal(this.certificateFailures(certificate));
@@ -100,13 +100,13 @@ export class Authentication {
   }
 
   /** Identifies a token's user. @param audiences the accepted audiences; empty for this server's */
-  async judge(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
+  async validate(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
     const { tokens, accounts, bootstrap } = this.options;
     const own = accounts?.audiences ?? [];
     const fromFile = tokens.get(token);
     if (fromFile !== undefined) return { user: fromFile, audiences: own };
-    const judged = await accounts?.judge(token, audiences);
-    if (judged !== undefined) return judged;
+    const validation = await accounts?.validate(token, audiences);
+    if (validation !== undefined) return validation;
     const [, id = "", secret = ""] = BOOTSTRAP.exec(token) ?? [];
     if (bootstrap === undefined || id === "") return undefined;
     const found = await bootstrap("", "secrets", "kube-system", `bootstrap-token-${id}`);

@@ -14,7 +14,7 @@ export interface ReviewsOptions {
   readonly authorize: Authorize;
   /** undefined if the authorizer is not rule-based */
   readonly rules: ((user: User, namespace: string) => Promise<Rules>) | undefined;
-  readonly authentication: Pick<Authentication, "judge">;
+  readonly authentication: Pick<Authentication, "validate">;
   readonly clock: Pick<Clock, "now">;
 }
 
@@ -97,18 +97,18 @@ export class Reviews {
     const token = textAt(body, "spec.token");
     if (token === "") throw badRequest("token is required for TokenReview in authentication");
     const asked = listAt(body, "spec.audiences").map(String);
-    let judged: Awaited<ReturnType<Authentication["judge"]>>;
+    let validation: Awaited<ReturnType<Authentication["validate"]>>;
     try {
-      judged = await this.options.authentication.judge(token, asked);
+      validation = await this.options.authentication.validate(token, asked);
     } catch (error) {
       throw internalError((error as Error).message, { cause: error });
     }
-    if (judged === undefined) return { user: {}, error: "invalid bearer token" };
-    if ("failure" in judged) return { user: {}, error: aggregate(tokenFailures(judged.failure)) };
+    if (validation === undefined) return { user: {}, error: "invalid bearer token" };
+    if ("failure" in validation) return { user: {}, error: aggregate(tokenFailures(validation.failure)) };
     return {
       authenticated: true,
-      user: userInfo(judged.user),
-      ...(judged.audiences.length === 0 ? {} : { audiences: judged.audiences }),
+      user: userInfo(validation.user),
+      ...(validation.audiences.length === 0 ? {} : { audiences: validation.audiences }),
     };
   }
 }

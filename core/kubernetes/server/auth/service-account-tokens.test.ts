@@ -60,7 +60,7 @@ const refusal = (work: Promise<unknown>): Promise<ApiError> =>
 describe("service account tokens", () => {
   it.each(["rsa", "ec"] as const)("are valid when signed with one of the server's keys (%s)", async (kind) => {
     const { tokens } = made(kind);
-    expect(await tokens.judge(await token(tokens))).toEqual({
+    expect(await tokens.validate(await token(tokens))).toEqual({
       audiences: [ISSUER],
       user: {
         name: "system:serviceaccount:shop:robot",
@@ -91,20 +91,20 @@ describe("service account tokens", () => {
   it("become invalid on expiry, or when their service account or bound pod is deleted", async () => {
     const { tokens, objects, clock } = made();
     const bound = await token(tokens, { boundObjectRef: { kind: "Pod", apiVersion: "v1", name: "web" } });
-    expect(await tokens.judge(bound)).toMatchObject({
+    expect(await tokens.validate(bound)).toMatchObject({
       user: {
         extra: { "authentication.kubernetes.io/pod-name": ["web"], "authentication.kubernetes.io/node-name": ["m1"] },
       },
     });
     objects.set("pods/shop/web", { ...pod, metadata: { ...pod.metadata, uid: "pod-2" } });
-    expect(await tokens.judge(bound)).toEqual({ failure: "service account token has been invalidated" });
+    expect(await tokens.validate(bound)).toEqual({ failure: "service account token has been invalidated" });
     const plain = await token(tokens);
     objects.set("serviceaccounts/shop/robot", { ...robot, metadata: { ...robot.metadata, uid: "account-2" } });
-    expect(await tokens.judge(plain)).toEqual({
+    expect(await tokens.validate(plain)).toEqual({
       failure: "service account UID (account-2) does not match claim (account-1)",
     });
     clock.time += 3601_000;
-    expect(await tokens.judge(plain)).toEqual({ failure: "service account token has expired" });
+    expect(await tokens.validate(plain)).toEqual({ failure: "service account token has expired" });
   });
 
   it("are rejected if modified, signed with another key or issued for another audience", async () => {
@@ -112,13 +112,13 @@ describe("service account tokens", () => {
     const good = await token(tokens);
     const [head, , signature] = good.split(".");
     const forged = `${head!}.${Buffer.from(JSON.stringify({ iss: ISSUER, sub: "system:serviceaccount:kube-system:admin" })).toString("base64url")}.${signature!}`;
-    expect(await tokens.judge(forged)).toEqual({ failure: "invalid signature" });
-    expect(await made("ec").tokens.judge(good)).toEqual({ failure: "invalid signature" });
-    expect(await tokens.judge("sekret")).toBeUndefined();
-    expect(await tokens.judge(await token(tokens, { audiences: ["vault"] }))).toEqual({
+    expect(await tokens.validate(forged)).toEqual({ failure: "invalid signature" });
+    expect(await made("ec").tokens.validate(good)).toEqual({ failure: "invalid signature" });
+    expect(await tokens.validate("sekret")).toBeUndefined();
+    expect(await tokens.validate(await token(tokens, { audiences: ["vault"] }))).toEqual({
       failure: `token audiences ["vault"] is invalid for the target audiences ["${ISSUER}"]`,
     });
-    expect(await tokens.judge(await token(tokens, { audiences: ["vault"] }), ["vault"])).toMatchObject({
+    expect(await tokens.validate(await token(tokens, { audiences: ["vault"] }), ["vault"])).toMatchObject({
       audiences: ["vault"],
     });
   });

@@ -133,12 +133,12 @@ export class ServiceAccountTokens {
   }
 
   /** @param audiences the accepted audiences; empty for this server's */
-  async judge(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
+  async validate(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
     const claims = this.read(token);
     if (claims === undefined) return undefined;
     if ("failure" in claims) return { failure: String(claims["failure"]) };
     if (claims["iss"] === LEGACY_ISSUER)
-      return this.judgeLegacy(token, (claim) => String(claims[LEGACY_CLAIM + claim]));
+      return this.validateLegacy(token, (claim) => String(claims[LEGACY_CLAIM + claim]));
     const now = this.clock.now() / 1000;
     const asked = audiences.length > 0 ? audiences : this.keys.audiences;
     const given = [claims["aud"] ?? []].flat().map(String);
@@ -172,7 +172,7 @@ export class ServiceAccountTokens {
     return { user: serviceAccountUser(namespace, name, uid, extra), audiences: fitting };
   }
 
-  private async judgeLegacy(token: string, claim: (name: string) => string): Promise<TokenValidation> {
+  private async validateLegacy(token: string, claim: (name: string) => string): Promise<TokenValidation> {
     const [namespace, name, uid] = [claim("namespace"), claim("service-account.name"), claim("service-account.uid")];
     const secret = await this.find("", "secrets", namespace, claim("secret.name"));
     const account = await this.find("", "serviceaccounts", namespace, name);

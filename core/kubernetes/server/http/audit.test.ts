@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { Audit, auditPolicy, type AuditedRequest } from "./audit.ts";
 import { requestInfo } from "./request-info.ts";
 
-function told(
+function reported(
   rules: readonly object[],
   method: string,
   uri: string,
@@ -25,13 +25,13 @@ function told(
     agent: "kubectl",
     received: 0,
   };
-  audit.tell(stage, request, stage === "RequestReceived" ? undefined : { code: 200 }, "allow", 1500);
+  audit.report(stage, request, stage === "RequestReceived" ? undefined : { code: 200 }, "allow", 1500);
   return lines[0] === undefined ? undefined : (JSON.parse(lines[0]) as Record<string, unknown>);
 }
 
 describe("the audit log", () => {
   it("logs a request as Kubernetes does", () => {
-    expect(told([{ level: "RequestResponse" }], "GET", "/apis/apps/v1/namespaces/shop/deployments/web")).toEqual({
+    expect(reported([{ level: "RequestResponse" }], "GET", "/apis/apps/v1/namespaces/shop/deployments/web")).toEqual({
       kind: "Event",
       apiVersion: "audit.k8s.io/v1",
       level: "Metadata",
@@ -52,14 +52,14 @@ describe("the audit log", () => {
 
   it("applies the first matching rule and omitStages", () => {
     const secrets = { level: "Metadata", resources: [{ group: "", resources: ["secrets"] }] };
-    expect(told([secrets], "GET", "/api/v1/namespaces/shop/secrets/x")).toBeDefined();
-    expect(told([secrets], "GET", "/api/v1/namespaces/shop/pods/x")).toBeUndefined();
-    expect(told([{ level: "None", users: ["jane"] }, { level: "Metadata" }], "GET", "/version")).toBeUndefined();
+    expect(reported([secrets], "GET", "/api/v1/namespaces/shop/secrets/x")).toBeDefined();
+    expect(reported([secrets], "GET", "/api/v1/namespaces/shop/pods/x")).toBeUndefined();
+    expect(reported([{ level: "None", users: ["jane"] }, { level: "Metadata" }], "GET", "/version")).toBeUndefined();
     expect(
-      told([{ level: "None", nonResourceURLs: ["/healthz*"] }, { level: "Metadata" }], "GET", "/healthz/ping"),
+      reported([{ level: "None", nonResourceURLs: ["/healthz*"] }, { level: "Metadata" }], "GET", "/healthz/ping"),
     ).toBeUndefined();
     expect(
-      told([{ level: "Metadata" }], "GET", "/version", "RequestReceived", { omitStages: ["RequestReceived"] }),
+      reported([{ level: "Metadata" }], "GET", "/version", "RequestReceived", { omitStages: ["RequestReceived"] }),
     ).toBeUndefined();
   });
 

@@ -97,7 +97,7 @@ export class Audit {
   ) {}
 
   /** @param now ms */
-  tell(
+  report(
     stage: Stage,
     request: AuditedRequest,
     answer: AuditedResponse | undefined,
@@ -117,8 +117,8 @@ export class Audit {
       stage,
       requestURI: request.uri,
       verb: info.verb,
-      user: told(user),
-      ...(impersonated === undefined ? {} : { impersonatedUser: told(impersonated) }),
+      user: reported(user),
+      ...(impersonated === undefined ? {} : { impersonatedUser: reported(impersonated) }),
       sourceIPs: [request.address],
       userAgent: request.agent,
       ...(info.isResource ? { objectRef: reference(info) } : {}),
@@ -143,7 +143,7 @@ export class Audit {
   }
 }
 
-function told({ name, uid, groups, extra }: User): JsonMap {
+function reported({ name, uid, groups, extra }: User): JsonMap {
   return { username: name, ...(uid === undefined ? {} : { uid }), groups, ...(extra === undefined ? {} : { extra }) };
 }
 

@@ -113,9 +113,9 @@ export async function parseObject(
   if (value !== null && !isPlainObject(value))
     return unread(`json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`);
   for (const field of ["apiVersion", "kind"]) {
-    const said = value?.[field];
-    if (said !== undefined && said !== null && typeof said !== "string")
-      unread(`json: cannot unmarshal ${goKind(said)} into Go struct field .${field} of type string`);
+    const output = value?.[field];
+    if (output !== undefined && output !== null && typeof output !== "string")
+      unread(`json: cannot unmarshal ${goKind(output)} into Go struct field .${field} of type string`);
   }
   // a custom resource must state its own kind
   if (wanted.custom === true && (value?.["kind"] ?? "") === "")

@@ -160,11 +160,11 @@ export class Handler {
         agent: request.headers["user-agent"] ?? "",
         received: clock.now(),
       };
-      audit.tell("RequestReceived", audited, undefined, "", clock.now());
+      audit.report("RequestReceived", audited, undefined, "", clock.now());
       const call: Call = { request, response, query: url.searchParams, info, user, warnings, act };
       if (act !== undefined) act.user = user.name;
       await this.authorizeCall(call);
-      if (info.verb === "watch") audit.tell("ResponseStarted", audited, { code: 200 }, "allow", clock.now());
+      if (info.verb === "watch") audit.report("ResponseStarted", audited, { code: 200 }, "allow", clock.now());
       await api.trace.within(act, () => withTimeout(info, clock, () => work(call)));
     } catch (error) {
       act?.failed(error);
@@ -179,7 +179,7 @@ export class Handler {
     const ms = clock.monotonic() - started;
     meters.over(info, response.statusCode, ms);
     if (audited !== undefined)
-      audit.tell(
+      audit.report(
         "ResponseComplete",
         audited,
         failure === undefined

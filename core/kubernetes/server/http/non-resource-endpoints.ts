@@ -31,7 +31,7 @@ export interface NonResourceOptions {
 
 /** The media type that clients request, and the one in the response: Go's parser rejects the first. */
 const PROTOBUF_SCHEMA = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
-const PROTOBUF_SCHEMA_TOLD = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
+const PROTOBUF_SCHEMA_REPORTED = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 const CHECKS = ["healthz", "livez", "readyz"];
 const MONTHS = "public, max-age=2592000";
 
@@ -148,7 +148,7 @@ export class NonResourceEndpoints {
       }
       return bytes;
     };
-    this.document(call, json ? "v2 json" : "v2", json ? "application/json" : PROTOBUF_SCHEMA_TOLD, make);
+    this.document(call, json ? "v2 json" : "v2", json ? "application/json" : PROTOBUF_SCHEMA_REPORTED, make);
   }
 
   private openapiV3(call: Call, path: string): void {

@@ -93,8 +93,9 @@ export class Responder {
     if (form.encoding === "yaml") throw notAcceptable();
     const shape = (kind: string, object: KubeObject | Status): JsonMap => {
       if (kind === "ERROR") return object as unknown as JsonMap;
-      const told = kind === "BOOKMARK" ? this.withBlueprint(form, type, object as KubeObject) : (object as KubeObject);
-      return kind === "BOOKMARK" && form.form === "table" ? told : this.shaped(call, form, type, told);
+      const reported =
+        kind === "BOOKMARK" ? this.withBlueprint(form, type, object as KubeObject) : (object as KubeObject);
+      return kind === "BOOKMARK" && form.form === "table" ? reported : this.shaped(call, form, type, reported);
     };
     if (form.encoding === "protobuf")
       return {

@@ -35,7 +35,7 @@ export async function serveWatch(
   { resource, namespace, options, form, clock, draw, stream }: WatchResponseOptions,
 ): Promise<void> {
   let over = false;
-  let newsBytes = 0;
+  let updatesBytes = 0;
   const waiting: (Buffer | string)[] = [];
   const begin = (): void => {
     if (response.headersSent) return;
@@ -47,8 +47,8 @@ export async function serveWatch(
     const line = form.frame(type, object);
     if (!response.headersSent) return void waiting.push(line);
     response.write(line);
-    newsBytes += line.length;
-    if (Math.min(newsBytes, response.writableLength) > WAITING_MAX) response.destroy();
+    updatesBytes += line.length;
+    if (Math.min(updatesBytes, response.writableLength) > WAITING_MAX) response.destroy();
   };
   let finish!: () => void;
   let why = "the watch timed out";

@@ -88,19 +88,19 @@ export class Reads {
       after = at;
       if (initialEvents) sink.event("BOOKMARK", this.bookmark(at, { [INITIAL_EVENTS_END]: "true" }));
     } else await this.cache?.upTo(0);
-    const told = { revision: after };
+    const reported = { revision: after };
     const listener: ObjectWatchListener = {
       events: (events) => {
         for (const event of events) {
           // a client that is ahead of the store gets no events until the store catches up
           if (event.revision <= after) continue;
-          told.revision = event.revision;
-          tell(event, namespace, options, sink);
+          reported.revision = event.revision;
+          report(event, namespace, options, sink);
         }
       },
       progress: (revision) => {
-        if (options.bookmarks && revision > told.revision)
-          sink.event("BOOKMARK", this.bookmark((told.revision = revision), undefined));
+        if (options.bookmarks && revision > reported.revision)
+          sink.event("BOOKMARK", this.bookmark((reported.revision = revision), undefined));
       },
       failed: (error) => sink.error(error.status),
     };
@@ -212,7 +212,7 @@ function selectsAll({ labels, fields }: ListOptions): boolean {
 }
 
 /** Translates an event for a watcher with this selector: an object may enter or leave the selection. */
-function tell(event: ObjectEvent, namespace: string, options: ListOptions, sink: WatchSink): void {
+function report(event: ObjectEvent, namespace: string, options: ListOptions, sink: WatchSink): void {
   if (namespace !== "" && event.object.metadata.namespace !== namespace) return;
   const now = event.type !== "DELETED" && selects(options, event.object);
   const before = event.previous !== undefined && selects(options, event.previous);

@@ -59,7 +59,7 @@ function foundText(expected: string, value: unknown): string {
  * field
  */
 export function applySchemaError({ apiVersion, kind, metadata }: KubeObject, found: ShapeError | string): ApiError {
-  const said =
+  const output =
     typeof found === "string"
       ? found.replace(/^unknown field "(.*)"$/, ".$1: field not declared in schema")
       : found.field === undefined
@@ -68,7 +68,7 @@ export function applySchemaError({ apiVersion, kind, metadata }: KubeObject, fou
   return new ApiError(
     500,
     "",
-    `failed to create typed patch object (${metadata.namespace ?? ""}/${metadata.name ?? ""}; ${longName(apiVersion, kind)}): ${said}`,
+    `failed to create typed patch object (${metadata.namespace ?? ""}/${metadata.name ?? ""}; ${longName(apiVersion, kind)}): ${output}`,
   );
 }
 

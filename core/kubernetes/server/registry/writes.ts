@@ -115,7 +115,7 @@ export class Writes {
     const { object, context } = write;
     const { metadata } = object;
     await this.around.admission.mutate(write);
-    this.judge(object, this.around.kinds.validate(object, this.type.schema));
+    this.validate(object, this.around.kinds.validate(object, this.type.schema));
     this.advise(write);
     await this.around.admission.validate(write);
     if (!context.dryRun) return this.store.create(object);
@@ -203,7 +203,7 @@ export class Writes {
   ): Promise<KubeObject | undefined> {
     const { object: next, subresource, context } = write;
     await this.around.admission.mutate(write);
-    this.judge(next, [
+    this.validate(next, [
       ...this.newlyWrong(next, current),
       // these subresources change otherwise immutable pod fields, and nothing else
       ...(subresource === "binding" || subresource === "ephemeralcontainers"
@@ -565,7 +565,7 @@ export class Writes {
       throw badRequest(`the namespace of the provided object does not match the namespace sent on the request`);
   }
 
-  private judge(object: KubeObject, errors: readonly FieldError[]): void {
+  private validate(object: KubeObject, errors: readonly FieldError[]): void {
     if (errors.length === 0) return;
     const causes = errors.map((error) => {
       const text = this.around.kinds.fieldErrorText(error);

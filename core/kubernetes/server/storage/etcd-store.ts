@@ -44,13 +44,13 @@ export class EtcdStore implements KeyValueStore {
   ) {}
 
   async get(key: string): Promise<{ readonly found: KeyValue | undefined; readonly revision: number }> {
-    const answer = await told(this.client.range({ key: Buffer.from(key), limit: 1 }, { timeoutMs: CALL_MS }));
+    const answer = await reported(this.client.range({ key: Buffer.from(key), limit: 1 }, { timeoutMs: CALL_MS }));
     const kv = answer.kvs[0];
     return { found: kv === undefined ? undefined : keyValue(kv), revision: answer.header?.revision ?? 0 };
   }
 
   async range(start: string, end: string, limit: number, revision: number): Promise<Page> {
-    const answer = await told(
+    const answer = await reported(
       this.client.range(
         { key: Buffer.from(start), rangeEnd: Buffer.from(end), limit, revision },
         { timeoutMs: CALL_MS },
@@ -65,7 +65,7 @@ export class EtcdStore implements KeyValueStore {
   }
 
   async put(key: string, atRevision: number, value: Buffer, ttl: number): Promise<Written> {
-    const lease = ttl > 0 ? await told(this.leases.lease(ttl)) : 0n;
+    const lease = ttl > 0 ? await reported(this.leases.lease(ttl)) : 0n;
     const put = RequestOp.create({ requestPut: PutRequest.create({ key: Buffer.from(key), value, lease }) });
     // a create does not read the existing value, because AlreadyExists is enough
     return this.write(key, atRevision, put, atRevision === 0 ? [] : [rangeOf(key)]);
@@ -100,7 +100,7 @@ export class EtcdStore implements KeyValueStore {
       key: Buffer.from(key),
       modRevision: atRevision,
     });
-    const answer: TxnResponse = await told(
+    const answer: TxnResponse = await reported(
       this.client.txn({ compare: [compare], success: [success], failure }, { timeoutMs: CALL_MS }),
     );
     const revision = answer.header?.revision ?? 0;
@@ -147,7 +147,7 @@ function hear(response: WatchResponse, listener: KeyWatchListener): void {
   listener.events(events);
 }
 
-async function told<T>(call: Promise<T>): Promise<T> {
+async function reported<T>(call: Promise<T>): Promise<T> {
   try {
     return await call;
   } catch (error) {

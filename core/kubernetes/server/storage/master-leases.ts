@@ -41,7 +41,7 @@ export class MasterLeases {
   private timer: Timer | undefined;
   private running: Promise<void> | undefined;
   private over = false;
-  private told = "";
+  private reported = "";
   private generation = 0;
   private readonly prefix: string;
 
@@ -75,13 +75,13 @@ export class MasterLeases {
   private round(): void {
     this.running = this.reconcile().then(
       () => {
-        this.told = "";
+        this.reported = "";
         this.again(EVERY_MS);
       },
       (error: unknown) => {
         const text = words(error);
-        if (text !== this.told) this.options.log(`unable to sync kubernetes service: ${text}`);
-        this.told = text;
+        if (text !== this.reported) this.options.log(`unable to sync kubernetes service: ${text}`);
+        this.reported = text;
         this.again(AGAIN_MS);
       },
     );

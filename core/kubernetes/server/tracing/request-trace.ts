@@ -62,7 +62,7 @@ export class RequestTrace {
     private readonly id: number,
     private readonly clock: Clock,
     private readonly start: RequestTraceStart,
-    private readonly tell: (fact: RequestFact) => void,
+    private readonly report: (fact: RequestFact) => void,
   ) {
     this.at = clock.now();
     this.began = clock.monotonic();
@@ -107,7 +107,7 @@ export class RequestTrace {
     const { from, verb, group, resource, subresource, uri, agent, command, session } = start;
     const { owners, knownBy, allowedBy, admitted } = this;
     const cut = (text: string): string => text.slice(0, TEXT_MAX);
-    this.tell({
+    this.report({
       kind: "request",
       id,
       at,

@@ -29,7 +29,7 @@ export class Stream {
     private readonly id: number,
     private readonly clock: Clock,
     private readonly start: StreamStart,
-    private readonly tell: (fact: StreamFact | SentEventFact) => void,
+    private readonly report: (fact: StreamFact | SentEventFact) => void,
     private readonly onEnd: () => void,
   ) {
     this.openedAt = clock.now();
@@ -50,7 +50,7 @@ export class Stream {
     }
     this.events++;
     if (this.opened && (type === "ADDED" || type === "MODIFIED" || type === "DELETED"))
-      this.tell({ kind: "told", at: this.clock.now(), stream: this.id, revision, type });
+      this.report({ kind: "told", at: this.clock.now(), stream: this.id, revision, type });
   }
 
   end(why: string): void {
@@ -58,7 +58,7 @@ export class Stream {
     this.endedAt = this.clock.now();
     this.ended = why;
     this.onEnd();
-    this.tell(this.fact());
+    this.report(this.fact());
   }
 
   /** Whether the stream has changed since the last call. */

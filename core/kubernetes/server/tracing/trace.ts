@@ -49,7 +49,7 @@ export class Trace {
   private telling = false;
   private acts = 0;
   private opened = 0;
-  private told = "";
+  private reported = "";
 
   /** @param target undefined outside a lab */
   constructor(
@@ -160,8 +160,8 @@ export class Trace {
       ...rest
     } = record;
     const text = JSON.stringify({ ...rest, etcd });
-    if (text !== this.told) this.add(record);
-    this.told = text;
+    if (text !== this.reported) this.add(record);
+    this.reported = text;
     this.beatTimer = this.clock.after(BEAT_MS, () => this.beat());
   }
 }

@@ -14,11 +14,11 @@ export function warningValues(warnings: readonly string[]): string[] {
   let sent = 0;
   for (const letters of all) {
     if (sent >= LETTERS_MAX) break;
-    const told = tooMany ? letters.slice(0, SHORTENED) : letters;
-    const text = told.join("");
+    const reported = tooMany ? letters.slice(0, SHORTENED) : letters;
+    const text = reported.join("");
     // control characters are not allowed in headers
     if (/\p{Cc}/u.test(text)) continue;
-    sent += told.length;
+    sent += reported.length;
     // Node sends each character of a header as one byte
     values.push(Buffer.from(`299 - "${text.replace(/["\\]/g, "\\$&")}"`).toString("latin1"));
   }

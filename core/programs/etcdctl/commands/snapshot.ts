@@ -66,8 +66,8 @@ const save: Command = {
           stream.closeWrite();
           logLine(io, "info", "opened snapshot stream; downloading", {}, "client");
           logLine(io, "info", "fetching snapshot", { endpoint: connection.endpoints[0] });
-          for await (const { blob, version: told } of stream.responses) {
-            version = told !== "" ? told : version;
+          for await (const { blob, version: reported } of stream.responses) {
+            version = reported !== "" ? reported : version;
             download.add(blob);
           }
           await download.durable();

@@ -174,7 +174,7 @@ async function switchAuth(context: V2Context, on: boolean): Promise<number> {
 }
 
 const roles: V2Flag = { names: ["roles"], kind: "strings", usage: "List of roles to grant or revoke" };
-const rights = (done: "Grant" | "Revoke", kind: (name: string) => string): readonly V2Flag[] => [
+const mode = (done: "Grant" | "Revoke", kind: (name: string) => string): readonly V2Flag[] => [
   { names: ["path"], kind: "string", usage: `Path ${done === "Grant" ? "granted" : "revoked"} for the role to access` },
   { names: ["read"], kind: "bool", usage: `${done} ${kind("read")} access` },
   { names: ["write"], kind: "bool", usage: `${done} ${kind("write")} access` },
@@ -219,14 +219,14 @@ export const authCommands: readonly V2Command[] = [
         name: "grant",
         usage: "grant path matches to an etcd role",
         argsUsage: "<role>",
-        flags: rights("Grant", (kind) => `${kind}-only`),
+        flags: mode("Grant", (kind) => `${kind}-only`),
         run: (context) => rolePermissions(context, "grant"),
       },
       {
         name: "revoke",
         usage: "revoke path matches for an etcd role",
         argsUsage: "<role>",
-        flags: rights("Revoke", (kind) => kind),
+        flags: mode("Revoke", (kind) => kind),
         run: (context) => rolePermissions(context, "revoke"),
       },
     ],

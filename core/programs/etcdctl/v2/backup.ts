@@ -42,7 +42,7 @@ export const backupCommand: V2Command = {
         memberId: randomBytes(8).readBigUInt64BE(),
         clusterId: randomBytes(8).readBigUInt64BE(),
         signal: io.signal,
-        tell: (text) => logLine(io, text),
+        report: (text) => logLine(io, text),
       });
     } catch (error) {
       const failure = backupFailure(error);

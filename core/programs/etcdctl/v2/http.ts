@@ -77,7 +77,7 @@ export class V2Client {
     /** "name:password" */
     private readonly credentials: string | undefined = undefined,
     /** called with each request before it is sent */
-    private readonly told: (curl: string) => void = () => undefined,
+    private readonly reported: (curl: string) => void = () => undefined,
   ) {
     this.named = endpoints;
     this.secure = new TlsAgent(dialer, { keepAlive: false });
@@ -221,7 +221,7 @@ export class V2Client {
       },
     };
     const data = body === undefined ? "" : ` -d ${JSON.stringify(body)}`;
-    this.told(`cURL Command: curl -X ${method} ${url.origin}${path}${data}`);
+    this.reported(`cURL Command: curl -X ${method} ${url.origin}${path}${data}`);
     return new Promise((resolve, reject) => {
       const sent = request(target, (response) => {
         const parts: Buffer[] = [];

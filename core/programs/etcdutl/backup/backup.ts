@@ -42,7 +42,7 @@ export interface BackupPlan {
   readonly clusterId: bigint;
   readonly signal: AbortSignal;
   /** receives etcd's progress messages */
-  tell(text: string): void;
+  report(text: string): void;
 }
 
 const consistentIndexKey = Buffer.from("consistent_index");
@@ -62,7 +62,7 @@ export async function backup(plan: BackupPlan): Promise<void> {
   await programDisk.list(plan.snapDir);
   const source = join(plan.snapDir, "db");
   const lock = plan.withV3
-    ? await lockDatabase(source, plan.signal, () => plan.tell(`waiting to acquire lock on ${source}`))
+    ? await lockDatabase(source, plan.signal, () => plan.report(`waiting to acquire lock on ${source}`))
     : undefined;
   try {
     await make(plan, source);
@@ -84,14 +84,14 @@ async function make(plan: BackupPlan, source: string): Promise<void> {
   if (hasDatabase) await copyDatabase(source, target);
   const contents = await readWal(programDisk, plan.walDir, { index, term });
   if (!contents.snapshotFound) {
-    plan.tell(`Failed to find the match snapshot record {Index:${index} Term:${term}} in wal ${plan.walDir}.`);
-    plan.tell("etcdctl will add it back. Start auto fixing...");
+    plan.report(`Failed to find the match snapshot record {Index:${index} Term:${term}} in wal ${plan.walDir}.`);
+    plan.report("etcdctl will add it back. Start auto fixing...");
   }
   const known = hasDatabase ? await writeDatabase(plan, target, contents.entries, contents.hardState, index) : 0;
   if (!hasDatabase) await writeEmptyDatabase(target, contents.hardState.commit);
   // the commit index is not synced on its own, but every applied entry was committed
   const commit = Math.max(contents.hardState.commit, Math.min(known, contents.entries.at(-1)?.index ?? 0));
-  const entries = withoutCluster(contents.entries, plan.withV3, plan.tell);
+  const entries = withoutCluster(contents.entries, plan.withV3, plan.report);
   const confState = snapshot === undefined ? undefined : ConfState.create({ voters: [plan.memberId] });
   if (snapshot !== undefined && confState !== undefined) {
     const data = ofNewCluster(snapshot.data, plan);

@@ -12,14 +12,14 @@ import { untilUnlocked } from "../../../base/platform/until-unlocked.ts";
 const ATTEMPTS = 40;
 const PAUSE_MS = 50;
 /** How long to wait for a lock before reporting the wait, in ms. */
-const LOCK_TOLD_MS = 1000;
+const LOCK_REPORTED_MS = 1000;
 
-/** Waits for the file lock. @param told called once if the wait is long */
-export async function lockDatabase(path: string, signal: AbortSignal, told: () => void): Promise<HeldLock> {
+/** Waits for the file lock. @param reported called once if the wait is long */
+export async function lockDatabase(path: string, signal: AbortSignal, reported: () => void): Promise<HeldLock> {
   return untilUnlocked(() => programDisk.lock(path), {
     clock: nodeClock,
     signal,
-    late: { afterMs: LOCK_TOLD_MS, tell: told },
+    late: { afterMs: LOCK_REPORTED_MS, report: reported },
   });
 }
 

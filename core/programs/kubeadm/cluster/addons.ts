@@ -138,7 +138,7 @@ export async function applyDns(machine: KubeadmHost, api: Api, plan: Plan): Prom
 
 export async function applyProxy(machine: KubeadmHost, api: Api, plan: Plan): Promise<void> {
   if (plan.cluster.proxy.disabled === true) return;
-  const [labels, folder, secrets] = [
+  const [labels, directory, secrets] = [
     { "k8s-app": "kube-proxy" },
     "/var/lib/kube-proxy",
     "/var/run/secrets/kubernetes.io/serviceaccount",
@@ -151,7 +151,7 @@ export async function applyProxy(machine: KubeadmHost, api: Api, plan: Plan): Pr
       mode: "",
     },
     ...{
-      clientConnection: { kubeconfig: `${folder}/kubeconfig.conf` },
+      clientConnection: { kubeconfig: `${directory}/kubeconfig.conf` },
       clusterCIDR: plan.cluster.networking.podSubnet ?? "",
     },
   };
@@ -171,11 +171,11 @@ export async function applyProxy(machine: KubeadmHost, api: Api, plan: Plan): Pr
     name: "kube-proxy",
     image: imagesOf(plan)["kube-proxy"],
     imagePullPolicy: "IfNotPresent",
-    command: ["/usr/local/bin/kube-proxy", `--config=${folder}/config.conf`, "--hostname-override=$(NODE_NAME)"],
+    command: ["/usr/local/bin/kube-proxy", `--config=${directory}/config.conf`, "--hostname-override=$(NODE_NAME)"],
     env: [{ name: "NODE_NAME", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } }],
     securityContext: { privileged: true },
     volumeMounts: [
-      { name: "kube-proxy", mountPath: folder },
+      { name: "kube-proxy", mountPath: directory },
       { name: "xtables-lock", mountPath: "/run/xtables.lock" },
       { name: "lib-modules", mountPath: "/lib/modules", readOnly: true },
     ],

@@ -105,7 +105,7 @@ export class StackedEtcd {
     });
     machine.say("[etcd] Announced new etcd member joining to the existing etcd cluster");
     machine.say('[etcd] Creating static Pod manifest for "etcd"');
-    machine.makeFolder(plan.cluster.etcd.local!.dataDir, 0o700);
+    machine.makeDirectory(plan.cluster.etcd.local!.dataDir, 0o700);
     const named = members.map(
       (one) => `${this.isOwn(one) ? plan.node.name : one.name || one.ID.toString(16)}=${one.peerURLs[0]!}`,
     );

@@ -7,14 +7,14 @@ import type { KubeadmHost } from "../host.ts";
 import type { Api } from "./api.ts";
 import { downloadCluster } from "./configuration.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "stored-endpoints-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "stored-endpoints-"));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 const addressBook = hostAddressBook({
   self: "m1",
   hosts: { m1: "127.0.9.1", m2: "127.0.9.2" },
   ports: {},
-  register: join(folder, "register"),
+  register: join(directory, "register"),
 });
 const machine = {
   io: { addressBook },

@@ -30,15 +30,15 @@ async function clusterFor(
   who: string,
   quietly = false,
 ): Promise<ClusterConfiguration> {
-  const said = planOf(machine, flags, documentsOf(machine, flags)).cluster;
-  if (flags.changed("config")) return said;
+  const output = planOf(machine, flags, documentsOf(machine, flags)).cluster;
+  if (flags.changed("config")) return output;
   const speaker = quietly ? (Object.create(machine, { say: { value: () => undefined } }) as KubeadmHost) : machine;
   const found = await Api.with(machine, flags.string("kubeconfig"), 0, (api) =>
     downloadCluster(speaker, api, who),
   ).catch((error: unknown) => {
     if (!isFailure(error)) throw error;
     speaker.say(`[${who}] Error reading configuration from the Cluster. Falling back to default configuration`);
-    return said;
+    return output;
   });
   speaker.say("");
   return { ...found, certificatesDir: given(flags, "cert-dir") ?? found.certificatesDir };

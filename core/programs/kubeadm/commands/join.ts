@@ -111,9 +111,9 @@ function discoveryOf(
   document: JsonMap | undefined,
   timeoutMs: number,
 ): () => Promise<Access> {
-  const said = at(document, "discovery.bootstrapToken");
-  const endpoint = flags.args[0] ?? textAt(said, "apiServerEndpoint");
-  const token = given(flags, "discovery-token") ?? given(flags, "token") ?? textAt(said, "token");
+  const output = at(document, "discovery.bootstrapToken");
+  const endpoint = flags.args[0] ?? textAt(output, "apiServerEndpoint");
+  const token = given(flags, "discovery-token") ?? given(flags, "token") ?? textAt(output, "token");
   const ownToken =
     given(flags, "tls-bootstrap-token") ??
     (textAt(document, "discovery.tlsBootstrapToken") || (given(flags, "token") ?? token));
@@ -125,11 +125,11 @@ function discoveryOf(
     throw new KubeadmError(
       `discovery.bootstrapToken.apiServerEndpoint: Invalid value: "${endpoint}": address ${endpoint}: ${endpoint.includes("/") ? "too many colons" : "missing port"} in address`,
     );
-  const pins = [...flags.strings("discovery-token-ca-cert-hash"), ...listAt(said, "caCertHashes").map(String)];
+  const pins = [...flags.strings("discovery-token-ca-cert-hash"), ...listAt(output, "caCertHashes").map(String)];
   if (
     pins.length === 0 &&
     !flags.bool("discovery-token-unsafe-skip-ca-verification") &&
-    at(said, "unsafeSkipCAVerification") !== true
+    at(output, "unsafeSkipCAVerification") !== true
   )
     throw new KubeadmError(
       'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
@@ -258,10 +258,10 @@ const PHASES: readonly Phase<Joining>[] = [
         },
       ),
       ofControlPlane("certs", "Generate this node's certificates", async ({ machine }, plan) => {
-        const folder = machine.placed(plan.cluster.certificatesDir);
-        machine.say(`[certs] Using certificateDir folder "${folder}"`);
+        const directory = machine.placed(plan.cluster.certificatesDir);
+        machine.say(`[certs] Using certificateDir folder "${directory}"`);
         for (const one of CERTIFICATES) await ensureCertificate(machine, plan, one, true);
-        machine.say(`[certs] Valid certificates and keys now exist in "${folder}"`);
+        machine.say(`[certs] Valid certificates and keys now exist in "${directory}"`);
         await ensureAccountKey(machine, plan);
       }),
       ofControlPlane("kubeconfig", "Generate this node's kubeconfig files", async ({ machine }, plan) => {

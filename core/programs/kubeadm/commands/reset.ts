@@ -30,8 +30,8 @@ function warning(machine: KubeadmHost, words: string): (error: unknown) => undef
   };
 }
 
-function empty(machine: KubeadmHost, folder: string): void {
-  for (const name of machine.entries(folder)) machine.remove(`${folder}/${name}`);
+function empty(machine: KubeadmHost, directory: string): void {
+  for (const name of machine.entries(directory)) machine.remove(`${directory}/${name}`);
 }
 
 /** From the cluster's configuration, else from the manifest, else the default; "" if the manifest names none. */
@@ -86,14 +86,14 @@ async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
   // etcd ran until now, and may have written there again
   if (emptied !== undefined) empty(machine, emptied);
   machine.say(`${would("Unmounting", "unmount")} mounted directories in "/var/lib/kubelet"`);
-  const folders = [
+  const directories = [
     MANIFESTS,
     "/var/lib/kubelet",
     flags.string("cert-dir"),
     ...(flags.bool("cleanup-tmp-dir") ? [`${KUBERNETES_DIRECTORY}/tmp`] : []),
   ];
-  machine.say(`${would("Deleting", "delete")} contents of directories: [${folders.join(" ")}]`);
-  for (const folder of folders) empty(machine, folder);
+  machine.say(`${would("Deleting", "delete")} contents of directories: [${directories.join(" ")}]`);
+  for (const directory of directories) empty(machine, directory);
   const files = ["admin", "super-admin", "kubelet", "bootstrap-kubelet", "controller-manager", "scheduler"].map(
     kubeconfigPath,
   );

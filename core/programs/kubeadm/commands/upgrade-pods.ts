@@ -51,7 +51,7 @@ export async function upgradePods(
       const before = (await api.get("Pod", SYSTEM, pod))?.metadata.annotations?.[HASH];
       if (name === "etcd") {
         const copy = `${KUBERNETES_DIRECTORY}/tmp/kubeadm-backup-etcd-${stamp}`;
-        machine.makeFolder(copy, 0o700);
+        machine.makeDirectory(copy, 0o700);
         await machine.run("cp", "-r", cluster.etcd.local!.dataDir, copy);
       }
       machine.write(`${backups}/${name}.yaml`, old, 0o600);

@@ -28,8 +28,8 @@ function merged(under: unknown, over: unknown): unknown {
   return Object.fromEntries(Object.keys({ ...under, ...over }).map((name) => [name, merged(under[name], over[name])]));
 }
 
-/** @param said the user's KubeletConfiguration */
-export function kubeletConfig(cluster: ClusterConfiguration, said?: JsonMap): string {
+/** @param output the user's KubeletConfiguration */
+export function kubeletConfig(cluster: ClusterConfiguration, output?: JsonMap): string {
   const buffer = { infoBufferSize: "0" };
   const usual = {
     ...Object.fromEntries(UNSET.split(" ").map((name) => [name, "0s"])),
@@ -53,7 +53,7 @@ export function kubeletConfig(cluster: ClusterConfiguration, said?: JsonMap): st
     rotateCertificates: true,
     staticPodPath: MANIFESTS,
   };
-  return yamlText(merged(usual, said));
+  return yamlText(merged(usual, output));
 }
 
 export function kubeletFlags(plan: Plan, hostname: string): string {

@@ -23,21 +23,21 @@ interface Parts {
   readonly extra: Component;
 }
 
-const folder = (name: string, path: string, readOnly = true): Volume => ({
+const directory = (name: string, path: string, readOnly = true): Volume => ({
   name,
   hostPath: path,
   mountPath: path,
   readOnly,
   pathType: "DirectoryOrCreate",
 });
-const kubeconfig = (path: string): Volume => ({ ...folder("kubeconfig", path), pathType: "FileOrCreate" });
+const kubeconfig = (path: string): Volume => ({ ...directory("kubeconfig", path), pathType: "FileOrCreate" });
 const valueOf = (flags: readonly string[], name: string): string | undefined =>
   flags.findLast((one) => one.startsWith(`--${name}=`))?.slice(name.length + 3);
 /** Directories of trusted CAs that every host has. */
 const TRUSTED = [
-  folder("ca-certs", "/etc/ssl/certs"),
+  directory("ca-certs", "/etc/ssl/certs"),
   ...["/etc/ca-certificates", "/usr/local/share/ca-certificates", "/usr/share/ca-certificates"].map((path) =>
-    folder(path.slice(1).replaceAll("/", "-"), path),
+    directory(path.slice(1).replaceAll("/", "-"), path),
   ),
 ];
 
@@ -76,7 +76,7 @@ function etcd({ cluster, node, etcd: release }: Plan, members: readonly string[]
     annotations: { "kubeadm.kubernetes.io/etcd.advertise-client-urls": valueOf(flags, "advertise-client-urls") },
     requests: { cpu: "100m", memory: "100Mi" },
     probed: [valueOf(flags, "listen-metrics-urls")!.split(",")[0]!, "/livez", "/readyz", "/readyz"],
-    volumes: [folder("etcd-data", local.dataDir, false), folder("etcd-certs", pki, false)],
+    volumes: [directory("etcd-data", local.dataDir, false), directory("etcd-certs", pki, false)],
     extra: local,
   };
 }
@@ -125,8 +125,8 @@ export function apiserverFlags({ cluster, node }: Pick<Plan, "cluster" | "node">
 function apiserver(plan: Plan): Parts {
   const { cluster, node } = plan;
   const { caFile, certFile, keyFile } = cluster.etcd.external ?? {};
-  const folders = new Set([caFile, certFile, keyFile].flatMap((file) => file?.replace(/\/[^/]*$/, "") ?? []));
-  const outside = [...folders].filter((path) => !`${path}/`.startsWith(`${cluster.certificatesDir}/`)).sort();
+  const directories = new Set([caFile, certFile, keyFile].flatMap((file) => file?.replace(/\/[^/]*$/, "") ?? []));
+  const outside = [...directories].filter((path) => !`${path}/`.startsWith(`${cluster.certificatesDir}/`)).sort();
   return {
     flags: apiserverFlags(plan),
     annotations: { "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint": `${node.address}:${node.port}` },
@@ -134,8 +134,8 @@ function apiserver(plan: Plan): Parts {
     probed: [`https://${node.address}:${node.port}`, "/livez", "/readyz", "/livez"],
     volumes: [
       ...TRUSTED,
-      folder("k8s-certs", cluster.certificatesDir),
-      ...outside.map((path, at) => folder(`etcd-certs-${at}`, path)),
+      directory("k8s-certs", cluster.certificatesDir),
+      ...outside.map((path, at) => directory(`etcd-certs-${at}`, path)),
     ],
     extra: cluster.apiServer,
   };
@@ -185,8 +185,8 @@ function controllerManager({ cluster }: Plan): Parts {
   const { flags, url } = elected(config, own, extra, 10_257);
   const volumes = [
     ...TRUSTED,
-    folder("flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", false),
-    folder("k8s-certs", pki),
+    directory("flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", false),
+    directory("k8s-certs", pki),
     kubeconfig(config),
   ];
   return { flags, requests: { cpu: "200m" }, probed: [url, "/healthz", "", "/healthz"], volumes, extra };

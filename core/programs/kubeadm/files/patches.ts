@@ -11,24 +11,24 @@ import { KubeadmError, type KubeadmHost } from "../host.ts";
 const TYPES = { strategic: "strategic-merge-patch", merge: "merge-patch", json: "json-patch" } as const;
 
 /** The runs that have already listed the patch files. */
-const told = new WeakSet<KubeadmHost>();
+const reported = new WeakSet<KubeadmHost>();
 
-/** @param folder "" for no patches @throws KubeadmError */
-export function patched(machine: KubeadmHost, folder: string, target: string, text: string): string {
-  if (folder === "") return text;
-  if (!machine.has(folder))
+/** @param directory "" for no patches @throws KubeadmError */
+export function patched(machine: KubeadmHost, directory: string, target: string, text: string): string {
+  if (directory === "") return text;
+  if (!machine.has(directory))
     throw new KubeadmError(
-      `could not list patch files for path "${folder}": lstat ${folder}: no such file or directory`,
+      `could not list patch files for path "${directory}": lstat ${directory}: no such file or directory`,
     );
   const all = machine
-    .entries(folder)
+    .entries(directory)
     .filter((name) => /\.(yaml|json)$/.test(name))
     .sort();
-  if (!told.has(machine))
+  if (!reported.has(machine))
     machine.say(
-      `[patches] Reading patches from path "${folder}"\n[patches] Found the following patch files: [${all.join(" ")}]`,
+      `[patches] Reading patches from path "${directory}"\n[patches] Found the following patch files: [${all.join(" ")}]`,
     );
-  told.add(machine);
+  reported.add(machine);
   const names = all.filter((name) => name.startsWith(target));
   let object = parse(text) as JsonMap;
   for (const name of names) {
@@ -39,7 +39,7 @@ export function patched(machine: KubeadmHost, folder: string, target: string, te
       );
     const type = `application/${TYPES[kind as keyof typeof TYPES]}+json`;
     try {
-      for (const document of parseAllDocuments(machine.read(`${folder}/${name}`))) {
+      for (const document of parseAllDocuments(machine.read(`${directory}/${name}`))) {
         if (document.errors[0] !== undefined) throw document.errors[0];
         object = applied(object, kind, yamlValue(document, (words) => new Error(words)) ?? {});
         machine.say(`[patches] Applied patch of type "${type}" to target "${target}"`);

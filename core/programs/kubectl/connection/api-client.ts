@@ -210,7 +210,7 @@ export class ApiClient {
           },
           (answer) => {
             answered = true;
-            this.told(method, shown, answer, performance.now() - started);
+            this.reported(method, shown, answer, performance.now() - started);
             resolve(answer);
           },
         );
@@ -237,7 +237,7 @@ export class ApiClient {
     });
   }
 
-  private told(method: string, url: string, answer: IncomingMessage, ms: number): void {
+  private reported(method: string, url: string, answer: IncomingMessage, ms: number): void {
     if (this.verbosity >= 6)
       this.io.stderr.write(
         klogLine(

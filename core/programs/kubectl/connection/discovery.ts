@@ -75,9 +75,9 @@ export class Discovery {
       return found;
     } catch (error) {
       if (error instanceof ConnectionError) {
-        const said = `couldn't get current server API group list: Get "${error.url.replace(/\/apis\?/, "/api?")}": ${error.said}`;
+        const output = `couldn't get current server API group list: Get "${error.url.replace(/\/apis\?/, "/api?")}": ${error.said}`;
         for (let tried = 0; tried < TRIES; tried++)
-          this.warn(klogLine("E", "memcache.go:265", `"Unhandled Error" err=${JSON.stringify(said)}`));
+          this.warn(klogLine("E", "memcache.go:265", `"Unhandled Error" err=${JSON.stringify(output)}`));
       }
       throw error;
     }

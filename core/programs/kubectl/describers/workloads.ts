@@ -57,7 +57,7 @@ export const describeDeployment: Describer = async (page, info, session) => {
     ["Reason", "reason"],
   ]);
   const sets = await owned(session, "replicasets.apps", namespace, object.metadata.uid ?? "");
-  const told = (list: readonly Json[]): string =>
+  const reported = (list: readonly Json[]): string =>
     list
       .map(
         (set) =>
@@ -68,8 +68,8 @@ export const describeDeployment: Describer = async (page, info, session) => {
     (set["metadata"] as { annotations?: Record<string, string> }).annotations?.[REVISION] ===
     object.metadata.annotations?.[REVISION];
   if (sets.length > 0) {
-    page.line(0, "OldReplicaSets:", told(sets.filter((set) => !isNew(set))));
-    page.line(0, "NewReplicaSet:", told(sets.filter(isNew)));
+    page.line(0, "OldReplicaSets:", reported(sets.filter((set) => !isNew(set))));
+    page.line(0, "NewReplicaSet:", reported(sets.filter(isNew)));
   }
   await page.events(session, info);
 };

@@ -6,7 +6,7 @@ export const VARIABLE = "QUORUM_LAB_KUBECTL";
 /** The variable's value that selects the built-in kubectl. */
 const OWN = "own";
 /** These are not in the PATH of an app started from the Finder. */
-const MAC_FOLDERS = ["/opt/homebrew/bin", "/usr/local/bin"];
+const MAC_DIRECTORIES = ["/opt/homebrew/bin", "/usr/local/bin"];
 
 /** The environment of the process that opened the lab, not of a host. */
 export interface Search {
@@ -21,12 +21,14 @@ export function findKubectl({ env, platform }: Search): {
 } {
   const named = env[VARIABLE] ?? "";
   if (named !== "") return { program: named === OWN ? undefined : resolve(named), isNamed: true };
-  const folders = [
+  const directories = [
     ...(env["PATH"] ?? "").split(delimiter).filter(isAbsolute),
-    ...(platform === "darwin" ? MAC_FOLDERS : []),
+    ...(platform === "darwin" ? MAC_DIRECTORIES : []),
   ];
   return {
-    program: folders.map((folder) => join(folder, platform === "win32" ? "kubectl.exe" : "kubectl")).find(isFile),
+    program: directories
+      .map((directory) => join(directory, platform === "win32" ? "kubectl.exe" : "kubectl"))
+      .find(isFile),
     isNamed: false,
   };
 }

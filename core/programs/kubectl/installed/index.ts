@@ -72,14 +72,14 @@ function delegated(io: ProgramIo): DelegatedCommand | CannotDelegateError | unde
 }
 
 async function minorOf(program: string, io: ProgramIo): Promise<number | undefined> {
-  let said = "";
-  const output = { isTerminal: false, write: (data: Buffer | string) => void (said += data.toString()) };
+  let printed = "";
+  const output = { isTerminal: false, write: (data: Buffer | string) => void (printed += data.toString()) };
   const asking = { ...io, stdout: output, stderr: output, signal: AbortSignal.timeout(30_000) };
   await runInstalled(
     program,
     { words: ["version", "--client"], files: new CopiedFiles(io), readsInput: false },
     asking,
   );
-  const minor = /v1\.(\d+)\./.exec(said)?.[1];
+  const minor = /v1\.(\d+)\./.exec(printed)?.[1];
   return minor === undefined ? undefined : Number(minor);
 }

@@ -11,13 +11,13 @@ import type { DelegatedCommand } from "./command-line.ts";
 import { COPIES, type CopiedFiles } from "./files.ts";
 
 /** None of the user's variables: they lead to the user's clusters and programs, and --from-env-file can read them. */
-function environmentIn(folder: string): NodeJS.ProcessEnv {
+function environmentIn(directory: string): NodeJS.ProcessEnv {
   return {
-    ...Object.fromEntries(["HOME", "USERPROFILE", "TMPDIR", "TMP", "TEMP"].map((name) => [name, folder])),
+    ...Object.fromEntries(["HOME", "USERPROFILE", "TMPDIR", "TMP", "TEMP"].map((name) => [name, directory])),
     // It does not exist, so neither git, Helm nor a plugin is found. Without PATH, a default might be searched.
-    PATH: join(folder, "no-programs"),
-    KUBECONFIG: join(folder, "config"),
-    KUBECACHEDIR: join(folder, "cache"),
+    PATH: join(directory, "no-programs"),
+    KUBECONFIG: join(directory, "config"),
+    KUBECACHEDIR: join(directory, "cache"),
     KUBERC: "off",
     // Windows needs it to load its socket library.
     SystemRoot: process.env["SystemRoot"],
@@ -25,9 +25,9 @@ function environmentIn(folder: string): NodeJS.ProcessEnv {
   };
 }
 
-function writeCopies({ contents }: CopiedFiles, folder: string): void {
+function writeCopies({ contents }: CopiedFiles, directory: string): void {
   for (const [path, content] of contents) {
-    const copy = join(folder, path);
+    const copy = join(directory, path);
     mkdirSync(content === null ? copy : dirname(copy), { recursive: true });
     // Where names ignore case, one copy must not replace another.
     if (content !== null) writeFileSync(copy, content, { flag: "wx" });
@@ -39,24 +39,24 @@ export async function runInstalled(
   { words, target, files, readsInput }: DelegatedCommand,
   io: ProgramIo,
 ): Promise<number> {
-  const folder = realpathSync.native(mkdtempSync(join(tmpdir(), "quorum-lab-kubectl-")));
+  const directory = realpathSync.native(mkdtempSync(join(tmpdir(), "quorum-lab-kubectl-")));
   try {
     const server = target && kubeconfigOf(target, io);
     try {
-      writeFileSync(join(folder, "config"), JSON.stringify(server?.config ?? {}), { mode: 0o600 });
-      writeCopies(files, folder);
+      writeFileSync(join(directory, "config"), JSON.stringify(server?.config ?? {}), { mode: 0o600 });
+      writeCopies(files, directory);
     } catch (error) {
       io.stderr.write(`kubectl: cannot copy the command's files: ${(error as Error).message}\n`);
       return 1;
     }
-    const child = spawn(program, words, { cwd: folder, env: environmentIn(folder), windowsHide: true });
+    const child = spawn(program, words, { cwd: directory, env: environmentIn(directory), windowsHide: true });
     const end = (): void => void child.kill("SIGKILL");
     io.signal.addEventListener("abort", end, { once: true });
     if (io.signal.aborted) end();
     void feed(child.stdin, readsInput ? io.stdin : []);
     // Its errors must name the host's files and addresses.
     const names = [
-      [join(folder, COPIES), ""] as const,
+      [join(directory, COPIES), ""] as const,
       ...[...files.typed].sort(([a], [b]) => b.length - a.length),
       ...(server === undefined ? [] : [[server.dialled, server.written] as const]),
     ];
@@ -78,7 +78,7 @@ export async function runInstalled(
       io.signal.removeEventListener("abort", end);
     }
   } finally {
-    rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
+    rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
   }
 }
 

@@ -25,16 +25,16 @@ const ENDINGS = /\.(json|yaml|yml)$/;
 
 function filesOf(session: Session, name: string, recursive: boolean): string[] {
   const real = session.io.path(name);
-  let folder: boolean;
+  let directory: boolean;
   try {
-    folder = statSync(real).isDirectory();
+    directory = statSync(real).isDirectory();
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "ENOTDIR")
       throw new KubectlError(`the path ${JSON.stringify(name)} does not exist`);
     throw new KubectlError(`the path ${JSON.stringify(name)} cannot be accessed: stat ${name}: ${goError(error)}`);
   }
-  if (!folder) return [name];
+  if (!directory) return [name];
   const found: string[] = [];
   for (const entry of readdirSync(real, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))) {
     const inner = name === "." ? entry.name : join(name, entry.name);
@@ -46,14 +46,14 @@ function filesOf(session: Session, name: string, recursive: boolean): string[] {
 
 /** Fetches with the host's curl, which knows the URLs that a lab simulates. */
 async function fetched({ io }: Session, url: string): Promise<string> {
-  const said = { out: "", err: "" };
+  const output = { out: "", err: "" };
   const into = (stream: "out" | "err"): ProgramOutput => ({
     isTerminal: false,
-    write: (data) => void (said[stream] += data.toString()),
+    write: (data) => void (output[stream] += data.toString()),
   });
   if ((await io.spawn?.(["curl", "-fsSL", url], {}, { stdout: into("out"), stderr: into("err") })) === 0)
-    return said.out;
-  throw new KubectlError(`unable to read URL ${JSON.stringify(url)}: ${said.err.trim()}`);
+    return output.out;
+  throw new KubectlError(`unable to read URL ${JSON.stringify(url)}: ${output.err.trim()}`);
 }
 
 function documentsOf(text: string, source: string): Json[] {

@@ -152,16 +152,16 @@ export const dryRunSuffix = (session: Session): string =>
   ({ none: "", client: " (dry run)", server: " (server dry run)" })[dryRunOf(session)];
 
 /**
- * Prints the result for an object: `pod/web created (dry run)`, or the object in the `-o` format. @param tellDry
+ * Prints the result for an object: `pod/web created (dry run)`, or the object in the `-o` format. @param reportDry
  * whether to mention a dry run
  */
 export function resultPrinter(
   session: Session,
   more: readonly string[] = [],
-  tellDry = true,
+  reportDry = true,
 ): (mapping: Mapping, object: Json, done: string) => void {
   const printer = session.flags.has("output") ? printerOf(session, more) : undefined;
-  const suffix = tellDry ? dryRunSuffix(session) : "";
+  const suffix = reportDry ? dryRunSuffix(session) : "";
   // a binding is not stored, so the server responds with a Status
   const named = (mapping: Mapping, object: Json): string =>
     object["kind"] === "Status" ? "status/<unknown>" : objectName(mapping, nameOf(object));

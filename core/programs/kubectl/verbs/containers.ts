@@ -147,8 +147,8 @@ const exec: KubectlCommand = {
 
 /** Uses tar on both sides, as kubectl does. "$@" runs a command in the container. */
 const COPY = {
-  out: '"$@" tar cf - -C "$FOLDER" "$NAME" > "$T.tar" && tar xof "$T.tar" -C "$T" && cp -rT "$T/$NAME" "$LOCAL"',
-  in: 'cp -rT "$LOCAL" "$T/$NAME" && tar cf - -C "$T" "$NAME" | "$@" tar xmf - -C "$FOLDER"',
+  out: '"$@" tar cf - -C "$DIRECTORY" "$NAME" > "$T.tar" && tar xof "$T.tar" -C "$T" && cp -rT "$T/$NAME" "$LOCAL"',
+  in: 'cp -rT "$LOCAL" "$T/$NAME" && tar cf - -C "$T" "$NAME" | "$@" tar xmf - -C "$DIRECTORY"',
 } as const;
 
 const cp: KubectlCommand = {
@@ -175,7 +175,7 @@ const cp: KubectlCommand = {
     return (
       (await io.spawn?.(["bash", "-c", script, "kubectl", ...inside], {
         LOCAL,
-        FOLDER: posix.dirname(remote),
+        DIRECTORY: posix.dirname(remote),
         NAME: posix.basename(remote),
       })) ?? 1
     );

@@ -55,7 +55,7 @@ function heading(name: string): string {
 
 function outline(value: Json, level: number): string {
   const indent = "  ".repeat(level);
-  const told = (one: unknown): string => (one === null ? "<nil>" : textOf(one));
+  const reported = (one: unknown): string => (one === null ? "<nil>" : textOf(one));
   return Object.keys(value)
     .sort()
     .map((name) => {
@@ -63,8 +63,8 @@ function outline(value: Json, level: number): string {
       const head = `${indent}${heading(name)}:`;
       if (isPlainObject(one)) return `${head}\n${outline(one, level + 1)}`;
       if (Array.isArray(one))
-        return `${head}\n${one.map((item) => (isPlainObject(item) ? outline(item, level + 1) : `${indent}  ${told(item)}\n`)).join("")}`;
-      return `${head}\t${told(one)}\n`;
+        return `${head}\n${one.map((item) => (isPlainObject(item) ? outline(item, level + 1) : `${indent}  ${reported(item)}\n`)).join("")}`;
+      return `${head}\t${reported(one)}\n`;
     })
     .join("");
 }

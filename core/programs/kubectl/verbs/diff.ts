@@ -49,22 +49,22 @@ export const diff: KubectlCommand = {
   run: async (session) => {
     const { flags, io } = session;
     if (flags.strings("filename").length === 0) throw new KubectlError("must specify one of -f and -k", 2);
-    const folders = ["LIVE", "MERGED"].map((name) => `/tmp/${name}-${String(Math.random()).slice(2, 12)}`);
+    const directories = ["LIVE", "MERGED"].map((name) => `/tmp/${name}-${String(Math.random()).slice(2, 12)}`);
     try {
-      for (const folder of folders) mkdirSync(io.path(folder), { recursive: true, mode: 0o700 });
+      for (const directory of directories) mkdirSync(io.path(directory), { recursive: true, mode: 0o700 });
       for (const manifest of await readManifests(session, flags.strings("filename"), flags.bool("recursive"), true)) {
         const info = await ensureNamespace(session, manifest);
         const [live, merged] = await liveAndMerged(session, info);
         const name = `${merged.apiVersion!.replace("/", ".")}.${merged.kind}.${info.namespace}.${info.name}`;
-        writeFileSync(io.path(`${folders[0]!}/${name}`), live === undefined ? "" : shown(live, merged, "before"));
-        writeFileSync(io.path(`${folders[1]!}/${name}`), shown(merged, live, "after"));
+        writeFileSync(io.path(`${directories[0]!}/${name}`), live === undefined ? "" : shown(live, merged, "before"));
+        writeFileSync(io.path(`${directories[1]!}/${name}`), shown(merged, live, "after"));
       }
-      return (await io.spawn?.(["diff", "-u", "-N", ...folders], {})) ?? 2;
+      return (await io.spawn?.(["diff", "-u", "-N", ...directories], {})) ?? 2;
     } catch (error) {
       // exit code 1 is reserved for differences
       throw new KubectlError(failureText(error), 2, true);
     } finally {
-      for (const folder of folders) rmSync(io.path(folder), { recursive: true, force: true });
+      for (const directory of directories) rmSync(io.path(directory), { recursive: true, force: true });
     }
   },
 };

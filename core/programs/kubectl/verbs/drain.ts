@@ -45,7 +45,7 @@ const OBSTACLES = [
 ] as const;
 
 /** @returns the pods to evict, and the problems that prevent the drain */
-function judge(
+function validate(
   session: Session,
   pods: readonly KubeObject[],
 ): { leaving: readonly KubeObject[]; problems: readonly string[] } {
@@ -110,7 +110,7 @@ async function sendAway(session: Session, pod: Info, deadline: number): Promise<
 async function drainNode(session: Session, node: string): Promise<readonly string[]> {
   const { flags } = session;
   const mapping = await session.discovery.resolve("pods");
-  const { leaving, problems } = judge(
+  const { leaving, problems } = validate(
     session,
     await listAll(session, mapping, "", {
       fieldSelector: `spec.nodeName=${node}`,

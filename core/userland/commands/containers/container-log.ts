@@ -11,13 +11,13 @@ export interface LogOptions {
 
 export async function writeLog(
   io: ProgramIo,
-  desk: ContainerControl,
+  runtime: ContainerControl,
   container: ContainerRow,
   { tail, timestamps, follow }: LogOptions,
 ): Promise<number> {
   const write = ({ stream, at, text }: ContainerLogLine): void =>
     (stream === "stdout" ? io.stdout : io.stderr).write(`${timestamps ? `${at} ` : ""}${text}\n`);
-  const lines = desk.log(container.id);
+  const lines = runtime.log(container.id);
   const count = Number(tail ?? -1);
   for (const line of count >= 0 ? lines.slice(Math.max(0, lines.length - count)) : lines) write(line);
   if (!follow || container.state !== "running") return 0;
@@ -26,7 +26,7 @@ export async function writeLog(
       stop();
       resolve();
     };
-    const stop = desk.followLog(container.id, write, finish);
+    const stop = runtime.followLog(container.id, write, finish);
     if (io.signal.aborted) finish();
     else io.signal.addEventListener("abort", finish, { once: true });
   });

@@ -31,7 +31,7 @@ const NAMES: Readonly<Record<string, string>> = {
 const crictl: ShellCommand = async (io, shell) => {
   const global = new Arguments(io.argv, GLOBAL, 1);
   const [given, ...rest] = global.words;
-  const desk = shell.host.containers;
+  const runtime = shell.host.containers;
   if (given === undefined || given === "help") {
     io.stdout.write(
       "NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nCOMMANDS:\n   config exec images info inspect inspectp logs pods ps rm rmp stop stopp version\n",
@@ -42,7 +42,7 @@ const crictl: ShellCommand = async (io, shell) => {
   const isStopped = shell.host.services
     .list()
     .some((unit) => unit.name === "containerd.service" && unit.pid === null && unit.lastPid !== undefined);
-  if (desk === undefined || isStopped) {
+  if (runtime === undefined || isStopped) {
     io.stderr.write(
       'FATA[0000] validate service connection: validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"\n',
     );
@@ -67,7 +67,7 @@ const crictl: ShellCommand = async (io, shell) => {
     return 1;
   }
   try {
-    return await run.run(io, shell, desk, options);
+    return await run.run(io, shell, runtime, options);
   } catch (error) {
     if (!(error instanceof ContainerError)) throw error;
     io.stderr.write(`FATA[0000] ${error.message}\n`);
@@ -99,58 +99,60 @@ function configure(io: ProgramIo, words: readonly string[]): number {
 interface Verb {
   readonly options: string;
   readonly wordsBeforeRest?: number;
-  run(io: ProgramIo, shell: ShellControl, desk: ContainerControl, options: Arguments): number | Promise<number>;
+  run(io: ProgramIo, shell: ShellControl, runtime: ContainerControl, options: Arguments): number | Promise<number>;
 }
 
 const VERBS: Readonly<Record<string, Verb>> = {
-  ps: { options: LISTS, run: (io, _shell, desk, options) => ps(io, desk, options) },
-  pods: { options: LISTS, run: (io, _shell, desk, options) => pods(io, desk, options) },
-  images: { options: LISTS, run: (io, _shell, desk, options) => images(io, desk, options) },
+  ps: { options: LISTS, run: (io, _shell, runtime, options) => ps(io, runtime, options) },
+  pods: { options: LISTS, run: (io, _shell, runtime, options) => pods(io, runtime, options) },
+  images: { options: LISTS, run: (io, _shell, runtime, options) => images(io, runtime, options) },
   inspect: {
     options: LISTS,
-    run: (io, _shell, desk, { words }) =>
+    run: (io, _shell, runtime, { words }) =>
       json(
         io,
-        words.map((word) => desk.inspect(containerNamed(desk, word).id)),
+        words.map((word) => runtime.inspect(containerNamed(runtime, word).id)),
       ),
   },
   inspectp: {
     options: LISTS,
-    run: (io, _shell, desk, { words }) =>
+    run: (io, _shell, runtime, { words }) =>
       json(
         io,
-        words.map((word) => desk.inspectPod(podNamed(desk, word).id)),
+        words.map((word) => runtime.inspectPod(podNamed(runtime, word).id)),
       ),
   },
-  logs: { options: LOGS, run: (io, _shell, desk, options) => logs(io, desk, options) },
+  logs: { options: LOGS, run: (io, _shell, runtime, options) => logs(io, runtime, options) },
   exec: { options: EXEC, wordsBeforeRest: 1, run: exec },
   stop: {
     options: STOP,
-    run: (io, _shell, desk, options) =>
-      each(io, containersOf(desk, options), (one) => desk.stop(one.id, Number(options.value("timeout") ?? "0") * 1000)),
+    run: (io, _shell, runtime, options) =>
+      each(io, containersOf(runtime, options), (one) =>
+        runtime.stop(one.id, Number(options.value("timeout") ?? "0") * 1000),
+      ),
   },
   rm: {
     options: STOP,
-    run: (io, _shell, desk, options) =>
-      each(io, containersOf(desk, options), (one) => desk.remove(one.id, options.has("force"))),
+    run: (io, _shell, runtime, options) =>
+      each(io, containersOf(runtime, options), (one) => runtime.remove(one.id, options.has("force"))),
   },
   stopp: {
     options: STOP,
-    run: (io, _shell, desk, { words }) =>
+    run: (io, _shell, runtime, { words }) =>
       each(
         io,
-        words.map((word) => podNamed(desk, word)),
-        (one) => desk.stopPod(one.id),
+        words.map((word) => podNamed(runtime, word)),
+        (one) => runtime.stopPod(one.id),
         "Stopped sandbox ",
       ),
   },
   rmp: {
     options: STOP,
-    run: (io, _shell, desk, options) =>
+    run: (io, _shell, runtime, options) =>
       each(
         io,
-        options.words.map((word) => podNamed(desk, word)),
-        (one) => desk.removePod(one.id, options.has("force")),
+        options.words.map((word) => podNamed(runtime, word)),
+        (one) => runtime.removePod(one.id, options.has("force")),
         "Removed sandbox ",
       ),
   },
@@ -178,8 +180,8 @@ const VERBS: Readonly<Record<string, Verb>> = {
 };
 
 /** Finds a container by ID prefix. Like crictl, it does not accept names. @throws ContainerError */
-function containerNamed(desk: ContainerControl, given: string): ContainerRow {
-  const found = desk.containers().filter((one) => one.id.startsWith(given));
+function containerNamed(runtime: ContainerControl, given: string): ContainerRow {
+  const found = runtime.containers().filter((one) => one.id.startsWith(given));
   if (given === "" || found.length === 0)
     throw new ContainerError(
       `rpc error: code = NotFound desc = an error occurred when try to find container ${JSON.stringify(given)}: not found`,
@@ -189,8 +191,8 @@ function containerNamed(desk: ContainerControl, given: string): ContainerRow {
   return found[0]!;
 }
 
-function podNamed(desk: ContainerControl, given: string): PodRow {
-  const found = desk.pods().find((one) => given !== "" && one.id.startsWith(given));
+function podNamed(runtime: ContainerControl, given: string): PodRow {
+  const found = runtime.pods().find((one) => given !== "" && one.id.startsWith(given));
   if (found === undefined)
     throw new ContainerError(
       `rpc error: code = NotFound desc = an error occurred when try to find sandbox ${JSON.stringify(given)}: not found`,
@@ -198,10 +200,10 @@ function podNamed(desk: ContainerControl, given: string): PodRow {
   return found;
 }
 
-function containersOf(desk: ContainerControl, options: Arguments): readonly ContainerRow[] {
-  if (options.has("all")) return desk.containers();
+function containersOf(runtime: ContainerControl, options: Arguments): readonly ContainerRow[] {
+  if (options.has("all")) return runtime.containers();
   if (options.words.length === 0) throw new ContainerError("ID cannot be empty");
-  return options.words.map((word) => containerNamed(desk, word));
+  return options.words.map((word) => containerNamed(runtime, word));
 }
 
 async function each<T extends { readonly id: string }>(
@@ -246,10 +248,10 @@ function matches(name: string, pattern: string): boolean {
   }
 }
 
-function ps(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
+function ps(io: ProgramIo, runtime: ContainerControl, options: Arguments): number {
   const state = options.value("state")?.toLowerCase();
   const all = options.has("all") || options.has("latest") || options.value("last") !== undefined || state !== undefined;
-  const rows = filtered(desk.containers(), options, (one) => one.name).filter(
+  const rows = filtered(runtime.containers(), options, (one) => one.name).filter(
     (one) =>
       (all || one.state === "running") &&
       (state === undefined || one.state === state) &&
@@ -296,9 +298,9 @@ function ps(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
   return 0;
 }
 
-function pods(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
+function pods(io: ProgramIo, runtime: ContainerControl, options: Arguments): number {
   const state = options.value("state")?.toLowerCase();
-  const rows = filtered(desk.pods(), options, (one) => one.name).filter(
+  const rows = filtered(runtime.pods(), options, (one) => one.name).filter(
     (one) =>
       (state === undefined || state === (one.ready ? "ready" : "notready")) &&
       (options.value("namespace") === undefined || matches(one.namespace, options.value("namespace")!)),
@@ -336,8 +338,8 @@ function pods(io: ProgramIo, desk: ContainerControl, options: Arguments): number
   return 0;
 }
 
-function images(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
-  const rows = desk.images();
+function images(io: ProgramIo, runtime: ContainerControl, options: Arguments): number {
+  const rows = runtime.images();
   if (options.has("quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
   else
     io.stdout.write(
@@ -355,19 +357,24 @@ function json(io: ProgramIo, values: readonly object[]): number {
   return 0;
 }
 
-function logs(io: ProgramIo, desk: ContainerControl, options: Arguments): Promise<number> {
-  const container = containerNamed(desk, options.words[0] ?? "");
-  return writeLog(io, desk, container, {
+function logs(io: ProgramIo, runtime: ContainerControl, options: Arguments): Promise<number> {
+  const container = containerNamed(runtime, options.words[0] ?? "");
+  return writeLog(io, runtime, container, {
     tail: options.value("tail"),
     timestamps: options.has("timestamps"),
     follow: options.has("follow"),
   });
 }
 
-async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerControl, { words }: Arguments): Promise<number> {
+async function exec(
+  io: ProgramIo,
+  shell: ShellControl,
+  runtime: ContainerControl,
+  { words }: Arguments,
+): Promise<number> {
   const [id = "", ...rest] = words;
   const command = rest[0] === "--" ? rest.slice(1) : rest;
-  const container = containerNamed(desk, id);
+  const container = containerNamed(runtime, id);
   if (command.length === 0) throw new ContainerError("please specify container ID and command");
   const code = await execInContainer(shell, shell.host, container.id, command, terminalOf(io), io.signal);
   if (code !== 0)

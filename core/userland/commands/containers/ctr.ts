@@ -22,28 +22,30 @@ function table(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => `${row.map((cell, at) => cell.padEnd(widths[at]!)).join("")}\n`).join("");
 }
 
-function pidOf(desk: ContainerControl, id: string): string {
-  const { info } = desk.inspect(id) as { readonly info?: { readonly pid?: number } };
+function pidOf(runtime: ContainerControl, id: string): string {
+  const { info } = runtime.inspect(id) as { readonly info?: { readonly pid?: number } };
   return String(info?.pid ?? 0);
 }
 
 /** A header and one row per object. The first cell is the object's name. */
-function rowsOf(desk: ContainerControl, object: Objects): readonly (readonly string[])[] {
+function rowsOf(runtime: ContainerControl, object: Objects): readonly (readonly string[])[] {
   switch (object) {
     case "containers":
       return [
         ["CONTAINER", "IMAGE", "RUNTIME"],
-        ...desk.containers().map(({ id, image }) => [id, image, "io.containerd.runc.v2"]),
+        ...runtime.containers().map(({ id, image }) => [id, image, "io.containerd.runc.v2"]),
       ];
     case "tasks":
       return [
         ["TASK", "PID", "STATUS"],
-        ...desk.containers().map(({ id, state }) => [id, pidOf(desk, id), state === "running" ? "RUNNING" : "STOPPED"]),
+        ...runtime
+          .containers()
+          .map(({ id, state }) => [id, pidOf(runtime, id), state === "running" ? "RUNNING" : "STOPPED"]),
       ];
     case "images":
       return [
         ["REF", "DIGEST", "SIZE"],
-        ...desk.images().map(({ repository, tag, id, bytes }) => [`${repository}:${tag}`, id, size(bytes)]),
+        ...runtime.images().map(({ repository, tag, id, bytes }) => [`${repository}:${tag}`, id, size(bytes)]),
       ];
   }
 }
@@ -66,9 +68,9 @@ const ctr: ShellCommand = async (io, shell) => {
   const [given = "", verb = "list", ...rest] = global.words;
   // c, container, containers
   const object = OBJECTS.find((one) => given === one[0] || `${given.replace(/s$/, "")}s` === one);
-  const desk = shell.host.containers;
+  const runtime = shell.host.containers;
   try {
-    if (desk === undefined)
+    if (runtime === undefined)
       throw new ContainerError("cannot access socket /run/containerd/containerd.sock: no such file or directory");
     if (global.unknown !== undefined) throw new ContainerError(`flag provided but not defined: ${global.unknown}`);
     if (/^(ns|namespaces?)$/.test(given) && /^(ls|list)$/.test(verb)) {
@@ -82,7 +84,7 @@ const ctr: ShellCommand = async (io, shell) => {
       throw new ContainerError(
         `the lab supports only ctr containers ls, tasks ls, images ls and tasks exec, not ${global.words.slice(0, 2).join(" ") || "other commands"}`,
       );
-    const [head, ...rows] = rowsOf(desk, object);
+    const [head, ...rows] = rowsOf(runtime, object);
     const seen = (global.value("namespace") ?? io.env["CONTAINERD_NAMESPACE"]) === NAMESPACE ? rows : [];
     io.stdout.write(
       new Arguments(rest, LIST).has("quiet") ? seen.map(([name]) => `${name!}\n`).join("") : table([head!, ...seen]),

@@ -20,14 +20,14 @@ interface Verb {
   readonly options: string;
   /** option parsing stops after this many operands */
   readonly wordsBeforeRest?: number;
-  run(io: ProgramIo, shell: ShellControl, desk: ContainerControl, options: Arguments): number | Promise<number>;
+  run(io: ProgramIo, shell: ShellControl, runtime: ContainerControl, options: Arguments): number | Promise<number>;
 }
 
 const nameOf = ({ name, podName, podNamespace, podUid, attempt }: ContainerRow): string =>
   `k8s_${name}_${podName}_${podNamespace}_${podUid}_${attempt}`;
 
-function commandOf(desk: ContainerControl, { id }: ContainerRow): string {
-  const { info } = desk.inspect(id) as {
+function commandOf(runtime: ContainerControl, { id }: ContainerRow): string {
+  const { info } = runtime.inspect(id) as {
     readonly info?: { readonly config?: { readonly command?: readonly string[] } };
   };
   return (info?.config?.command ?? []).join(" ");
@@ -41,8 +41,8 @@ function statusOf({ state, createdAt, exitCode, finishedAt }: ContainerRow): str
 }
 
 /** Finds a container by ID prefix or name. @throws DockerError */
-function containerNamed(desk: ContainerControl, given = ""): ContainerRow {
-  const found = desk.containers().find((one) => given !== "" && (one.id.startsWith(given) || nameOf(one) === given));
+function containerNamed(runtime: ContainerControl, given = ""): ContainerRow {
+  const found = runtime.containers().find((one) => given !== "" && (one.id.startsWith(given) || nameOf(one) === given));
   if (found === undefined) throw new DockerError(`Error response from daemon: No such container: ${given}`);
   return found;
 }
@@ -56,15 +56,15 @@ function passes(container: ContainerRow, filter: string): boolean {
   throw new DockerError(`Error response from daemon: invalid filter '${key || filter}'`);
 }
 
-function ps(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
+function ps(io: ProgramIo, runtime: ContainerControl, options: Arguments): number {
   const filters = options.values("filter");
   const all = options.has("all") || filters.some((filter) => filter.startsWith("status="));
-  const rows = desk
+  const rows = runtime
     .containers()
     .filter((one) => (all || one.state === "running") && filters.every((filter) => passes(one, filter)));
   const whole = options.has("no-trunc");
   const cells = rows.map((one): Readonly<Record<string, string>> => {
-    const command = commandOf(desk, one);
+    const command = commandOf(runtime, one);
     return {
       ID: whole ? one.id : one.id.slice(0, SHORT),
       Image: whole ? one.imageId : one.imageId.replace(/^sha256:/, "").slice(0, SHORT),
@@ -120,11 +120,11 @@ function table(rows: readonly Readonly<Record<string, string>>[]): string {
 async function exec(
   io: ProgramIo,
   shell: ShellControl,
-  desk: ContainerControl,
+  runtime: ContainerControl,
   [name, ...command]: readonly string[],
 ): Promise<number> {
   if (command.length === 0) throw new DockerError('"docker exec" requires at least 2 arguments.');
-  const container = containerNamed(desk, name);
+  const container = containerNamed(runtime, name);
   if (container.state !== "running")
     throw new DockerError(`Error response from daemon: Container ${container.id} is not running`);
   return execInContainer(shell, shell.host, container.id, command, terminalOf(io), io.signal);
@@ -133,12 +133,12 @@ async function exec(
 const VERBS: Readonly<Record<string, Verb>> = {
   ps: {
     options: "filter,f: format: all,a quiet,q no-trunc",
-    run: (io, _shell, desk, options) => ps(io, desk, options),
+    run: (io, _shell, runtime, options) => ps(io, runtime, options),
   },
   logs: {
     options: "tail,n: follow,f timestamps,t",
-    run: (io, _shell, desk, options) =>
-      writeLog(io, desk, containerNamed(desk, options.words[0]), {
+    run: (io, _shell, runtime, options) =>
+      writeLog(io, runtime, containerNamed(runtime, options.words[0]), {
         tail: options.value("tail"),
         timestamps: options.has("timestamps"),
         follow: options.has("follow"),
@@ -147,7 +147,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
   exec: {
     options: "interactive,i tty,t",
     wordsBeforeRest: 1,
-    run: (io, shell, desk, { words }) => exec(io, shell, desk, words),
+    run: (io, shell, runtime, { words }) => exec(io, shell, runtime, words),
   },
 };
 
@@ -155,9 +155,9 @@ const docker: ShellCommand = async (io, shell) => {
   const words = io.argv[0] === "container" ? io.argv.slice(1) : io.argv;
   const [given = "", ...rest] = words;
   const verb = given === "ls" ? "ps" : given;
-  const desk = shell.host.containers;
+  const runtime = shell.host.containers;
   const run = Object.hasOwn(VERBS, verb) ? VERBS[verb]! : undefined;
-  if (desk === undefined) {
+  if (runtime === undefined) {
     io.stderr.write(
       "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?\n",
     );
@@ -176,7 +176,7 @@ const docker: ShellCommand = async (io, shell) => {
     return 125;
   }
   try {
-    return await run.run(io, shell, desk, options);
+    return await run.run(io, shell, runtime, options);
   } catch (error) {
     if (error instanceof ContainerError) {
       io.stderr.write(`${error.message}\n`);

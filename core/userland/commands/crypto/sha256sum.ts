@@ -125,7 +125,7 @@ async function check(
     .map((line) => line.replace(/\r$/, ""));
   const name = from === "-" ? "'standard input'" : from;
   const complain = (text: string): void => void io.stderr.write(`${program}: ${text}\n`);
-  const tell = (file: string, result: string): void =>
+  const report = (file: string, result: string): void =>
     void (
       options.has("status") ||
       io.stdout.write(`${/\n/.test(file) ? "\\" : ""}${file.replaceAll("\n", "\\n")}: ${result}\n`)
@@ -144,12 +144,12 @@ async function check(
     try {
       const same = (await sumOf(io, entry.file, algorithm)) === entry.sum;
       count[same ? "right" : "wrong"]++;
-      if (!same || !options.has("quiet")) tell(entry.file, same ? "OK" : "FAILED");
+      if (!same || !options.has("quiet")) report(entry.file, same ? "OK" : "FAILED");
     } catch (error) {
       const why = fileError(error);
       if (why === "No such file or directory" && options.has("ignore-missing")) continue;
       complain(`${quotedIfNeeded(entry.file)}: ${why}`);
-      tell(entry.file, "FAILED open or read");
+      report(entry.file, "FAILED open or read");
       count.unreadable++;
     }
   }

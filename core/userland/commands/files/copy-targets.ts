@@ -20,19 +20,19 @@ const withoutEnd = (name: string): string => name.replace(/(?<=.)\/+$/, "");
 /** @throws Refusal */
 export function copyPairsOf(call: Tool): CopyPair[] {
   const { io, words } = call;
-  const folder = call.value("t");
+  const directory = call.value("t");
   if (words.length === 0) throw new ToolError("missing file operand", true);
-  if (folder !== undefined && call.has("T"))
+  if (directory !== undefined && call.has("T"))
     throw new ToolError("cannot combine --target-directory (-t) and --no-target-directory (-T)");
-  if (folder === undefined && words.length === 1)
+  if (directory === undefined && words.length === 1)
     throw new ToolError(`missing destination file operand after ${quoted(words[0]!)}`, true);
   if (call.has("T") && words.length > 2) throw new ToolError(`extra operand ${quoted(words[2]!)}`, true);
-  const target = folder ?? words.at(-1)!;
-  const sources = folder === undefined ? words.slice(0, -1) : words;
+  const target = directory ?? words.at(-1)!;
+  const sources = directory === undefined ? words.slice(0, -1) : words;
   const into = !call.has("T") && isDirectoryAt(io, target);
-  if (!into && (folder !== undefined || sources.length > 1))
+  if (!into && (directory !== undefined || sources.length > 1))
     throw new ToolError(
-      `target ${folder === undefined ? "" : "directory "}${quoted(target)}: ${statOf(io, target) === undefined ? "No such file or directory" : "Not a directory"}`,
+      `target ${directory === undefined ? "" : "directory "}${quoted(target)}: ${statOf(io, target) === undefined ? "No such file or directory" : "Not a directory"}`,
     );
   if (!into && call.has("parents")) throw new ToolError("with --parents, the destination must be a directory", true);
   return sources.map((from) => {

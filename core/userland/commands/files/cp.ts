@@ -87,7 +87,7 @@ class Copying {
       );
     if (there !== undefined && !there.isDirectory() && source.isDirectory())
       return call.fail(`cannot overwrite non-directory ${quoted(to)} with directory ${quoted(from)}`);
-    if (source.isDirectory()) return this.folder(from, to, source, there === undefined);
+    if (source.isDirectory()) return this.directory(from, to, source, there === undefined);
     if (there !== undefined && !(await mayReplace(call, source, to, there))) return;
     if (to === "/dev/null") return;
     if (there === undefined && to.endsWith("/"))
@@ -129,7 +129,7 @@ class Copying {
     if (this.keeps.times) utimesSync(target, source.atime, source.mtime);
   }
 
-  private async folder(from: string, to: string, source: Stats, isNew: boolean): Promise<void> {
+  private async directory(from: string, to: string, source: Stats, isNew: boolean): Promise<void> {
     const { call } = this;
     const { io } = call;
     const [whole, target] = [io.path(from), io.path(to)];
@@ -185,9 +185,9 @@ async function cp(call: Tool): Promise<void> {
 
 function makeParents(call: Tool, from: string, to: string): void {
   const target = to.slice(0, to.length - from.replace(/^\/+|\/+$/g, "").length);
-  const folders = posix.dirname(from.replace(/^\/+/, "")).split("/");
-  for (const [at] of folders.entries()) {
-    const name = folders.slice(0, at + 1).join("/");
+  const directories = posix.dirname(from.replace(/^\/+/, "")).split("/");
+  for (const [at] of directories.entries()) {
+    const name = directories.slice(0, at + 1).join("/");
     if (name === "." || isDirectoryAt(call.io, target + name)) continue;
     makeDirectory(call.io, target + name);
     if (call.has("v")) call.io.stdout.write(`${name} -> ${target}${name}\n`);

@@ -47,12 +47,12 @@ const dd: ShellCommand = async (io, shell) => {
     );
     return 1;
   }
-  const said = (operand: string, word: string): boolean => given.get(operand)?.split(",").includes(word) === true;
-  const unit = (operand: string, flag: string): number => (said(operand, flag) ? 1 : bs);
+  const output = (operand: string, word: string): boolean => given.get(operand)?.split(",").includes(word) === true;
+  const unit = (operand: string, flag: string): number => (output(operand, flag) ? 1 : bs);
   const started = Date.now();
   const limit = given.has("count") ? count * unit("iflag", "count_bytes") : Number.POSITIVE_INFINITY;
   const of = given.get("of");
-  const syncsEach = said("oflag", "sync") || said("oflag", "dsync");
+  const syncsEach = output("oflag", "sync") || output("oflag", "dsync");
   let start = seek * unit("oflag", "seek_bytes");
   let target: number | undefined;
   let total = 0;
@@ -60,14 +60,14 @@ const dd: ShellCommand = async (io, shell) => {
   let code = 0;
   try {
     if (of !== undefined && of !== "/dev/null") {
-      target = openWithUmask(io, of, existsSync(io.path(of)) || said("conv", "nocreat") ? "r+" : "w");
+      target = openWithUmask(io, of, existsSync(io.path(of)) || output("conv", "nocreat") ? "r+" : "w");
       // without notrunc, everything after the write position is lost
-      if (!said("conv", "notrunc")) truncateSync(io.path(of), start);
-      if (said("oflag", "append")) start = statOf(io, of)?.size ?? 0;
+      if (!output("conv", "notrunc")) truncateSync(io.path(of), start);
+      if (output("oflag", "append")) start = statOf(io, of)?.size ?? 0;
     }
     doing = `failed to open '${given.get("if")}'`;
     const input = inputOf(given.get("if") ?? "-", io, skip * unit("iflag", "skip_bytes"), limit);
-    for await (const part of said("conv", "sync") ? padded(input, bs) : input) {
+    for await (const part of output("conv", "sync") ? padded(input, bs) : input) {
       doing = `error writing '${of}'`;
       for (let rest = part; rest.length > 0 && !io.signal.aborted;) {
         const block = syncsEach ? rest.subarray(0, bs - (total % bs)) : rest;
@@ -97,9 +97,9 @@ const dd: ShellCommand = async (io, shell) => {
     if (target !== undefined) closeSync(target);
   }
   // write bytes: after a signal, text is treated as an error about the signal and suppressed
-  const told = report(total, bs, (Date.now() - started) / 1000 || 0.001);
-  if (!said("status", "none"))
-    io.stderr.write(Buffer.from(said("status", "noxfer") ? told.replace(/.*\n$/, "") : told));
+  const reported = report(total, bs, (Date.now() - started) / 1000 || 0.001);
+  if (!output("status", "none"))
+    io.stderr.write(Buffer.from(output("status", "noxfer") ? reported.replace(/.*\n$/, "") : reported));
   return code;
 };
 

@@ -67,17 +67,17 @@ class Usage {
     if (this.seen.has(id) && !call.has("l")) return 0;
     if (stats.nlink > 1 || stats.isDirectory() || call.words.length > 1) this.seen.add(id);
     const own = this.apparent ? (stats.isDirectory() ? 4096 : stats.size) : stats.blocks * 512;
-    let [below, folders] = [0, 0];
+    let [below, directories] = [0, 0];
     if (stats.isDirectory()) {
       for (const child of readdirSync(call.io.path(name)).map(shownName).sort()) {
         const path = `${name.replace(/\/$/, "")}/${child}`;
         const size = this.sizeOf(path, level + 1);
-        if (call.has("S") && lstatOf(call.io, path)?.isDirectory() === true) folders += size;
+        if (call.has("S") && lstatOf(call.io, path)?.isDirectory() === true) directories += size;
         else below += size;
       }
     }
     if (level <= this.depth && (level === 0 || stats.isDirectory() || call.has("a"))) this.say(own + below, name);
-    return own + below + folders;
+    return own + below + directories;
   }
 }
 

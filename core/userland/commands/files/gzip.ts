@@ -85,7 +85,7 @@ class Gzip {
     if (!this.options.has("quiet")) this.io.stderr.write(`gzip: ${text}\n`);
     this.code ||= 2;
   }
-  private tell(text: string): void {
+  private report(text: string): void {
     if (this.options.has("verbose")) this.io.stderr.write(text);
   }
 
@@ -171,13 +171,13 @@ class Gzip {
     }
     const { output, sizes } = this.worked(name, stats);
     if (!keeps) {
-      this.tell(isStandardInput(name) ? "" : `${name}:\t`);
+      this.report(isStandardInput(name) ? "" : `${name}:\t`);
       await this.write(output);
-      this.tell(isStandardInput(name) ? "" : `${ratio(sizes)} -- replaced with stdout\n`);
+      this.report(isStandardInput(name) ? "" : `${ratio(sizes)} -- replaced with stdout\n`);
       return;
     }
     for await (const _ of output) if (io.signal.aborted) return;
-    if (!options.has("list")) return this.tell(`${name}:\t OK\n`);
+    if (!options.has("list")) return this.report(`${name}:\t OK\n`);
     if (this.rows === 0) io.stdout.write("         compressed        uncompressed  ratio uncompressed_name\n");
     this.row(sizes, isStandardInput(name) ? "stdout" : (this.plainName(name) ?? name));
     this.total.packed += sizes.packed;
@@ -233,7 +233,7 @@ class Gzip {
     chmodSync(to, stats.mode & 0o7777);
     utimesSync(to, stats.atime, stats.mtime);
     if (!options.has("keep")) rmSync(noFollowPath(io, name));
-    this.tell(`${name}:\t${ratio(sizes)} -- ${options.has("keep") ? "created" : "replaced with"} ${target}\n`);
+    this.report(`${name}:\t${ratio(sizes)} -- ${options.has("keep") ? "created" : "replaced with"} ${target}\n`);
   }
 
   private async mayReplace(target: string): Promise<boolean> {

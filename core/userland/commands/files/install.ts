@@ -24,7 +24,7 @@ import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 const USUAL_MODE = "755";
 
 /** Creates a directory and its parents. Only the last component gets the mode. */
-function folder(call: Tool, name: string, mode: number, { uid, gid }: Ids): void {
+function directory(call: Tool, name: string, mode: number, { uid, gid }: Ids): void {
   const missing = [name];
   while (!isDirectoryAt(call.io, posix.dirname(missing[0]!))) missing.unshift(posix.dirname(missing[0]!));
   for (const one of missing) {
@@ -70,7 +70,7 @@ async function install(call: Tool): Promise<void> {
   const ids = idsOf(call, call.value("o"), call.value("g"));
   if (call.has("d")) {
     if (call.words.length === 0) throw new ToolError("missing file operand", true);
-    for (const name of call.words) folder(call, name, mode, ids);
+    for (const name of call.words) directory(call, name, mode, ids);
     return;
   }
   const target = call.value("t") ?? (call.words.length > 1 ? call.words.at(-1) : undefined);

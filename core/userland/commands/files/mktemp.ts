@@ -10,7 +10,7 @@ import { closeSync } from "../../../base/platform/confinement/fs.ts";
 const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 const TRIES = 100;
 
-function folderOf(call: Tool, template: string): string {
+function directoryOf(call: Tool, template: string): string {
   const temporary = call.io.env["TMPDIR"] || "/tmp";
   if (call.has("t")) {
     if (template.includes("/")) throw new ToolError(`invalid template, ‘${template}’, contains directory separator`);
@@ -32,11 +32,11 @@ function mktemp(call: Tool): void {
   const suffix = call.value("suffix");
   if (suffix !== undefined && !given.endsWith("X"))
     throw new ToolError(`with --suffix, template ‘${given}’ must end in X`);
-  const folder = folderOf(call, given);
+  const directory = directoryOf(call, given);
   const template = given + (suffix ?? "");
   const places = suffix === undefined ? /X{3,}(?=[^X/]*$)/.exec(template) : /X{3,}$/.exec(given);
   if (places === null) throw new ToolError(`too few X's in template ‘${template}’`);
-  const whole = folder === "" ? template : `${folder.replace(/\/$/, "")}/${template}`;
+  const whole = directory === "" ? template : `${directory.replace(/\/$/, "")}/${template}`;
   const at = whole.length - template.length + places.index;
   for (let tries = 0; tries < TRIES; tries++) {
     const drawn = Array.from(places[0], () => LETTERS[randomInt(LETTERS.length)]).join("");

@@ -29,12 +29,12 @@ async function remove(call: Tool, name: string): Promise<void> {
     return;
   }
   const path = entryPath(io, name);
-  const told = (what: string): void => void (call.has("v") && io.stdout.write(`removed ${what}${quoted(name)}\n`));
+  const reported = (what: string): void => void (call.has("v") && io.stdout.write(`removed ${what}${quoted(name)}\n`));
   try {
     if (!stats.isDirectory()) {
       if (asks && !(await confirmed(io, `rm: remove ${kindOf(stats)} ${quoted(name)}? `))) return;
       unlinkSync(path);
-      return told("");
+      return reported("");
     }
     if (!call.has("r") && !call.has("d")) return call.fail(`cannot remove ${quoted(name)}: Is a directory`);
     const names = readdirSync(path).sort();
@@ -49,7 +49,7 @@ async function remove(call: Tool, name: string): Promise<void> {
     }
     if (asks && !(await confirmed(io, `rm: remove directory ${quoted(name)}? `))) return;
     rmdirSync(path);
-    told("directory ");
+    reported("directory ");
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     call.fail(

@@ -43,16 +43,16 @@ async function overwrite(call: Tool, name: string, passes: readonly Pass[], want
 }
 
 function remove(call: Tool, name: string): void {
-  const tell = (about: string, what: string): void =>
+  const report = (about: string, what: string): void =>
     void (call.has("v") && call.io.stderr.write(`shred: ${quotedIfNeeded(about)}: ${what}\n`));
-  tell(name, "removing");
+  report(name, "removing");
   unlinkSync(entryPath(call.io, name));
   // GNU shred renames the file to ever shorter names; a host's directory keeps no trace of the name anyway
   const { length } = call.value("remove") === "unlink" ? "" : posix.basename(name);
   const wiped = (zeros: number): string => name.slice(0, -length) + "0".repeat(zeros);
   for (let zeros = length; zeros > 0; zeros--)
-    tell(zeros === length ? name : wiped(zeros + 1), `renamed to ${wiped(zeros)}`);
-  tell(name, "removed");
+    report(zeros === length ? name : wiped(zeros + 1), `renamed to ${wiped(zeros)}`);
+  report(name, "removed");
 }
 
 async function shred(call: Tool): Promise<void> {

@@ -47,12 +47,12 @@ const fault: ShellCommand = async (io, shell) => {
     return 0;
   }
   try {
-    const said = await perform(shell.world, verb, args, oneWay);
-    if (said === undefined) {
+    const output = await perform(shell.world, verb, args, oneWay);
+    if (output === undefined) {
       io.stderr.write(FAULT_USAGE);
       return 2;
     }
-    io.stdout.write(said);
+    io.stdout.write(output);
     return 0;
   } catch (error) {
     for (const line of (error instanceof Error ? error.message : String(error)).split("\n"))

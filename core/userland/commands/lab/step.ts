@@ -19,9 +19,9 @@ const USAGE = `step: run Raft one message or timer at a time
 const step: ShellCommand = (io, shell) => {
   const [verb = "list", ...args] = io.argv;
   try {
-    const said = perform(shell.world, verb, args);
-    (said === undefined ? io.stderr : io.stdout).write(said ?? USAGE);
-    return Promise.resolve(said === undefined ? 2 : 0);
+    const output = perform(shell.world, verb, args);
+    (output === undefined ? io.stderr : io.stdout).write(output ?? USAGE);
+    return Promise.resolve(output === undefined ? 2 : 0);
   } catch (error) {
     io.stderr.write(`step: ${error instanceof Error ? error.message : String(error)}\n`);
     return Promise.resolve(1);
@@ -43,7 +43,7 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
       return listed(steps);
     case "go":
     case "drop": {
-      const ids = args[0] === "all" ? steps.letters().map((letter) => letter.id) : args;
+      const ids = args[0] === "all" ? steps.letters().map((heldMessage) => heldMessage.id) : args;
       if (args.length === 0) return undefined;
       steps.settle(ids, verb === "go" ? "delivered" : "dropped");
       return `${ids.length} ${ids.length === 1 ? "message" : "messages"} ${verb === "go" ? "delivered" : "dropped"}\n`;
@@ -65,10 +65,10 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
 }
 
 function listed(steps: StepControl): string {
-  const letters = steps.letters();
-  return letters.length === 0
+  const heldMessages = steps.letters();
+  return heldMessages.length === 0
     ? "no held messages\n"
-    : letters.map((letter) => `${letter.id}\t${letter.text}\n`).join("");
+    : heldMessages.map((heldMessage) => `${heldMessage.id}\t${heldMessage.text}\n`).join("");
 }
 
 function hostNamed(world: ShellWorld, name: string): string {

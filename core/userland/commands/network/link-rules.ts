@@ -28,14 +28,14 @@ const tables = new WeakMap<FaultControl, readonly LinkRule[]>();
 let numbers = 0;
 
 /** All rules in the lab. A rule disappears with its faults, which `fault heal` and the UI can also remove. */
-export function rulesIn(desk: FaultControl): readonly LinkRule[] {
-  const known = new Set(desk.active().map(({ id }) => id));
-  return (tables.get(desk) ?? []).filter(({ faults }) => faults.some((id) => known.has(id)));
+export function rulesIn(faultControl: FaultControl): readonly LinkRule[] {
+  const known = new Set(faultControl.active().map(({ id }) => id));
+  return (tables.get(faultControl) ?? []).filter(({ faults }) => faults.some((id) => known.has(id)));
 }
 
 /** Restores the rules of a reopened lab. Their faults are already active. */
-export function restoreRules(desk: FaultControl, rules: readonly LinkRule[]): void {
-  tables.set(desk, rules);
+export function restoreRules(faults: FaultControl, rules: readonly LinkRule[]): void {
+  tables.set(faults, rules);
   numbers = Math.max(numbers, ...rules.map(({ number }) => number));
 }
 
@@ -50,20 +50,20 @@ export function addRule(
   links: readonly Link[],
   first = false,
 ): void {
-  const desk = world.faults;
-  const faults = links.map(({ from, to, kind, amount }) => desk.link(from, to, kind, amount).id);
+  const faultControl = world.faults;
+  const faults = links.map(({ from, to, kind, amount }) => faultControl.link(from, to, kind, amount).id);
   const rule = { number: ++numbers, host: host.name, program, text, faults };
-  tables.set(desk, first ? [rule, ...rulesIn(desk)] : [...rulesIn(desk), rule]);
+  tables.set(faultControl, first ? [rule, ...rulesIn(faultControl)] : [...rulesIn(faultControl), rule]);
 }
 
 /** Removes the rules' faults, except those that another rule still needs. */
 export function removeRules({ world }: ShellControl, gone: readonly LinkRule[]): void {
-  const desk = world.faults;
-  const left = rulesIn(desk).filter(({ number }) => !gone.some((rule) => rule.number === number));
+  const faultControl = world.faults;
+  const left = rulesIn(faultControl).filter(({ number }) => !gone.some((rule) => rule.number === number));
   const held = new Set(left.flatMap(({ faults }) => faults));
   const ids = new Set(gone.flatMap(({ faults }) => faults));
-  for (const { id } of desk.active()) if (ids.has(id) && !held.has(id)) desk.undo(id);
-  tables.set(desk, left);
+  for (const { id } of faultControl.active()) if (ids.has(id) && !held.has(id)) faultControl.undo(id);
+  tables.set(faultControl, left);
 }
 
 /** @param addresses empty for all other hosts @throws Refusal */

@@ -69,14 +69,14 @@ async function nc(call: Tool): Promise<number> {
   if (!isInLab(io.addressBook.resolve({ host, port: 0 })) && call.shell.world.host(host) === undefined)
     throw new ToolError(`getaddrinfo for host "${host}" port ${ports[0]!}: Name or service not known`);
   const waitMs = Math.min(2 ** 31 - 1, Math.round(Number(call.value("w") ?? 0) * 1000));
-  const tell = (line: string): void => void (call.has("v") && !io.signal.aborted && io.stderr.write(`${line}\n`));
+  const report = (line: string): void => void (call.has("v") && !io.signal.aborted && io.stderr.write(`${line}\n`));
   let code = 1;
   for (const port of ports.flatMap(portsOf)) {
     if (io.signal.aborted) break;
     const socket = await connected(call, host, port, waitMs || CONNECT_SECONDS * 1000);
-    if (typeof socket === "string") tell(`nc: connect to ${host} port ${port} (tcp) failed: ${socket}`);
+    if (typeof socket === "string") report(`nc: connect to ${host} port ${port} (tcp) failed: ${socket}`);
     else {
-      tell(`Connection to ${host} ${port} port [tcp/*] succeeded!`);
+      report(`Connection to ${host} ${port} port [tcp/*] succeeded!`);
       if (!call.has("z")) await talk(call, socket, waitMs);
       socket.destroy();
       code = 0;

@@ -78,7 +78,7 @@ async function ping(call: Tool): Promise<number> {
 
   const end = new AbortController();
   const signal = AbortSignal.any([io.signal, end.signal]);
-  const tell = (line: string): void =>
+  const report = (line: string): void =>
     void (
       call.has("q") ||
       call.has("f") ||
@@ -90,7 +90,7 @@ async function ping(call: Tool): Promise<number> {
     if (target.off === true) {
       // the host is down, so neighbor discovery fails
       errors++;
-      tell(`From ${shell.host.address} icmp_seq=${sequence} Destination Host Unreachable`);
+      report(`From ${shell.host.address} icmp_seq=${sequence} Destination Host Unreachable`);
     } else {
       const [trips, answer] = [roundTrips(shell, target.name).sort((a, b) => a - b), await echo()];
       for (const [copy, longer] of trips.entries()) {
@@ -102,7 +102,7 @@ async function ping(call: Tool): Promise<number> {
         slowest = Math.max(slowest, ms);
         if (copy > 0) doubles++;
         const time = ms.toFixed(ms < 1 ? 3 : ms < 10 ? 2 : ms < 100 ? 1 : 0);
-        tell(
+        report(
           `${size + HEADER_BYTES} bytes from ${from}: icmp_seq=${sequence} ttl=64 time=${time} ms${copy > 0 ? " (DUP!)" : ""}`,
         );
       }
@@ -116,7 +116,7 @@ async function ping(call: Tool): Promise<number> {
   // with a deadline, ping continues until it has `count` replies
   while (!signal.aborted && (sent < count || deadline > 0)) {
     sending = performance.now() - started;
-    if (call.has("O") && sent > 0 && answered < sent) tell(`no answer yet for icmp_seq=${sent}`);
+    if (call.has("O") && sent > 0 && answered < sent) report(`no answer yet for icmp_seq=${sent}`);
     void send(++sent);
     if (sent < count || deadline > 0) await pause(interval, signal);
   }

@@ -63,8 +63,8 @@ export function expandGlobs(source: RemotePath): RemotePath[] {
   const { host, path, remote } = source;
   if (!remote || !isPattern(path) || existsSync(source.real)) return [source];
   const realOf = (name: string): string => host.files.real(name || ".", "/root");
-  const fitting = (folder: string, pattern: string): string[] =>
-    (unlessPathConflict(() => (isDirectoryPath(realOf(folder)) ? readdirSync(realOf(folder)) : [])) ?? [])
+  const fitting = (directory: string, pattern: string): string[] =>
+    (unlessPathConflict(() => (isDirectoryPath(realOf(directory)) ? readdirSync(realOf(directory)) : [])) ?? [])
       .map(shownName)
       .filter((name) => namePattern(pattern).test(name) && (pattern.startsWith(".") || !name.startsWith(".")))
       .sort();
@@ -72,7 +72,9 @@ export function expandGlobs(source: RemotePath): RemotePath[] {
     .split(/(\/)/)
     .reduce(
       (found, part) =>
-        found.flatMap((folder) => (isPattern(part) ? fitting(folder, part) : [part]).map((name) => folder + name)),
+        found.flatMap((directory) =>
+          (isPattern(part) ? fitting(directory, part) : [part]).map((name) => directory + name),
+        ),
       [""],
     );
   const places = paths.flatMap(

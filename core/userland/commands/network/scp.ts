@@ -63,13 +63,13 @@ function copy(source: RemotePath, target: RemotePath, options: Arguments, io: Pr
   const real = isDirectoryPath(target.real)
     ? target.host.files.real(name, target.host.files.shown(target.real))
     : target.real;
-  const folder = dirname(real);
-  if (!isDirectoryPath(folder)) {
+  const directory = dirname(real);
+  if (!isDirectoryPath(directory)) {
     if (!recursive) {
       io.stderr.write(`scp: ${target.path}: No such file or directory\n`);
       return false;
     }
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(directory, { recursive: true });
   }
   // a loop over all hosts may copy a file onto itself
   if (real !== source.real)

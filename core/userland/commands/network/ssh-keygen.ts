@@ -28,8 +28,8 @@ async function keygen(call: Tool): Promise<number> {
   if (type === "rsa" && !(Number.isInteger(bits) && bits >= RSA_BITS.least && bits <= RSA_BITS.most))
     throw new ToolError(`Invalid RSA key length: ${RSA_BITS.least} to ${RSA_BITS.most} bits`);
   if ((call.value("N") ?? "") !== "") throw new ToolError("the lab supports only keys without a passphrase");
-  const tell = (text: string): void => void (call.has("q") || io.stdout.write(text));
-  tell(`Generating public/private ${type} key pair.\n`);
+  const report = (text: string): void => void (call.has("q") || io.stdout.write(text));
+  report(`Generating public/private ${type} key pair.\n`);
   const usual = `${keysDirectory(call)}/id_${type}`;
   const file = call.value("f") ?? ((await ask(call, `Enter file in which to save the key (${usual}): `)) || usual);
   if (
@@ -45,7 +45,7 @@ async function keygen(call: Tool): Promise<number> {
   try {
     if (posix.dirname(file) === keysDirectory(call) && statOf(io, keysDirectory(call)) === undefined) {
       makeDirectory(io, keysDirectory(call), 0o700);
-      tell(`Created directory '${keysDirectory(call)}'.\n`);
+      report(`Created directory '${keysDirectory(call)}'.\n`);
     }
     writeWithUmask(io, file, Buffer.from(secret));
     chmodSync(io.path(file), 0o600);
@@ -54,8 +54,8 @@ async function keygen(call: Tool): Promise<number> {
     io.stderr.write(`Saving key "${file}" failed: ${fileError(error)}\n`);
     return 1;
   }
-  tell(`Your identification has been saved in ${file}\nYour public key has been saved in ${file}.pub\n`);
-  tell(`The key fingerprint is:\n${fingerprintOf(shown)} ${comment}\n`);
+  report(`Your identification has been saved in ${file}\nYour public key has been saved in ${file}.pub\n`);
+  report(`The key fingerprint is:\n${fingerprintOf(shown)} ${comment}\n`);
   return 0;
 }
 

@@ -30,12 +30,12 @@ function split(text: string, { io }: Tool): string[] {
   );
 }
 
-function folderOf({ io }: Tool, folder: string | undefined): string {
-  if (folder === undefined) return io.cwd;
-  const found = statOf(io, folder);
-  if (found?.isDirectory() === true) return posix.resolve(io.cwd, folder);
+function directoryOf({ io }: Tool, directory: string | undefined): string {
+  if (directory === undefined) return io.cwd;
+  const found = statOf(io, directory);
+  if (found?.isDirectory() === true) return posix.resolve(io.cwd, directory);
   throw new ToolError(
-    `cannot change directory to ${quoted(folder)}: ${found === undefined ? missingFileReason(io, folder) : "Not a directory"}`,
+    `cannot change directory to ${quoted(directory)}: ${found === undefined ? missingFileReason(io, directory) : "Not a directory"}`,
   );
 }
 
@@ -57,11 +57,11 @@ async function env(call: Tool): Promise<number> {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(words.shift()!)!;
     variables.set(name!, value!);
   }
-  const folder = more.value("C") ?? call.value("C");
+  const directory = more.value("C") ?? call.value("C");
   if (words.length > 0 && has("0")) throw new ToolError("cannot specify --null (-0) with command", true);
   if (words.length > 0)
-    return io.spawn?.(words, Object.fromEntries(variables), { bare: true, cwd: folderOf(call, folder) }) ?? 127;
-  if (folder !== undefined) throw new ToolError("must specify command with --chdir (-C)", true);
+    return io.spawn?.(words, Object.fromEntries(variables), { bare: true, cwd: directoryOf(call, directory) }) ?? 127;
+  if (directory !== undefined) throw new ToolError("must specify command with --chdir (-C)", true);
   io.stdout.write([...variables].map(([name, value]) => `${name}=${value}${has("0") ? "\0" : "\n"}`).join(""));
   return 0;
 }

@@ -93,7 +93,7 @@ function opened(name: string, io: ProgramIo): number {
 }
 
 async function take(key: string, owner: object, options: Arguments, io: ProgramIo): Promise<boolean> {
-  const tell = (text: string): void => void (options.has("verbose") && io.stderr.write(`flock: ${text}\n`));
+  const report = (text: string): void => void (options.has("verbose") && io.stderr.write(`flock: ${text}\n`));
   if (options.has("unlock")) {
     unlock(key, owner);
     return true;
@@ -102,12 +102,12 @@ async function take(key: string, owner: object, options: Arguments, io: ProgramI
   if (lock(key, owner, kind)) return true;
   const wait = options.value("timeout");
   if (options.has("nonblock") || Number(wait) === 0) {
-    tell("failed to get lock");
+    report("failed to get lock");
     return false;
   }
   const limits = wait === undefined ? [] : [AbortSignal.timeout(Math.min(Number(wait) * 1000, 2 ** 31 - 1))];
   const has = await locked(key, owner, kind, AbortSignal.any([io.signal, ...limits]));
-  if (!has) tell("timeout while waiting to get lock");
+  if (!has) report("timeout while waiting to get lock");
   return has;
 }
 

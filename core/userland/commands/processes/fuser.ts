@@ -22,9 +22,9 @@ function fuser(call: Tool): number {
           ? filesOf(process, shell).some((row) => row.name === name)
           : socketsOf(shell).some((one) => one.process.pid === process.pid && one.local.port === Number(port)),
       );
-    const tells = users.length > 0 && !call.has("s");
-    if (tells && call.has("v") && !found) io.stderr.write(`${"".padEnd(21)}USER        PID ACCESS COMMAND\n`);
-    for (const [at, process] of tells ? users.entries() : []) {
+    const reports = users.length > 0 && !call.has("s");
+    if (reports && call.has("v") && !found) io.stderr.write(`${"".padEnd(21)}USER        PID ACCESS COMMAND\n`);
+    for (const [at, process] of reports ? users.entries() : []) {
       if (at === 0 || call.has("v"))
         io.stderr.write(
           `${at === 0 ? `${name}:` : ""}`.padEnd(20) + (call.has("v") ? ` ${process.user.padEnd(9)}` : ""),

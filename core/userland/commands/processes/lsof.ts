@@ -15,7 +15,7 @@ interface Asked {
   pid: string | undefined;
   program: string;
   readonly files: string[];
-  readonly folders: string[];
+  readonly directories: string[];
   idsOnly: boolean;
   /** "LISTEN", "ESTABLISHED"; "" for all */
   state: string;
@@ -29,14 +29,14 @@ function asked(argv: readonly string[]): Asked | string {
     pid: undefined,
     program: "",
     files: [],
-    folders: [],
+    directories: [],
     idsOnly: false,
     state: "",
   };
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const [, letters = "", rest = ""] = /^-([nPatl]*)(.*)$/.exec(word) ?? [];
     if (letters.includes("t")) result.idsOnly = true;
-    if (word === "+D") result.folders.push((words.shift() ?? "").replace(/(?<=.)\/$/, ""));
+    if (word === "+D") result.directories.push((words.shift() ?? "").replace(/(?<=.)\/$/, ""));
     else if (!word.startsWith("-")) result.files.push(word);
     else if (rest.startsWith("i"))
       result.place = rest.slice(1) || (/^(tcp|udp|4)?[:@]/i.test(words[0] ?? "") ? words.shift()! : "");
@@ -58,7 +58,7 @@ const lsof: ShellCommand = (io, shell) => {
     return Promise.resolve(1);
   }
   const { files } = shell.host;
-  const { place, pid, folders } = wish;
+  const { place, pid, directories } = wish;
   const port = /:(\d+)$/.exec(place ?? "")?.[1];
   const processes = shell.host
     .processes()
@@ -66,9 +66,9 @@ const lsof: ShellCommand = (io, shell) => {
       (one) =>
         (pid === undefined || pid.split(",").includes(String(one.pid))) && programName(one).startsWith(wish.program),
     );
-  const wanted = [...wish.files.map((word) => files.shown(files.real(word, io.cwd))), ...folders];
+  const wanted = [...wish.files.map((word) => files.shown(files.real(word, io.cwd))), ...directories];
   const isWanted = ({ name }: Row): boolean =>
-    wanted.length === 0 || wanted.includes(name) || folders.some((folder) => name.startsWith(`${folder}/`));
+    wanted.length === 0 || wanted.includes(name) || directories.some((directory) => name.startsWith(`${directory}/`));
   const rows: Row[] = [
     ...(place !== undefined ? [] : processes.flatMap((one) => filesOf(one, shell)).filter(isWanted)),
     ...(wanted.length > 0 ? [] : socketsOf(shell))

@@ -21,7 +21,7 @@ const which: ShellCommand = async (io, shell) => {
   for (const name of names) {
     const paths = name.includes("/")
       ? [name]
-      : (io.env["PATH"] ?? "").split(":").map((folder) => `${folder || "."}/${name}`);
+      : (io.env["PATH"] ?? "").split(":").map((directory) => `${directory || "."}/${name}`);
     const found: string[] = [];
     for (const path of paths) if ((found.length === 0 || flags.includes("a")) && (await runs(path))) found.push(path);
     if (!flags.includes("s")) io.stdout.write(found.map((path) => `${path}\n`).join(""));

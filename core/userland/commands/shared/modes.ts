@@ -4,8 +4,8 @@ const WHO: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007,
 const WHAT: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 };
 
 /** The bits of a permission letter, for user, group and others. */
-function bitsOf(letter: string, mode: number, isFolder: boolean): number {
-  if (letter === "X") return isFolder || (mode & 0o111) !== 0 ? 0o111 : 0;
+function bitsOf(letter: string, mode: number, isDirectory: boolean): number {
+  if (letter === "X") return isDirectory || (mode & 0o111) !== 0 ? 0o111 : 0;
   const shift = { u: 6, g: 3, o: 0 }[letter];
   return shift === undefined ? WHAT[letter]! : ((mode >> shift) & 7) * 0o111;
 }
@@ -14,11 +14,11 @@ function bitsOf(letter: string, mode: number, isFolder: boolean): number {
  * @param mask the bits that a mode without u, g, o or a leaves unchanged
  * @returns the new mode, or undefined if the text is invalid
  */
-export function changedMode(text: string, before: number, isFolder: boolean, mask: number): number | undefined {
+export function changedMode(text: string, before: number, isDirectory: boolean, mask: number): number | undefined {
   if (/^[0-7]{1,5}$/.test(text)) {
     const mode = Number.parseInt(text, 8);
     // a directory keeps its setuid and setgid bits, unless the mode specifies all digits
-    return mode > 0o7777 ? undefined : isFolder && text.length < 5 ? mode | (before & 0o6000) : mode;
+    return mode > 0o7777 ? undefined : isDirectory && text.length < 5 ? mode | (before & 0o6000) : mode;
   }
   let mode = before & 0o7777;
   for (const clause of text.split(",")) {
@@ -26,8 +26,8 @@ export function changedMode(text: string, before: number, isFolder: boolean, mas
     if (actions === undefined) return undefined;
     const places = who === "" ? 0o7777 & ~mask : [...who!].reduce((bits, one) => bits | WHO[one]!, 0);
     for (const [, sign, letters] of actions.matchAll(/([-+=])([ugorwxXst]*)/g)) {
-      const bits = [...letters!].reduce((sum, letter) => sum | bitsOf(letter, mode, isFolder), 0) & places;
-      const kept = isFolder ? 0o6000 : 0;
+      const bits = [...letters!].reduce((sum, letter) => sum | bitsOf(letter, mode, isDirectory), 0) & places;
+      const kept = isDirectory ? 0o6000 : 0;
       mode =
         sign === "+"
           ? mode | bits

@@ -5,10 +5,10 @@ import { afterAll, expect, it } from "vitest";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { makeDirectory, openWithUmask, writeWithUmask } from "./umask.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "made-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const directory = mkdtempSync(join(tmpdir(), "made-"));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-const path = (name: string): string => join(folder, name);
+const path = (name: string): string => join(directory, name);
 const modeOf = (name: string): string => (statSync(path(name)).mode & 0o777).toString(8);
 
 it.each([

@@ -77,12 +77,12 @@ export async function editUnit(
 
 export function revertUnit(io: ProgramIo, host: ShellHost, name: string): void {
   const unit = host.services.status(name);
-  const folder = `/etc/systemd/system/${unit.name}.d`;
-  const real = host.files.real(folder);
+  const directory = `/etc/systemd/system/${unit.name}.d`;
+  const real = host.files.real(directory);
   if (!existsSync(real)) return;
   for (const entry of readdirSync(real).filter((one) => one.endsWith(".conf"))) {
     rmSync(`${real}/${entry}`);
-    io.stderr.write(`Removed "${folder}/${entry}".\n`);
+    io.stderr.write(`Removed "${directory}/${entry}".\n`);
   }
   if (readdirSync(real).length === 0) rmdirSync(real);
   host.services.reload();

@@ -12,7 +12,7 @@ import { Arguments, ToolError } from "../../tools/text/getopt.ts";
 import { mkdirSync, rmSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { withUsage } from "../shared/help.ts";
 
-const FOLDER = "/run/systemd/transient";
+const DIRECTORY = "/run/systemd/transient";
 /** Polling interval while waiting for a unit. */
 const LOOK_MS = 50;
 
@@ -41,7 +41,7 @@ const word = (text: string): string =>
 async function programOf(name: string, io: ProgramIo, { fileSystem }: ShellControl): Promise<string> {
   const places = name.includes("/")
     ? [fileSystem.resolvePath(io.cwd, name)]
-    : (io.env["PATH"] ?? "/usr/bin").split(":").map((folder) => `${folder}/${name}`);
+    : (io.env["PATH"] ?? "/usr/bin").split(":").map((directory) => `${directory}/${name}`);
   for (const place of places) if (await fileSystem.exists(place)) return place;
   throw new ToolError(`Failed to find executable ${name}: No such file or directory`);
 }
@@ -82,8 +82,8 @@ function timerText(options: Arguments): string | undefined {
 
 /** Writes all unit files, or none if systemd would reject any of them. @throws Refusal */
 function write({ host }: ShellControl, units: readonly (readonly [name: string, text: string])[]): void {
-  const files = units.map(([name]) => `${FOLDER}/${name}`);
-  mkdirSync(host.files.real(FOLDER), { recursive: true });
+  const files = units.map(([name]) => `${DIRECTORY}/${name}`);
+  mkdirSync(host.files.real(DIRECTORY), { recursive: true });
   for (const [at, [, text]] of units.entries()) writeFileSync(host.files.real(files[at]!), text);
   const complaint = files.flatMap((file) => host.services.verify(file).complaints)[0];
   if (complaint === undefined) return;

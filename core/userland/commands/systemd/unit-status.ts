@@ -107,9 +107,9 @@ function fileStateOf(unit: UnitStatus): string {
 function dropInLines(files: readonly string[]): string[] {
   const lines: string[] = [];
   for (const [at, file] of files.entries()) {
-    const [folder, name] = [posix.dirname(file), posix.basename(file)];
-    if (at > 0 && folder === posix.dirname(files[at - 1]!)) lines.push(`${lines.pop()!}, ${name}`);
-    else lines.push(`${at === 0 ? "    Drop-In:" : "            "} ${folder}`, `             └─${name}`);
+    const [directory, name] = [posix.dirname(file), posix.basename(file)];
+    if (at > 0 && directory === posix.dirname(files[at - 1]!)) lines.push(`${lines.pop()!}, ${name}`);
+    else lines.push(`${at === 0 ? "    Drop-In:" : "            "} ${directory}`, `             └─${name}`);
   }
   return lines;
 }

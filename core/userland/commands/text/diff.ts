@@ -207,12 +207,12 @@ class Comparison {
       for (const name of missing) call.fail(`${name}: ${missingFileReason(io, name)}`);
       return 2;
     }
-    const [isFolderA, isFolderB] = [a !== "-" && isDirectoryAt(io, a), b !== "-" && isDirectoryAt(io, b)];
-    if (isFolderA && isFolderB) return this.folders(a, b);
+    const [isDirectoryA, isDirectoryB] = [a !== "-" && isDirectoryAt(io, a), b !== "-" && isDirectoryAt(io, b)];
+    if (isDirectoryA && isDirectoryB) return this.directories(a, b);
     // a directory operand means the file in it with the other operand's name
     return this.files(
-      isFolderA ? posix.join(a, posix.basename(b)) : a,
-      isFolderB ? posix.join(b, posix.basename(a)) : b,
+      isDirectoryA ? posix.join(a, posix.basename(b)) : a,
+      isDirectoryB ? posix.join(b, posix.basename(a)) : b,
     );
   }
 
@@ -296,11 +296,11 @@ class Comparison {
     });
   }
 
-  private async folders(a: string, b: string): Promise<number> {
+  private async directories(a: string, b: string): Promise<number> {
     const { call } = this;
     const { io } = call;
-    const namesIn = (folder: string): string[] =>
-      (isDirectoryAt(io, folder) ? readdirSync(io.path(folder)).map(shownName) : []).filter(
+    const namesIn = (directory: string): string[] =>
+      (isDirectoryAt(io, directory) ? readdirSync(io.path(directory)).map(shownName) : []).filter(
         (name) => !this.excluded.some((one) => one.test(name)),
       );
     const [inA, inB] = [namesIn(a), namesIn(b)];
@@ -309,16 +309,16 @@ class Comparison {
     for (const name of [...new Set([...inA, ...inB])].sort()) {
       const [one, other] = [posix.join(a, name), posix.join(b, name)];
       const isAlone = !(inA.includes(name) && inB.includes(name));
-      const [isFolderA, isFolderB] = [isDirectoryAt(io, one), isDirectoryAt(io, other)];
-      if (isAlone && (!call.has("N") || ((isFolderA || isFolderB) && !call.has("r")))) {
+      const [isDirectoryA, isDirectoryB] = [isDirectoryAt(io, one), isDirectoryAt(io, other)];
+      if (isAlone && (!call.has("N") || ((isDirectoryA || isDirectoryB) && !call.has("r")))) {
         io.stdout.write(`Only in ${inA.includes(name) ? a : b}: ${name}\n`);
         status = Math.max(status, 1);
-      } else if ((isFolderA && isFolderB) || (isAlone && (isFolderA || isFolderB))) {
-        if (call.has("r")) status = Math.max(status, await this.folders(one, other));
+      } else if ((isDirectoryA && isDirectoryB) || (isAlone && (isDirectoryA || isDirectoryB))) {
+        if (call.has("r")) status = Math.max(status, await this.directories(one, other));
         else io.stdout.write(`Common subdirectories: ${one} and ${other}\n`);
-      } else if (!isAlone && isFolderA !== isFolderB) {
+      } else if (!isAlone && isDirectoryA !== isDirectoryB) {
         const kind = (isOne: boolean): string => (isOne ? "directory" : "regular file");
-        io.stdout.write(`File ${one} is a ${kind(isFolderA)} while file ${other} is a ${kind(isFolderB)}\n`);
+        io.stdout.write(`File ${one} is a ${kind(isDirectoryA)} while file ${other} is a ${kind(isDirectoryB)}\n`);
         status = Math.max(status, 1);
       } else status = Math.max(status, await this.files(one, other, `diff ${flags.join("")}${one} ${other}\n`));
     }

@@ -12,9 +12,9 @@ const files = {
 };
 const world = smallWorld();
 const real = mkdtempSync(join(tmpdir(), "excerpts-"));
-mkdirSync(join(world.folder, "m1/root/w"));
-for (const folder of [real, join(world.folder, "m1/root/w")])
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+mkdirSync(join(world.directory, "m1/root/w"));
+for (const directory of [real, join(world.directory, "m1/root/w")])
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(directory, name), text);
 afterAll(() => {
   world.remove();
   rmSync(real, { recursive: true, force: true });
@@ -114,13 +114,13 @@ it.each([
   "bash -c 'set -e; x=1; trap \"echo gone \\$x \\$?\" EXIT; x=2; echo a; false; echo never'; echo $?",
   'bash -c \'f() { echo bye; }; trap f EXIT; bash -c "trap \\"echo inner\\" EXIT; echo i"; trap - EXIT; echo b\'',
 ])("matches the real programs: %s", async (line) => {
-  const said = spawnSync("bash", ["--norc", "-c", line], {
+  const output = spawnSync("bash", ["--norc", "-c", line], {
     cwd: real,
     encoding: "utf8",
     env: { ...process.env, LC_ALL: "C.UTF-8", TZ: "UTC" },
   });
   const own = await runLines(world, "cd /root/w", line);
-  expect(own.out).toBe(said.stdout);
+  expect(own.out).toBe(output.stdout);
 });
 
 it.each(["-F", "-f --retry", "--follow=name --retry"])(

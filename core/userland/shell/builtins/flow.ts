@@ -68,7 +68,7 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
 
 /** The file need not be executable. */
 function onPath(name: string, { host, shell }: BuiltinCall["run"]): string | undefined {
-  const paths = (shell.variables.text("PATH") ?? "").split(":").map((folder) => `${folder || "."}/${name}`);
+  const paths = (shell.variables.text("PATH") ?? "").split(":").map((directory) => `${directory || "."}/${name}`);
   return paths.find((path) => statAt(host.files, posix.resolve(shell.cwd, path))?.isFile() === true);
 }
 

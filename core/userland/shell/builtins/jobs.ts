@@ -19,7 +19,7 @@ function jobs({ argv, shell, out, fail }: BuiltinCall): number {
       (table !== shell.jobs && job.status !== undefined)
     )
       continue;
-    out(`${has("p") ? job.pid : table.tell(job, has("l"))}\n`);
+    out(`${has("p") ? job.pid : table.report(job, has("l"))}\n`);
     if (job.status !== undefined) table.forget(job);
   }
   return 0;

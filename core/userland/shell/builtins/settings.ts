@@ -146,9 +146,9 @@ function umask({ argv, shell, out, fail }: BuiltinCall): number {
   if (/^[0-7]{1,4}$/.test(word)) shell.umask = Number.parseInt(word, 8) & 0o777;
   else {
     for (const part of word.split(",")) {
-      const [, who = "", operator, rights = ""] = /^([ugoa]*)([-+=])([rwx]*)$/.exec(part) ?? [];
+      const [, who = "", operator, permissions = ""] = /^([ugoa]*)([-+=])([rwx]*)$/.exec(part) ?? [];
       if (operator === undefined) return fail(`\`${word}': invalid symbolic mode operator`);
-      const bits = [...rights].reduce((sum, letter) => sum | { r: 4, w: 2, x: 1 }[letter]!, 0);
+      const bits = [...permissions].reduce((sum, letter) => sum | { r: 4, w: 2, x: 1 }[letter]!, 0);
       for (const [at, one] of ["u", "g", "o"].entries()) {
         if (who !== "" && !who.includes("a") && !who.includes(one)) continue;
         const before = 7 & ~(shell.umask >> (6 - at * 3));

@@ -83,58 +83,58 @@ function offsetOf({ value, digits }: Token, minutes?: Token): number {
 const negative = (token: Token): Token => ({ ...token, value: -token.value });
 
 /** Patterns over token kinds. The first match wins. */
-const RULES: readonly (readonly [pattern: RegExp, say: (said: Said, tokens: readonly Token[]) => void])[] = [
-  [/UNN(?:T(?=U))?/y, (said, [year, month, day]) => said.setDate(-month!.value - 1, -day!.value, year)],
-  [/Um/y, (said, [hour, half]) => said.setTime(hour!, undefined, undefined, half)],
-  [/U:Um/y, (said, [hour, , minute, half]) => said.setTime(hour!, minute, undefined, half)],
-  [/U:U:[UF]m/y, (said, [hour, , minute, , second, half]) => said.setTime(hour!, minute, second, half)],
+const RULES: readonly (readonly [pattern: RegExp, say: (output: Said, tokens: readonly Token[]) => void])[] = [
+  [/UNN(?:T(?=U))?/y, (output, [year, month, day]) => output.setDate(-month!.value - 1, -day!.value, year)],
+  [/Um/y, (output, [hour, half]) => output.setTime(hour!, undefined, undefined, half)],
+  [/U:Um/y, (output, [hour, , minute, half]) => output.setTime(hour!, minute, undefined, half)],
+  [/U:U:[UF]m/y, (output, [hour, , minute, , second, half]) => output.setTime(hour!, minute, second, half)],
   [
     /U:U(?::[UF])?(?:N(?::U)?)?/y,
-    (said, tokens) => {
+    (output, tokens) => {
       const [hour, , minute, colon, second] = tokens;
-      said.setTime(hour!, minute, colon?.kind === ":" ? second : undefined);
+      output.setTime(hour!, minute, colon?.kind === ":" ? second : undefined);
       const zone = tokens.findIndex(({ kind }) => kind === "N");
-      if (zone >= 0) said.setZone(offsetOf(tokens[zone]!, tokens[zone + 2]));
+      if (zone >= 0) output.setZone(offsetOf(tokens[zone]!, tokens[zone + 2]));
     },
   ],
-  [/UMN/y, (said, [day, month, year]) => said.setDate(month!.value, day!.value, negative(year!))],
-  [/MNN/y, (said, [month, day, year]) => said.setDate(month!.value, -day!.value, negative(year!))],
-  [/MU,U/y, (said, [month, day, , year]) => said.setDate(month!.value, day!.value, year)],
-  [/MU/y, (said, [month, day]) => said.setDate(month!.value, day!.value)],
-  [/UMU?/y, (said, [day, month, year]) => said.setDate(month!.value, day!.value, year)],
+  [/UMN/y, (output, [day, month, year]) => output.setDate(month!.value, day!.value, negative(year!))],
+  [/MNN/y, (output, [month, day, year]) => output.setDate(month!.value, -day!.value, negative(year!))],
+  [/MU,U/y, (output, [month, day, , year]) => output.setDate(month!.value, day!.value, year)],
+  [/MU/y, (output, [month, day]) => output.setDate(month!.value, day!.value)],
+  [/UMU?/y, (output, [day, month, year]) => output.setDate(month!.value, day!.value, year)],
   [
     /U\/U(?:\/U)?/y,
-    (said, [first, , second, , third]) => {
-      if (first!.digits >= 4 && third !== undefined) said.setDate(second!.value - 1, third.value, first);
-      else said.setDate(first!.value - 1, second!.value, third);
+    (output, [first, , second, , third]) => {
+      if (first!.digits >= 4 && third !== undefined) output.setDate(second!.value - 1, third.value, first);
+      else output.setDate(first!.value - 1, second!.value, third);
     },
   ],
-  [/[oU]D/y, (said, [ordinal, day]) => said.setWeekday(day!.value, ordinal!.value)],
-  [/D,?/y, (said, [day]) => said.setWeekday(day!.value, 0)],
-  [/ua?/y, (said, [unit, ago]) => said.add(ago?.value ?? 1, unit!)],
+  [/[oU]D/y, (output, [ordinal, day]) => output.setWeekday(day!.value, ordinal!.value)],
+  [/D,?/y, (output, [day]) => output.setWeekday(day!.value, 0)],
+  [/ua?/y, (output, [unit, ago]) => output.add(ago?.value ?? 1, unit!)],
   [
     /[oUNFG]ua?/y,
-    (said, [amount, unit, ago]) =>
-      said.add(amount!.value * (ago?.value ?? 1), unit!, amount!.nanos * (ago?.value ?? 1)),
+    (output, [amount, unit, ago]) =>
+      output.add(amount!.value * (ago?.value ?? 1), unit!, amount!.nanos * (ago?.value ?? 1)),
   ],
-  [/s/y, (said, [shift]) => said.add(shift!.value, { ...shift!, value: 1 })],
-  [/zN(?::U)?(?!u)/y, (said, [zone, offset, , minutes]) => said.setZone(zone!.value + offsetOf(offset!, minutes))],
-  [/zd?/y, (said, [zone, summer]) => said.setZone(zone!.value + (summer === undefined ? 0 : 3600))],
+  [/s/y, (output, [shift]) => output.add(shift!.value, { ...shift!, value: 1 })],
+  [/zN(?::U)?(?!u)/y, (output, [zone, offset, , minutes]) => output.setZone(zone!.value + offsetOf(offset!, minutes))],
+  [/zd?/y, (output, [zone, summer]) => output.setZone(zone!.value + (summer === undefined ? 0 : 3600))],
   [
     /UN(?!u)/y,
-    (said, [hour, offset]) => {
-      said.setTime(hour!);
-      said.setZone(offsetOf(offset!));
+    (output, [hour, offset]) => {
+      output.setTime(hour!);
+      output.setZone(offsetOf(offset!));
     },
   ],
-  [/U/y, (said, [number]) => said.number(number!)],
+  [/U/y, (output, [number]) => output.number(number!)],
 ];
 
 function saidBy(text: string): Said | undefined {
   const tokens = tokensOf(text);
   if (tokens === undefined) return undefined;
   const kinds = tokens.map(({ kind }) => kind).join("");
-  const said = new Said();
+  const output = new Said();
   for (let at = 0; at < kinds.length;) {
     const matching = RULES.find(([pattern]) => {
       pattern.lastIndex = at;
@@ -142,25 +142,25 @@ function saidBy(text: string): Said | undefined {
     });
     if (matching === undefined) return undefined;
     const end = matching[0].lastIndex;
-    matching[1](said, tokens.slice(at, end));
+    matching[1](output, tokens.slice(at, end));
     at = end;
   }
-  return said.wrong ? undefined : said;
+  return output.wrong ? undefined : output;
 }
 
 function fullYear({ value, digits }: Token): number {
   return digits === 2 ? value + (value < 69 ? 2000 : 1900) : Math.abs(value);
 }
 
-function momentOf(said: Said, now: Date, zone: Zone): Read | undefined {
-  const { date, time, weekday, shift } = said;
+function momentOf(output: Said, now: Date, zone: Zone): Read | undefined {
+  const { date, time, weekday, shift } = output;
   const today = new Date(now.getTime() + zone.offset(now.getTime()) * 1000);
   const clock = time ?? {
     ...{ hour: today.getUTCHours(), minute: today.getUTCMinutes(), second: today.getUTCSeconds() },
     nanos: today.getUTCMilliseconds() * 1_000_000,
   };
   const { hour, minute, second, nanos } =
-    time !== undefined || (said.shifted && date === undefined && weekday === undefined)
+    time !== undefined || (output.shifted && date === undefined && weekday === undefined)
       ? clock
       : { hour: 0, minute: 0, second: 0, nanos: 0 };
   const year = date?.year === undefined ? today.getUTCFullYear() : fullYear(date.year);
@@ -186,11 +186,11 @@ function momentOf(said: Said, now: Date, zone: Zone): Read | undefined {
     local.getUTCMonth() + shift.month,
     local.getUTCDate() + shift.day,
   );
-  const start = said.zone === undefined ? fromLocal(local.getTime(), zone) : local.getTime() - said.zone * 1000;
+  const start = output.zone === undefined ? fromLocal(local.getTime(), zone) : local.getTime() - output.zone * 1000;
   // an hour skipped by daylight saving time
-  if (said.zone === undefined && !said.shifted && start + zone.offset(start) * 1000 !== local.getTime())
+  if (output.zone === undefined && !output.shifted && start + zone.offset(start) * 1000 !== local.getTime())
     return undefined;
-  return moment(start / 1000 + shift.hour * 3600 + shift.minute * 60 + shift.second, nanos + said.shiftNanos);
+  return moment(start / 1000 + shift.hour * 3600 + shift.minute * 60 + shift.second, nanos + output.shiftNanos);
 }
 
 function moment(seconds: number, nanos: number): Read | undefined {
@@ -208,6 +208,6 @@ export function readDate(text: string, now: Date, zone: Zone = zoneOf(undefined)
     return moment(factor * Number(epoch[2]), factor * Number((epoch[3] ?? "").slice(0, 9).padEnd(9, "0")));
   }
   const named = /^\s*TZ="([^"]*)"\s*/.exec(text);
-  const said = saidBy(named === null ? text : text.slice(named[0].length));
-  return said === undefined ? undefined : momentOf(said, now, named === null ? zone : zoneOf(named[1]));
+  const output = saidBy(named === null ? text : text.slice(named[0].length));
+  return output === undefined ? undefined : momentOf(output, now, named === null ? zone : zoneOf(named[1]));
 }

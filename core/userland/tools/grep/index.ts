@@ -64,8 +64,8 @@ async function search(options: GrepOptions, matcher: Matcher, io: ProgramIo, rea
     output.flush();
     if (!options.quietAboutFiles) io.stderr.write(`grep: ${text}\n`);
   };
-  for (const { path, name, isInFolder } of targetsOf(options, io, complain)) {
-    const shownName = (options.names ?? (isInFolder || options.files.length > 1)) ? name : undefined;
+  for (const { path, name, isInDirectory } of targetsOf(options, io, complain)) {
+    const shownName = (options.names ?? (isInDirectory || options.files.length > 1)) ? name : undefined;
     const unread = isStandardInput(path) ? (rest: Buffer): void => io.stdin.unread?.(rest) : undefined;
     try {
       if (options.tabs) printer.numberWidth = widthOf(isStandardInput(path) ? undefined : io.path(path));

@@ -45,7 +45,7 @@ export interface GrepOptions {
   readonly followsLinks: boolean;
   readonly fileGlobs: readonly Glob[];
   readonly globFiles: readonly string[];
-  readonly folderGlobs: readonly string[];
+  readonly directoryGlobs: readonly string[];
   readonly color: "always" | "never" | "auto";
   readonly asks: "help" | "version" | undefined;
   /** an obsolete option was given */
@@ -171,7 +171,7 @@ export function readCommandLine(argv: readonly string[], language: Language | un
       name === "include" || name === "exclude" ? [{ pattern: value, includes: name === "include" }] : [],
     ),
     globFiles: values("exclude-from"),
-    folderGlobs: values("exclude-dir"),
+    directoryGlobs: values("exclude-dir"),
     color: when,
     asks,
     isObsolete: has("u"),

@@ -12,32 +12,32 @@ export interface Target {
   readonly path: string;
   /** the name to print */
   readonly name: string;
-  readonly isInFolder: boolean;
+  readonly isInDirectory: boolean;
 }
 
 /** @param complain receives errors for files that cannot be searched */
 export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text: string) => void): Generator<Target> {
-  const { files, directories, followsLinks, folderGlobs } = options;
-  const folders = folderGlobs.map((pattern): Glob => ({ pattern, includes: false }));
+  const { files, directories, followsLinks, directoryGlobs } = options;
+  const dirs = directoryGlobs.map((pattern): Glob => ({ pattern, includes: false }));
 
-  function* inside(folder: string, shown: string): Generator<Target> {
+  function* inside(directory: string, shown: string): Generator<Target> {
     let entries;
     try {
-      entries = readdirSync(io.path(folder), { withFileTypes: true });
+      entries = readdirSync(io.path(directory), { withFileTypes: true });
     } catch (error) {
-      complain(`${shown || folder}: ${fileError(error)}`);
+      complain(`${shown || directory}: ${fileError(error)}`);
       return;
     }
     for (const entry of entries) {
       const own = shownName(entry.name);
-      const path = `${folder.replace(/\/+$/, "")}/${own}`;
+      const path = `${directory.replace(/\/+$/, "")}/${own}`;
       const name = shown === "" ? own : `${shown.replace(/\/+$/, "")}/${own}`;
       const info: Pick<Stats, "isDirectory" | "isFile"> | undefined =
         entry.isSymbolicLink() && followsLinks ? statSync(io.path(path), { throwIfNoEntry: false }) : entry;
       if (info?.isDirectory() === true) {
-        if (!isExcluded(own, folders, true)) yield* inside(path, name);
+        if (!isExcluded(own, dirs, true)) yield* inside(path, name);
       } else if (info?.isFile() === true && !isExcluded(own, options.fileGlobs, true))
-        yield { path, name, isInFolder: true };
+        yield { path, name, isInDirectory: true };
     }
   }
 
@@ -48,10 +48,10 @@ export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text:
         ? undefined
         : statSync(io.path(name), { throwIfNoEntry: false });
     if (info?.isDirectory() === true) {
-      if (isExcluded(name.replace(/(?<=.)\/+$/, ""), folders, false)) continue;
+      if (isExcluded(name.replace(/(?<=.)\/+$/, ""), dirs, false)) continue;
       if (directories === "recurse") yield* inside(name, name);
       else if (directories === "read") complain(`${name}: Is a directory`);
     } else if (name === "-" || !isExcluded(name, options.fileGlobs, false))
-      yield { path: name, name: name === "-" ? options.label : name, isInFolder: false };
+      yield { path: name, name: name === "-" ? options.label : name, isInDirectory: false };
   }
 }

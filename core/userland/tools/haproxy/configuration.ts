@@ -85,7 +85,7 @@ function bindOf(text: string): Proxy["binds"][number] {
 
 /** Parses the options after a server's address, by keyword. @param lead the prefix of error messages */
 function serverWords(words: readonly string[], lead: string): ReadonlyMap<string, string> {
-  const said = new Map<string, string>();
+  const output = new Map<string, string>();
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;
     if (!SERVER_VALUES.test(word) && !SERVER_FLAGS.test(word)) throw new LineError(`${lead}unknown keyword '${word}'.`);
@@ -93,42 +93,42 @@ function serverWords(words: readonly string[], lead: string): ReadonlyMap<string
     if (value === undefined) throw new LineError(`${lead}'${word}' expects an argument.`);
     if ((word === "rise" || word === "fall") && !(Number(value) > 0))
       throw new LineError(`${lead}'${word}' has to be > 0.`);
-    said.delete(word === "enabled" ? "disabled" : word.replace(/^no-/, ""));
-    said.set(word, value);
+    output.delete(word === "enabled" ? "disabled" : word.replace(/^no-/, ""));
+    output.set(word, value);
   }
-  return said;
+  return output;
 }
 
 function serverOf(proxy: Proxy, [name = "", address = "", ...own]: readonly string[], verifies: boolean): Server {
   const lead = `'server ${proxy.name}/${name}' : `;
   if (address === "") throw new LineError("'server' expects <name> and <addr>[:<port>] as arguments.");
-  const said = serverWords([...proxy.usual, ...own], lead);
+  const output = serverWords([...proxy.usual, ...own], lead);
   const place = placeOf(address);
-  const number = (word: string, otherwise: number): number => Number(said.get(word) ?? otherwise);
+  const number = (word: string, otherwise: number): number => Number(output.get(word) ?? otherwise);
   const check = {
-    tls: said.has("check-ssl") || said.has("ssl"),
+    tls: output.has("check-ssl") || output.has("ssl"),
     port: number("port", place.port),
-    everyMs: timeOf(said.get("inter") ?? "2s"),
+    everyMs: timeOf(output.get("inter") ?? "2s"),
     rise: number("rise", 2),
     fall: number("fall", 3),
   };
   if (
     (check.tls || proxy.checksByTls) &&
-    (said.get("verify") ?? (verifies ? "required" : "none")) !== "none" &&
-    !said.has("ca-file")
+    (output.get("verify") ?? (verifies ? "required" : "none")) !== "none" &&
+    !output.has("ca-file")
   )
     throw new LineError(
       `${lead}verify is enabled by default but no CA file specified. Set 'verify none' on each 'server' line, or 'ssl-server-verify none' in the global section.`,
     );
-  if (said.has("check") && check.port === 0)
+  if (output.has("check") && check.port === 0)
     throw new LineError(`server '${name}' has neither service port nor check port.`);
-  const disabled = said.has("disabled");
+  const disabled = output.has("disabled");
   return {
     name,
     ...place,
-    backup: said.has("backup"),
+    backup: output.has("backup"),
     disabled,
-    check: said.has("check") && !disabled ? check : undefined,
+    check: output.has("check") && !disabled ? check : undefined,
   };
 }
 

@@ -13,9 +13,9 @@ const answer = (status: string, text: string): string =>
 
 /** @param onListening called with the ports once it is serving */
 export async function haproxy(io: ProgramIo, onListening: (ports: readonly number[]) => void): Promise<number> {
-  const tell = (level: string, text: string): void => io.stderr.write(`${`[${level}]`.padEnd(10)} : ${text}\n`);
+  const report = (level: string, text: string): void => io.stderr.write(`${`[${level}]`.padEnd(10)} : ${text}\n`);
   const fail = (...texts: readonly string[]): number => {
-    for (const text of texts) tell("ALERT", text);
+    for (const text of texts) report("ALERT", text);
     return 1;
   };
   if (io.argv.includes("-v") || io.argv.includes("-vv")) {
@@ -30,7 +30,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   if (alerts.length > 0)
     return fail(...alerts.map((one) => `config : ${one}`), "config : Fatal errors found in configuration.");
   for (const proxy of proxies.filter(({ uses }) => uses.some(({ length }) => length > 1)))
-    tell(
+    report(
       "WARNING",
       `lab: conditions are not evaluated: every connection to '${proxy.name}' goes to '${backendOf(proxy)}'`,
     );
@@ -40,7 +40,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   }
   const backends = proxies
     .filter(({ kind }) => kind !== "frontend")
-    .map((one) => new Backend(one, io.addressBook, (text) => tell("WARNING", text)));
+    .map((one) => new Backend(one, io.addressBook, (text) => report("WARNING", text)));
   const listeners: Server[] = [];
   const sockets = new Set<Socket>();
   const kept = (socket: Socket): Socket => {
@@ -74,7 +74,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
         }
       }
     }
-    tell("NOTICE", "Loading success.");
+    report("NOTICE", "Loading success.");
     onListening(proxies.flatMap(({ binds }) => binds.map(({ port }) => port)));
     await Promise.all([
       io.signal.aborted || once(io.signal, "abort"),

@@ -118,7 +118,7 @@ class System {
     return 0;
   }
 
-  open(_folder, nameAt) {
+  open(_directory, nameAt) {
     this.flush();
     const { bytes } = this;
     const { descriptor, error } = ask({ kind: "open", name: bytes.toString("utf8", nameAt, bytes.indexOf(0, nameAt)) });

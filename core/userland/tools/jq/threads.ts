@@ -69,16 +69,16 @@ class JqThread {
       signal.addEventListener("abort", abort);
       worker
         .on("error", fail)
-        .on("message", (said: ThreadRequest | { readonly kind: "exit"; readonly code: number }) => {
-          if (said.kind !== "exit") return void answer(said).then((one) => this.tell(one), fail);
+        .on("message", (output: ThreadRequest | { readonly kind: "exit"; readonly code: number }) => {
+          if (output.kind !== "exit") return void answer(output).then((one) => this.report(one), fail);
           leave(true);
-          resolve(said.code);
+          resolve(output.code);
         });
       worker.postMessage(run);
     });
   }
 
-  private tell(answer: ThreadResponse): void {
+  private report(answer: ThreadResponse): void {
     this.channel.port1.postMessage(answer);
     Atomics.store(this.answered, 0, 1);
     Atomics.notify(this.answered, 0);

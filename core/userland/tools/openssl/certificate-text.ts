@@ -96,7 +96,7 @@ export function certificateText(certificate: X509Certificate, without = ""): str
 
 /** @param without the argument of -reqopt */
 export function requestText(request: ReadRequest, without = ""): string {
-  const told = request.attributes.map(({ name, value }) => `            ${name.padEnd(25)}:${value}`);
+  const reported = request.attributes.map(({ name, value }) => `            ${name.padEnd(25)}:${value}`);
   const lines: Lines = [
     ["header", ["Certificate Request:", "    Data:"]],
     ["version", ["        Version: 1 (0x0)"]],
@@ -106,7 +106,7 @@ export function requestText(request: ReadRequest, without = ""): string {
       "attributes",
       [
         "        Attributes:",
-        ...(told.length === 0 && request.extensions.length === 0 ? ["            (none)"] : told),
+        ...(reported.length === 0 && request.extensions.length === 0 ? ["            (none)"] : reported),
       ],
     ],
     [

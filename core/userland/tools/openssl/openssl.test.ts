@@ -9,14 +9,14 @@ import { CertificateAuthority, newPrivateKey, validity } from "../../../base/tls
 import { hasOpenssl, needsOpenssl } from "../../../base/tls/testing/test-ca.ts";
 import { openssl } from "./index.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "quorum-openssl-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const directory = mkdtempSync(join(tmpdir(), "quorum-openssl-"));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 const authority = CertificateAuthority.make("etcd-ca", new Date(), 3650);
 const { publicKey } = newPrivateKey();
-writeFileSync(join(folder, "ca.crt"), authority.certificate);
+writeFileSync(join(directory, "ca.crt"), authority.certificate);
 writeFileSync(
-  join(folder, "m1.crt"),
+  join(directory, "m1.crt"),
   authority.issue({
     name: "m1",
     organizations: ["system:masters"],
@@ -34,12 +34,12 @@ async function ours(argv: readonly string[]): Promise<string> {
   await openssl({
     argv,
     env: {},
-    cwd: folder,
+    cwd: directory,
     stdin: (async function* () {})(),
     stdinIsTerminal: false,
     stdout: stream,
     stderr: stream,
-    path: (name) => join(folder, name),
+    path: (name) => join(directory, name),
     addressBook: plainAddressBook,
     signal: new AbortController().signal,
   });
@@ -57,7 +57,7 @@ describe.skipIf(!hasOpenssl)(`openssl matches the real openssl (${needsOpenssl})
     "x509 -in m1.crt",
     "verify -CAfile ca.crt m1.crt",
   ])("%s", async (line) => {
-    const theirs = execFileSync("openssl", line.split(" "), { cwd: folder, encoding: "utf8" });
+    const theirs = execFileSync("openssl", line.split(" "), { cwd: directory, encoding: "utf8" });
     expect(await ours(line.split(" "))).toBe(theirs);
   });
 });

@@ -62,7 +62,7 @@ const NOTHING = `Error: No objects specified in config file\n${FAILED}`;
 const bareName = (name: string): string => name.replace(/^[^.:,]*[.:,](?=.)/, "").replace(/^\+/, "");
 
 /** The subject from a configuration file with "prompt = no". */
-function toldName(section: Section): NamePart[] {
+function reportedName(section: Section): NamePart[] {
   return [...section].map(([name, value]) => {
     const type = attributeType(bareName(name));
     if (type === undefined)
@@ -127,7 +127,7 @@ export async function configuredName(
   if (section === undefined) throw new OpensslError(`Unable to get '${title!}' section\n${FAILED}`);
   if (config.value(place, "prompt") === "no") {
     if (section.size === 0) throw new OpensslError(NOTHING);
-    return toldName(section);
+    return reportedName(section);
   }
   if (!quiet) io.stderr.write(INTRODUCTION);
   const parts: NamePart[] = [];

@@ -250,9 +250,9 @@ export class PerlExpression {
       this.finder = boundedExpression(source, `g${flags}${source.includes("(?<kept") ? "d" : ""}`);
       this.scanner = boundedExpression(source, `gm${flags}`);
     } catch (error) {
-      const said = error instanceof Error ? error.message : String(error);
-      const [, told] = PROBLEMS.find(([pattern]) => pattern.test(said)) ?? [];
-      throw new ExpressionError(told ?? said.replace(/^.*\/[a-z]*: /s, ""));
+      const output = error instanceof Error ? error.message : String(error);
+      const [, reported] = PROBLEMS.find(([pattern]) => pattern.test(output)) ?? [];
+      throw new ExpressionError(reported ?? output.replace(/^.*\/[a-z]*: /s, ""));
     }
   }
 

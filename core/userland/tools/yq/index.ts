@@ -100,7 +100,7 @@ async function evaluate(
 
 /** @returns the filter's results for each value */
 async function filtered(io: ProgramIo, filter: string, values: readonly unknown[]): Promise<unknown[][] | undefined> {
-  const [out, said]: [Buffer[], Buffer[]] = [[], []];
+  const [out, output]: [Buffer[], Buffer[]] = [[], []];
   const into = (parts: Buffer[]): ProgramOutput => ({
     write: (data) => void parts.push(Buffer.from(data)),
     isTerminal: false,
@@ -108,10 +108,10 @@ async function filtered(io: ProgramIo, filter: string, values: readonly unknown[
   const program = `${PRELUDE} [inputs | [${filter.replace(/\b((?:str)?env)\((\w+)\)/g, '__$1("$2")')}\n]]`;
   const stdin = Readable.from(values.map((value) => Buffer.from(`${jsonOf(value)}\n`)));
   const code = await jq(
-    { ...io, argv: ["-nc", program], stdin, stdinIsTerminal: false, stdout: into(out), stderr: into(said) },
+    { ...io, argv: ["-nc", program], stdin, stdinIsTerminal: false, stdout: into(out), stderr: into(output) },
     () => Readable.from([]),
   );
   if (code === NOT_JQ || io.signal.aborted) return undefined;
-  if (code !== 0) throw new YqError(String(Buffer.concat(said)).replace(/^jq: error[^)]*\): |\n$/g, ""));
+  if (code !== 0) throw new YqError(String(Buffer.concat(output)).replace(/^jq: error[^)]*\): |\n$/g, ""));
   return fromJson(String(Buffer.concat(out))) as unknown[][];
 }

@@ -68,7 +68,7 @@ function amend(session: Session, section: Section, name: string, fields: Json): 
 function given(session: Session, section: Section, name: string): Json {
   const { flags, io } = session;
   const all = session.readConfig(true);
-  const folder = posix.resolve(io.cwd, posix.dirname(all.shownPath(all.fileOf(section, name))));
+  const directory = posix.resolve(io.cwd, posix.dirname(all.shownPath(all.fileOf(section, name))));
   const fields: Json = {};
   for (const field of FIELDS[section].filter((one) => flags.has(one) && flags.changed(one))) {
     const text = (fields[field] = flags.string(field));
@@ -77,7 +77,7 @@ function given(session: Session, section: Section, name: string): Json {
     const embeds = flags.bool("embed-certs");
     if (embeds && !existsSync(io.path(path)))
       throw new KubectlError(`could not stat ${field} file ${text}: stat ${text}: no such file or directory`);
-    fields[field] = embeds ? "" : path.startsWith(`${folder}/`) ? posix.relative(folder, path) : path;
+    fields[field] = embeds ? "" : path.startsWith(`${directory}/`) ? posix.relative(directory, path) : path;
     fields[`${field}-data`] = embeds ? session.read(path).toString("base64") : "";
   }
   return fields;
@@ -176,10 +176,10 @@ function deleter(section: Section): KubectlCommand {
 /** `current-context`, or a path such as users.jane@shop.example.token. @param value undefined unsets the property */
 function setProperty(session: Session, path: string, value?: string): string {
   const all = session.readConfig(true);
-  const said = `Property "${path}" ${value === undefined ? "un" : ""}set.`;
+  const output = `Property "${path}" ${value === undefined ? "un" : ""}set.`;
   if (path === "current-context") {
     all.use(value ?? "");
-    return said;
+    return output;
   }
   const [section, ...rest] = path.split(".") as [Section, ...string[]];
   if (!Object.hasOwn(FIELDS, section) || rest.length === 0)
@@ -192,7 +192,7 @@ function setProperty(session: Session, path: string, value?: string): string {
     amend(session, section, name, { [field]: field === "insecure-skip-tls-verify" ? value === "true" : value });
   else if (value === undefined) all.put(section, name, undefined);
   else throw new KubectlError(`can't set a map to a value: ${path}`);
-  return said;
+  return output;
 }
 
 export const config: KubectlCommand = {

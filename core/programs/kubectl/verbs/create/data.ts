@@ -26,7 +26,7 @@ function literal(pair: string): Pair {
   return [match[1]!, Buffer.from(match[2]!.replace(/^(["'])(.*)\1$/s, "$2"))];
 }
 
-function isFolder({ io }: Session, path: string): boolean {
+function isDirectory({ io }: Session, path: string): boolean {
   const state = statSync(io.path(path), { throwIfNoEntry: false });
   if (state === undefined) throw new KubectlError(`error reading ${path}: no such file or directory`);
   return state.isDirectory();
@@ -34,14 +34,14 @@ function isFolder({ io }: Session, path: string): boolean {
 
 function files(session: Session, source: string): Pair[] {
   const [, key = basename(source), path = source] = /^([^=]+)=(.+)$/.exec(source) ?? [];
-  if (!isFolder(session, path)) return [[key, session.read(path)]];
+  if (!isDirectory(session, path)) return [[key, session.read(path)]];
   const entries = readdirSync(session.io.path(path), { withFileTypes: true }).filter((entry) => entry.isFile());
   return entries.map(({ name }) => [name, session.read(join(path, name))]);
 }
 
 /** A name without a value takes it from the environment. */
 function variables(session: Session, path: string): Pair[] {
-  if (isFolder(session, path)) throw new KubectlError("env config file cannot be a directory");
+  if (isDirectory(session, path)) throw new KubectlError("env config file cannot be a directory");
   return new TextDecoder()
     .decode(session.read(path))
     .split(/\r?\n/)

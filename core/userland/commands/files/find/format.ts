@@ -44,7 +44,7 @@ export async function formatted(
     A: stats?.atime ?? info.mtime,
     C: stats?.ctime ?? info.mtime,
   };
-  const told = (time: Date): string =>
+  const reported = (time: Date): string =>
     `${dateText(WHOLE, time)}.${String(time.getUTCMilliseconds()).padStart(3, "0")}0000000 ${time.getUTCFullYear()}`;
   const behind = info.isSymbolicLink ? await fileSystem.stat(whole).catch(() => undefined) : info;
   const parts: Readonly<Record<string, string>> = {
@@ -69,9 +69,9 @@ export async function formatted(
     Y: behind === undefined ? "N" : kindOf(behind),
     d: String(depth),
     l: info.isSymbolicLink ? await fileSystem.readlink(whole) : "",
-    t: told(info.mtime),
-    a: told(times["A"]!),
-    c: told(times["C"]!),
+    t: reported(info.mtime),
+    a: reported(times["A"]!),
+    c: reported(times["C"]!),
   };
   return format.replace(
     /\\([0-7]{1,3}|.)|%(-?\d*)(?:([TAC])(.)|([a-zA-Z%]))/g,

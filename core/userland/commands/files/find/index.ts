@@ -69,8 +69,8 @@ const find: ShellCommand = async (io, shell) => {
         return false;
       }
     },
-    run: async (command, file, inFolder) => {
-      if (!inFolder) return (await io.spawn?.(command, {})) === 0;
+    run: async (command, file, inDirectory) => {
+      if (!inDirectory) return (await io.spawn?.(command, {})) === 0;
       return (
         (await shell.runLine(
           `cd ${quote(fs.resolvePath(file.whole, ".."))} && ${command.map(quote).join(" ")}`,

@@ -10,7 +10,7 @@ export interface Actions {
   formatted(format: string, file: Found): Promise<string>;
   list(file: Found): Promise<void>;
   remove(file: Found): Promise<boolean>;
-  run(command: readonly string[], file: Found, inFolder: boolean): Promise<boolean>;
+  run(command: readonly string[], file: Found, inDirectory: boolean): Promise<boolean>;
   /** prompts before `-ok` runs its command */
   agreed(command: readonly string[], file: Found): Promise<boolean>;
   /** collects the file for `-exec ... +` */

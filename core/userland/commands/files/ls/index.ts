@@ -80,7 +80,7 @@ function show(call: Tool, entries: readonly Entry[]): void {
   else stdout.write(shown.map((name) => `${name}${call.has("zero") ? "\0" : "\n"}`).join(""));
 }
 
-async function entriesOf(call: Tool, folder: string): Promise<Entry[]> {
+async function entriesOf(call: Tool, directory: string): Promise<Entry[]> {
   const { fileSystem } = call.shell;
   const hidden = [
     ...call.values("I"),
@@ -88,14 +88,14 @@ async function entriesOf(call: Tool, folder: string): Promise<Entry[]> {
     ...(call.has("a") || call.has("A") ? [] : call.values("hide")),
   ].map((one) => namePattern(one));
   const isAll = call.has("a") || call.has("f");
-  const names = (await fileSystem.readdir(folder)).filter(
+  const names = (await fileSystem.readdir(directory)).filter(
     (name) => (isAll || call.has("A") || !name.startsWith(".")) && !hidden.some((one) => one.test(name)),
   );
   if (isAll) names.unshift(".", "..");
   const entries: Entry[] = [];
   for (const name of names) {
     // a file may be removed between readdir and stat
-    const entry = await entryOf(call, name, fileSystem.resolvePath(folder, name), call.has("L"));
+    const entry = await entryOf(call, name, fileSystem.resolvePath(directory, name), call.has("L"));
     if (entry !== undefined) entries.push(entry);
   }
   return ordered(call, entries);
@@ -107,7 +107,7 @@ async function ls(call: Tool): Promise<number> {
   if (["g", "o", "n", "full-time"].some((one) => call.has(one)) || /^(long|verbose)$/.test(call.value("format") ?? ""))
     call.given.push({ name: "l", value: undefined });
   const names = call.words.length > 0 ? call.words : ["."];
-  const [files, folders]: [Entry[], Entry[]] = [[], []];
+  const [files, directories]: [Entry[], Entry[]] = [[], []];
   for (const name of names) {
     const path = shell.fileSystem.resolvePath(io.cwd, name);
     // follow a symlink to a directory, unless the options ask about the link itself
@@ -122,18 +122,18 @@ async function ls(call: Tool): Promise<number> {
       call.fail(`cannot access ${quoted(name)}: ${missingFileReason(call.io, name)}`);
     } else if (name.endsWith("/") && !entry.info.isDirectory && !isDirectoryAt(io, name))
       call.fail(`cannot access ${quoted(name)}: Not a directory`);
-    else if (entry.info.isDirectory && !call.has("d")) folders.push(entry);
+    else if (entry.info.isDirectory && !call.has("d")) directories.push(entry);
     else files.push(entry);
   }
   show(call, ordered(call, files));
   const headed = names.length > 1 || call.has("R");
   let first = files.length === 0;
-  const waiting = ordered(call, folders);
-  for (let folder = waiting.shift(); folder !== undefined; folder = waiting.shift()) {
+  const waiting = ordered(call, directories);
+  for (let directory = waiting.shift(); directory !== undefined; directory = waiting.shift()) {
     if (io.signal.aborted) return 130;
-    if (headed) io.stdout.write(`${first ? "" : "\n"}${folder.name}:\n`);
+    if (headed) io.stdout.write(`${first ? "" : "\n"}${directory.name}:\n`);
     first = false;
-    const { name, path } = folder;
+    const { name, path } = directory;
     const entries = await entriesOf(call, path).catch((error: unknown) =>
       call.fail(`cannot open directory ${quoted(name)}: ${fileError(error)}`),
     );

@@ -17,7 +17,7 @@ export type Verb = "create" | "extract" | "list" | "compare" | "append" | "updat
 export interface Member {
   readonly name: string;
   readonly isList: boolean;
-  readonly folder: string;
+  readonly directory: string;
   readonly excluded: readonly string[];
   readonly recurses: boolean;
 }
@@ -26,7 +26,7 @@ export interface Arguments {
   readonly verb: Verb;
   readonly members: readonly Member[];
   /** the most recent -C directory */
-  readonly folder: string;
+  readonly directory: string;
   readonly excluded: readonly string[];
   /** number of -v options */
   readonly verbosity: number;
@@ -75,16 +75,16 @@ export function readArguments(argv: readonly string[], linesOf: (file: string) =
   const members: Member[] = [];
   const late: string[] = [];
   let excluded: readonly string[] = [];
-  let [folder, recurses, taken] = [".", true, 0];
+  let [directory, recurses, taken] = [".", true, 0];
   const add = (name: string, isList = false): void => {
-    members.push({ name, isList, folder, excluded, recurses });
+    members.push({ name, isList, directory, excluded, recurses });
     late.length = 0;
   };
   for (const { name, value = "", wordsBefore = 0 } of options.given) {
     while (taken < wordsBefore) add(options.words[taken++]!);
     if (name === "files-from") add(value, true);
     else if (name === "directory") {
-      folder = value.startsWith("/") ? value : posix.join(folder, value);
+      directory = value.startsWith("/") ? value : posix.join(directory, value);
       late.push(`-C ‘${value}’`);
     } else if (name === "exclude" || name === "exclude-from") {
       excluded = [...excluded, ...(name === "exclude" ? [value] : linesOf(value))];
@@ -96,5 +96,5 @@ export function readArguments(argv: readonly string[], linesOf: (file: string) =
   }
   for (const name of options.words.slice(taken)) add(name);
   const verbosity = options.given.filter(({ name }) => name === "verbose").length;
-  return Object.assign(options, { verb: verbs[0]!, members, folder, excluded, verbosity, late });
+  return Object.assign(options, { verb: verbs[0]!, members, directory, excluded, verbosity, late });
 }

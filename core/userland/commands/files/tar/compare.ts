@@ -6,7 +6,7 @@ import { type Run, within } from "./run.ts";
 import { lstatSync, readlinkSync, open } from "../../../../base/platform/permissions/fs.ts";
 
 export async function compare(run: Run, entry: TarEntry, data: AsyncIterable<Buffer>): Promise<void> {
-  const real = noFollowPath(run.io, within(run.asked.folder, entry.path));
+  const real = noFollowPath(run.io, within(run.asked.directory, entry.path));
   try {
     for (const difference of await differences(run, entry, data, real)) {
       run.io.stdout.write(`${entry.path}: ${difference}\n`);

@@ -108,7 +108,7 @@ class Packer {
   private readonly at: number | undefined;
   /** the first name of each hard-linked file, by inode */
   private readonly first = new Map<number, string>();
-  private readonly done: { readonly real: string; readonly isFolder: boolean }[] = [];
+  private readonly done: { readonly real: string; readonly isDirectory: boolean }[] = [];
 
   /** @param times modification times of the members already in the archive */
   constructor(
@@ -148,14 +148,14 @@ class Packer {
     for (const member of members) {
       const name = member.name.replace(/(?<=[^/])\/+$/, "");
       if (name === "") this.run.fail(": Cannot stat: No such file or directory");
-      else await this.one(noFollowPath(this.run.io, within(member.folder, name)), name, member, add);
+      else await this.one(noFollowPath(this.run.io, within(member.directory, name)), name, member, add);
     }
   }
 
   private async one(place: string, name: string, member: Member, add: AddEntry): Promise<void> {
     const { run } = this;
     // resolve symlinks within the host, never against the local computer's root
-    const real = run.asked.has("dereference") ? run.io.path(within(member.folder, name)) : place;
+    const real = run.asked.has("dereference") ? run.io.path(within(member.directory, name)) : place;
     run.io.signal.throwIfAborted();
     if (isExcluded(name, member.excluded)) return;
     let stats: Stats;
@@ -196,7 +196,7 @@ class Packer {
       if (stats.nlink > 1) this.first.set(stats.ino, path);
       await this.file(add, { ...common, kind: "file", size: stats.size }, name, real);
     }
-    this.done.push({ real, isFolder: stats.isDirectory() });
+    this.done.push({ real, isDirectory: stats.isDirectory() });
   }
 
   private async add(add: AddEntry, found: TarEntry, name: string, data?: Readable): Promise<void> {
@@ -225,8 +225,8 @@ class Packer {
   /** --remove-files: removes a directory after its contents, if it is then empty. */
   removePacked(): void {
     if (!this.run.asked.has("remove-files")) return;
-    for (const { real, isFolder } of this.done) {
-      if (!isFolder) rmSync(real);
+    for (const { real, isDirectory } of this.done) {
+      if (!isDirectory) rmSync(real);
       else if (readdirSync(real).length === 0) rmdirSync(real);
     }
   }

@@ -98,6 +98,6 @@ export function isExcluded(name: string, patterns: readonly string[]): boolean {
   return pieces.some((piece) => patterns.some((pattern) => matches(piece, pattern)));
 }
 
-export function within(folder: string, name: string): string {
-  return name.startsWith("/") ? name : posix.join(folder, name);
+export function within(directory: string, name: string): string {
+  return name.startsWith("/") ? name : posix.join(directory, name);
 }

@@ -31,10 +31,10 @@ export async function unpack(run: Run, members: readonly Member[]): Promise<void
   const { io, asked } = run;
   const extracts = asked.verb === "extract";
   if (run.file !== "-") mustOpen(run);
-  const folder = lstatSync(io.path(asked.folder), { throwIfNoEntry: false });
-  if (folder?.isDirectory() !== true && extracts)
+  const directory = lstatSync(io.path(asked.directory), { throwIfNoEntry: false });
+  if (directory?.isDirectory() !== true && extracts)
     throw new Fatal(
-      `${asked.folder}: Cannot open: ${folder === undefined ? "No such file or directory" : "Not a directory"}`,
+      `${asked.directory}: Cannot open: ${directory === undefined ? "No such file or directory" : "Not a directory"}`,
     );
   const selection = new Selection(members, asked.has("wildcards"));
   const extraction = new Extraction(run);
@@ -134,7 +134,7 @@ class Selection {
 class Extraction {
   private readonly strip: number;
   /** Directory times are set last, because extracting a file changes them. */
-  private readonly folders: { readonly real: string; readonly entry: TarEntry }[] = [];
+  private readonly directories: { readonly real: string; readonly entry: TarEntry }[] = [];
 
   constructor(private readonly run: Run) {
     this.strip = Number(run.asked.value("strip-components") ?? 0);
@@ -166,14 +166,14 @@ class Extraction {
       }
       return;
     }
-    const real = noFollowPath(io, within(asked.folder, name));
+    const real = noFollowPath(io, within(asked.directory, name));
     const before = lstatSync(real, { throwIfNoEntry: false });
     const keeps = asked.has("keep-old-files");
     try {
       if (entry.kind === "folder") {
         if (before !== undefined && !before.isDirectory()) rmSync(real);
         mkdirSync(real, { recursive: true });
-        this.folders.push({ real, entry });
+        this.directories.push({ real, entry });
         return;
       }
       if (before !== undefined && asked.has("skip-old-files")) return;
@@ -201,7 +201,10 @@ class Extraction {
     const { io, asked } = this.run;
     if (entry.kind === "link") return symlinkSync(this.run.targetStored(entry.target), real);
     if (entry.kind === "twin")
-      return linkSync(noFollowPath(io, within(asked.folder, this.stripped(this.run.memberName(entry.target)))), real);
+      return linkSync(
+        noFollowPath(io, within(asked.directory, this.stripped(this.run.memberName(entry.target)))),
+        real,
+      );
     const target = await open(real, "w", 0o600);
     try {
       for await (const piece of data) await target.write(piece);
@@ -223,7 +226,7 @@ class Extraction {
   }
 
   end(): void {
-    for (const { real, entry } of this.folders.toReversed()) {
+    for (const { real, entry } of this.directories.toReversed()) {
       this.give(real, entry);
       chmodSync(real, entry.mode);
       if (!this.run.asked.has("touch")) utimesSync(real, entry.at, entry.at);

@@ -29,7 +29,7 @@ class Sink {
   constructor(
     private readonly name: string,
     private readonly io: ProgramIo,
-    private readonly makesFolders = false,
+    private readonly makesDirectories = false,
   ) {}
 
   write(data: Buffer): void {
@@ -38,7 +38,7 @@ class Sink {
     if (name === "/dev/stderr") return io.stderr.write(data);
     if (name === "/dev/null") return;
     try {
-      if (this.file === undefined && this.makesFolders)
+      if (this.file === undefined && this.makesDirectories)
         mkdirSync(io.path(posix.dirname(name)), { recursive: true, mode: 0o750 });
       writeAll((this.file ??= openWithUmask(io, name, "w")), data);
     } catch {

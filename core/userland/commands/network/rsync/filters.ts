@@ -4,7 +4,7 @@ import { RsyncError } from "./options.ts";
 
 interface Rule {
   readonly includes: boolean;
-  readonly foldersOnly: boolean;
+  readonly directoriesOnly: boolean;
   readonly pattern: RegExp;
 }
 
@@ -18,7 +18,7 @@ function ruleOf(text: string, includes: boolean): Rule {
     .join("");
   return {
     includes,
-    foldersOnly: text.endsWith("/"),
+    directoriesOnly: text.endsWith("/"),
     pattern: new RegExp(`${text.startsWith("/") ? "^" : "(?:^|/)"}${source}$`, "u"),
   };
 }
@@ -39,10 +39,10 @@ export class Filters {
   }
 
   /** @param path relative to the transfer root */
-  excludes(path: string, isFolder: boolean): boolean {
+  excludes(path: string, isDirectory: boolean): boolean {
     return (
-      this.rules.find(({ foldersOnly, pattern }) => (isFolder || !foldersOnly) && pattern.test(path))?.includes ===
-      false
+      this.rules.find(({ directoriesOnly, pattern }) => (isDirectory || !directoriesOnly) && pattern.test(path))
+        ?.includes === false
     );
   }
 }

@@ -80,11 +80,11 @@ async function send(sender: Sender, sources: readonly RemotePath[], options: Opt
   if (options.has("prune-empty-dirs")) sender.prune();
 }
 
-function destinationOf(source: RemotePath, { host: { files } }: RemotePath, folder: string): Destination {
+function destinationOf(source: RemotePath, { host: { files } }: RemotePath, directory: string): Destination {
   const [senders, receivers] = [new Accounts(source.host.files), new Accounts(files)];
   return {
     files,
-    folder: files.shown(folder),
+    directory: files.shown(directory),
     ownerOf: ({ uid, gid }) => ({
       uid: receivers.id("passwd", senders.name("passwd", uid)) ?? uid,
       gid: receivers.id("group", senders.name("group", gid)) ?? gid,
@@ -112,26 +112,26 @@ async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promi
     !first!.stats.isDirectory() &&
     !target.path.endsWith("/") &&
     there?.isDirectory() !== true;
-  const folder = isOneFile ? dirname(target.real) : target.real;
-  const to = destinationOf(sources[0]!, target, folder);
+  const directory = isOneFile ? dirname(target.real) : target.real;
+  const to = destinationOf(sources[0]!, target, directory);
   if (top !== undefined || first !== undefined) {
     if (!isOneFile && there?.isDirectory() === false)
       throw new RsyncError(3, "ERROR: destination must be a directory when copying more than 1 file");
-    if (!isDirectoryPath(folder)) {
+    if (!isDirectoryPath(directory)) {
       if (isOneFile && !options.has("mkpath"))
-        throw new RsyncError(3, `rsync: [Receiver] change_dir#3 "${to.folder}" ${NOT_THERE}`);
-      if (!isDirectoryPath(dirname(folder)) && !options.has("mkpath"))
-        throw new RsyncError(11, `rsync: [Receiver] mkdir "${to.folder}" ${NOT_THERE}`);
-      if (!options.has("dry-run")) mkdirSync(folder, { recursive: true });
+        throw new RsyncError(3, `rsync: [Receiver] change_dir#3 "${to.directory}" ${NOT_THERE}`);
+      if (!isDirectoryPath(dirname(directory)) && !options.has("mkpath"))
+        throw new RsyncError(11, `rsync: [Receiver] mkdir "${to.directory}" ${NOT_THERE}`);
+      if (!options.has("dry-run")) mkdirSync(directory, { recursive: true });
       report.verbose(
         `created directory ${isOneFile ? posix.dirname(target.path) : target.path.replace(/\/$/, "")}`,
         true,
       );
     }
     for (const earlier of options.values("link-dest"))
-      if (!isDirectoryPath(to.files.real(earlier, to.folder)))
+      if (!isDirectoryPath(to.files.real(earlier, to.directory)))
         io.stderr.write(
-          `--link-dest arg does not exist: ${earlier.startsWith("/") ? "" : `${to.folder}/`}${earlier}\n`,
+          `--link-dest arg does not exist: ${earlier.startsWith("/") ? "" : `${to.directory}/`}${earlier}\n`,
         );
     const receiver = new Receiver(options, filters, report, to, io);
     if (top !== undefined || isOneFile) await receiver.take(top ?? first!, target.real, there);

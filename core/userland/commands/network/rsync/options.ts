@@ -56,13 +56,13 @@ export class Options extends Arguments {
   }
 
   /** Applies `--chmod` to a source's mode. A D or F prefix limits a clause to directories or files. */
-  mode(mode: number, isFolder: boolean): number {
+  mode(mode: number, isDirectory: boolean): number {
     return this.values("chmod")
       .flatMap((text) => text.split(","))
       .reduce((before, part) => {
-        const changed = changedMode(part.replace(/^[DF]/, ""), before, isFolder, 0);
+        const changed = changedMode(part.replace(/^[DF]/, ""), before, isDirectory, 0);
         if (changed === undefined) throw new RsyncError(1, `rsync: Invalid argument passed to --chmod (${part})`);
-        return part.startsWith(isFolder ? "F" : "D") ? before : changed;
+        return part.startsWith(isDirectory ? "F" : "D") ? before : changed;
       }, mode & 0o7777);
   }
 

@@ -17,7 +17,7 @@ import type { Entry } from "./sender.ts";
 export interface Destination {
   readonly files: HostFiles;
   /** the path on the destination host */
-  readonly folder: string;
+  readonly directory: string;
   /** maps a source file's owner by name, because another host may number its users differently */
   ownerOf(stats: fs.Stats): { readonly uid: number; readonly gid: number };
 }
@@ -34,9 +34,10 @@ function statsAt(real: string): fs.Stats | undefined {
 }
 
 /** Sorts files before directories, then by name. */
-function inOrder<T>(all: Iterable<readonly [string, T]>, isFolder: (one: T) => boolean): (readonly [string, T])[] {
+function inOrder<T>(all: Iterable<readonly [string, T]>, isDirectory: (one: T) => boolean): (readonly [string, T])[] {
   return [...all].sort(
-    ([a, one], [b, other]) => Number(isFolder(one)) - Number(isFolder(other)) || Buffer.from(a).compare(Buffer.from(b)),
+    ([a, one], [b, other]) =>
+      Number(isDirectory(one)) - Number(isDirectory(other)) || Buffer.from(a).compare(Buffer.from(b)),
   );
 }
 
@@ -70,7 +71,7 @@ export class Receiver {
       if (!this.makeWay(entry, real, there)) return;
       there = undefined;
     }
-    if (stats.isDirectory()) return this.folder(entry, real, there);
+    if (stats.isDirectory()) return this.directory(entry, real, there);
     if (
       stats.isFile() &&
       (!options.takesSize(stats.size) ||
@@ -93,7 +94,7 @@ export class Receiver {
     }
   }
 
-  private async folder(entry: Entry, real: string, there: fs.Stats | undefined): Promise<void> {
+  private async directory(entry: Entry, real: string, there: fs.Stats | undefined): Promise<void> {
     const { report } = this;
     const shown = this.to.files.shown(real);
     // do not delete after a read error: the files may only appear to be missing from the source
@@ -169,17 +170,17 @@ export class Receiver {
     { path }: Entry,
     fits: (stats: fs.Stats, real: string) => boolean,
   ): { readonly real: string; readonly stats: fs.Stats } | undefined {
-    for (const folder of this.options.values("link-dest")) {
-      const real = this.beside(folder, path);
+    for (const directory of this.options.values("link-dest")) {
+      const real = this.beside(directory, path);
       const stats = statsAt(real);
       if (stats !== undefined && fits(stats, real)) return { real, stats };
     }
     return undefined;
   }
 
-  /** @param folder relative to the destination */
-  private beside(folder: string, path: string): string {
-    const place = posix.resolve(this.to.folder, folder, path);
+  /** @param directory relative to the destination */
+  private beside(directory: string, path: string): string {
+    const place = posix.resolve(this.to.directory, directory, path);
     return join(this.to.files.real(posix.dirname(place)), storedName(posix.basename(place)));
   }
 
@@ -224,11 +225,11 @@ export class Receiver {
   private keep(path: string, real: string): boolean {
     const suffix = this.options.backupSuffix;
     if (suffix === undefined) return false;
-    const folder = this.options.value("backup-dir");
+    const directory = this.options.value("backup-dir");
     const aside =
-      folder === undefined
+      directory === undefined
         ? `${real}${storedName(suffix).replaceAll("/", "")}`
-        : this.beside(folder, `${path}${suffix}`);
+        : this.beside(directory, `${path}${suffix}`);
     fs.mkdirSync(dirname(aside), { recursive: true });
     fs.renameSync(real, aside);
     return true;
@@ -258,13 +259,13 @@ export class Receiver {
   }
 
   /** Deletes a directory's contents, except kept files, excluded files and backups. @returns whether it is now empty */
-  private empty(folder: string, real: string, stays: (name: string) => boolean): boolean {
+  private empty(directory: string, real: string, stays: (name: string) => boolean): boolean {
     const { options } = this;
     const suffix = options.has("backup-dir") ? undefined : options.backupSuffix;
     const found = fs.readdirSync(real).map((stored) => [stored, fs.lstatSync(join(real, stored))] as const);
     let isEmpty = true;
     for (const [stored, stats] of inOrder(found, (one) => one.isDirectory()).toReversed()) {
-      const [path, place] = [posix.join(folder, shownName(stored)), join(real, stored)];
+      const [path, place] = [posix.join(directory, shownName(stored)), join(real, stored)];
       const isSpared =
         (!options.has("delete-excluded") && this.filters.excludes(path, stats.isDirectory())) ||
         (suffix !== undefined && path.endsWith(suffix));

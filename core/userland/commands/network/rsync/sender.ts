@@ -48,10 +48,10 @@ export class Sender {
         ? files.real(source)
         : join(files.real(posix.dirname(source)), storedName(posix.basename(source)));
       const found = this.entryAt(files, names.join("/"), place);
-      const isFolder = found.stats.isDirectory();
-      if (isFolder && !options.keeps("recursive") && !options.has("dirs") && !options.has("files-from"))
+      const isDirectory = found.stats.isDirectory();
+      if (isDirectory && !options.keeps("recursive") && !options.has("dirs") && !options.has("files-from"))
         return this.report.remark(`skipping directory ${found.path || "."}`);
-      if (names.length > 0 && this.filters.excludes(found.path, isFolder)) return;
+      if (names.length > 0 && this.filters.excludes(found.path, isDirectory)) return;
       let siblings = this.entries;
       for (const [at, name] of names.slice(0, -1).entries()) {
         const above = posix.join(source, "../".repeat(names.length - 1 - at));
@@ -65,7 +65,7 @@ export class Sender {
         names.length === 0
           ? (this.top ??= { ...found, within: this.entries })
           : this.enter(siblings, names.at(-1)!, found);
-      if (isFolder && (contents || options.keeps("recursive"))) this.read(files, entry, found.real, []);
+      if (isDirectory && (contents || options.keeps("recursive"))) this.read(files, entry, found.real, []);
     });
   }
 
@@ -91,23 +91,23 @@ export class Sender {
   }
 
   /** @param above real paths of the ancestor directories, to detect symlink loops */
-  private read(files: HostFiles, folder: Entry, real: string, above: readonly string[]): void {
+  private read(files: HostFiles, directory: Entry, real: string, above: readonly string[]): void {
     if (above.includes(real))
       return this.report.failure(
-        `rsync: [sender] readlink_stat("${folder.path}") failed: Too many levels of symbolic links (40)`,
+        `rsync: [sender] readlink_stat("${directory.path}") failed: Too many levels of symbolic links (40)`,
       );
     this.report.trying("sender", `opendir "${files.shown(real)}" failed`, () => {
       for (const stored of readdirSync(real)) {
         const [name, place] = [shownName(stored), join(real, stored)];
         this.report.trying("sender", `readlink_stat("${files.shown(place)}") failed`, () => {
-          const found = this.entryAt(files, posix.join(folder.path, name), place);
+          const found = this.entryAt(files, posix.join(directory.path, name), place);
           if (this.filters.excludes(found.path, found.stats.isDirectory())) return;
-          const entry = this.enter(folder.within, name, found);
+          const entry = this.enter(directory.within, name, found);
           if (found.stats.isDirectory() && this.options.keeps("recursive"))
             this.read(files, entry, found.real, [...above, real]);
         });
       }
-      folder.isWhole = true;
+      directory.isWhole = true;
     });
   }
 }

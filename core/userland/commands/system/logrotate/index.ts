@@ -85,13 +85,13 @@ class Run implements ConfigurationSource {
     if (twice !== undefined) return void this.fail(`${block.from} duplicate log entry for ${twice}`);
     for (const log of logs) {
       this.named.add(log);
-      const folder = oldDirectoryOf(log, block);
-      if (existsSync(this.io.path(folder))) continue;
+      const directory = oldDirectoryOf(log, block);
+      if (existsSync(this.io.path(directory))) continue;
       if (block.oldDirMode === undefined)
-        return void this.fail(`${block.to} error verifying olddir path ${folder}: No such file or directory`);
+        return void this.fail(`${block.to} error verifying olddir path ${directory}: No such file or directory`);
       if (this.dry) continue;
-      mkdirSync(this.io.path(folder), { recursive: true });
-      chmodSync(this.io.path(folder), block.oldDirMode);
+      mkdirSync(this.io.path(directory), { recursive: true });
+      chmodSync(this.io.path(directory), block.oldDirMode);
     }
     return logs;
   }

@@ -141,9 +141,9 @@ export class Rotation {
 
   /** The old logs, each with the number or date in its name. */
   private marked(): (readonly [name: string, mark: string])[] {
-    const folder = posix.dirname(this.stem);
-    return (this.isThere(folder) ? readdirSync(this.io.path(folder)) : []).sort().flatMap((file) => {
-      const name = posix.join(folder, file);
+    const directory = posix.dirname(this.stem);
+    return (this.isThere(directory) ? readdirSync(this.io.path(directory)) : []).sort().flatMap((file) => {
+      const name = posix.join(directory, file);
       const plain = name.replace(/\.gz$/, "");
       return plain.startsWith(this.stem) && plain.endsWith(this.ending)
         ? [[name, plain.slice(this.stem.length, plain.length - this.ending.length)] as const]

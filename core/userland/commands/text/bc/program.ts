@@ -153,12 +153,12 @@ export class BcProgram {
         };
       }
       default:
-        return this.told();
+        return this.reported();
     }
   }
 
   /** An expression statement prints its value, unless it is an assignment. */
-  private told(): Step {
+  private reported(): Step {
     const from = this.at;
     const value = this.expression();
     const isAssignment = this.endsAssigned(from);

@@ -22,10 +22,10 @@ class Patching {
   private readonly fuzz: number;
   private readonly isTrial: boolean;
 
-  /** @param folder the directory that contains the files */
+  /** @param directory the directory that contains the files */
   constructor(
     private readonly call: Tool,
-    private readonly folder: string,
+    private readonly directory: string,
   ) {
     this.fuzz = Number(call.value("F") ?? FUZZ);
     this.isTrial = call.has("dry-run");
@@ -35,7 +35,7 @@ class Patching {
     const { call } = this;
     const { io } = call;
     const shown = this.nameOf(patch);
-    const name = this.folder + shown;
+    const name = this.directory + shown;
     const isThere = existsSync(io.path(name));
     const text = isThere ? await call.text(name) : "";
     this.say(`${this.isTrial ? "checking" : "patching"} file ${shown}`);
@@ -64,7 +64,7 @@ class Patching {
     const names = [patch.oldFileName, patch.newFileName]
       .flatMap((name) => (name === "" || name === "/dev/null" ? [] : [name]))
       .map((name) => (strip === undefined ? posix.basename(name) : name.split(/\/+/).slice(Number(strip)).join("/")));
-    const name = names.find((one) => existsSync(call.io.path(this.folder + one))) ?? names.at(-1);
+    const name = names.find((one) => existsSync(call.io.path(this.directory + one))) ?? names.at(-1);
     if (name === undefined || name === "") throw new ToolError("**** I can't seem to find a patch in there anywhere.");
     return name;
   }
@@ -111,13 +111,13 @@ class Patching {
 }
 
 async function patch(call: Tool): Promise<void> {
-  const folder = call.value("d");
+  const directory = call.value("d");
   const input = call.value("i") ?? call.words[1] ?? "-";
   const text = await call.text(input).catch((error: unknown) => {
     throw new ToolError(`**** Can't open patch file ${input} : ${fileError(error)}`);
   });
   if (text === "") return;
-  const patching = new Patching(call, folder === undefined ? "" : `${folder.replace(/\/$/, "")}/`);
+  const patching = new Patching(call, directory === undefined ? "" : `${directory.replace(/\/$/, "")}/`);
   for (const one of patchesOf(text)) await patching.one(call.has("R") ? reversePatch(one) : one);
 }
 

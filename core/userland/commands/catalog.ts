@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
+// Made by tools/catalogs.mjs from the files in this directory. Do not edit.
 export { commands as aptCache } from "./system/apt-cache.ts";
 export { commands as aptMark } from "./system/apt-mark.ts";
 export { commands as apt } from "./system/apt.ts";

@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
+// Made by tools/catalogs.mjs from the files in this directory. Do not edit.
 export { kind as accessControl } from "./access-control.ts";
 export { kind as alarm } from "./alarm.ts";
 export { kind as apiserver } from "./apiserver.ts";

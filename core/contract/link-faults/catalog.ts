@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
+// Made by tools/catalogs.mjs from the files in this directory. Do not edit.
 export { fault as bandwidth } from "./bandwidth.ts";
 export { fault as cut } from "./cut.ts";
 export { fault as delay } from "./delay.ts";

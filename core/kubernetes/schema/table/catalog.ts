@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
+// Made by tools/catalogs.mjs from the files in this directory. Do not edit.
 export { apis as admission } from "./admission.ts";
 export { apis as apiextensions } from "./apiextensions.ts";
 export { apis as apiregistration } from "./apiregistration.ts";

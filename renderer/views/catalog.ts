@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
+// Made by tools/catalogs.mjs from the files in this directory. Do not edit.
 export { view as backups } from "./backups/view.ts";
 export { view as cluster } from "./cluster/view.ts";
 export { view as drills } from "./drills/view.ts";

@@ -1,5 +1,5 @@
 /**
- * Generates `catalogue.ts` in each directory whose files are plug-ins of one kind, so that a new file or subdirectory
+ * Generates `catalog.ts` in each directory whose files are plug-ins of one kind, so that a new file or subdirectory
  * needs no registration. Runs in `npm run generate` and in every build. `--check` only reports outdated catalogs.
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ const project = fileURLToPath(new URL("..", import.meta.url));
  * - `grouped`: plug-ins may also be one level down, in a subdirectory that groups them.
  * - `asNamed`: export each plug-in under its file name, without converting it to camel case.
  */
-const CATALOGUES = [
+const CATALOGS = [
   { directory: "core/userland/commands", part: "commands", entryFile: "index.ts", grouped: true },
   { directory: "core/drills/checks/kinds", part: "kind" },
   { directory: "core/kubernetes/schema/table", part: "apis" },
@@ -26,7 +26,7 @@ const CATALOGUES = [
 
 const camel = (name) => name.replace(/-(\w)/g, (_, letter) => letter.toUpperCase());
 
-function catalogueOf({ directory, part, entryFile, grouped = false, asNamed = false }) {
+function catalogOf({ directory, part, entryFile, grouped = false, asNamed = false }) {
   const isPart = (file) =>
     /(?<!\.test)\.ts$/.test(file) &&
     existsSync(join(project, directory, file)) &&
@@ -43,17 +43,17 @@ function catalogueOf({ directory, part, entryFile, grouped = false, asNamed = fa
       const name = file.replace(/(\/[^/]*)?\.ts$/, "");
       return `export { ${part} as ${asNamed ? JSON.stringify(name) : camel(name)} } from "./${group}${file}";`;
     });
-  return `// Made by tools/catalogues.mjs from the files in this directory. Do not edit.\n${lines.join("\n")}\n`;
+  return `// Made by tools/catalogs.mjs from the files in this directory. Do not edit.\n${lines.join("\n")}\n`;
 }
 
 /** @returns the catalogs that were out of date; they are rewritten unless `check` is set */
-export function writeCatalogues(check = false) {
+export function writeCatalogs(check = false) {
   const stale = [];
-  for (const catalogue of CATALOGUES) {
-    const path = join(project, catalogue.directory, "catalogue.ts");
-    const text = catalogueOf(catalogue);
+  for (const catalog of CATALOGS) {
+    const path = join(project, catalog.directory, "catalog.ts");
+    const text = catalogOf(catalog);
     if (existsSync(path) && readFileSync(path, "utf8") === text) continue;
-    stale.push(`${catalogue.directory}/catalogue.ts`);
+    stale.push(`${catalog.directory}/catalog.ts`);
     if (!check) writeFileSync(path, text);
   }
   return stale;
@@ -61,7 +61,7 @@ export function writeCatalogues(check = false) {
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const check = process.argv.includes("--check");
-  for (const path of writeCatalogues(check)) {
+  for (const path of writeCatalogs(check)) {
     console.log(check ? `${path} is not up to date: npm run generate` : path);
     if (check) process.exitCode = 1;
   }
