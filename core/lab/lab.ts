@@ -33,9 +33,13 @@ export async function createLab(options: LabOptions): Promise<Lab> {
     await lab.publish(options.published ?? []);
     return lab;
   } catch (error) {
-    if (lab === undefined) directory.release();
-    else await lab.close();
-    endConfinement();
+    try {
+      if (lab === undefined) directory.release();
+      else await lab.close();
+    } finally {
+      // The disk that failed the lab can fail its release too.
+      endConfinement();
+    }
     throw error;
   }
 }
