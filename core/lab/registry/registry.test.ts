@@ -327,7 +327,7 @@ describe("tracing a command", () => {
         revision: 20,
         entry: { index: 33, term: 2 },
         heard: [{ host: "m1", at: 102 }],
-        reported: [{ at: 103, stream: 4, command: "kubectl get" }],
+        told: [{ at: 103, stream: 4, command: "kubectl get" }],
       },
     ]);
   });
