@@ -65,7 +65,7 @@ class Incidents {
       );
     const fill = async (key: string): Promise<void> => {
       const put = `printf %0100000d 0 | ${cluster.etcdctlLine(cluster.voters[0]!)} put ${key}`;
-      await cluster.hosts.run(cluster.voters[0]!.host, `while ${put}; do :; done`);
+      await cluster.hosts.run(cluster.voters[0]!.host, `until ${put} 2>&1 | grep 'space exceeded'; do :; done`);
       await operator.triageShows(0, /alarm:NOSPACE/);
       await operator.preflightAll();
     };

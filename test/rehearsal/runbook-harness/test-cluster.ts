@@ -63,6 +63,7 @@ export class TestCluster {
     const links = COMPONENTS.map((name) => `ln -sf /bin/sleep /var/idle/${name}`);
     await this.hosts.run(host, [`mkdir -p /var/idle ${MANIFESTS}`, ...links].join(" && "));
     await this.startUnit(host, "kubelet", unit(["kubelet"]));
+    await this.until(host, `[ "$(ls /var/run/pod-*.pid | wc -l)" = "$(ls ${MANIFESTS} | wc -l)" ]`);
   }
 
   /** What a kubelet would publish for a static pod. */

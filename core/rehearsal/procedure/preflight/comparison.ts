@@ -48,7 +48,9 @@ find_member() {
 }
 `;
 
+/** A member that crashes in a loop comes and goes during the comparison, so what it could cause is observed again. */
 const SERVICE = sh`
+runs_elsewhere() { listens "\${PEER_URLS%%,*}" && [ -z "$(member_pids)" ]; }
 compare_service() {
   local source live=() pid fd open owner option
   for source in "\${SERVICES[@]}"; do
@@ -80,11 +82,11 @@ compare_service() {
   PIDS=$(member_pids "$(peer_setting)" | xargs); found found process "\${PIDS:-none}"
   for pid in $PIDS; do for fd in /proc/$pid/fd/*; do
     open=$(readlink "$fd")
-    [[ $open != */member/snap/db || $WRONG = *data-dir* ]] || [ "$fd" -ef "$DATA_DIR/member/snap/db" ] ||
+    [[ $open != */member/snap/db || $WRONG = *data-dir* ]] || [ "$fd" -ef "$DATA_DIR/member/snap/db" ] || [ ! -e "$fd" ] ||
       differs data-dir "process $pid has $open open, which is not the database in $DATA_DIR. Its settings have changed since it started"
   done; done
-  if [ -n "$PIDS" ]; then is_started "$live" || differs process "$PIDS runs, but $live did not start it"
-  elif [[ $WRONG != *peer-urls* ]] && listens "\${PEER_URLS%%,*}" && [ -z "$(member_pids)" ]; then differs host "$NAME does not run here, but something listens at $PEER_URLS. Are these the settings of another host?"; fi
+  if [ -n "$PIDS" ]; then is_started "$live" || [ -z "$(member_pids)" ] || differs process "$PIDS runs, but $live did not start it"
+  elif [[ $WRONG != *peer-urls* ]] && runs_elsewhere && runs_elsewhere && runs_elsewhere; then differs host "$NAME does not run here, but something listens at $PEER_URLS. Are these the settings of another host?"; fi
 }
 `;
 
