@@ -185,9 +185,18 @@ describe.skipIf(!hasRealEtcd)(`errors match real etcd 3.4's (${WHERE_FROM})`, ()
       throw error;
     }
   };
+  /** 3.4 answers a membership change before Raft knows that it was applied, and may then drop the next (etcd 15528). */
+  const realOutcome = async (each: Case): Promise<unknown> => {
+    const [name, method, request] = each;
+    if (!Object.values<unknown>(Cluster).includes(method)) return outcome(clients[0], each);
+    for (;;) {
+      const result = await outcome(clients[0], [name, method, request, { timeoutMs: 10_000 }]);
+      if (!/deadline exceeded|timed out/.test(JSON.stringify(result))) return result;
+    }
+  };
   for (const each of CASES)
     it(each[0], async () => {
-      const [expected, answer] = [await outcome(clients[0], each), await outcome(clients[1], each)];
+      const [expected, answer] = [await realOutcome(each), await outcome(clients[1], each)];
       // unlike 3.6, 3.4 has no status code for a deadline that expires during a call; whether that happens depends on
       // load
       const late = (expected as { message?: string }).message === "context deadline exceeded";

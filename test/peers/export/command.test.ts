@@ -104,7 +104,7 @@ it(
     for (const [args, code, message] of [
       [["small", "--to", "compose", taken], 1, "already exists"],
       [["small", "--to", "compose", join(taken, "snapshot.db")], 1, "already exists"],
-      [["small", "--to", "helm", fresh], 2, "--to compose or --to kubernetes"],
+      [["small", "--to", "helm", fresh], 2, "--to must be compose or kubernetes"],
       [["small", "--to", "compose", fresh, "--host", "m9"], 1, "no host m9"],
       [["unused", "--to", "compose", fresh], 1, "has never been started"],
       [["missing", "--to", "compose", fresh], 1, "unknown lab missing"],
