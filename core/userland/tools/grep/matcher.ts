@@ -18,6 +18,8 @@ export interface Matcher {
   over(text: string): (from: number) => number;
   /** the first match at or after `from` */
   find(line: string, from: number): Span | undefined;
+  /** true only if nothing in these bytes can match, which saves decoding a large binary file */
+  isAbsentFrom?(block: Buffer): boolean;
 }
 
 type Wanted = Pick<GrepOptions, "language" | "ignoresCase" | "wholeWords" | "wholeLines" | "end">;
@@ -58,7 +60,10 @@ export function matcherOf(patterns: readonly string[], options: Wanted, warn: (t
       mayFallShort: parts.length > 1 || parts.some((part) => part.mayFallShort),
     };
   });
+  const [only = "", another] = patterns;
+  const isPlainBytes = language === "fixed" && !ignoresCase && another === undefined && /^[ -~]+$/.test(only);
   return {
+    ...(isPlainBytes && { isAbsentFrom: (block: Buffer) => !block.includes(only) }),
     test: (line) => expression.test(line),
     over: (text) => expression.over(text),
     find(line, from) {

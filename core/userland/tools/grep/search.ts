@@ -90,13 +90,14 @@ class FileSearch {
       if (options.binary === "without-match") return block.subarray(block.length);
       this.isBinary = true;
     }
-    const text = textOf(this.isBinary ? withZerosAsEnds(block) : block);
     const isShown = options.shows === "lines" && !this.isBinary;
     const isEnough = options.shows !== "count" && !isShown;
     const hasContext = isShown && !options.onlyMatching && (options.before ?? 0) + (options.after ?? 0) > 0;
     const isNumbered =
       options.numbers || options.offsets || options.before !== undefined || options.after !== undefined;
     const canSkip = !inverts && !isNumbered;
+    if (canSkip && matcher.isAbsentFrom?.(block) === true) return undefined;
+    const text = textOf(this.isBinary ? withZerosAsEnds(block) : block);
     const next = end === "\n" ? matcher.over(text) : (from: number): number => from;
     let mayMatch = -1;
     for (let from = 0; from < text.length;) {
