@@ -12,12 +12,15 @@ it.each(["markdown", "html", "csv", "json"] as const)("recognizes an overview in
   expect(kindsOf(overview([{ version: 1, learner: "Ada", attempts: [] }], [], format))).toEqual(["OVERVIEW"]);
 });
 
-it.each([documentToMarkdown, documentToHtml])("distinguishes a debrief from an exam's report that contains one", (render) => {
-  const result = { kind: "table", head: ["", ""], rows: [["Result", "not passed, 0 of 100 points"]] } as const;
-  const verdict = { kind: "text", text: "Not passed: 0% (pass mark: 66%)." } as const;
-  expect(kindsOf(render({ title: "A drill", blocks: [result] }))).toEqual(["DEBRIEF"]);
-  expect(kindsOf(render({ title: "Exam ABCDE", blocks: [verdict, result] }))).toEqual(["EXAM_REPORT"]);
-});
+it.each([documentToMarkdown, documentToHtml])(
+  "distinguishes a debrief from an exam's report that contains one",
+  (render) => {
+    const result = { kind: "table", head: ["", ""], rows: [["Result", "not passed, 0 of 100 points"]] } as const;
+    const verdict = { kind: "text", text: "Not passed: 0% (pass mark: 66%)." } as const;
+    expect(kindsOf(render({ title: "A drill", blocks: [result] }))).toEqual(["DEBRIEF"]);
+    expect(kindsOf(render({ title: "Exam ABCDE", blocks: [verdict, result] }))).toEqual(["EXAM_REPORT"]);
+  },
+);
 
 it.each(["# Exam notes\n", "{}", "null", "[1]", "name,points\n"])("does not recognize %j", (text) => {
   expect(kindsOf(text)).toEqual([]);
