@@ -1,12 +1,12 @@
 /** The runbook outside the lab: written from a cluster's own backup, and pasted into real bash, it recovers real etcd. */
 import { X509Certificate } from "node:crypto";
-import { existsSync } from "node:fs";
+import { existsSync, statSync, truncateSync } from "node:fs";
 import { describe, type ExpectStatic, it } from "vitest";
 import { CertificateAuthority, newPrivateKey } from "../../core/base/tls/certificate-authority.ts";
 import { realKubectls } from "../kube/real-kubectl.ts";
 import * as layouts from "./runbook-harness/layouts.ts";
 import { WORKSTATION } from "./runbook-harness/markdown-steps.ts";
-import { Operator } from "./runbook-harness/operator.ts";
+import { BACKUP, Operator } from "./runbook-harness/operator.ts";
 import { hasNamespaces, needsNamespaces } from "./runbook-harness/test-hosts.ts";
 
 const LIMIT_MS = 1_800_000;
@@ -14,7 +14,7 @@ const LIMIT_MS = 1_800_000;
 /** Causes each incident in a cluster, and checks the recovery without the runbook's help. */
 class Incidents {
   constructor(
-    private readonly operator: Operator,
+    readonly operator: Operator,
     readonly expect: ExpectStatic,
   ) {}
 
@@ -285,5 +285,23 @@ describe.concurrent("every procedure and back-out of the runbook works", () => {
     await incidents.today();
     await incidents.totalLoss();
     await incidents.lostQuorum();
+  });
+
+  onHosts("from a backup that has a NOSPACE alarm and no digest", layouts.plainUnits, async (incidents) => {
+    const { operator, cluster, expect } = incidents;
+    const first = cluster.voters[0]!;
+    const put = `printf %0100000d 0 | ${cluster.etcdctlLine(first)} put large`;
+    await cluster.hosts.run(first.host, `until ${put} 2>&1 | grep 'space exceeded'; do :; done`);
+    await operator.triageShows(0, /alarm:NOSPACE/);
+    const path = await cluster.backUp(BACKUP);
+    truncateSync(path, statSync(path).size - 32);
+    await operator.writeRunbook();
+    expect([operator.source.alarms, operator.runbook]).toEqual([
+      ["NOSPACE"],
+      expect.stringContaining("--skip-hash-check"),
+    ]);
+    await operator.preflightAll();
+    await operator.follow(operator.steps("Total loss"));
+    await incidents.expectWorking({ before: "backup" });
   });
 });
