@@ -114,12 +114,21 @@ install_electron() {
 # Current etcd releases, built from their Go modules once per user.
 install_etcd() { npm run --silent real-etcd; }
 
+# wrap_node NODE DIRECTORY: writes DIRECTORY/node, which runs NODE with a startup snapshot. Node's own releases have such
+# a snapshot built in. conda-forge's have none, which more than doubles the CPU time of each of thousands of starts.
+wrap_node() {
+  mkdir "$2"
+  "$1" --snapshot-blob="$2/snapshot" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node"
+  printf '#!/bin/sh\nexec "%s" --snapshot-blob="%s" "$@"\n' "$1" "$2/snapshot" >"$2/node"
+  chmod +x "$2/node"
+}
+
 # with_node MAJOR: puts that version of Node on PATH, but not its dependencies, which would shadow reference programs.
 with_node() {
+  [[ $(node --version) != v$1.* ]] || return 0
   from_conda "node-$1" "nodejs=$1"
-  mkdir -p "$prefix/only-node"
-  ln -sf ../bin/node "$prefix/only-node"
-  PATH=$prefix/only-node:$PATH
+  cached "node-$1-wrapper" wrap_node "$prefix/bin/node"
+  PATH=$prefix:$PATH
 }
 
 install_everything() { needs debian browser kubectl kubernetes electron project etcd; }
