@@ -24,7 +24,7 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      - run: npm test -- platforms
+      - run: npm test -- test/platforms
 
   installers:
     strategy:

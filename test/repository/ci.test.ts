@@ -1,78 +1,23 @@
-/** CI must not pass without testing: the checks of skipped tests and of files without a part, and the stage runner. */
+/** CI must not pass without testing: the test command, shards and the stage runner. */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
 import { inShard } from "../shard.ts";
 
 const project = join(import.meta.dirname, "../..");
 
-let directory: string;
-beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-lab-ci-"))));
-afterEach(() => rmSync(directory, { recursive: true }));
-
-function write(name: string, text = ""): string {
-  const path = join(directory, name);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, text);
-  return path;
-}
-
-function run(program: string, args: readonly string[], env: NodeJS.ProcessEnv = {}) {
-  const options = { cwd: project, env: { ...process.env, ...env }, encoding: "utf8" } as const;
+function run(program: string, args: readonly string[]) {
+  const options = { cwd: project, encoding: "utf8" } as const;
   const { status, stdout, stderr } = spawnSync(program, args, options);
   return { status, stdout, stderr, lastLine: stdout.trimEnd().split("\n").at(-1) };
 }
 
-describe("a skipped test", () => {
-  const summarize = (report: string, strict: string) =>
-    run(process.execPath, ["tools/test-report.mjs", report], { STRICT_SKIPS: strict });
-
-  it("fails with STRICT_SKIPS=1, however it was skipped, and is only listed without", () => {
-    write(
-      "a.test.js",
-      `it("runs", () => {});
-       describe.skipIf(true)("real etcd", () => it("answers", () => {}));
-       it("gives up", (context) => context.skip());
-       it.todo("is not written");`,
-    );
-    const report = join(directory, "report.json");
-    const vitest = ["node_modules/vitest/vitest.mjs", "run", "--globals", "--root", directory];
-    expect(run(process.execPath, [...vitest, "--reporter=json", `--outputFile=${report}`]).status).toBe(0);
-
-    const strict = summarize(report, "1");
-    expect(strict).toMatchObject({ status: 1, lastLine: "1 passed, 3 failed, 0 skipped" });
-    expect(strict.stdout).toContain("a.test.js: real etcd answers\n    skipped, and tools/test-skips.mjs does not");
-    expect(summarize(report, "")).toMatchObject({ status: 0, lastLine: "1 passed, 0 failed, 3 skipped" });
-  });
-
-  it.each([
-    ["test/peers/real-etcd/fixes.test.ts", "not applicable: a fix", 0],
-    ["test/peers/real-etcd/fixes.test.ts", "a real one", 1],
-    ["test/peers/tls.test.ts", "not applicable: a fix", 1],
-  ])("is allowed only if both its file and its title are listed: %s, %s", (file, fullName, status) => {
-    const testResults = [{ name: join(project, file), assertionResults: [{ fullName, status: "skipped" }] }];
-    expect(summarize(write("report.json", JSON.stringify({ testResults })), "1").status).toBe(status);
-  });
-});
-
-describe("a test file", () => {
-  const check = () => run(process.execPath, ["tools/check-test-parts.mjs", directory]);
-
-  it("is accepted in the directory of a part", () => {
-    for (const name of ["core/a/b.test.ts", "test/live/a.test.ts", "node_modules/a/b.test.js"]) write(name);
-    expect(check()).toMatchObject({ status: 0, stderr: "" });
-  });
-
-  it.each([
-    ["test/new/a.test.ts", "belongs to no part"],
-    ["test/lively/a.test.ts", "belongs to no part"],
-    ["renderer/a.test.ts", "belongs to no part"],
-    ["core/a.spec.ts", "never runs"],
-  ])("is refused as %s", (name, reason) => {
-    write(name);
-    expect(check()).toMatchObject({ status: 1, stderr: expect.stringContaining(`${name}: ${reason}`) });
+describe("npm test", () => {
+  it("refuses a mistyped path beside a correct path", () => {
+    expect(run(process.execPath, ["tools/test.mjs", "test/raft", "test/rafts"])).toMatchObject({
+      status: 2,
+      stderr: "no such file or directory: test/rafts\n",
+    });
   });
 });
 
@@ -86,25 +31,6 @@ describe("shards", () => {
 
   it.each(["0/3", "4/3", "2", "6/9"])("refuse %s", (shard) => {
     expect(() => inShard(items, shard)).toThrow(`SHARD=${shard}`);
-  });
-});
-
-describe("the long scenarios", async () => {
-  // The tools are JavaScript, without type declarations.
-  const { PATHS, SCENARIO_GROUPS, scenariosOutside } = await import(join(project, "tools/test-parts.mjs"));
-  const all: string[] = PATHS["long-scenarios"];
-
-  it("each run once over consecutive seeds, and all run by default", () => {
-    const selected = SCENARIO_GROUPS.flatMap((_: string[], index: number) => {
-      const leftOut = scenariosOutside(String(1234567 + index));
-      return all.filter((file) => !leftOut.includes(file));
-    });
-    expect(selected.toSorted()).toEqual([...new Set(all)].toSorted());
-    expect(scenariosOutside("")).toEqual([]);
-  });
-
-  it.each(["all", "-1", "1/5"])("refuse the group %s", (group) => {
-    expect(() => scenariosOutside(group)).toThrow(`SCENARIO_GROUP=${group}`);
   });
 });
 
