@@ -1,6 +1,6 @@
 /**
- * Why tests of etcd 3.7's suites fail or are skipped with our programs. Any other failure is a defect, or the computer
- * was too busy for the suite's timeouts.
+ * The tests that fail in `.ci/nightly` for a known reason, all of them in etcd 3.7's suites, and those that the suites
+ * skip. Any other failure is a defect, or the computer was too busy for a suite's timeouts.
  */
 import type { Result } from "./suite.ts";
 
@@ -12,6 +12,15 @@ const FAILURES: Readonly<Record<string, string>> = {
   TestEtcdHealthyWithTinySnapshotCatchupEntries:
     "it starts etcdctl 1,000 times within 30 s, and our etcdctl, a Node.js program, starts too slowly",
 };
+
+/**
+ * These start etcdctl so often within a fixed timeout that ours, a Node.js program, misses it on a slow computer. With
+ * the real etcdctl, they still test our member.
+ */
+export const WITH_REAL_ETCDCTL: ReadonlySet<string> = new Set([
+  "TestCtlV3AuthCertCNWithWithConcurrentOperation",
+  "TestCtlV3AuthFromKeyPerm",
+]);
 
 /** @returns why a test that did not pass is no failure of the run, or undefined */
 export function knownReason(test: string, { verdict, output }: Result): string | undefined {

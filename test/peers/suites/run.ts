@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { inShard } from "../../shard.ts";
 import { isBuilt, needsRelease, newestOf } from "../real-etcd/releases.ts";
-import { knownReason } from "./reasons.ts";
+import { knownReason, WITH_REAL_ETCDCTL } from "./reasons.ts";
 import { runsSideBySide, Suite, type SuiteName, SUITES } from "./suite.ts";
 
 /**
@@ -21,14 +21,6 @@ const TEST_SECONDS: Readonly<Record<SuiteName, number>> = { common: 1800, e2e: 6
  * longer than the minute that the suite waits for a failpoint. See README.md.
  */
 const KEEP_SILENT_STREAMS = { ETCD_RAFT_READ_TIMEOUT: "2m" } as const;
-/**
- * These start etcdctl so often within a fixed timeout that ours, a Node.js program, misses it on a slow computer. With
- * the real etcdctl, they still test our member.
- */
-const WITH_REAL_ETCDCTL: ReadonlySet<string> = new Set([
-  "TestCtlV3AuthCertCNWithWithConcurrentOperation",
-  "TestCtlV3AuthFromKeyPerm",
-]);
 const RESULTS = fileURLToPath(new URL("../../results/", import.meta.url));
 
 const { values, positionals } = parseArgs({
