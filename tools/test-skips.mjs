@@ -1,4 +1,5 @@
 /** The tests that may be skipped in CI, where STRICT_SKIPS=1 makes any other skipped test a failure. */
+import { readFileSync } from "node:fs";
 
 const ALLOWED = [
   {
@@ -12,19 +13,23 @@ const ALLOWED = [
     reason: "it names upstream fixes that have nothing to test here",
   },
   {
-    file: "test/window/welcome.test.ts",
-    title: /WELCOME=all: /,
-    reason: "the nightly long-forms stage runs it",
-  },
-  {
     file: "test/window/lessons.test.ts",
     title: /the lab of the last lesson can be kept$/,
     reason: "it runs in the shard that has the last lesson",
   },
 ];
 
+const nightly = readFileSync(new URL("../.ci/nightly", import.meta.url), "utf8");
+const NIGHTLY_STAGES = new Set(nightly.match(/(?<=^stage (?:--background )?)\w[\w-]*/gm));
+
 export const skipsAreStrict = process.env.STRICT_SKIPS === "1";
 
-/** @returns {string | undefined} why CI may skip the test */
-export const reasonToSkip = (file, title) =>
-  ALLOWED.find((one) => one.file === file.replaceAll("\\", "/") && one.title.test(title))?.reason;
+/**
+ * A test whose title ends in ` [nightly: STAGE]` may be skipped in any file, if `.ci/nightly` has that stage.
+ * @returns {string | undefined} why CI may skip the test
+ */
+export function reasonToSkip(file, title) {
+  const stage = / \[nightly: ([^\]]*)\]$/.exec(title)?.[1];
+  if (stage !== undefined) return NIGHTLY_STAGES.has(stage) ? `.ci/nightly ${stage} runs it` : undefined;
+  return ALLOWED.find((one) => one.file === file.replaceAll("\\", "/") && one.title.test(title))?.reason;
+}

@@ -1,4 +1,4 @@
-# The tests that are too long for each commit. .ci/nightly runs all of them, and .ci/run one small shard of most.
+# The stages of .ci/nightly: the tests that are too long for each commit.
 # SHARD=K/N selects the Kth of N shards. CI_SEED, by default the commit hash as a number, selects the seeds.
 # shellcheck shell=bash
 
@@ -14,16 +14,14 @@ seed_range() {
 
 long_drills() {
   needs project
-  # As for users, the first kubeadm lab of each size is bootstrapped, and later ones start from its image.
-  export QUORUM_LAB_DRILL_CACHE=$stage_records/drill-cache
   DRILLS=all DRILL_SEEDS=${DRILL_SEEDS:-$((CI_SEED % 3 + 1))} npm test -- test/drills/drills.test.ts --reporter=verbose
 }
 
-# long_etcd SUITE: one test at a time, because the suites have short timeouts. ETCD_TESTS is a pattern for their names.
+# long_etcd SUITE: one test at a time, because the suites have short timeouts.
 long_etcd() {
   apt_install iproute2
   needs project etcd
-  npm run etcd-suites -- "$1" --at-once 1 "--only=${ETCD_TESTS:-}"
+  npm run etcd-suites -- "$1" --at-once 1
 }
 
 long_lessons() {
@@ -57,6 +55,70 @@ long_runbooks() {
   RUNBOOK_LAYOUTS=all npm test -- test/rehearsal/runbook-on-hosts.test.ts --reporter=verbose
 }
 
+long_real_etcds() {
+  needs everything
+  REAL_ETCD=all LIFE_OF=real npm test -- test/live/{check,data}.test.ts test/member/cluster-life.test.ts \
+    test/peers/{auth-mixed,lease-members,mixed-cluster,mixed-combinations,same-answers-random}.test.ts
+}
+
+long_mixed() {
+  needs debian project
+  MIXED=all npm test -- test/peers/mixed-combinations.test.ts --reporter=verbose
+}
+
+long_api_mutations() {
+  needs everything
+  SLIPS=all npm test -- test/kube/same-answers.test.ts
+}
+
+long_damaged_labs() {
+  needs project
+  KILLED_AT=every SPOIL=each npm test -- core/lab/{certificates,killed,damaged-hosts}.test.ts
+}
+
+long_platform_drills() {
+  needs debian project
+  PLATFORM_DRILLS=all npm test -- test/platforms/drills.test.ts --reporter=verbose
+}
+
+long_welcome() {
+  needs browser project
+  WELCOME=all npm test -- test/window/welcome.test.ts
+}
+
+long_desktop() {
+  needs everything
+  local files
+  mapfile -t files < <(grep -l 'ProgramWindow\.open' test/window/*.test.ts)
+  WINDOW_IN=electron npm test -- "${files[@]}"
+}
+
+long_random_requests() {
+  needs everything
+  DIFF_SEED=1,2,3,4 DIFF_COUNT=5000 npm test -- test/peers/same-answers-random.test.ts
+}
+
+long_random_scripts() {
+  needs debian project
+  seed_range "$CI_SEED" 1000
+  BASH_SEED=$from BASH_COUNT=$count npm test -- test/shell/same-as-bash-random.test.ts
+}
+
+long_fuzz() {
+  needs project
+  FUZZ_SEED=$CI_SEED FUZZ_CASES=100000 npm test -- test/fuzz
+}
+
+long_hostile() {
+  needs project
+  HOSTILE_SCALE=10 npm test -- test/hostile
+}
+
+long_linearizability() {
+  needs debian project
+  LINEAR_SEED=$CI_SEED LINEAR_SECONDS=600 npm test -- test/member/linearizability.test.ts
+}
+
 long_crash() {
   needs project
   seed_range "$CI_SEED" 300
@@ -71,7 +133,7 @@ long_salvage() {
 
 long_simulation() {
   needs project
-  # `npm test -- simulation` runs the seeds just before these.
+  # The checks of a commit run the seeds just before these.
   seed_range $((CI_SEED + 50)) 1000
   npm run simulate -- --from "$from" --seeds "$count"
 }
@@ -83,12 +145,6 @@ with_summary() {
   "${@:2}" --reporter=default --reporter=json "--outputFile.json=$report" || status=$?
   node tools/test-report.mjs "$report"
   return "$status"
-}
-
-test_long_forms() {
-  needs everything
-  DIFF_SEED=1,2,3,4 DIFF_COUNT=5000 WELCOME=all npm test -- test/peers/same-answers-random.test.ts \
-    test/window/welcome.test.ts
 }
 
 # test_on_node MAJOR [ARGUMENT...]: every version of Node uses the same build, as users of the npm package do.

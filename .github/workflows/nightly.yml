@@ -33,14 +33,12 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 24
       - uses: actions/setup-go@v6
-        if: startsWith(matrix.stage, 'etcd-') || contains(fromJSON('["long-scenarios", "verdicts", "fixes", "runbooks", "salvage", "installers", "wine", "long-forms"]'), matrix.stage)
         with:
           go-version: "1.26"
           cache-dependency-path: test/peers/**/go.sum
       - uses: mamba-org/setup-micromamba@v2
-        if: contains(fromJSON('["long-scenarios", "verdicts", "fixes", "runbooks", "installers", "wine", "long-forms", "node-26"]'), matrix.stage)
       # Each of etcd's tests runs in its own user and network namespace.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/nightly ${{ matrix.stage }}

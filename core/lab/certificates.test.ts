@@ -4,11 +4,13 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { leaveToNightly } from "../../test/nightly.ts";
 import type { Clock } from "../base/platform/clock.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { LabShape } from "../contract/labs.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
+import { firstKillPoints, KILLS_EVERYWHERE } from "./testing/kill-points.ts";
 import { killedAt } from "./testing/killed-at.ts";
 
 const shape: LabShape = {
@@ -28,7 +30,7 @@ const begin = Date.now();
 /** Other tests' labs start at 127.0.1.1. Avoid their blocks, because moving a lab would change its certificates. */
 const OTHERS = new Set(Array.from({ length: 30 }, (_, at) => at + 1));
 /** The number of file operations between two kill points. */
-const STEP = process.env["KILLED_AT"] === "every" ? 1 : 7;
+const STEP = 7;
 
 let base: string;
 beforeEach(() => {
@@ -188,13 +190,15 @@ describe("certificates when a lab is opened", () => {
     },
   );
 
-  it(
-    "match their keys wherever the program was killed, and the next open finishes the renewal",
+  if (!KILLS_EVERYWHERE) leaveToNightly("damaged-labs", "match their keys after a kill at each other file change");
+
+  it.each(firstKillPoints(STEP))(
+    "match their keys wherever the program was killed, and the next open finishes the renewal (from change %i)",
     { timeout: 120_000 },
-    async () => {
+    async (from) => {
       await openAndClose("lab", 0);
       const later = 10 * YEAR_MS;
-      for (let at = 1; ; at += STEP) {
+      for (let at = from; ; at += STEP) {
         cpSync(join(base, "lab"), join(base, "cut"), { recursive: true, verbatimSymlinks: true });
         const opened: Lab[] = [];
         const cut = await killedAt(at, base, async () => opened.push(await open("cut", later, "systemd", dying)));

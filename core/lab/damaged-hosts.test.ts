@@ -3,6 +3,7 @@ import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlink
 import { tmpdir } from "node:os";
 import { basename, join, relative, sep } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { leaveToNightly } from "../../test/nightly.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { blockOf } from "../hosts/addresses.ts";
 import { runScript } from "../userland/script-runner.ts";
@@ -91,6 +92,8 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a comman
   }
 
   const cases = Object.keys(WAYS).flatMap((way) => [false, true].map((moves) => ({ way, moves })));
+
+  if (!EACH) leaveToNightly("damaged-labs", "with one damaged path at a time");
 
   it.each(cases)(
     "with $way in place of any path, and leaves it there; at new addresses: $moves",

@@ -6,6 +6,7 @@ import { existsSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { leaveToNightly } from "../../test/nightly.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { blockOf } from "../hosts/addresses.ts";
 import type { LabShape } from "../contract/labs.ts";
@@ -13,6 +14,7 @@ import { createLab, type Lab } from "./lab.ts";
 import { readLabFile } from "./library/lab-file.ts";
 import { LabCatalog } from "./library/catalog.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
+import { firstKillPoints, KILLS_EVERYWHERE } from "./testing/kill-points.ts";
 import { killedAt } from "./testing/killed-at.ts";
 
 const shape: LabShape = {
@@ -27,9 +29,8 @@ const shape: LabShape = {
   kubernetes: true,
 };
 
-/** The number of file operations between two kill points. KILLED_AT=every tests all of them. */
-const EVERY = process.env["KILLED_AT"] === "every";
-const [FIRST_STEP, MOVE_STEP] = EVERY ? [1, 1] : [23, 6];
+/** The number of file operations between two kill points. */
+const [FIRST_STEP, MOVE_STEP] = [23, 6];
 
 let base: string;
 let catalog: LabCatalog;
@@ -81,24 +82,30 @@ function contents(id: string): Record<string, string> {
 
 // on other platforms labs have no address blocks, which the file comparison needs
 describe.skipIf(process.platform !== "linux")("a lab whose program was killed", () => {
-  it("during the first open is like a new lab, whichever addresses are available", { timeout: 120_000 }, async () => {
-    const whole = catalog.create("whole", shape);
-    await (await open(whole)).close();
-    const expected = contents(whole);
-    const first = blockOf(readLabFile(catalog.directoryOf(whole))!.addresses)!;
-    for (let at = 1, n = 0; ; at += FIRST_STEP, n++) {
-      const id = catalog.create(`cut ${n}`, shape);
-      const cut = await killedAt(at, base, async () => (await open(id)).close());
-      if (!cut) break;
-      await (await open(id, new Set([first]))).close();
-      expect(contents(id), `killed at change ${at}`).toEqual(expected);
-    }
-  });
+  if (!KILLS_EVERYWHERE) leaveToNightly("damaged-labs", "at each other file change");
 
-  it(
-    "while a clone was moving to its own addresses uses the next ones, in all of its files",
+  it.each(firstKillPoints(FIRST_STEP))(
+    "during the first open is like a new lab, whichever addresses are available (from change %i)",
     { timeout: 120_000 },
-    async () => {
+    async (from) => {
+      const whole = catalog.create("whole", shape);
+      await (await open(whole)).close();
+      const expected = contents(whole);
+      const first = blockOf(readLabFile(catalog.directoryOf(whole))!.addresses)!;
+      for (let at = from, n = 0; ; at += FIRST_STEP, n++) {
+        const id = catalog.create(`cut ${n}`, shape);
+        const cut = await killedAt(at, base, async () => (await open(id)).close());
+        if (!cut) break;
+        await (await open(id, new Set([first]))).close();
+        expect(contents(id), `killed at change ${at}`).toEqual(expected);
+      }
+    },
+  );
+
+  it.each(firstKillPoints(MOVE_STEP))(
+    "while a clone was moving to its own addresses uses the next ones, in all of its files (from change %i)",
+    { timeout: 120_000 },
+    async (from) => {
       const original = catalog.create("original", shape);
       await (await open(original)).close();
       const first = blockOf(readLabFile(catalog.directoryOf(original))!.addresses)!;
@@ -106,7 +113,7 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
       await (await open(whole, new Set([first]))).close();
       const expected = contents(whole);
       const second = blockOf(readLabFile(catalog.directoryOf(whole))!.addresses)!;
-      for (let at = 1; ; at += MOVE_STEP) {
+      for (let at = from; ; at += MOVE_STEP) {
         const id = await catalog.clone(original, `cut ${at}`);
         const cut = await killedAt(at, base, async () => (await open(id, new Set([first]))).close());
         if (!cut) break;
@@ -126,30 +133,37 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
       .sort();
   const saved = (): string => join(base, "saved", "lab.quorum-lab.tar.gz");
 
-  it.each<[string, number, (id: string) => unknown]>([
+  const operations: [what: string, step: number, act: (id: string) => unknown][] = [
     ["created", 1, () => catalog.create("new", shape)],
     ["copied", 9, (id) => catalog.clone(id, "new")],
     ["saved", 1, (id) => catalog.save(id, join(base, "saved", "new.quorum-lab.tar.gz"))],
     ["restored from a file", 9, () => catalog.import(saved(), "new")],
     ["renamed", 1, (id) => catalog.rename(id, "new")],
     ["deleted", 1, (id) => catalog.delete(id, "one")],
-  ])("while one was %s leaves no partial state once the next run has started", async (_what, step, act) => {
-    const id = catalog.create("one", shape);
-    await (await open(id)).close();
-    await catalog.save(id, saved());
-    const before = everything();
-    const one = contents(id);
-    for (let at = 1; ; at += EVERY ? 1 : step) {
-      const cut = await killedAt(at, base, () => act(id));
-      if (!cut) break;
-      await catalog.sweep();
-      const labs = await catalog.list(() => false);
-      expect(labs.map(({ problem, state }) => problem + state)).toEqual(labs.map(() => "stopped"));
-      // the interrupted operation had completed, except for steps with no visible effect
-      if (labs.length !== 1 || existsSync(join(base, "saved", "new.quorum-lab.tar.gz"))) break;
-      catalog.rename(id, "one"); // the rename counts as the lab's next use
-      expect(everything(), `killed at change ${at}`).toEqual(before);
-      expect(contents(id)).toEqual(one);
-    }
-  });
+  ];
+
+  it.each(
+    operations.flatMap(([what, step, act]) => firstKillPoints(step).map((from) => [what, from, step, act] as const)),
+  )(
+    "while one was %s leaves no partial state once the next run has started (from change %i)",
+    async (_what, from, step, act) => {
+      const id = catalog.create("one", shape);
+      await (await open(id)).close();
+      await catalog.save(id, saved());
+      const before = everything();
+      const one = contents(id);
+      for (let at = from; ; at += step) {
+        const cut = await killedAt(at, base, () => act(id));
+        if (!cut) break;
+        await catalog.sweep();
+        const labs = await catalog.list(() => false);
+        expect(labs.map(({ problem, state }) => problem + state)).toEqual(labs.map(() => "stopped"));
+        // the interrupted operation had completed, except for steps with no visible effect
+        if (labs.length !== 1 || existsSync(join(base, "saved", "new.quorum-lab.tar.gz"))) break;
+        catalog.rename(id, "one"); // the rename counts as the lab's next use
+        expect(everything(), `killed at change ${at}`).toEqual(before);
+        expect(contents(id)).toEqual(one);
+      }
+    },
+  );
 });

@@ -11,6 +11,7 @@ import type { Write } from "../../core/backup/testing/backups.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../core/base/tls/certificate-authority.ts";
 import { decodeMetaPage, type Meta } from "../../core/etcd/bbolt/meta.ts";
 import { REAL_VERSIONS, type RealVersion } from "../diagnosis/real-members.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { hasRealCluster, needsRealCluster, PATIENCE } from "./real-cluster.ts";
 import { commandOf, RealMember } from "./real-member.ts";
 
@@ -52,6 +53,14 @@ async function configOf(member: RealMember, ...flags: string[]): Promise<{ confi
     spec: { containers: [{ name: "etcd", image, command: ["etcd", ...flags] }] },
   };
   return { configPaths: [member.checks.file(JSON.stringify(pod), "etcd.yaml")] };
+}
+
+if (!IS_LONG) {
+  leaveToNightly(
+    "verdicts",
+    `the commands for digests, contents, alarms and flags, with each etcd before ${NEWEST.minor}`,
+  );
+  leaveToNightly("verdicts", "history and fragmentation: the commands free the space");
 }
 
 withEach(REAL_VERSIONS, "restore: a snapshot and a data directory", async (member) => {

@@ -7,11 +7,13 @@ import { BackupError } from "../../core/backup/backup-error.ts";
 import type { Checked } from "../../core/backup/check/testing/checks.ts";
 import { secret } from "../../core/backup/check/testing/keys.ts";
 import { REAL_VERSIONS } from "../diagnosis/real-members.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { ORIGINAL, TABLE } from "./encryption-table.ts";
 import { type Outcome, RealApiServer } from "./real-api-server.ts";
 import { hasRealCluster, needsRealCluster, PATIENCE } from "./real-cluster.ts";
 import { commandOf, RealMember } from "./real-member.ts";
 
+const STARTS_ALL = process.env["ENCRYPTION_CONFIGS"] === "all";
 const DEFAULT = "/api/v1/namespaces/default";
 const ROWS = Object.entries(TABLE).flatMap(([outcome, rows]) =>
   Object.entries(rows).map(([title, config]) => [outcome, title, config] as const),
@@ -107,9 +109,11 @@ describe.skipIf(!hasRealCluster)(`a real API server (${needsRealCluster})`, { ti
     }
   }
 
+  if (!STARTS_ALL) leaveToNightly("verdicts", 'kube-apiserver agrees on the rows whose title does not start with "!"');
+
   it.each(ROWS)("%s: %s", async (outcome, title, config) => {
     expect.soft(await predicted(config), "backup check").toBe(outcome);
-    if (process.env["ENCRYPTION_CONFIGS"] !== "all" && !title.startsWith("!")) return;
+    if (!STARTS_ALL && !title.startsWith("!")) return;
     await server.stop();
     // The last server has written with its own keys.
     if (outcome !== "refuses") await member.restore(report);

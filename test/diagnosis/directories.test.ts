@@ -5,20 +5,20 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import type { CheckReport } from "../../core/contract/backups.ts";
 import type { DiagnosisReport, FixStep } from "../../core/contract/diagnosis.ts";
 import { diagnose } from "../../core/diagnosis/index.ts";
+import { leaveToNightly } from "../nightly.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { databaseOf, KEYS, makeCopies, pairs, type State, STATES } from "./directory-states.ts";
-import { followFix, inBash, keyCount } from "./follow-fix.ts";
+import { ALL_FIXES, followFix, inBash, keyCount } from "./follow-fix.ts";
 import { copyDirectory, FLAGS, REAL_VERSIONS, startCluster, tryStart } from "./real-members.ts";
-
-/** Adds the rarer fixes, and the versions other than 3.6. */
-const ALL_FIXES = process.env["FIXES"] === "all";
 
 const diagnosePaths = (...paths: string[]): Promise<DiagnosisReport> =>
   diagnose(
     paths.map((path) => ({ path })),
     {},
   );
+
+if (!ALL_FIXES) leaveToNightly("fixes", "the rarer fixes, and a single member of each real etcd other than 3.6");
 
 for (const version of REAL_VERSIONS.filter(({ minor }) => ALL_FIXES || minor === "3.6"))
   describe.skipIf(!version.installed)(`a single member of real etcd ${version.minor}`, () => {

@@ -56,3 +56,6 @@ export async function keyCount(member: MemberProcess): Promise<number> {
   const request = { key: btoa("k"), range_end: btoa("l"), count_only: true };
   return Number((await member.call<{ count?: string }>("kv/range", request)).count ?? 0);
 }
+
+/** Adds the rarer fixes, and the other versions of real etcd. */
+export const ALL_FIXES = process.env["FIXES"] === "all";

@@ -4,12 +4,13 @@ import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
 import { CertificateAuthority, newPrivateKey, validity } from "../../core/base/tls/certificate-authority.ts";
 import { diagnose } from "../../core/diagnosis/index.ts";
-import { followFix, inBash } from "./follow-fix.ts";
+import { leaveToNightly } from "../nightly.ts";
+import { ALL_FIXES, followFix, inBash } from "./follow-fix.ts";
 import { LogScenario } from "./log-scenario.ts";
 import { databasePath, REAL_VERSIONS } from "./real-members.ts";
 
 /** One release for each log format. */
-const VERSIONS = REAL_VERSIONS.filter(({ minor }) => process.env["FIXES"] === "all" || ["3.4", "3.7"].includes(minor));
+const VERSIONS = REAL_VERSIONS.filter(({ minor }) => ALL_FIXES || ["3.4", "3.7"].includes(minor));
 /** Reserved for documentation, so no host has it. etcd only tries to listen on it. */
 const ABSENT_ADDRESS = "--listen-peer-urls=http://192.0.2.1:2380";
 const EXISTING = "--initial-cluster-state=existing";
@@ -25,6 +26,8 @@ async function remove({ cluster, first }: LogScenario, id: string): Promise<void
     code: 0,
   });
 }
+
+if (!ALL_FIXES) leaveToNightly("fixes", "the logs of real etcd 3.5 and 3.6");
 
 for (const version of VERSIONS)
   describe.skipIf(!version.installed).concurrent(`the log of real etcd ${version.minor}`, () => {

@@ -4,10 +4,11 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { Cause, DiagnosisReport } from "../../core/contract/diagnosis.ts";
 import { diagnose } from "../../core/diagnosis/index.ts";
+import { leaveToNightly } from "../nightly.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { badRecord, overwrite, pairs } from "./directory-states.ts";
-import { followFix, inBash, keyCount } from "./follow-fix.ts";
+import { ALL_FIXES, followFix, inBash, keyCount } from "./follow-fix.ts";
 import { databasePath, REAL_VERSIONS, type RealVersion, startCluster, tryStart } from "./real-members.ts";
 
 /** With the default election timeout, which a busy computer rarely exceeds. */
@@ -54,7 +55,9 @@ async function replaceThird(cluster: ClusterProcesses, { fix }: Cause): Promise<
   await followFix(cluster, cluster.members[2]!, fix, FLAGS);
 }
 
-for (const version of REAL_VERSIONS.filter(({ minor }) => minor === "3.6" || process.env["FIXES"] === "all"))
+if (!ALL_FIXES) leaveToNightly("fixes", "three members of each real etcd other than 3.6");
+
+for (const version of REAL_VERSIONS.filter(({ minor }) => minor === "3.6" || ALL_FIXES))
   describe.skipIf(!version.installed)(`three members of real etcd ${version.minor}`, () => {
     it(
       "one that is damaged is replaced, and two are salvaged",

@@ -7,10 +7,11 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { leaveToNightly } from "../nightly.ts";
 import { CLIENT_COMMANDS, CLIENT_SETUP, clients } from "./outside-paths/clients.ts";
 import { components } from "./outside-paths/components.ts";
 import { flagsIn, WALK } from "./outside-paths/help.ts";
-import { isAttempt, prelude, selected } from "./outside-paths/script.ts";
+import { isAttempt, makesEveryAttempt, prelude, selected } from "./outside-paths/script.ts";
 import * as servers from "./outside-paths/servers.ts";
 import { canTrace, isIn, outsideOf, traced } from "./outside-paths/trace.ts";
 
@@ -63,6 +64,8 @@ function kubeadmLab() {
 const patient = (line: string): string => `PATIENCE=100000; ${line}; unset PATIENCE; tail -n 2 /tmp/log`;
 
 describe.skipIf(!canTrace)("a path outside the lab (needs strace and unshare)", { timeout: 3_600_000 }, () => {
+  if (!makesEveryAttempt) leaveToNightly("outside-paths", "is not reached through the other shares of the settings");
+
   it("is reported by the trace if a program outside a lab uses it", async () => {
     const { home, target, trace } = places();
     const uses = async (program: string, ...args: string[]) =>

@@ -11,6 +11,7 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
+import { leaveToNightly } from "../nightly.ts";
 import { type Answer, BothApiServers } from "./both-servers.ts";
 import { ADMISSION, ADMISSION_SETUP, ADMISSION_READY } from "./requests/admission.ts";
 import { CHANGES, CHANGES_SETUP } from "./requests/changes.ts";
@@ -146,6 +147,8 @@ describe.skipIf(program === undefined)(
       }
       return found;
     }
+
+    if (SLIP_STEP > 1) leaveToNightly("api-mutations", "the other nine tenths of the mutations");
 
     it("invalid mutations of objects are rejected alike, and valid objects are created alike", async () => {
       for (const object of objects) {

@@ -1,8 +1,7 @@
 /**
  * Events in the life of a long-running cluster: limits, quotas, corruption, compaction, accumulating files, membership
- * changes. The tests' clusters run concurrently, because most of the time is spent waiting. The tests also pass with
- * real etcd 3.7:
- * `LIFE_OF=real PEER_ETCD=/path/to/etcd npm test -- test/member/cluster-life.test.ts`.
+ * changes. The tests' clusters run concurrently, because most of the time is spent waiting. With `LIFE_OF=real`,
+ * they run against real etcd 3.7.
  */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -12,13 +11,16 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import { RangeRequest, RequestOp, WatchCreateRequest, WatchRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { Writer, missingFrom } from "../peers/harness/writer.ts";
+import { newestOf } from "../peers/real-etcd/releases.ts";
 
 vi.setConfig({ testTimeout: 300_000 });
 
-const real = process.env.LIFE_OF === "real";
+/** The real program, or false for ours. */
+const real = process.env.LIFE_OF === "real" && newestOf("3.7").etcd;
 const b = (text: string): Buffer => Buffer.from(text);
 const range = [RequestOp.create({ requestRange: RangeRequest.create({ key: b("a") }) })];
 
@@ -92,6 +94,8 @@ async function leaderOf(members: readonly MemberProcess[]): Promise<MemberProces
   });
   return found!;
 }
+
+if (!real) leaveToNightly("real-etcds", "cluster lifecycle (real etcd)");
 
 describe.concurrent(`cluster lifecycle (${real ? "real etcd" : "ours"})`, () => {
   it("old revisions are compacted automatically after a period", () =>

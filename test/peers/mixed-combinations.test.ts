@@ -5,6 +5,7 @@
  * selects another real etcd.
  */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { leaveToNightly } from "../nightly.ts";
 import { Churn } from "./harness/churn.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { memberHashes } from "./harness/member-hashes.ts";
@@ -82,6 +83,8 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
     await member.ready(60_000);
   };
   const endpoints = (): string[] => cluster.members.map(({ clientUrl }) => clientUrl);
+
+  if (chosen().length < all.length) leaveToNightly("mixed", "the other combinations");
 
   it.each(chosen().map((one) => [all.indexOf(one), one.leader, one.followers.join(", "), one] as const))(
     "combination %i: %s leads, followers are %s",

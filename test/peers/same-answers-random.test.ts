@@ -3,7 +3,7 @@
  * field, code and message must match, except as listed in `differential/known-differences.ts`. Our member runs as 3.7
  * against a real 3.7, and as 3.6 otherwise.
  *
- *   DIFF_SEED=1,2 DIFF_COUNT=5000  seeds and requests per seed, instead of the short run; CI sends 20,000 in total
+ *   DIFF_SEED=1,2 DIFF_COUNT=5000  seeds and requests per seed, instead of the short run; the nightly sends 20,000
  *   DIFF_KEEP=3,17,40              sends only these requests; a failure prints the list that reproduces it
  *   DIFF_TRACE=1                   prints each request and response
  *   DIFF_ALL=20                    continues after a difference, and prints up to this many

@@ -5,6 +5,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { leaveToNightly } from "../nightly.ts";
 import { skipReason, Laptop, systems } from "./systems.ts";
 
 const all = readdirSync(join(import.meta.dirname, "../../resources/drills")).filter((name) => name !== "README.md");
@@ -16,6 +17,8 @@ describe.skipIf(skipReason !== "").each(systems)("drills on $name", ({ platform 
   let laptop: Laptop;
   beforeAll(() => void (laptop = new Laptop(platform)));
   afterAll(() => laptop.remove());
+
+  if (wanted !== "all") leaveToNightly("platform-drills", "the other drills");
 
   it.concurrent.each(wanted === "all" ? all : wanted.split(","))("%s", { timeout: 1_200_000 }, async (name) => {
     const out = await laptop.run(

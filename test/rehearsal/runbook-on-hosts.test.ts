@@ -4,6 +4,7 @@ import { existsSync, statSync, truncateSync } from "node:fs";
 import { describe, type ExpectStatic, it } from "vitest";
 import { CertificateAuthority, newPrivateKey } from "../../core/base/tls/certificate-authority.ts";
 import { realKubectls } from "../kube/real-kubectl.ts";
+import { leaveToNightly } from "../nightly.ts";
 import * as layouts from "./runbook-harness/layouts.ts";
 import { WORKSTATION } from "./runbook-harness/markdown-steps.ts";
 import { BACKUP, Operator } from "./runbook-harness/operator.ts";
@@ -246,7 +247,8 @@ const hasKubernetes = layouts.kubeadm !== undefined && existsSync(layouts.kubead
 const DEFAULT_LAYOUTS: readonly layouts.Layout[] = [layouts.kubeadmStacked, layouts.plainUnits];
 
 function onHosts(title: string, layout: layouts.Layout, test: (incidents: Incidents) => Promise<void>): void {
-  if (process.env["RUNBOOK_LAYOUTS"] !== "all" && !DEFAULT_LAYOUTS.includes(layout)) return;
+  if (process.env["RUNBOOK_LAYOUTS"] !== "all" && !DEFAULT_LAYOUTS.includes(layout))
+    return leaveToNightly("runbooks", title);
   const needsKubernetes = layout === layouts.kubeadmStacked || layout === layouts.kubeadmExternal;
   it.runIf(hasNamespaces && existsSync(layout.etcd) && (hasKubernetes || !needsKubernetes))(
     `${title} (${needsNamespaces}; npm run real-etcd${needsKubernetes ? "; PEER_KUBE_APISERVER, kubeadm and kubectl" : ""})`,

@@ -17,6 +17,7 @@ import type { ElectronApplication, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { fixtureBytes, FIXTURES } from "../../core/backup/testing/backups.ts";
 import { DIGEST_BYTES } from "../../core/base/platform/snapshot-digest.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { freePort } from "../peers/harness/ports.ts";
 import {
   asUser,
@@ -33,6 +34,8 @@ import {
 const PATIENCE_MS = 60_000;
 /** Starts a GPU process that hangs unless it renders in software. */
 const HANGING_GPU = '#!/bin/sh\ncase "$*" in *--use-gl=disabled*) exec "$@" ;; esac\nexec sleep 120\n';
+
+leaveToNightly("desktop", "the UI tests that use a live lab, in the desktop app");
 
 describe.skipIf(electronPath === undefined)(
   `the app in Electron (${ELECTRON_REQUIREMENTS})`,

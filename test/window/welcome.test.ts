@@ -202,7 +202,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test.runIf(everyOffer)(
-      "WELCOME=all: the restore drill is passed; meanwhile the welcome page's options are disabled",
+      "the restore drill is passed; meanwhile the welcome page's options are disabled [nightly: welcome]",
       async () => {
         await click("offer-restore");
         await shows("drill-pane", "Restore a single-member cluster");
@@ -228,7 +228,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       },
     );
 
-    test.runIf(everyOffer)("WELCOME=all: the last page of a lesson starts its drill", async () => {
+    test.runIf(everyOffer)("the last page of a lesson starts its drill [nightly: welcome]", async () => {
       const player = new LessonPlayer(page, lessons.read("replication"));
       await player.start();
       await player.play();

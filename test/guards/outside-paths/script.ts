@@ -46,10 +46,12 @@ export const isAttempt = (line: string): boolean => /(?:^|; )(?:run|serve|briefl
 /** A prime, so that a share has all forms and places. */
 const SHARES = 17;
 
+const wanted = process.env["OUTSIDE_PATHS"];
+export const makesEveryAttempt = wanted === "all";
+
 /** `OUTSIDE_PATHS=all` makes every attempt. Otherwise the commit selects a share, as does `OUTSIDE_PATHS=NUMBER`. */
 export function selected(lines: readonly string[]): string[] {
-  const wanted = process.env["OUTSIDE_PATHS"];
-  if (wanted === "all") return [...lines];
+  if (makesEveryAttempt) return [...lines];
   const commit = spawnSync("git", ["rev-parse", "--short=7", "HEAD"], { encoding: "utf8" }).stdout;
   const share = Number(wanted ?? (Number.parseInt(commit, 16) || 0)) % SHARES;
   return lines.filter((line, at) => !isAttempt(line) || at % SHARES === share);

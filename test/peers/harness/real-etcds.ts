@@ -4,6 +4,7 @@
  * `REAL_ETCD=all` selects all of them, and `REAL_ETCD=installed,3.7.4` the listed ones.
  */
 import { describe } from "vitest";
+import { leaveToNightly } from "../../nightly.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "../real-etcd/releases.ts";
 import { havePeers, needsPeers, realEtcd, realMinor } from "./programs.ts";
 
@@ -50,6 +51,9 @@ function realEtcds(ownChoice: readonly string[]): readonly RealEtcd[] {
  * @param choice the default selection, such as "installed" or "3.7.4"; REAL_ETCD overrides it
  */
 export function describeWithEach(title: string, choice: readonly string[], tests: (real: RealEtcd) => void): void {
-  for (const real of realEtcds(choice))
-    describe.skipIf(!real.present)(`${title} ${real.version} (${real.needs})`, () => tests(real));
+  const selected = realEtcds(choice);
+  for (const real of [installed, ...pinned])
+    if (selected.includes(real))
+      describe.skipIf(!real.present)(`${title} ${real.version} (${real.needs})`, () => tests(real));
+    else leaveToNightly("real-etcds", `${title} ${real.version}`);
 }
