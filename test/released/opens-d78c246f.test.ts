@@ -2,21 +2,18 @@
  * Checks that everything stored by the build of commit d78c246f still opens, with the built program. The README in the
  * archive lists the expected contents, in this order.
  */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ClassStore } from "../../core/classroom/class-store.ts";
 import { UiSettingsFile } from "../../core/lab/ui-server/ui-settings.ts";
 import { LessonLibrary } from "../../core/lessons/library.ts";
 import { hasScript, PROMPT, PseudoTerminal } from "../drills/pseudo-terminal.ts";
+import { type Check, expectColumnsOf, expectFieldsOf, expectInLab } from "./expectations.ts";
 import { canUseSets, StoredSet } from "./stored-set.ts";
 
 const EXAM = "0000Z-XYG47";
 const BACKUP_WARNING = "holds a full copy of the data in a backup";
 const HASH = " 1923854447, 7";
-
-/** A line for m1, followed by the lines that it prints. */
-type Check = readonly [line: string, ...prints: string[]];
 
 const FAULTS: readonly Check[] = [
   // The nine of the README, and the member that it describes as killed, which d78c246f did not list.
@@ -57,44 +54,25 @@ const REHEARSAL: readonly Check[] = [
   ["sleep 2; kubectl -n shop get replicasets -o name | cut -d- -f1", "replicaset.apps/web"],
 ];
 
-/** Every path in a JSON value, with its type. The elements of an array share one path. */
-function fieldsOf(value: unknown, path = ""): string[] {
-  if (value === null) return [];
-  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => fieldsOf(item, `${path}[]`))];
-  const inner = typeof value === "object" ? Object.entries(value) : [];
-  return [`${path}: ${typeof value}`, ...inner.flatMap(([name, item]) => fieldsOf(item, `${path}.${name}`))];
-}
-
 describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", { timeout: 1_200_000 }, () => {
   let set: StoredSet;
   beforeEach(() => void (set = new StoredSet(join(import.meta.dirname, "d78c246f.tar.gz"))));
   afterEach(() => set.remove());
   const output = (line: string): Promise<string> => set.perform({ args: line.split(" ") });
   const json = async (line: string): Promise<unknown> => JSON.parse(await output(line));
-  const text = (path: string): string => readFileSync(set.path(path), "utf8");
-
-  async function expectInLab(lab: string, checks: readonly Check[]): Promise<void> {
-    const { stdout, stderr } = await set.run(["sh", "--lab", lab, "-c", checks.map(([line]) => line).join("\n")]);
-    expect(stdout.split("\n"), stderr).toEqual([...checks.flatMap(([, ...prints]) => prints), ""]);
-  }
-
-  function expectFieldsOf(example: string, actual: unknown): void {
-    const fields = new Set(fieldsOf(actual));
-    expect(fieldsOf(JSON.parse(text(`examples/${example}`))).filter((field) => !fields.has(field))).toEqual([]);
-  }
 
   it("the library, and the lab with nine faults", async () => {
     expect(await json("lab list --json")).toMatchObject([
       { id: "faults", problem: "" },
       { id: "rehearsal-total-loss", problem: "", shape: { rehearsal: true } },
     ]);
-    await expectInLab("faults", FAULTS);
+    await expectInLab(set, "faults", FAULTS);
   });
 
   it("a rehearsal's lab has the backup's objects, runs no controller, and warns when it is copied", async () => {
     expect((await set.run(["lab", "save", "rehearsal-total-loss", "copy.qlab"])).stderr).toContain(BACKUP_WARNING);
     expect((await set.run(["lab", "open", "copy.qlab", "copy"])).stderr).toContain(BACKUP_WARNING);
-    await expectInLab("rehearsal-total-loss", REHEARSAL);
+    await expectInLab(set, "rehearsal-total-loss", REHEARSAL);
   });
 
   it("the learner's record, which a new attempt keeps", async () => {
@@ -139,7 +117,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
         stderr: "",
       });
     await set.perform({ args: ["lab", "open", classes[0].labs[0].path, "small"] });
-    await expectInLab("small", [
+    await expectInLab(set, "small", [
       ["etcdctl member list | wc -l", "1"],
       ["etcdctl get from --print-value-only", "the-class"],
       ["fault list | cut -f1", "slow-fsync:m1"],
@@ -166,9 +144,9 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
       await terminal.sees(PROMPT);
       terminal.type("drill finish\r");
       expect((await terminal.exit()).status).toBe(1);
-      const report: unknown = JSON.parse(text("files/failed.json"));
+      const report: unknown = JSON.parse(set.text("files/failed.json"));
       expect(report).toMatchObject({ code: EXAM, tasks: [{ name: "etcd-101-drill" }] });
-      expectFieldsOf("exam-report.json", report);
+      expectFieldsOf(set, "exam-report.json", report);
     },
   );
 
@@ -178,7 +156,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
 
   it("the saved lab", async () => {
     await output("lab open faults.qlab imported");
-    await expectInLab("imported", FAULTS);
+    await expectInLab(set, "imported", FAULTS);
   });
 
   it("the class file, and the teacher's own files", async () => {
@@ -195,12 +173,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
 
   it("the exported results", async () => {
     await output("drill overview results.json --report new.csv");
-    const rows = (path: string): string[][] =>
-      text(path)
-        .split(/\r?\n/)
-        .map((line) => line.split(","));
-    const expected = rows("examples/overview.csv");
-    expect(rows("files/new.csv").map((row) => row.slice(0, expected[0]!.length))).toEqual(expected);
+    expectColumnsOf(set, "overview.csv", "files/new.csv");
   });
 
   it("the backup, and the fields of backup check and backup size", async () => {
@@ -213,15 +186,15 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
         expect.objectContaining({ rule: "plaintext-secrets", status: "warning" }),
       ]) as unknown,
     });
-    expectFieldsOf("backup-check.json", check);
+    expectFieldsOf(set, "backup-check.json", check);
     const size = await json("backup size backup.db.gz --json");
     expect(size).toMatchObject({ total: { keys: 256, historyRecords: 115 } });
     expect(size).toHaveProperty("kinds.0", expect.objectContaining({ name: "pods", keys: 19 }));
-    expectFieldsOf("backup-size.json", size);
+    expectFieldsOf(set, "backup-size.json", size);
   });
 
   it("a rehearsal of the backup passes, replaces the runbook, and prints the same fields", async () => {
-    const before = text("files/runbook.md");
+    const before = set.text("files/runbook.md");
     const report = await json("backup rehearse backup.db.gz --auto --keep -n shop --runbook runbook.md --json");
     expect(report).toMatchObject({
       scenarios: [
@@ -233,7 +206,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
         "expired-certificates",
       ].map((scenario) => ({ scenario, passed: true })),
     });
-    expectFieldsOf("backup-rehearse.json", report);
-    expect(text("files/runbook.md")).not.toBe(before);
+    expectFieldsOf(set, "backup-rehearse.json", report);
+    expect(set.text("files/runbook.md")).not.toBe(before);
   });
 });

@@ -33,6 +33,10 @@ export class StoredSet {
     return join(this.directory, name);
   }
 
+  text(name: string): string {
+    return readFileSync(this.path(name), "utf8");
+  }
+
   /** Runs quorum-lab in `files`. @param data the data directory, relative to the set */
   run(
     args: readonly string[],
@@ -64,7 +68,7 @@ export class StoredSet {
 export async function checkSet(archive: string): Promise<number> {
   const set = new StoredSet(archive);
   try {
-    const checks = JSON.parse(readFileSync(set.path("checks.json"), "utf8")) as readonly Step[];
+    const checks = JSON.parse(set.text("checks.json")) as readonly Step[];
     for (const check of checks) await set.perform(check);
     return checks.length;
   } finally {

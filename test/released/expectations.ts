@@ -1,0 +1,39 @@
+/** Compares a stored set with what its README lists, and with the output in its `examples`. */
+import { expect } from "vitest";
+import type { StoredSet } from "./stored-set.ts";
+
+/** A line for m1, followed by the lines that it prints. */
+export type Check = readonly [line: string, ...prints: string[]];
+
+/** Opens the lab once for all checks. */
+export async function expectInLab(set: StoredSet, lab: string, checks: readonly Check[]): Promise<void> {
+  const { stdout, stderr } = await set.run(["sh", "--lab", lab, "-c", checks.map(([line]) => line).join("\n")]);
+  expect(stdout.split("\n"), stderr).toEqual([...checks.flatMap(([, ...prints]) => prints), ""]);
+}
+
+/** Every path in a JSON value, with its type. The elements of an array share one path. */
+function fieldsOf(value: unknown, path = ""): string[] {
+  if (value === null) return [];
+  if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => fieldsOf(item, `${path}[]`))];
+  const inner = typeof value === "object" ? Object.entries(value) : [];
+  return [`${path}: ${typeof value}`, ...inner.flatMap(([name, item]) => fieldsOf(item, `${path}.${name}`))];
+}
+
+/** Further fields are allowed. */
+export function expectFieldsOf(set: StoredSet, example: string, actual: unknown): void {
+  const fields = new Set(fieldsOf(actual));
+  expect(fieldsOf(JSON.parse(set.text(`examples/${example}`))).filter((field) => !fields.has(field))).toEqual([]);
+}
+
+const COMMA_OUTSIDE_QUOTES = /,(?=(?:[^"]*"[^"]*")*[^"]*$)/;
+
+/** Further columns may follow those of the example. @param actual a CSV file in the set */
+export function expectColumnsOf(set: StoredSet, example: string, actual: string): void {
+  const rows = (path: string): string[][] =>
+    set
+      .text(path)
+      .split(/\r?\n/)
+      .map((line) => line.split(COMMA_OUTSIDE_QUOTES));
+  const expected = rows(`examples/${example}`);
+  expect(rows(actual).map((row) => row.slice(0, expected[0]!.length))).toEqual(expected);
+}
