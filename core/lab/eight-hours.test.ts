@@ -5,10 +5,10 @@ import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
+import { ManualClock } from "../base/platform/testing/manual-clock.ts";
 import type { MessageRecord, ProbeRecord, StateRecord } from "../base/probe/records.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { type FakeMember, fakeMembers } from "./testing/fake-members.ts";
-import { ManualClock } from "./testing/manual-clock.ts";
 
 const HOUR = 3600_000;
 const STEP = 4000;
@@ -136,7 +136,7 @@ it(
   { timeout: 600_000 },
   async () => {
     const directory = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
-    const clock = new ManualClock();
+    const clock = new ManualClock(1_000_000);
     const { spawn, started } = fakeMembers();
     const lab = await createLab({
       directory,
@@ -158,7 +158,7 @@ it(
       const begin = clock.now();
       let step = 0;
       const heapAfter = async (hours: number): Promise<number> => {
-        for (; clock.now() - begin < hours * HOUR; clock.advance(STEP)) {
+        for (; clock.now() - begin < hours * HOUR; clock.advanceSync(STEP)) {
           step += 1;
           for (const [at, member] of members.entries()) member.report(...reported(clock.now(), at, step * PUTS, step));
           if (step % 20 === 0) members[0]!.print(`{"level":"info","msg":"line ${step}"}\n`);

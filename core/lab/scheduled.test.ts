@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { ManualClock } from "../base/platform/testing/manual-clock.ts";
 import { type RunResult, runLines, smallWorld, type SmallWorld } from "../userland/testing/small-world.ts";
 import { HostScripts } from "../hosts/units/host-scripts.ts";
 import { HostTree } from "../hosts/files/host-tree.ts";
 import { Journal } from "../hosts/units/journal.ts";
 import { ServiceManager } from "../hosts/units/service-manager.ts";
-import { ManualClock } from "./testing/manual-clock.ts";
 
 let world: SmallWorld;
 let tree: HostTree;
@@ -30,7 +30,7 @@ beforeEach(() => {
   world = smallWorld();
   const host = world.host("m1")!;
   tree = new HostTree(host.files.root);
-  clock = new ManualClock();
+  clock = new ManualClock(1_000_000);
   journal = new Journal(`${world.directory}/journal.jsonl`, clock);
   scripts = new HostScripts({ host, tree, clock, world: () => world });
   manager = new ServiceManager({
@@ -156,7 +156,7 @@ describe("a timer", () => {
       timer: { triggers: "backup.service", next: 1_200_000, last: null },
     });
     expect(manager.status("backup")).toMatchObject({ triggeredBy: ["backup.timer"] });
-    clock.advance(200_000);
+    clock.advanceSync(200_000);
     await until(() => runs() === 1 && manager.status("backup").activity === "inactive");
     expect(manager.status("backup.timer").timer).toEqual({
       triggers: "backup.service",
@@ -164,7 +164,7 @@ describe("a timer", () => {
       last: 1_200_000,
     });
     await manager.stop("backup.timer");
-    clock.advance(10_000_000);
+    clock.advanceSync(10_000_000);
     expect(manager.status("backup.timer").activity).toBe("inactive");
     expect(runs()).toBe(1);
   });
@@ -178,7 +178,7 @@ describe("a timer", () => {
       [60_000, 2],
       [60_000, 3],
     ] as const) {
-      clock.advance(wait);
+      clock.advanceSync(wait);
       await until(() => runs() === count && manager.status("backup").activity === "inactive");
     }
   });
@@ -188,16 +188,16 @@ describe("a timer", () => {
     manager.reload();
     manager.setEnabled("backup.timer", true);
     await manager.start("backup.timer");
-    clock.advance(5000);
+    clock.advanceSync(5000);
     await until(() => runs() === 1);
     await manager.close(0);
     await until(() => manager.status("backup").activity !== "activating");
     expect(manager.status("backup.timer")).toMatchObject({ activity: "inactive", timer: { next: null } });
-    clock.advance(600_000);
+    clock.advanceSync(600_000);
     await new Promise((resolve) => setTimeout(resolve, 50));
     expect(runs()).toBe(1);
     await Promise.all(manager.startEnabled());
-    clock.advance(60_000);
+    clock.advanceSync(60_000);
     await until(() => runs() === 2);
   });
   it("catches up on missed runs only if configured to", async () => {
@@ -206,9 +206,9 @@ describe("a timer", () => {
     manager.reload();
     await manager.start("backup.timer");
     await manager.stop("backup.timer");
-    clock.advance(7_200_000);
+    clock.advanceSync(7_200_000);
     await manager.start("backup.timer");
-    clock.advance(0);
+    clock.advanceSync(0);
     await until(() => runs() === 1 && manager.status("backup").activity === "inactive");
     expect(manager.status("backup.timer").timer!.next).toBe(10_800_000);
   });
@@ -244,11 +244,11 @@ describe("systemd-run", () => {
       "systemd-run --unit=often --on-calendar='*:0/1' sh -c 'echo x >> /root/often'",
     );
     expect(err).toContain("Running timer as unit: run-u1.timer\nWill run service as unit: run-u1.service\n");
-    clock.advance(5000);
+    clock.advanceSync(5000);
     await until(() => existsSync(tree.real("/root/once")) && manager.list().length === 2);
-    clock.advance(60_000);
+    clock.advanceSync(60_000);
     await until(() => read("/root/often") === "x\n" && manager.status("often").activity === "inactive");
-    clock.advance(60_000);
+    clock.advanceSync(60_000);
     await until(() => read("/root/often") === "x\nx\n" && manager.status("often").activity === "inactive");
     await run("systemctl stop often.timer");
     await until(() => manager.list().length === 0);
@@ -276,7 +276,7 @@ describe("cron", () => {
     file("/etc/cron.d/bad", "* * * * root echo x\n");
     manager.reload();
     await manager.start("cron");
-    clock.advance(200_000);
+    clock.advanceSync(200_000);
     // at 00:18 and at 00:20
     await until(() => read("/var/mail/root").match(/^mailed$/gm)?.length === 2);
     expect(read("/root/log")).toBe("hello\nhello\n");

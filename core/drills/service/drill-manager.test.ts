@@ -3,10 +3,10 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import type { DrillCommands } from "../../contract/drills.ts";
 import { EXAM_LABS_MAX } from "../../contract/exam.ts";
 import type { Lab } from "../../lab/index.ts";
-import { ManualClock } from "../../lab/testing/manual-clock.ts";
 import { createExam } from "../exam/draw.ts";
 import { DrillLibrary } from "../format/library.ts";
 import { type Progress, readProgress } from "../progress.ts";
@@ -111,10 +111,10 @@ describe("an exam", () => {
   it("returns to the same lab of a task that was left, and pauses the clock in between", async () => {
     const { leftMs } = (await now()).exam!;
     const id = await open("a");
-    clock.advance(MINUTE);
+    clock.advanceSync(MINUTE);
     await call("drill.exam.flag", { name: "a", flagged: true });
     await call("drill.leave", {});
-    clock.advance(60 * MINUTE);
+    clock.advanceSync(60 * MINUTE);
     const { drill, exam } = await now();
     expect([drill, exam!.leftMs, manager.labOf(id)]).toEqual([null, leftMs - MINUTE, undefined]);
     expect(exam!.tasks.find(({ name }) => name === "a")).toMatchObject({ state: "started", flagged: true });
@@ -125,7 +125,7 @@ describe("an exam", () => {
   it("prepares the next task with its seed, within the limit on labs, and without starting it", async () => {
     const { tasks, leftMs } = (await now()).exam!;
     const names = tasks.map(({ name }) => name);
-    clock.advance(60 * MINUTE);
+    clock.advanceSync(60 * MINUTE);
     expect([[...running], await now()]).toMatchObject([[names[0]], { drill: null, exam: { tasks, leftMs } }]);
     for (const [at, name] of names.slice(0, EXAM_LABS_MAX).entries()) {
       await open(name);
@@ -163,7 +163,7 @@ describe("an exam", () => {
 
   it.each([
     ["is submitted", () => call("drill.exam.end", {})],
-    ["runs out of time", () => Promise.resolve(clock.advance(60 * MINUTE))],
+    ["runs out of time", () => Promise.resolve(clock.advanceSync(60 * MINUTE))],
   ])("grades the started tasks and is recorded once when it %s", async (_, end) => {
     await open("a");
     await call("drill.leave", {});
@@ -192,17 +192,17 @@ describe("an exam", () => {
 describe("a prepared drill", () => {
   it("is invisible until it is started, and its time counts from then", async () => {
     for (const name of ["a", "a"]) await call("drill.prepare", { name });
-    clock.advance(MINUTE);
+    clock.advanceSync(MINUTE);
     expect([(await now()).drill, manager.labOf(prepared[0]!.labId!)]).toEqual([null, undefined]);
     await open("a");
     expect([prepared.length, (await now()).drill!.startedAt]).toEqual([1, clock.now()]);
-    clock.advance(STANDBY_MS);
+    clock.advanceSync(STANDBY_MS);
     await call("drill.prepare", { name: "b" });
     expect([...running]).toEqual(["a"]);
   });
 
   it.each([
-    ["nobody starts it", () => Promise.resolve(clock.advance(STANDBY_MS)), []],
+    ["nobody starts it", () => Promise.resolve(clock.advanceSync(STANDBY_MS)), []],
     ["another is selected", () => call("drill.prepare", { name: "b" }), ["b"]],
     ["another is started", () => open("b"), ["b"]],
   ])("is discarded if %s", async (_, act, left) => {

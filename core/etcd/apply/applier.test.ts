@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { AuthStore } from "../auth/auth-store.ts";
 import { NoTokens } from "../auth/tokens.ts";
 import { Lessor } from "../lease/lessor.ts";
 import { Cluster } from "../membership/cluster.ts";
 import { encodeMember } from "../membership/member.ts";
 import { openStore, type MvccStore } from "../mvcc/store.ts";
-import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";

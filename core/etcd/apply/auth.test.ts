@@ -1,11 +1,11 @@
 /** Permissions are checked again when an entry is applied, because they can change after it was proposed. */
 import { beforeEach, describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { AuthStore } from "../auth/auth-store.ts";
 import { NoTokens } from "../auth/tokens.ts";
 import { Lessor } from "../lease/lessor.ts";
 import { Cluster } from "../membership/cluster.ts";
 import { openStore } from "../mvcc/store.ts";
-import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
 import { Permission, Permission_Type } from "../../base/proto/gen/authpb.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Lessor } from "../lease/lessor.ts";
 import { openStore, type MvccStore } from "../mvcc/store.ts";
-import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
 import {
   RangeRequest,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ManualClock } from "../mvcc/testing/manual-clock.ts";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
 import { seededRandom } from "../../base/platform/random.ts";
 import { Permission, Permission_Type } from "../../base/proto/gen/authpb.ts";

@@ -1,7 +1,7 @@
 import { generateKeyPairSync, type KeyPairKeyObjectResult } from "node:crypto";
 import { describe, expect, it } from "vitest";
-import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { seededRandom } from "../../base/platform/random.ts";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { tokensOf, TokenOptionsError } from "./token-options.ts";
 import { SimpleTokens } from "./simple-tokens.ts";
 

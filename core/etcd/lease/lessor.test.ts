@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { openStore, type MvccStore } from "../mvcc/store.ts";
-import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { Lessor, LEASE_TTL_MAX, type Checkpoint, type LessorOptions } from "./lessor.ts";

@@ -1,10 +1,10 @@
 /** Compares the store with a naive model that keeps a full map for every revision. */
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Lessor } from "../lease/lessor.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
 import { openStore, type MvccStore } from "./store.ts";
-import { ManualClock } from "./testing/manual-clock.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Lessor } from "../lease/lessor.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
@@ -6,7 +7,6 @@ import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { RangeResult } from "./api.ts";
 import { encodeRevision } from "./revision.ts";
 import { openStore, type MvccStore } from "./store.ts";
-import { ManualClock } from "./testing/manual-clock.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
 
 const none = Buffer.alloc(0);

@@ -4,12 +4,12 @@
  */
 import fc from "fast-check";
 import { expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Lessor } from "../lease/lessor.ts";
 import type { WatchNotice, WatchStream } from "./api.ts";
 import { keyRange } from "./key-range.ts";
 import { isWithin } from "./testing/is-within.ts";
 import { openStore, type MvccStore } from "./store.ts";
-import { ManualClock } from "./testing/manual-clock.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
 
 const key = fc.constantFrom("a", "b", "c");

@@ -2,10 +2,10 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Lessor } from "../lease/lessor.ts";
 import type { WatchNotice, WatchRequestOptions, WatchStream } from "./api.ts";
 import { openStore, type MvccStore } from "./store.ts";
-import { ManualClock } from "./testing/manual-clock.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
 
 const none = Buffer.alloc(0);

@@ -3,11 +3,11 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { HostTree } from "../files/host-tree.ts";
 import { Journal } from "./journal.ts";
 import { ServiceManager } from "./service-manager.ts";
 import type { RunningService, ServiceExit } from "./service-runner.ts";
-import { ManualClock } from "../../lab/testing/manual-clock.ts";
 
 class Fake implements RunningService {
   readonly pid = 42;
@@ -94,7 +94,7 @@ describe("a service", () => {
     manager.kill("etcd", "SIGKILL");
     await settle();
     expect(manager.status("etcd")).toMatchObject({ activity: "failed", result: "code=killed, status=9/KILL" });
-    clock.advance(60_000);
+    clock.advanceSync(60_000);
     expect(started).toHaveLength(1);
   });
   it("that ignores a stop request is eventually killed, and its journal says why", async () => {
@@ -119,7 +119,7 @@ describe("a service", () => {
   it("returns from a start when readiness takes too long, and keeps running", async () => {
     const start = manager.start("etcd");
     await settle();
-    clock.advance(20_000);
+    clock.advanceSync(20_000);
     await start;
     expect(manager.status("etcd").activity).toBe("activating");
   });
@@ -130,7 +130,7 @@ describe("a service", () => {
     for (let count = 0; count < 8; count++) {
       started.at(-1)!.end({ code: 1, signal: null, failure: "" });
       await settle();
-      clock.advance(1000);
+      clock.advanceSync(1000);
     }
     expect(started).toHaveLength(5);
     expect(manager.status("etcd").activity).toBe("failed");
@@ -146,7 +146,7 @@ describe("a service", () => {
     await settle();
     manager.kill("etcd", "SIGTERM");
     await settle();
-    clock.advance(10_000);
+    clock.advanceSync(10_000);
     expect(manager.status("etcd")).toMatchObject({ activity: "inactive", outcome: "success" });
     expect(started).toHaveLength(1);
   });
@@ -155,7 +155,7 @@ describe("a service", () => {
     manager.reload();
     void manager.start("etcd");
     await manager.stop("etcd");
-    clock.advance(10_000);
+    clock.advanceSync(10_000);
     expect(started).toHaveLength(1);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { ManualClock } from "../../etcd/mvcc/testing/manual-clock.ts";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { SyncLoop } from "./sync-loop.ts";
 
 it("does not postpone the sync during a steady stream of changes", async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import type { MessageRecord, ProbeRecord, StateRecord } from "../../base/probe/records.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import type { ChangesFrame } from "../../contract/backend.ts";
@@ -6,7 +7,6 @@ import type { Change } from "../../contract/protocol.ts";
 import { type LabState, LOG_WINDOW, type MemberView, type RaftView } from "../../contract/state.ts";
 import { RaftRequestTraces } from "./request-traces.ts";
 import { Telemetry } from "./telemetry.ts";
-import { ManualClock } from "../testing/manual-clock.ts";
 import { Timeline } from "./timeline.ts";
 
 const empty: LabState = {
@@ -47,7 +47,7 @@ function make() {
   const report = (host: string, records: ProbeRecord[], dropped = 0): void =>
     telemetry.accept(host, { type: "records", records, dropped });
   const changes = (): readonly Change[] => {
-    clock.advance(100);
+    clock.advanceSync(100);
     return frames.splice(0).flatMap((frame) => frame.changes);
   };
   return { clock, feed, frames, telemetry, report, changes, rafts, progress };
@@ -132,9 +132,9 @@ describe("messages", () => {
     const { report, changes, clock } = make();
     const lost = (index: number, entries: number): MessageRecord => message("dropped", index, { index, entries });
     report("m1", [lost(5, 1)]);
-    clock.advance(20);
+    clock.advanceSync(20);
     report("m1", [lost(6, 2), lost(8, 1), lost(9, 0), message("dropped", 9, { to: "a3" })]);
-    clock.advance(100);
+    clock.advanceSync(100);
     const marks = changes().flatMap((change) => (change.type === "messages" ? change.marks : []));
     expect(marks.map(({ to, index, entries, bytes, like }) => [to, index, entries, bytes, like])).toEqual([
       ["a2", 5, 1, 100, undefined],
@@ -151,7 +151,7 @@ describe("messages", () => {
       );
     for (let at = 0; at < 70; at++) {
       beat(at);
-      clock.advance(100);
+      clock.advanceSync(100);
     }
     const reported = frames.splice(0).map((frame) => frame.changes);
     expect(
@@ -178,10 +178,10 @@ describe("messages", () => {
         ],
       ],
     ]);
-    clock.advance(400);
+    clock.advanceSync(400);
     for (let at = 0; at < 3; at++) {
       beat(at);
-      clock.advance(1000);
+      clock.advanceSync(1000);
     }
     expect(frames).toHaveLength(3);
   });
@@ -193,7 +193,7 @@ describe("messages", () => {
   it("with no reported outcome produce no mark, and are discarded", () => {
     const { report, changes, clock } = make();
     report("m1", [message("sent", 10)]);
-    clock.advance(10_000);
+    clock.advanceSync(10_000);
     report("m1", [message("sent", 20, { index: 9 })]);
     report("m2", [message("received", 30)]);
     expect(changes()).toEqual([]);
@@ -331,9 +331,9 @@ describe("the feed", () => {
     feed.terminalOutput("t1", "a");
     feed.terminalOutput("t1", "b");
     expect(frames).toEqual([]);
-    clock.advance(30);
+    clock.advanceSync(30);
     feed.setFaults([]);
-    clock.advance(30);
+    clock.advanceSync(30);
     expect(frames.map((frame) => frame.seq)).toEqual([1, 2]);
     expect(frames[0]!.changes).toEqual([
       { type: "keys", revision: 6, keys: ["YQ==", "Yg=="] },
@@ -356,24 +356,24 @@ describe("the feed", () => {
     } as RaftView;
     const count = (): number => frames.splice(0).length;
     feed.member(view({}));
-    clock.advance(1000);
+    clock.advanceSync(1000);
     expect(count()).toBe(1);
     for (let at = 0; at < 100; at++) {
       feed.observed(view({ commit: at + 2 }));
-      clock.advance(10);
+      clock.advanceSync(10);
     }
     expect(count()).toBe(5);
     feed.observed(view({ commit: 101, term: 2 }));
-    clock.advance(5);
+    clock.advanceSync(5);
     expect(count()).toBe(1);
     for (let at = 0; at < 40; at++) {
       feed.observed(view({ commit: 101, term: 2, dbSize: at }));
-      clock.advance(100);
+      clock.advanceSync(100);
     }
     expect(count()).toBe(1);
     // a follower that gets no heartbeats is reported promptly
     feed.observed(view({ commit: 101, term: 2, electionElapsed: 5 }));
-    clock.advance(150);
+    clock.advanceSync(150);
     expect(count()).toBe(1);
   });
   it("reports that any key may have changed if too many did", () => {

@@ -1,10 +1,10 @@
 /** Tests how pending proposals are answered, rejected and timed out. */
 import { describe, expect, it } from "vitest";
 import { ServerMeters } from "../../../base/platform/meters.ts";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { PutRequest } from "../../../base/proto/gen/etcdserverpb.ts";
 import { ConfChange } from "../../../base/proto/gen/raftpb.ts";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
 import { Proposals } from "./proposals.ts";
 import type { Proposal, RaftLoop } from "./raft-loop.ts";
 import { RequestIds } from "./request-ids.ts";

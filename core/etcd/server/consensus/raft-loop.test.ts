@@ -3,11 +3,11 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
 import { nodeClock } from "../../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../../base/platform/node/disk.ts";
 import { seededRandom } from "../../../base/platform/random.ts";
 import { SimulatedDisk } from "../../../base/platform/simulated-disk.ts";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import {
   ConfState,
   Entry,

@@ -1,6 +1,6 @@
 /** Tests the ReadIndex rounds behind linearizable reads. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import { ReadIndex } from "./read-index.ts";
 import { RequestIds } from "./request-ids.ts";
 import { IndexWaiters, Signal } from "./signals.ts";

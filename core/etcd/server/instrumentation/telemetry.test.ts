@@ -1,6 +1,6 @@
 /** Tests the batching and the budgets of telemetry records. */
 import { describe, expect, it } from "vitest";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import type { ProbeRecord, StateRecord } from "../../../base/probe/records.ts";
 import { PutRequest } from "../../../base/proto/gen/etcdserverpb.ts";
 import { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";

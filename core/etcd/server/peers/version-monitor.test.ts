@@ -1,6 +1,6 @@
 /** Tests how the cluster version is decided, including downgrades. */
 import { beforeEach, describe, expect, it } from "vitest";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import { silentLog } from "../log.ts";
 import { type DowngradeState, VersionMonitor } from "./version-monitor.ts";
 

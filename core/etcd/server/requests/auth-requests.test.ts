@@ -1,8 +1,8 @@
 /** Tests the handlers of the Auth API. */
 import { describe, expect, it } from "vitest";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import { AuthRoleGrantPermissionRequest, AuthUserAddRequest } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
 import type { RequestContext } from "../api.ts";
 import { AuthRequests } from "./auth-requests.ts";
 import type { MemberParts } from "../member-parts.ts";

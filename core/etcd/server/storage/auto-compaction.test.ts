@@ -1,6 +1,6 @@
 /** Tests automatic compaction. */
 import { describe, expect, it } from "vitest";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { AutoCompactor } from "./auto-compaction.ts";
 import { silentLog } from "../log.ts";

@@ -1,7 +1,7 @@
 /** Tests the corruption checks. */
 import { beforeEach, describe, expect, it } from "vitest";
+import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import type { KvHash } from "../../mvcc/api.ts";
-import { ManualClock } from "../../mvcc/testing/manual-clock.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { CorruptionChecker, type PeerHash } from "./corruption-checker.ts";
 import { silentLog } from "../log.ts";

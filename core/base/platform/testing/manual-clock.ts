@@ -1,5 +1,5 @@
 /** A manually advanced clock, for testing code that uses timers. */
-import type { Clock, Timer } from "../../../base/platform/clock.ts";
+import type { Clock, Timer } from "../clock.ts";
 
 interface Alarm {
   readonly due: number;
@@ -12,8 +12,11 @@ export class ManualClock implements Clock {
   private order = 0;
   private alarms: Alarm[] = [];
 
+  /** @param start what `now` returns at first */
+  constructor(private readonly start = 1_700_000_000_000) {}
+
   now(): number {
-    return 1_700_000_000_000 + this.elapsed;
+    return this.start + this.elapsed;
   }
 
   monotonic(): number {
@@ -33,18 +36,27 @@ export class ManualClock implements Clock {
   /** Advances by `ms`. Timers fire at their due times, and promises settle in between. */
   async advance(ms: number): Promise<void> {
     const end = this.elapsed + ms;
-    for (;;) {
-      await settle();
-      const next = this.alarms
-        .filter((alarm) => alarm.due <= end)
-        .sort((a, b) => a.due - b.due || a.order - b.order)[0];
-      if (next === undefined) break;
-      this.alarms = this.alarms.filter((alarm) => alarm !== next);
-      this.elapsed = Math.max(this.elapsed, next.due);
-      next.fire();
-    }
+    do await settle();
+    while (this.fireNext(end));
     this.elapsed = end;
     await settle();
+  }
+
+  /** Like `advance`, but no promise settles before it returns. */
+  advanceSync(ms: number): void {
+    const end = this.elapsed + ms;
+    while (this.fireNext(end));
+    this.elapsed = end;
+  }
+
+  /** @returns whether a timer was due by `end` */
+  private fireNext(end: number): boolean {
+    const next = this.alarms.filter((alarm) => alarm.due <= end).sort((a, b) => a.due - b.due || a.order - b.order)[0];
+    if (next === undefined) return false;
+    this.alarms = this.alarms.filter((alarm) => alarm !== next);
+    this.elapsed = Math.max(this.elapsed, next.due);
+    next.fire();
+    return true;
   }
 }
 
