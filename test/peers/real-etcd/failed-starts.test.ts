@@ -85,7 +85,7 @@ describe.skipIf(!isBuilt(release) || realEtcd === undefined).each([
     // etcd selects between a listener's error and the server's stop (etcdmain/etcd.go). Ours always exits with 0.
     await expectExit(
       member,
-      [0, 1],
+      kind === false ? 0 : [0, 1],
       /"server error","error":"the member has been permanently removed from the cluster"/,
     );
 
