@@ -1,6 +1,7 @@
 /** Runs our cluster and a real one side by side, so that measurements can alternate and noise affects both equally. */
 import { fileURLToPath } from "node:url";
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
+import { waitUntil } from "../deadline.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { realEtcd, realEtcdctl } from "../peers/harness/programs.ts";
@@ -66,17 +67,14 @@ const ATTEMPT_MS = 100;
 /** Resolves when a write has succeeded. */
 export async function firstWrite(endpoints: readonly string[], timeoutMs = 30_000): Promise<void> {
   const client = new Client(connectAll(endpoints));
-  const deadline = performance.now() + timeoutMs;
+  let failure: unknown;
+  const put = (): Promise<boolean> =>
+    client.put({ key: Buffer.from("bench-first"), value: VALUE }, { timeoutMs: ATTEMPT_MS }).then(
+      () => true,
+      (error: unknown) => ((failure = error), false),
+    );
   try {
-    for (;;) {
-      try {
-        await client.put({ key: Buffer.from("bench-first"), value: VALUE }, { timeoutMs: ATTEMPT_MS });
-        return;
-      } catch (error) {
-        if (performance.now() > deadline) throw error;
-        await pause(5);
-      }
-    }
+    await waitUntil(put, () => `no write succeeded: ${String(failure)}`, { timeoutMs, intervalMs: 5 });
   } finally {
     client.channel.close();
   }
@@ -84,16 +82,15 @@ export async function firstWrite(endpoints: readonly string[], timeoutMs = 30_00
 
 /** The member that reports itself as the leader, queried through the JSON gateway, which both kinds have. */
 export async function leaderOf(cluster: ClusterProcesses, timeoutMs = 20_000): Promise<MemberProcess> {
-  const deadline = performance.now() + timeoutMs;
-  for (;;) {
+  const find = async (): Promise<MemberProcess | undefined> => {
     for (const member of cluster.members.filter(({ running }) => running)) {
       const status = await statusOf(member.clientUrl);
       if (status !== undefined && status.leader !== undefined && status.leader === status.header?.member_id)
         return member;
     }
-    if (performance.now() > deadline) throw new Error("the cluster has no leader");
-    await pause(20);
-  }
+    return undefined;
+  };
+  return waitUntil(find, () => "the cluster has no leader", { timeoutMs, intervalMs: 20 });
 }
 
 interface GatewayStatus {
@@ -118,11 +115,6 @@ async function statusOf(url: string): Promise<GatewayStatus | undefined> {
 
 /** Waits until a restarted member knows a leader. */
 export async function waitUntilFollowing(member: MemberProcess, timeoutMs = 20_000): Promise<void> {
-  const deadline = performance.now() + timeoutMs;
-  for (;;) {
-    const leader = (await statusOf(member.clientUrl))?.leader;
-    if (leader !== undefined && leader !== "0") return;
-    if (performance.now() > deadline) throw new Error(`${member.plan.name} has no leader`);
-    await pause(50);
-  }
+  const follows = async (): Promise<boolean> => ((await statusOf(member.clientUrl))?.leader ?? "0") !== "0";
+  await waitUntil(follows, () => `${member.plan.name} has no leader`, { timeoutMs });
 }

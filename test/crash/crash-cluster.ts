@@ -5,6 +5,7 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { StatusError } from "../../core/base/proto/errors.ts";
 import { MaintenanceService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
+import { waitUntil } from "../deadline.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { memberHashes } from "../peers/harness/member-hashes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
@@ -179,11 +180,12 @@ export class CrashCluster {
   }
 
   private async until(member: MemberProcess | undefined, done: () => boolean): Promise<void> {
-    for (const deadline = Date.now() + PATIENCE_MS; member?.running !== false && !done(); await pause(10))
-      if (Date.now() > deadline)
-        throw new Error(
-          `${member === undefined ? "two members" : member.plan.name} did not come so far in ${PATIENCE_MS / 1000} s (${this.ledger.acknowledged} writes)`,
-        );
+    await waitUntil(
+      () => member?.running === false || done(),
+      () =>
+        `${member === undefined ? "two members" : member.plan.name} did not come so far in ${PATIENCE_MS / 1000} s (${this.ledger.acknowledged} writes)`,
+      { timeoutMs: PATIENCE_MS, intervalMs: 10 },
+    );
   }
 
   /** Checks that all members have identical data, including every acknowledged write. No writes may be in flight. */

@@ -12,6 +12,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { encodeMessageFrame } from "../../core/etcd/peer/message-frames.ts";
 import { Message, MessageType } from "../../core/base/proto/gen/raftpb.ts";
+import { waitUntil } from "../deadline.ts";
 import { Connection, framed, Unframer } from "../peers/differential/grpc-wire.ts";
 import { MemberProcess } from "../peers/harness/member-process.ts";
 import { freePorts } from "../peers/harness/ports.ts";
@@ -199,14 +200,12 @@ describe("valid requests in excess", () => {
     stream.on("error", () => undefined);
     const create = framed(Buffer.from("0a030a0177", "hex"));
     stream.write(Buffer.concat(Array.from({ length: count }, () => create)));
-    const heard = async (wanted: number): Promise<void> => {
-      for (
-        const deadline = Date.now() + 45_000;
-        responses < wanted;
-        await new Promise((resolve) => setTimeout(resolve, 50))
-      )
-        if (Date.now() > deadline) throw new Error(`only ${responses} of ${wanted} responses came`);
-    };
+    const heard = (wanted: number) =>
+      waitUntil(
+        () => responses >= wanted,
+        () => `only ${responses} of ${wanted} responses came`,
+        { timeoutMs: 45_000 },
+      );
     await heard(count);
     expect((await connection.call("/etcdserverpb.KV/Put", framed(Buffer.from("0a0177120178", "hex")))).status).toBe(
       "0",

@@ -11,6 +11,7 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import { RangeRequest, RequestOp, WatchCreateRequest, WatchRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
+import { waitUntil } from "../deadline.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
@@ -61,12 +62,7 @@ const refusal = (call: Promise<unknown>): Promise<string> =>
   );
 
 async function until(what: string, holds: () => Promise<boolean>, timeoutMs = 90_000): Promise<void> {
-  for (
-    const deadline = Date.now() + timeoutMs;
-    !(await holds());
-    await new Promise((resolve) => setTimeout(resolve, 100))
-  )
-    if (Date.now() > deadline) throw new Error(`not so: ${what}`);
+  await waitUntil(holds, () => `not so: ${what}`, { timeoutMs, intervalMs: 100 });
 }
 
 interface Member {

@@ -10,6 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
+import { within } from "../deadline.ts";
 import { violationsOf } from "../linearizability/key-model.ts";
 import { memberHashes } from "../peers/harness/member-hashes.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
@@ -46,11 +47,10 @@ describe("random faults on three members", () => {
       const writes = (): number => clients.reported.filter(({ wrote }) => wrote).length;
       await sleep(SECONDS * 1000);
       // on a busy machine, continue until the run has had enough activity
-      for (
-        const deadline = Date.now() + MORE_MS;
-        (writes() < WRITES_MIN || nemesis.deeds.length < DEEDS_MIN) && Date.now() < deadline;
-      )
-        await sleep(100);
+      await within(() => writes() >= WRITES_MIN && nemesis.deeds.length >= DEEDS_MIN, {
+        timeoutMs: MORE_MS,
+        intervalMs: 100,
+      });
       await nemesis.stop();
       await clients.stop();
       await Promise.all(cluster.members.map((member) => member.healthy()));

@@ -11,6 +11,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { SrvRecord } from "../../core/programs/etcd/srv-discovery.ts";
 import { serveZone } from "../../core/programs/etcd/testing/dns-zone.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
+import { within } from "../deadline.ts";
 import { freePort } from "../peers/harness/ports.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";
@@ -60,10 +61,8 @@ describe("discovery by DNS", () => {
     );
     await Promise.all(cluster.members.map((member) => member.ready()));
     expect(cluster.members[0]!.output).toContain("got bootstrap from DNS for etcd-server");
-    const deadline = Date.now() + 60_000;
     // a name appears once the member has published its attributes
-    while ((await names(cluster.members[0]!.clientUrl)).join() !== "a,b,c" && Date.now() < deadline)
-      await new Promise((resolve) => setTimeout(resolve, 50));
+    await within(async () => (await names(cluster.members[0]!.clientUrl)).join() === "a,b,c", { timeoutMs: 60_000 });
     expect(await names(cluster.members[0]!.clientUrl)).toEqual(["a", "b", "c"]);
 
     const stranger = await cluster.add("d");

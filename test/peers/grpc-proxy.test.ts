@@ -10,6 +10,7 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
+import { waitUntil } from "../deadline.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { freePorts } from "./harness/ports.ts";
 import { etcdctl, etcdctlWith, havePeers, needsPeers, ourEtcd, realEtcd, realEtcdctl } from "./harness/programs.ts";
@@ -50,14 +51,18 @@ async function proxyOf(real: boolean, endpoints: readonly string[], ...flags: re
   running.push(child);
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
-  for (const deadline = Date.now() + 30_000; ; await new Promise((resolve) => setTimeout(resolve, 50))) {
+  const failure = (): string => `the proxy does not serve:\n${output}`;
+  const serves = async (): Promise<boolean> => {
     const health = await fetch(`http://127.0.0.1:${port!}/health`).then(
       (response) => response.text(),
       () => "",
     );
-    if (health.includes('"true"')) return `127.0.0.1:${port!}`;
-    if (child.exitCode !== null || Date.now() > deadline) throw new Error(`the proxy does not serve:\n${output}`);
-  }
+    if (health.includes('"true"')) return true;
+    if (child.exitCode !== null) throw new Error(failure());
+    return false;
+  };
+  await waitUntil(serves, failure, { timeoutMs: 30_000 });
+  return `127.0.0.1:${port!}`;
 }
 
 async function clusterOf(real: boolean): Promise<ClusterProcesses> {
@@ -160,15 +165,12 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
         child.stdout.on("data", (chunk: Buffer) => (watch.text += chunk.toString()));
         return watch;
       });
-      const seen = async (text: string): Promise<void> => {
-        for (
-          const deadline = Date.now() + 30_000;
-          !watches.every((watch) => watch.text.includes(text));
-          await new Promise((resolve) => setTimeout(resolve, 50))
-        ) {
-          if (Date.now() > deadline) throw new Error(`not all saw ${text}: ${JSON.stringify(watches)}`);
-        }
-      };
+      const seen = (text: string) =>
+        waitUntil(
+          () => watches.every((watch) => watch.text.includes(text)),
+          () => `not all saw ${text}: ${JSON.stringify(watches)}`,
+          { timeoutMs: 30_000 },
+        );
       // a watch may start after any of these puts: once all have seen the same one, all are established
       for (let round = 0; !watches.every(({ text }) => text !== ""); round++) {
         await member.ctl("put", "/ns/k/begin", String(round));
@@ -222,14 +224,18 @@ describe.skipIf(!havePeers)(`grpc-proxy (${needsPeers})`, () => {
         }
         // a proxy that released the key does not reacquire it for two seconds; after that, one owns it and records that
         // in a key that both read
-        for (const deadline = Date.now() + 30_000; ; await new Promise((resolve) => setTimeout(resolve, 200))) {
+        let records: string[] = [];
+        const isOwned = async (): Promise<boolean> => {
           for (const client of clients) await client.range({ key });
-          const records = (await cluster.members[0]!.ctl("get", "own/", "--prefix", "--keys-only"))
+          records = (await cluster.members[0]!.ctl("get", "own/", "--prefix", "--keys-only"))
             .split("\n")
             .filter((line) => line !== "");
-          if (records.join() === "own/a") break;
-          if (Date.now() > deadline) throw new Error(`nobody owns the key: ${records.join()}`);
-        }
+          return records.join() === "own/a";
+        };
+        await waitUntil(isOwned, () => `nobody owns the key: ${records.join()}`, {
+          timeoutMs: 30_000,
+          intervalMs: 200,
+        });
       } finally {
         for (const client of clients) client.close();
       }

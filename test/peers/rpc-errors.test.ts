@@ -6,6 +6,7 @@ import * as pb from "../../core/base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../core/base/proto/wire.ts";
 import { type ClientService, serveClients } from "../../core/etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../core/etcd/rpc/testing/memory-server.ts";
+import { waitUntil } from "../deadline.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
 
 const {
@@ -189,10 +190,11 @@ describe.skipIf(!hasRealEtcd)(`errors match real etcd 3.4's (${WHERE_FROM})`, ()
   const realOutcome = async (each: Case): Promise<unknown> => {
     const [name, method, request] = each;
     if (!Object.values<unknown>(Cluster).includes(method)) return outcome(clients[0], each);
-    for (;;) {
+    const answer = async (): Promise<unknown> => {
       const result = await outcome(clients[0], [name, method, request, { timeoutMs: 10_000 }]);
-      if (!/deadline exceeded|timed out/.test(JSON.stringify(result))) return result;
-    }
+      return !/deadline exceeded|timed out/.test(JSON.stringify(result)) && result;
+    };
+    return waitUntil(answer, () => `real etcd dropped every attempt: ${name}`, { timeoutMs: 60_000 });
   };
   for (const each of CASES)
     it(each[0], async () => {

@@ -10,6 +10,7 @@ import { labPrograms } from "../../core/userland/programs.ts";
 import { ShellSession } from "../../core/userland/shell-session.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { defaultEtcd } from "../../core/contract/labs.ts";
+import { within } from "../deadline.ts";
 
 /**
  * A host, commands, and their expected output. With "eventually", the commands are repeated until the output matches.
@@ -107,13 +108,15 @@ export class PagesLab {
   }
 
   async paste([host, lines, says, when]: PastedCommand): Promise<void> {
-    const deadline = Date.now() + PATIENCE_MS;
-    for (;;) {
+    let output = "";
+    const isFinal = async (): Promise<boolean> => {
       const { out, err } = await this.run(host, lines);
-      if (typeof says === "string" ? (out + err).includes(says) : says.test(out + err)) return;
-      if (Date.now() > deadline || (when !== "eventually" && !BUSY.test(err))) expect(out + err).toMatch(says);
-      await new Promise((resolve) => setTimeout(resolve, 200));
-    }
+      output = out + err;
+      const matches = typeof says === "string" ? output.includes(says) : says.test(output);
+      return matches || (when !== "eventually" && !BUSY.test(err));
+    };
+    await within(isFinal, { timeoutMs: PATIENCE_MS, intervalMs: 200 });
+    expect(output).toMatch(says);
   }
 
   async close(): Promise<void> {

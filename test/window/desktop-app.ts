@@ -5,6 +5,7 @@ import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { chromium, _electron as electron, type ElectronApplication, type Page } from "playwright-core";
+import { within } from "../deadline.ts";
 import { freePort } from "../peers/harness/ports.ts";
 import { run } from "../peers/harness/run.ts";
 
@@ -143,12 +144,12 @@ export async function openPackedApp(program: string, args: readonly string[], ho
   const child = spawn(file!, words, { env: userEnvironment(home), stdio: "ignore" });
   const exited = once(child, "exit");
   const runs = (): boolean => child.exitCode === null && child.signalCode === null;
-  const deadline = Date.now() + START_LIMIT_MS;
-  while (!(await showsPage(port))) {
-    if (Date.now() > deadline) child.kill("SIGKILL");
-    if (!runs())
-      throw new Error(`${program} exited with ${child.exitCode ?? child.signalCode} before it showed a window`);
-    await sleep(200);
+  const isOver = async (): Promise<"shown" | "exited" | false> =>
+    (await showsPage(port)) ? "shown" : !runs() && "exited";
+  if ((await within(isOver, { timeoutMs: START_LIMIT_MS, intervalMs: 200 })) !== "shown") {
+    child.kill("SIGKILL");
+    await exited;
+    throw new Error(`${program} exited with ${child.exitCode ?? child.signalCode} before it showed a window`);
   }
   const context = (await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true })).contexts()[0]!;
   return {

@@ -9,6 +9,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFailed, test } from "vitest";
+import { waitUntil } from "../deadline.ts";
 import { chromiumPath, launchChromium } from "./browser.ts";
 
 const screens = resolve("test/screens");
@@ -19,12 +20,7 @@ async function eventually<T>(
   found: () => T | undefined | Promise<T | undefined>,
   timeoutMs = 30_000,
 ): Promise<T> {
-  for (const deadline = Date.now() + timeoutMs; ;) {
-    const value = await found();
-    if (value !== undefined) return value;
-    if (Date.now() > deadline) throw new Error(`timed out waiting for ${what}`);
-    await new Promise((done) => setTimeout(done, 50));
-  }
+  return waitUntil(found, () => `timed out waiting for ${what}`, { timeoutMs });
 }
 
 describe.skipIf(chromiumPath === undefined)(

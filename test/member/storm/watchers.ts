@@ -6,6 +6,7 @@ import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { StatusError } from "../../../core/base/proto/errors.ts";
 import { WatchCreateRequest, WatchProgressRequest, WatchRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { Event_EventType } from "../../../core/base/proto/gen/mvccpb.ts";
+import { waitUntil } from "../../deadline.ts";
 import { PREFIX } from "./clients.ts";
 
 const PROGRESS_MS = 100;
@@ -42,15 +43,11 @@ export class StormWatcher {
 
   /** Waits until it has seen a revision. */
   async reaches(revision: number, timeoutMs = 60_000): Promise<void> {
-    for (
-      const deadline = Date.now() + timeoutMs;
-      this.next <= revision;
-      await new Promise((resolve) => setTimeout(resolve, 20))
-    )
-      if (Date.now() > deadline)
-        throw new Error(
-          `the watcher that began at member ${this.first + 1} has come to ${this.next - 1} only, not to ${revision}`,
-        );
+    await waitUntil(
+      () => this.next > revision,
+      () => `the watcher that began at member ${this.first + 1} has come to ${this.next - 1} only, not to ${revision}`,
+      { timeoutMs, intervalMs: 20 },
+    );
   }
 
   async stop(): Promise<void> {

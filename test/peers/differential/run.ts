@@ -10,6 +10,7 @@ import {
   MaintenanceService,
   WatchService,
 } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import { within } from "../../deadline.ts";
 import { comparable, comparableBody, type Comparable } from "./comparable.ts";
 import { aToken, authStep } from "./generate-auth.ts";
 import { clusterStep, leaseStep, maintenanceStep, watchStep } from "./generate-others.ts";
@@ -262,9 +263,7 @@ class Run {
   }
 
   private async until(holds: () => boolean, patienceMs = ANSWER_MS): Promise<boolean> {
-    for (const deadline = performance.now() + patienceMs; !holds(); await pause(2))
-      if (performance.now() > deadline) return false;
-    return true;
+    return (await within(holds, { timeoutMs: patienceMs, intervalMs: 2 })) === true;
   }
 
   /** Compares the watch responses since the last comparison, and waits briefly for those in flight. */

@@ -2,6 +2,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { waitUntil } from "../../deadline.ts";
 import { MemberProcess } from "./member-process.ts";
 import { freePorts } from "./ports.ts";
 import { etcdctl } from "./programs.ts";
@@ -65,13 +66,9 @@ export class ClusterProcesses {
    * member is unreachable.
    */
   async decided(timeoutMs = 60_000): Promise<void> {
-    const deadline = Date.now() + timeoutMs;
-    for (const { peerUrl } of this.members.filter(({ running }) => running)) {
-      while (!/"etcdcluster":"3\.[1-9]/.test(await (await fetch(`${peerUrl}/version`)).text())) {
-        if (Date.now() > deadline) throw new Error(`${peerUrl} knows no version of its cluster`);
-        await new Promise((resolve) => setTimeout(resolve, 50));
-      }
-    }
+    const members = this.members.filter(({ running }) => running);
+    const isDecided = (text: string): boolean => /"etcdcluster":"3\.[1-9]/.test(text);
+    await eachPeerAnswers(members, "/version", isDecided, "knows no version of its cluster", timeoutMs);
   }
 
   /**
@@ -79,29 +76,24 @@ export class ClusterProcesses {
    * that responds, and exits if it is not listed; a peer that was just restarted may be behind.
    */
   async knows(added: MemberProcess, timeoutMs = 60_000): Promise<void> {
-    const deadline = Date.now() + timeoutMs;
-    for (const { peerUrl } of this.members.filter((member) => member !== added && member.running)) {
-      while (!(await (await fetch(`${peerUrl}/members`)).text()).includes(added.peerUrl)) {
-        if (Date.now() > deadline) throw new Error(`${peerUrl} does not hear of ${added.peerUrl}`);
-        await new Promise((resolve) => setTimeout(resolve, 50));
-      }
-    }
+    const others = this.members.filter((member) => member !== added && member.running);
+    const isListed = (text: string): boolean => text.includes(added.peerUrl);
+    await eachPeerAnswers(others, "/members", isListed, `does not hear of ${added.peerUrl}`, timeoutMs);
   }
 
   /** The leader, as reported by the members. */
   async leader(timeoutMs = 60_000): Promise<MemberProcess> {
-    const deadline = Date.now() + timeoutMs;
-    for (;;) {
+    const find = async (): Promise<MemberProcess | undefined> => {
       for (const member of this.members.filter(({ running }) => running)) {
         const { code, stdout } = await etcdctl([member.clientUrl], "endpoint", "status", "-w", "fields");
         if (code !== 0) continue;
         const id = /"MemberID" : (\d+)/.exec(stdout)?.[1];
         if (id !== undefined && id === /"Leader" : (\d+)/.exec(stdout)?.[1]) return member;
       }
-      if (Date.now() > deadline)
-        throw new Error(`no leader:\n${this.members.map(({ output }) => output).join("\n\n")}`);
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
+      return undefined;
+    };
+    const failure = (): string => `no leader:\n${this.members.map(({ output }) => output).join("\n\n")}`;
+    return waitUntil(find, failure, { timeoutMs, intervalMs: 100 });
   }
 
   /** Transfers leadership to a member. On a busy machine a transfer may time out, or another member may be elected. */
@@ -119,4 +111,20 @@ export class ClusterProcesses {
     await Promise.all(this.members.map((member) => member.stop()));
     await rm(this.directory, { recursive: true, force: true });
   }
+}
+
+/** Waits, with one deadline for all, until each member has once given the wanted answer on its peer URL. */
+async function eachPeerAnswers(
+  members: readonly MemberProcess[],
+  path: string,
+  isWanted: (text: string) => boolean,
+  failure: string,
+  timeoutMs: number,
+): Promise<void> {
+  const left = members.map(({ peerUrl }) => peerUrl);
+  const allAnswered = async (): Promise<boolean> => {
+    while (left.length > 0 && isWanted(await (await fetch(`${left[0]}${path}`)).text())) left.shift();
+    return left.length === 0;
+  };
+  await waitUntil(allAnswered, () => `${left[0]} ${failure}`, { timeoutMs });
 }

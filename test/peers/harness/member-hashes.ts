@@ -3,22 +3,26 @@
  * revision.
  */
 import { Client, Credentials, type User, authenticated, connect } from "../../../core/etcd/client/index.ts";
+import { waitUntil } from "../../deadline.ts";
 import type { MemberProcess } from "./member-process.ts";
 
 /** Waits until all members have applied the highest revision of any member. @returns that revision */
 async function commonRevision(clients: readonly Client[], timeoutMs: number): Promise<number> {
-  const deadline = Date.now() + timeoutMs;
-  for (;;) {
-    const key = Buffer.from([0]);
-    const revisions = await Promise.all(
+  const key = Buffer.from([0]);
+  let revisions: number[] = [];
+  const agree = async (): Promise<boolean> => {
+    revisions = await Promise.all(
       clients.map(
         async (client) => (await client.range({ key, serializable: true, countOnly: true })).header!.revision,
       ),
     );
-    if (new Set(revisions).size === 1) return revisions[0]!;
-    if (Date.now() > deadline) throw new Error(`members do not come together: revisions ${revisions.join(", ")}`);
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
+    return new Set(revisions).size === 1;
+  };
+  await waitUntil(agree, () => `members do not come together: revisions ${revisions.join(", ")}`, {
+    timeoutMs,
+    intervalMs: 100,
+  });
+  return revisions[0]!;
 }
 
 /**

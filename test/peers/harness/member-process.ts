@@ -6,6 +6,7 @@ import { Client, connect } from "../../../core/etcd/client/index.ts";
 import type { LabMessage, MemberMessage } from "../../../core/base/probe/channel.ts";
 import type { ProbeRecord } from "../../../core/base/probe/records.ts";
 import { nodeFlagsOf } from "../../../core/hosts/member/node-flags.ts";
+import { waitUntil } from "../../deadline.ts";
 import { etcdctlWith, ourEtcd, realEtcd } from "./programs.ts";
 
 /** Generous, because the machine may be busy and no test measures this time. */
@@ -107,16 +108,12 @@ export class MemberProcess {
   async reported<T extends ProbeRecord>(wanted: (record: ProbeRecord) => record is T, timeoutMs?: number): Promise<T>;
   async reported(wanted: (record: ProbeRecord) => boolean, timeoutMs?: number): Promise<ProbeRecord>;
   async reported(wanted: (record: ProbeRecord) => boolean, timeoutMs = PATIENCE_MS): Promise<ProbeRecord> {
-    const deadline = Date.now() + timeoutMs;
-    for (;;) {
-      const found = this.records.find(wanted);
-      if (found !== undefined) return found;
-      if (Date.now() > deadline)
-        throw new Error(
-          `${this.plan.name} told only ${JSON.stringify([...new Set(this.records.map(({ kind }) => kind))])}:\n${this.output}`,
-        );
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+    return waitUntil(
+      () => this.records.find(wanted),
+      () =>
+        `${this.plan.name} told only ${JSON.stringify([...new Set(this.records.map(({ kind }) => kind))])}:\n${this.output}`,
+      { timeoutMs, intervalMs: 20 },
+    );
   }
 
   /** The output of the current or most recent run. */
@@ -140,27 +137,30 @@ export class MemberProcess {
   }
 
   private async writes(pattern: RegExp, output: () => string, timeoutMs: number): Promise<void> {
-    const deadline = Date.now() + timeoutMs;
-    while (!pattern.test(output())) {
-      if (!this.running) throw new Error(`${this.plan.name} ended early:\n${this.output}`);
-      if (Date.now() > deadline) throw new Error(`${this.plan.name} did not say ${String(pattern)}:\n${this.output}`);
-      await new Promise((resolve) => setTimeout(resolve, 20));
-    }
+    await waitUntil(
+      () => pattern.test(output()) || this.notYet(),
+      () => `${this.plan.name} did not say ${String(pattern)}:\n${this.output}`,
+      { timeoutMs, intervalMs: 20 },
+    );
+  }
+
+  /** The result of an attempt that found nothing. @throws if the member has exited, so that waiting is pointless */
+  private notYet(): false {
+    if (!this.running) throw new Error(`${this.plan.name} ended early:\n${this.output}`);
+    return false;
   }
 
   /** Waits until it reports that the cluster is healthy. */
   async healthy(timeoutMs = PATIENCE_MS): Promise<void> {
-    const deadline = Date.now() + timeoutMs;
-    for (;;) {
-      const health = await fetch(`${this.clientUrl}/health`).then(
+    let health = "";
+    const isHealthy = async (): Promise<boolean> => {
+      health = await fetch(`${this.clientUrl}/health`).then(
         (response) => response.text(),
         () => "",
       );
-      if (health.includes('"true"')) return;
-      if (!this.running) throw new Error(`${this.plan.name} ended early:\n${this.output}`);
-      if (Date.now() > deadline) throw new Error(`${this.plan.name} is not healthy: ${health}\n${this.output}`);
-      await new Promise((resolve) => setTimeout(resolve, 50));
-    }
+      return health.includes('"true"') || this.notYet();
+    };
+    await waitUntil(isHealthy, () => `${this.plan.name} is not healthy: ${health}\n${this.output}`, { timeoutMs });
   }
 
   /** Its member ID, in etcdctl's format. */

@@ -5,6 +5,7 @@
 import { Http2Channel } from "../../../core/etcd/client/http2-channel.ts";
 import { KVService, PutRequest, RangeRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { StatusError } from "../../../core/base/proto/errors.ts";
+import { waitUntil, within } from "../../deadline.ts";
 
 /** Total writes per second while no test is waiting for writes. */
 const EASY_PACE = 250;
@@ -31,11 +32,11 @@ export class Writer {
   async more(count: number, timeoutMs = 30_000): Promise<void> {
     const goal = this.acknowledged.length + count;
     this.goal = Math.max(this.goal, goal);
-    const deadline = Date.now() + timeoutMs;
-    while (this.acknowledged.length < goal) {
-      if (Date.now() > deadline) throw new Error(`only ${this.acknowledged.length} of ${goal} puts were acknowledged`);
-      await new Promise((resolve) => setTimeout(resolve, 10));
-    }
+    await waitUntil(
+      () => this.acknowledged.length >= goal,
+      () => `only ${this.acknowledged.length} of ${goal} puts were acknowledged`,
+      { timeoutMs, intervalMs: 10 },
+    );
   }
 
   async stop(): Promise<void> {
@@ -85,11 +86,12 @@ async function keysOf(endpoint: string): Promise<Set<string>> {
 
 /** Waits until a member has all of `keys`. @returns those that it still lacks at the deadline */
 export async function missingFrom(endpoint: string, keys: readonly string[], timeoutMs = 10_000): Promise<string[]> {
-  const deadline = Date.now() + timeoutMs;
-  for (;;) {
+  let missing: string[] = [];
+  const hasAll = async (): Promise<boolean> => {
     const present = await keysOf(endpoint).catch(() => new Set<string>());
-    const missing = keys.filter((key) => !present.has(key));
-    if (missing.length === 0 || Date.now() > deadline) return missing;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
+    missing = keys.filter((key) => !present.has(key));
+    return missing.length === 0;
+  };
+  await within(hasAll, { timeoutMs, intervalMs: 100 });
+  return missing;
 }
