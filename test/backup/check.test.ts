@@ -1,17 +1,16 @@
 /** `quorum-lab backup check` as it is built, and its verdict against real etcd's restore and start. */
 import { createHash } from "node:crypto";
 import { existsSync, mkdtempSync, readFileSync, statSync, utimesSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { bootstrapRecord, TestChecks } from "../../core/backup/check/testing/checks.ts";
 import { FIXTURES, fixtureBytes } from "../../core/backup/testing/backups.ts";
 import type { CheckReport } from "../../core/contract/backups.ts";
-import { ownProgram } from "../kube/servers.ts";
 import { MemberProcess } from "../peers/harness/member-process.ts";
 import { freePorts } from "../peers/harness/ports.ts";
-import { ourEtcd } from "../peers/harness/programs.ts";
 import { outcomeOf } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
+import { QUORUM_LAB, quorumLab } from "../shell/quorum-lab.ts";
 
 const checks = new TestChecks();
 afterAll(() => checks.close());
@@ -22,8 +21,7 @@ const encrypted = checks.fixture("encrypted");
 const keys = join(FIXTURES, "encryption.yaml");
 
 async function check(...args: string[]) {
-  const program = join(dirname(await ourEtcd()), "quorum-lab");
-  const outcome = await outcomeOf(process.execPath, [program, "backup", "check", ...args]);
+  const outcome = await quorumLab(["backup", "check", ...args]);
   return { ...outcome, verdict: outcome.stdout.split("\n")[0]! };
 }
 
@@ -49,15 +47,14 @@ describe("the command", () => {
 
   it("does not take a piped backup without timestamps for a new one", async () => {
     const input = readFileSync(await checks.snapshot([["a", "1"]]), "latin1");
-    const piped = (...args: string[]) =>
-      outcomeOf(ownProgram("quorum-lab"), ["backup", "check", "-", ...args], { input, encoding: "latin1" });
+    const piped = (...args: string[]) => quorumLab(["backup", "check", "-", ...args], { input, encoding: "latin1" });
     expect(await piped()).toMatchObject({ code: 0, stdout: expect.stringContaining("Age: not checked") as string });
     expect((await piped("--max-age=26h")).code).toBe(1);
   });
 
   it.skipIf(!existsSync("/dev/full"))("says so if its output cannot be written (/dev/full)", async () => {
     const script = '"$0" backup check "$1" > /dev/full';
-    const { code, stderr } = await outcomeOf("sh", ["-c", script, ownProgram("quorum-lab"), plain]);
+    const { code, stderr } = await outcomeOf("sh", ["-c", script, QUORUM_LAB, plain]);
     expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-lab: the output is incomplete: ENOSPC.*\n$/)]);
   });
 

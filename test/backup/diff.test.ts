@@ -2,13 +2,12 @@
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
-import { ownProgram } from "../kube/servers.ts";
-import { outcomeOf } from "../peers/harness/run.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());
 const [plain, later, encrypted] = [files.fixture("plain"), files.fixture("later"), files.fixture("encrypted")];
-const diff = (...args: string[]) => outcomeOf(ownProgram("quorum-lab"), ["backup", "diff", ...args]);
+const diff = (...args: string[]) => quorumLab(["backup", "diff", ...args]);
 
 it("says first what a restore would lose, then lists the objects and their diffs", async () => {
   const { code, stdout } = await diff(plain, later);

@@ -3,13 +3,12 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
 import type { ExtractReport } from "../../core/contract/backups.ts";
-import { ownProgram } from "../kube/servers.ts";
-import { outcomeOf } from "../peers/harness/run.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());
 const plain = files.fixture("plain");
-const extract = (...args: string[]) => outcomeOf(ownProgram("quorum-lab"), ["backup", "extract", ...args]);
+const extract = (...args: string[]) => quorumLab(["backup", "extract", ...args]);
 const kindsOf = (yaml: string): string[] => yaml.match(/(?<=^kind: ).*/gm) ?? [];
 
 it("prints a deleted namespace in dependency order, with exact values and without generated fields", async () => {

@@ -1,5 +1,4 @@
 /** Tests `quorum-lab backup get` on a real cluster's snapshots, and on small ones with unusual content. */
-import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -7,7 +6,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { FIXTURES, TestBackups, type Write } from "../../core/backup/testing/backups.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
-import { ownProgram } from "../kube/servers.ts";
+import { quorumLabSync } from "../shell/quorum-lab.ts";
 
 const UNVERIFIED = "The SHA-256 digest was not verified. To verify it, add --verify-digest.\n";
 
@@ -23,10 +22,7 @@ describe("quorum-lab backup get", { timeout: 120_000 }, () => {
   afterAll(() => backups.close());
 
   const get = (file: string, line: string, ...more: string[]) =>
-    spawnSync(process.execPath, [ownProgram("quorum-lab"), "backup", "get", file, ...line.split(" "), ...more], {
-      encoding: "utf8",
-      maxBuffer: Infinity,
-    });
+    quorumLabSync(["backup", "get", file, ...line.split(" "), ...more]);
   const items = <T = KubeObject>({ stdout }: { stdout: string }): T[] => (JSON.parse(stdout) as { items: T[] }).items;
 
   it("prints kubectl's tables, for lists of short names and for all", () => {

@@ -4,15 +4,15 @@ import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { extractKeys } from "../../core/backup/key-script/index.ts";
 import { TestBackups, type Write } from "../../core/backup/testing/backups.ts";
-import { ownProgram } from "../kube/servers.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { havePeers, needsPeers, realEtcd, realEtcdctl } from "../peers/harness/programs.ts";
 import { outcomeOf, run } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());
-const extract = (...args: string[]) => outcomeOf(ownProgram("quorum-lab"), ["backup", "extract", ...args]);
+const extract = (...args: string[]) => quorumLab(["backup", "extract", ...args]);
 
 async function exported(writes: Write[], prefixes: string[], options = {}) {
   const report = await extractKeys(

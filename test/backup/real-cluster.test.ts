@@ -1,14 +1,11 @@
 /** Compares `get` and `serve` with the real API server that wrote a snapshot, and recovers a namespace on that server. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { KubeObject } from "../../core/kubernetes/schema/index.ts";
 import { jsonValue } from "../../core/kubernetes/schema/json-text.ts";
 import { at } from "../../core/kubernetes/server/objects/kube-object.ts";
-import { ownProgram } from "../kube/servers.ts";
-import { run } from "../peers/harness/run.ts";
+import { quorumLabOrThrow, start } from "../shell/quorum-lab.ts";
 import { hasRealCluster, needsRealCluster, PATIENCE, RealCluster } from "./real-cluster.ts";
 
 interface Reply extends KubeObject {
@@ -32,14 +29,7 @@ describe.skipIf(!hasRealCluster)(`a snapshot of a real cluster (${needsRealClust
   const json = async (args: readonly string[], kubeconfig?: string): Promise<Reply> =>
     jsonValue((await cluster.kubectl(args, {}, kubeconfig)).stdout) as Reply;
   const backup = (verb: string, ...args: string[]) =>
-    run(ownProgram("quorum-lab"), [
-      "backup",
-      verb,
-      snapshot.file,
-      "--encryption-config",
-      cluster.encryptionConfig,
-      ...args,
-    ]);
+    quorumLabOrThrow(["backup", verb, snapshot.file, "--encryption-config", cluster.encryptionConfig, ...args]);
 
   /** Through --raw, so that kubectl changes nothing. The items of a built-in list do not have their type. */
   async function list(path: string, kubeconfig?: string): Promise<KubeObject[]> {
@@ -121,12 +111,8 @@ describe.skipIf(!hasRealCluster)(`a snapshot of a real cluster (${needsRealClust
   it("serve returns every object in every version field for field as the API server did", async () => {
     const kubeconfig = join(cluster.directory, "served.conf");
     const args = ["backup", "serve", snapshot.file, "--encryption-config", cluster.encryptionConfig];
-    const server = spawn(ownProgram("quorum-lab"), [...args, "--kubeconfig", kubeconfig], { stdio: "ignore" });
-    const exited = once(server, "exit");
-    onTestFinished(async () => {
-      server.kill();
-      await exited;
-    });
+    const server = start([...args, "--kubeconfig", kubeconfig]);
+    onTestFinished(() => server.stop());
     await vi.waitFor(async () => {
       expect(existsSync(kubeconfig)).toBe(true);
       await json(["get", "--raw", "/version"], kubeconfig);

@@ -5,12 +5,13 @@ import { dirname, isAbsolute, join } from "node:path";
 import { vi } from "vitest";
 import { quote } from "../../core/base/text/shell-quote.ts";
 import { realKubectl, realKubectls } from "../kube/real-kubectl.ts";
-import { ownProgram, Servers } from "../kube/servers.ts";
+import { Servers } from "../kube/servers.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { freePort } from "../peers/harness/ports.ts";
 import { run, type RunOptions, type RunResult } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "../peers/real-etcd/releases.ts";
+import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 
 const apiserver = process.env["PEER_KUBE_APISERVER"];
 const etcd = pinnedReleases[0]!;
@@ -122,7 +123,7 @@ export class RealCluster {
   /** Exports from the snapshot into a file, and runs exactly the printed commands. @returns all that extract printed */
   async recover(snapshot: string, args: readonly string[]): Promise<string> {
     const words = ["backup", "extract", snapshot, "--encryption-config", this.encryptionConfig, ...args];
-    const extract = [ownProgram("quorum-lab"), ...words].map(quote).join(" ");
+    const extract = [QUORUM_LAB, ...words].map(quote).join(" ");
     const { stderr } = await this.shell(`${extract} > ${quote(`the ${args.at(-1)}.yaml`)}`);
     const [, commands] = stderr.split("To apply it, run:\n");
     if (commands === undefined) throw new Error(`extract printed no commands:\n${stderr}`);

@@ -3,10 +3,10 @@ import { rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 import { type Checked, TestChecks } from "../../core/backup/check/testing/checks.ts";
 import type { RealVersion } from "../diagnosis/real-members.ts";
-import { ownProgram } from "../kube/servers.ts";
 import { MemberProcess } from "../peers/harness/member-process.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import { run } from "../peers/harness/run.ts";
+import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 
 /** The command with which a finding's fix ends. @throws if the report has no such finding */
 export function commandOf({ rules }: Checked, rule: string): string {
@@ -49,7 +49,7 @@ export class RealMember {
     };
     // Our own directory is not on the PATH, because it has an etcdctl too.
     const script = `quorum-lab() { "$0" "$@"; }; set -o pipefail; ${command}`;
-    return (await run("bash", ["-c", script, ownProgram("quorum-lab")], { cwd: directory, env })).stdout;
+    return (await run("bash", ["-c", script, QUORUM_LAB], { cwd: directory, env })).stdout;
   }
 
   /** Starts it, or restarts it on the same data. */

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { parse } from "yaml";
 import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
 import { realKubectl, realKubectls } from "../kube/real-kubectl.ts";
-import { ownProgram } from "../kube/servers.ts";
+import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 
 const tools = process.env["PEER_KUBE_TOOLS"];
 const PATIENCE = { timeout: 60_000 };
@@ -34,8 +34,7 @@ describe("quorum-lab backup serve", { timeout: 180_000 }, () => {
     started.push(running);
     return running;
   }
-  const serve = (...args: string[]) =>
-    start(process.execPath, ownProgram("quorum-lab"), "backup", "serve", file, ...args);
+  const serve = (...args: string[]) => start(process.execPath, QUORUM_LAB, "backup", "serve", file, ...args);
   const run = async (command: string, line: string): Promise<string> =>
     (await promisify(execFile)(command, line.split(" "), { env })).stdout;
 

@@ -4,15 +4,15 @@ import { join } from "node:path";
 import { TestBackups } from "../../core/backup/testing/backups.ts";
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 import type { SizeReport } from "../../core/contract/backups.ts";
-import { ownProgram } from "../kube/servers.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
-import { outcomeOf, run } from "../peers/harness/run.ts";
+import { run } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "../peers/real-etcd/releases.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());
-const size = (...args: string[]) => outcomeOf(ownProgram("quorum-lab"), ["backup", "size", ...args]);
+const size = (...args: string[]) => quorumLab(["backup", "size", ...args]);
 const report = async (file: string): Promise<SizeReport> => JSON.parse((await size(file, "--json")).stdout);
 
 it("splits the database into parts that add up, by kind and by namespace", async () => {

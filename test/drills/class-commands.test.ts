@@ -1,12 +1,11 @@
 /** Tests the commands with which a teacher writes a class, and a learner uses it without the UI. */
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { program } from "./verify-solution.ts";
+import { QUORUM_LAB, quorumLabSync } from "../shell/quorum-lab.ts";
 
-describe.skipIf(!existsSync(program))(
+describe.skipIf(!existsSync(QUORUM_LAB))(
   "quorum-lab class, drill new and lesson new (npm run build)",
   { timeout: 300_000 },
   () => {
@@ -14,10 +13,9 @@ describe.skipIf(!existsSync(program))(
     beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-drill-cli-"))));
     afterEach(() => rmSync(directory, { recursive: true, force: true }));
     const run = (...args: string[]) =>
-      spawnSync(process.execPath, [program, ...args], {
+      quorumLabSync(args, {
         cwd: directory,
         env: { ...process.env, XDG_DATA_HOME: directory, LOCALAPPDATA: directory, HOME: directory },
-        encoding: "utf8",
         timeout: 280_000,
       });
     const drill = (...args: string[]) => run("drill", ...args);

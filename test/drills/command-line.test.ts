@@ -1,23 +1,21 @@
 /** Tests `quorum-lab drill` with realistic, imperfect input files, and its report for a Kubernetes drill. */
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { Report } from "../../core/drills/index.ts";
-import { library, program } from "./verify-solution.ts";
+import { QUORUM_LAB, quorumLabSync, start } from "../shell/quorum-lab.ts";
+import { library } from "./verify-solution.ts";
 
-describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { timeout: 300_000 }, () => {
+describe.skipIf(!existsSync(QUORUM_LAB))("quorum-lab drill (npm run build)", { timeout: 300_000 }, () => {
   let directory: string;
   beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-drill-cli-"))));
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
   const drill = (...args: string[]) =>
-    spawnSync(process.execPath, [program, "drill", ...args], {
+    quorumLabSync(["drill", ...args], {
       cwd: directory,
       env: { ...process.env, XDG_DATA_HOME: directory, LOCALAPPDATA: directory, HOME: directory },
-      encoding: "utf8",
       timeout: 280_000,
     });
 
@@ -32,7 +30,7 @@ describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { time
 
   it.skipIf(!existsSync("/dev/full"))("deletes its lab if neither output can be written (/dev/full)", () => {
     const script = '"$0" drill run first-key --solution reference > /dev/full 2>&1';
-    const { status } = spawnSync("sh", ["-c", script, program], { env: { ...process.env, TMPDIR: directory } });
+    const { status } = spawnSync("sh", ["-c", script, QUORUM_LAB], { env: { ...process.env, TMPDIR: directory } });
     expect([status, readdirSync(directory)]).toEqual([1, []]);
   });
 
@@ -67,10 +65,9 @@ describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { time
   });
 
   it("exits quietly when the reader of its output is gone", async () => {
-    const child = spawn(process.execPath, [program, "drill", "lint"], { stdio: ["ignore", "pipe", "pipe"] });
+    const { child, finished } = start(["drill", "lint"]);
     child.stdout.destroy();
-    const [stderr] = await Promise.all([text(child.stderr), once(child, "close")]);
-    expect({ stderr, code: child.exitCode }).toEqual({ stderr: "", code: 0 });
+    expect(await finished).toMatchObject({ err: "", code: 0 });
   });
 
   it("measures downtime at the Kubernetes API, and lists a command before its effects", () => {

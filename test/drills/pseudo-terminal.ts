@@ -4,8 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { alive } from "../shell/quorum-lab.ts";
-import { program } from "./verify-solution.ts";
+import { alive, QUORUM_LAB } from "../shell/quorum-lab.ts";
 
 /** util-linux's `script` provides the terminal. That of macOS has other options. */
 export const hasScript = spawnSync("script", ["--version"]).status === 0;
@@ -33,7 +32,7 @@ export class PseudoTerminal {
     const home = mkdtempSync(join(tmpdir(), "quorum-pty-"));
     this.temporary = join(home, "tmp");
     mkdirSync(this.temporary);
-    const command = ["sh", "-c", 'echo "pid=$$."; exec "$@"', "sh", process.execPath, program, ...args];
+    const command = ["sh", "-c", 'echo "pid=$$."; exec "$@"', "sh", process.execPath, QUORUM_LAB, ...args];
     const lines = [
       // The trap keeps this shell alive after Ctrl-C, as an interactive one would be.
       'trap : INT; stty rows 50 cols 200; echo "before=$(stty -g)."',

@@ -1,27 +1,26 @@
 /** The built `quorum-lab` with files that are endless, malformed or cannot be written. */
-import { spawn, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { bootstrapRecord, TestChecks } from "../../core/backup/check/testing/checks.ts";
 import { writeTar } from "../../core/userland/tar-archive.ts";
-import { ourEtcd } from "../peers/harness/programs.ts";
 import { outcomeOf } from "../peers/harness/run.ts";
+import { QUORUM_LAB, quorumLab, start } from "../shell/quorum-lab.ts";
 
 let directory: string;
 beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-inputs-"))));
 afterEach(() => rmSync(directory, { recursive: true }));
 
 const at = (...names: string[]): string => join(directory, ...names);
-const program = async (): Promise<string> => join(dirname(await ourEtcd()), "quorum-lab");
 const place = () => ({ cwd: directory, env: { ...process.env, XDG_DATA_HOME: at("data"), TMPDIR: directory } });
 
-async function quorumLab(...args: string[]): Promise<{ code: number | null; output: string }> {
-  const { code, stdout, stderr } = await outcomeOf(process.execPath, [await program(), ...args], place());
+async function command(...args: string[]): Promise<{ code: number | null; output: string }> {
+  const { code, stdout, stderr } = await quorumLab(args, place());
   return { code, output: stdout + stderr };
 }
 
@@ -33,7 +32,7 @@ it.each([
   ["sh .", "quorum-lab: . cannot be read: is a directory"],
   ["check --endpoints https://127.0.0.1:1 --cacert /dev/zero", "/dev/zero is not a file of at most 1 MiB"],
 ])("%s is refused by name", async (line, message) => {
-  const { code, output } = await quorumLab(...line.split(" "));
+  const { code, output } = await command(...line.split(" "));
   expect(output).toContain(message);
   expect(code).toBe(line.startsWith("check") ? 2 : 1);
 });
@@ -41,7 +40,7 @@ it.each([
 it("an endless script on standard input is refused", async () => {
   const { code, stderr } = await outcomeOf(
     "sh",
-    ["-c", '"$0" "$1" sh - < /dev/zero', process.execPath, await program()],
+    ["-c", '"$0" "$1" sh - < /dev/zero', process.execPath, QUORUM_LAB],
     place(),
   );
   expect([code, stderr]).toEqual([1, "quorum-lab: standard input is larger than 16 MiB\n"]);
@@ -49,7 +48,7 @@ it("an endless script on standard input is refused", async () => {
 
 it("a deeply nested encryption configuration is refused by name", async () => {
   writeFileSync(at("keys.yaml"), "[".repeat(5000));
-  expect((await quorumLab("backup", "size", "a.db", "--encryption-config", "keys.yaml")).output).toContain(
+  expect((await command("backup", "size", "a.db", "--encryption-config", "keys.yaml")).output).toContain(
     "keys.yaml: the encryption configuration is nested more than 64 levels deep",
   );
 });
@@ -59,7 +58,7 @@ it("a token file may be UTF-16 without a byte order mark", async ({ onTestFinish
   onTestFinished(() => checks.close());
   writeFileSync(at("token"), "s3cret\r\n", "utf16le");
   const backup = await checks.cluster([bootstrapRecord("s3cret")]);
-  expect((await quorumLab("backup", "check", backup, "--token-file", "token")).output).toMatch(/^ok +token /m);
+  expect((await command("backup", "check", backup, "--token-file", "token")).output).toMatch(/^ok +token /m);
 });
 
 it("a saved lab whose manifest is null is refused by name", async () => {
@@ -67,7 +66,7 @@ it("a saved lab whose manifest is null is refused by name", async () => {
     add({ path: "manifest.json", kind: "file", mode: 0o644, size: 4, target: "", at: 0 }, Buffer.from("null")),
   );
   writeFileSync(at("a.qlab"), gzipSync(await buffer(tar)));
-  expect(await quorumLab("lab", "open", "a.qlab")).toEqual({
+  expect(await command("lab", "open", "a.qlab")).toEqual({
     code: 1,
     output: "quorum-lab: a.qlab: not a saved lab: the manifest is invalid\n",
   });
@@ -75,7 +74,7 @@ it("a saved lab whose manifest is null is refused by name", async () => {
 
 it("a drill's debrief and report survive a record that cannot be written", async () => {
   mkdirSync(at("data", "quorum-lab", "drills.json"), { recursive: true });
-  const { output } = await quorumLab("drill", "run", "first-key", "--report", "report.md");
+  const { output } = await command("drill", "run", "first-key", "--report", "report.md");
   expect(output).toContain("drills.json cannot be written: is a directory");
   expect(output).toContain(readFileSync(at("report.md"), "utf8"));
 }, 120_000);
@@ -84,10 +83,8 @@ it("a start removes the unpacked backup that a killed process has left", async (
   const left = at(`quorum-lab-backup-${spawnSync(process.execPath, ["--version"]).pid}-abcdef`);
   mkdirSync(left);
   writeFileSync(join(left, "1"), "secret");
-  const child = spawn(process.execPath, [await program(), "--no-open", "--members", "1"], place());
-  const exited = once(child, "exit");
-  await Promise.race([once(child.stdout, "data"), exited]);
-  child.kill("SIGINT");
-  await exited;
+  const { child, finished, stop } = start(["--no-open", "--members", "1"], place());
+  await Promise.race([once(child.stdout, "data"), finished]);
+  await stop("SIGINT");
   expect(existsSync(left)).toBe(false);
 }, 120_000);

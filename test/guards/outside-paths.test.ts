@@ -2,12 +2,12 @@
  * Gives a path of the real computer to every flag, variable and configuration key of the programs on a host, and
  * watches with strace what the lab and its processes touch. `.ci/nightly` makes all attempts; other runs make a share.
  */
-import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { leaveToNightly } from "../nightly.ts";
+import { quorumLabSync } from "../shell/quorum-lab.ts";
 import { CLIENT_COMMANDS, CLIENT_SETUP, clients } from "./outside-paths/clients.ts";
 import { components } from "./outside-paths/components.ts";
 import { flagsIn, WALK } from "./outside-paths/help.ts";
@@ -35,7 +35,8 @@ function kubeadmLab() {
   const { home, target, env, trace } = places();
   const lab = ["--labs", join(home, "l")];
   const create = ["lab", "create", "k", "--template", "kubeadm", "--members", "1", ...lab];
-  execFileSync(process.execPath, [join(bin, "quorum-lab"), ...create], { env });
+  const { status, stderr } = quorumLabSync(create, { env });
+  expect(status, stderr).toBe(0);
   const sh = (lines: readonly string[]) => {
     writeFileSync(join(home, "script"), [prelude(dirname(target)), ...lines, "echo finished"].join("\n"));
     return trace("quorum-lab", "sh", "--lab", "k", ...lab, join(home, "script"));

@@ -1,13 +1,12 @@
 /** Runs the built `quorum-lab check`, and sets up clusters for it. */
-import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { AuthService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import type { LiveReport } from "../../core/live/report.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
-import { ourEtcd } from "../peers/harness/programs.ts";
 import { outcomeOf, type RunOptions } from "../peers/harness/run.ts";
 import type { Release } from "../peers/real-etcd/releases.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 
 const PATIENT = ["--dial-timeout=60s", "--command-timeout=60s"];
 /** These depend on the machine. */
@@ -16,10 +15,9 @@ export const PASSWORD = "correct-horse";
 export const eventually = <T>(get: () => Promise<T>) => expect.poll(get, { timeout: 120_000, interval: 250 });
 
 export async function run(args: readonly string[], options: RunOptions = {}) {
-  const program = join(dirname(await ourEtcd()), "quorum-lab");
   const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith("ETCDCTL_"));
   const env = { ...Object.fromEntries(inherited), ...options.env };
-  const outcome = await outcomeOf(process.execPath, [program, "check", ...args], { ...options, env });
+  const outcome = await quorumLab(["check", ...args], { ...options, env });
   expect(outcome.stdout + outcome.stderr).not.toContain(PASSWORD);
   return outcome;
 }

@@ -9,9 +9,8 @@ import { Client, connect as connectClient } from "../../core/etcd/client/index.t
 import { MaintenanceService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";
-import { missing, needs } from "../shell/quorum-lab.ts";
+import { missing, needs, QUORUM_LAB } from "../shell/quorum-lab.ts";
 
-const quorumLab = join(import.meta.dirname, "../../dist/bin/quorum-lab");
 /** A private mount, which disappears with the process that created it. */
 const OWN_DISKS = process.getuid?.() === 0 ? ["--mount"] : ["--map-root-user", "--mount"];
 const mayMount =
@@ -40,7 +39,7 @@ describe.skipIf(!mayMount || missing.length > 0)(
       const out = await new Promise<string>((resolve) => {
         execFile(
           "unshare",
-          [...OWN_DISKS, "sh", "-c", script, "sh", directory, process.execPath, quorumLab],
+          [...OWN_DISKS, "sh", "-c", script, "sh", directory, process.execPath, QUORUM_LAB],
           (_error, stdout, stderr) => resolve(stdout + stderr),
         );
       });

@@ -8,8 +8,7 @@ import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
 import { membersBucket } from "../../core/backup/testing/clusters.ts";
 import { AlarmMember, AlarmType } from "../../core/base/proto/gen/etcdserverpb.ts";
 import type { RehearsalReport } from "../../core/contract/rehearsal.ts";
-import { ownProgram } from "../kube/servers.ts";
-import { outcomeOf } from "../peers/harness/run.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 import { MockWebhook, userSnapshot } from "./user-cluster.ts";
 
 const LONG = { timeout: 900_000 };
@@ -23,8 +22,7 @@ function user(name: string) {
   return {
     labs: join(home, "quorum-lab", "labs"),
     runbook: join(home, "runbook.md"),
-    rehearse: (...args: string[]) =>
-      outcomeOf(ownProgram("quorum-lab"), ["backup", "rehearse", ...args], { env, limitMs: LONG.timeout }),
+    rehearse: (...args: string[]) => quorumLab(["backup", "rehearse", ...args], { env, limitMs: LONG.timeout }),
   };
 }
 

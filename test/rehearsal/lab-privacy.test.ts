@@ -6,8 +6,7 @@ import { LabCatalog } from "../../core/lab/index.ts";
 import { RealEtcdChoices } from "../../core/lab/real-etcd/choices.ts";
 import { TestBackups } from "../../core/backup/testing/backups.ts";
 import { planLab } from "../../core/rehearsal/lab/index.ts";
-import { ownProgram } from "../kube/servers.ts";
-import { outcomeOf } from "../peers/harness/run.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 import { violationsInThemes } from "../window/axe.ts";
 import { chromiumPath } from "../window/browser.ts";
 import { programIsBuilt, ProgramWindow } from "../window/program-window.ts";
@@ -33,7 +32,7 @@ const plan = planLab({
   encryptionConfig: undefined,
 });
 const env = { ...process.env, HOME: at("home"), XDG_DATA_HOME: at("home") };
-const command = (...args: string[]) => outcomeOf(ownProgram("quorum-lab"), [...args, "--labs", at("labs")], { env });
+const command = (...args: string[]) => quorumLab([...args, "--labs", at("labs")], { env });
 let read: string;
 
 beforeAll(async () => {

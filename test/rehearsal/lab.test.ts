@@ -11,9 +11,8 @@ import type { ClusterProfile } from "../../core/contract/rehearsal.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
 import type { Lab, LabOptions } from "../../core/lab/index.ts";
 import { type LabPlanInput, planLab } from "../../core/rehearsal/lab/index.ts";
-import { ownProgram } from "../kube/servers.ts";
-import { outcomeOf } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
+import { quorumLab } from "../shell/quorum-lab.ts";
 import { cluster, etcdctl, member, openLab, quoted, restore, run, SLOW, startAndWait } from "./lab-harness.ts";
 
 let files: TestBackups;
@@ -125,7 +124,7 @@ it("leaves restored data as it is, calls no webhook, and serves nobody without a
     key: Buffer.from("/registry/validatingwebhookconfigurations/mock"),
     value: encodeStored(webhook("ValidatingWebhookConfiguration")),
   });
-  const extracted = await outcomeOf(ownProgram("quorum-lab"), ["backup", "extract", path, "-n", "legacy"]);
+  const extracted = await quorumLab(["backup", "extract", path, "-n", "legacy"]);
   const service = {
     apiVersion: "v1",
     kind: "Service",

@@ -1,6 +1,5 @@
 /** The vendors' blocks in real bash: each refuses a wrong fact before it changes anything, and works with the right one. */
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
 import { TestBackups, type Write } from "../../core/backup/testing/backups.ts";
@@ -8,7 +7,7 @@ import { tar } from "../../core/backup/testing/containers.ts";
 import { CLUSTER, put } from "../../core/backup/testing/writes.ts";
 import type { Vendor, VendorFacts } from "../../core/contract/rehearsal.ts";
 import type { RunbookInput } from "../../core/rehearsal/runbook/index.ts";
-import { ourEtcd } from "../peers/harness/programs.ts";
+import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 import { runbookInput } from "./runbook-harness/inputs.ts";
 import { stepOf, VendorHost } from "./vendor-host.ts";
 
@@ -17,7 +16,7 @@ const files = new TestBackups();
 let host: VendorHost;
 beforeEach(async () => {
   host = new VendorHost();
-  host.standIn("quorum-lab", `exec '${process.execPath}' '${join(dirname(await ourEtcd()), "quorum-lab")}' "$@"`);
+  host.standIn("quorum-lab", `exec '${process.execPath}' '${QUORUM_LAB}' "$@"`);
 });
 afterEach(() => host.close());
 afterAll(() => files.close());

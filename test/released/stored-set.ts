@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { outcomeOf } from "../peers/harness/run.ts";
+import { join } from "node:path";
+import { QUORUM_LAB, quorumLab } from "../shell/quorum-lab.ts";
 
 /** A command of quorum-lab that must exit with 0. */
 export interface Step {
@@ -13,10 +13,8 @@ export interface Step {
   readonly prints?: readonly string[];
 }
 
-const PROGRAM = resolve("dist/bin/quorum-lab");
-
 /** Elsewhere, the program ignores XDG_DATA_HOME, and would change the user's own data. */
-export const canUseSets = process.platform === "linux" && existsSync(PROGRAM);
+export const canUseSets = process.platform === "linux" && existsSync(QUORUM_LAB);
 
 const COMMAND_MS = 600_000;
 
@@ -42,7 +40,7 @@ export class StoredSet {
     args: readonly string[],
     { input = "", data = "data" } = {},
   ): Promise<{ code: number | null; stdout: string; stderr: string }> {
-    return outcomeOf(process.execPath, [PROGRAM, ...args], {
+    return quorumLab(args, {
       cwd: this.path("files"),
       env: { ...process.env, XDG_DATA_HOME: this.path(data), QUORUM_LAB_KUBECTL: "own" },
       input,

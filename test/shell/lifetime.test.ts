@@ -43,7 +43,7 @@ describe.skipIf(missing.length > 0)(`the lab process${needs}`, () => {
   );
   it("survives a program that runs out of memory, which is killed", { timeout: TIMEOUT }, async () => {
     const script = `awk 'BEGIN { while (1) a[i++] = toupper(sprintf("%300sx", i)) }' | sort\necho $?\netcdctl put a 1`;
-    const { finished } = start(["sh", "--members", "1", "-c", script], ["--max-old-space-size=400"]);
+    const { finished } = start(["sh", "--members", "1", "-c", script], { nodeFlags: ["--max-old-space-size=400"] });
     expect(await finished).toEqual({ code: 0, out: "137\nOK\n", err: "Killed (out of memory)\n" });
   });
   it(
@@ -69,7 +69,7 @@ describe.skipIf(missing.length > 0)(`the lab process${needs}`, () => {
           "0",
           "--no-open",
         ],
-        ["--require", faults],
+        { nodeFlags: ["--require", faults] },
       );
       try {
         await expect.poll(() => text.out, { timeout: TIMEOUT }).toMatch(/^m1\t/m);

@@ -5,12 +5,12 @@
  * - backups.png shows what fills the snapshot of a real cluster.
  * - diagnosis.png shows why a real cluster does not start after a power loss. It needs real etcd.
  */
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
+import { start } from "../shell/quorum-lab.ts";
 import { chromiumPath, launchChromium } from "./browser.ts";
 import { powerLoss } from "./power-loss.ts";
 import { addressOf } from "./program-address.ts";
@@ -98,14 +98,10 @@ async function diagnosis(page: Page): Promise<void> {
 const PICTURES = { backups: backupSize, diagnosis, window: failover };
 const wanted = process.argv.slice(2);
 const directory = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
-const lab = spawn(
-  process.execPath,
-  [resolve("dist/bin/quorum-lab"), "--no-open", "--members", "5", "--lab", join(directory, "lab")],
-  {
-    stdio: ["ignore", "pipe", "inherit"],
-    env: { ...process.env, XDG_DATA_HOME: join(directory, "data") },
-  },
-);
+const { child: lab } = start(["--no-open", "--members", "5", "--lab", join(directory, "lab")], {
+  env: { ...process.env, XDG_DATA_HOME: join(directory, "data") },
+});
+lab.stderr.pipe(process.stderr);
 const browser = await launchChromium();
 try {
   const page = await browser.newPage({ viewport: SIZE });

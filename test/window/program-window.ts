@@ -2,20 +2,18 @@
  * Runs quorum-lab with real members and opens its UI, in Chromium or, with WINDOW_IN=electron, as the desktop app.
  * Collects page errors, and removes the temporary directory on close.
  */
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFailed, type TestContext } from "vitest";
+import { QUORUM_LAB, start } from "../shell/quorum-lab.ts";
 import { REDUCED_MOTION, launchChromium } from "./browser.ts";
 import { electronPath, openDesktopApp, ELECTRON_REQUIREMENTS } from "./desktop-app.ts";
 import { addressOf } from "./program-address.ts";
 
-const program = process.env["QUORUM_LAB"] ?? resolve("dist/bin/quorum-lab");
 const screens = resolve("test/screens");
-export const programIsBuilt = existsSync(program);
+export const programIsBuilt = existsSync(QUORUM_LAB);
 
 interface Shown {
   readonly page: Page;
@@ -29,11 +27,9 @@ interface Shown {
 async function inChromium(args: readonly string[], base: string, watch: (page: Page) => void): Promise<Shown> {
   // drill results are stored in the user data directory
   const env = { ...process.env, XDG_DATA_HOME: join(base, "data"), HOME: base };
-  const lab: ChildProcess = spawn(program, ["start", "--no-open", ...args], {
-    stdio: ["ignore", "pipe", "inherit"],
-    env,
-  });
-  const url = addressOf(lab);
+  const lab = start(["start", "--no-open", ...args], { env });
+  lab.child.stderr.pipe(process.stderr);
+  const url = addressOf(lab.child);
   const browser = await launchChromium();
   const page = await browser.newPage({ ...REDUCED_MOTION, permissions: ["clipboard-write"] });
   watch(page);
@@ -46,9 +42,7 @@ async function inChromium(args: readonly string[], base: string, watch: (page: P
     },
     async close() {
       await browser.close();
-      const ended = lab.exitCode === null ? once(lab, "exit") : undefined;
-      lab.kill("SIGINT");
-      await ended;
+      await lab.stop("SIGINT");
     },
   };
 }

@@ -8,11 +8,11 @@ import { BUMP_FLAGS } from "../../../core/findings/restore.ts";
 import { hasRealCluster, needsRealCluster, RealCluster } from "../../backup/real-cluster.ts";
 import { ownProgram } from "../../kube/servers.ts";
 import type { MemberProcess } from "../../peers/harness/member-process.ts";
-import { outcomeOf, run } from "../../peers/harness/run.ts";
+import { run } from "../../peers/harness/run.ts";
+import { quorumLab, quorumLabOrThrow } from "../../shell/quorum-lab.ts";
 import { copyDirectory, databasePath, FLAGS, REAL_VERSIONS, startCluster, tryStart } from "../real-members.ts";
 import { restore, withRestored } from "./restored.ts";
 
-const program = ownProgram("quorum-lab");
 const newest = REAL_VERSIONS.at(-1)!;
 const [ROOT, APP] = ["--user=root:root-password", "--user=app:second-password"];
 const QUICK = [...FLAGS, "--bcrypt-cost=4"];
@@ -62,7 +62,7 @@ for (const version of REAL_VERSIONS)
     for (const source of ["database", "wal"]) {
       if (source === "wal") rmSync(databasePath(member.dataDir));
       const file = join(cluster.directory, source);
-      const { stdout } = await run(program, ["salvage", member.dataDir, "-o", file]);
+      const { stdout } = await quorumLabOrThrow(["salvage", member.dataDir, "-o", file]);
       expect(stdout).toMatch(/^Exact up to revision 35: 32 keys\. The files show no later write\.\n/);
       expect(stdout).not.toContain("password");
       expect(await withRestored(version, file, (_, restored) => stateOf(restored, lease))).toEqual(before);
@@ -81,7 +81,7 @@ test.skipIf(!newest.installed)(
     ]);
     await member.stop();
     await copyDirectory(member.dataDir, join(cwd, "old"));
-    const { stdout } = await run(program, ["salvage", "old", "-o", "it's.db", "--json"], { cwd });
+    const { stdout } = await quorumLabOrThrow(["salvage", "old", "-o", "it's.db", "--json"], { cwd });
     const [check, rehearse] = (JSON.parse(stdout) as SalvageReport).next.map(({ command }) => command);
     await run(
       "bash",
@@ -93,7 +93,7 @@ test.skipIf(!newest.installed)(
     await restore(newest, join(cwd, "it's.db"), member);
     await tryStart(cluster, member);
     await member.stop();
-    const both = await outcomeOf(program, ["salvage", "old", member.dataDir, "-o", "both.db"], { cwd });
+    const both = await quorumLab(["salvage", "old", member.dataDir, "-o", "both.db"], { cwd });
     expect([both.code, both.stderr]).toEqual([1, expect.stringContaining("only one of them was restored")]);
     rmSync(databasePath(member.dataDir));
     await expect(salvage([{ path: member.dataDir }], { path: join(cwd, "no.db") })).rejects.toThrow(
@@ -106,7 +106,7 @@ test.skipIf(!newest.installed)(
 
 test("needs an output file", async () => {
   for (const args of [["d"], ["d", "-o", "-"], ["-o", "x.db"], ["", "-o", "x.db"]])
-    expect((await outcomeOf(program, ["salvage", ...args])).code).toBe(2);
+    expect((await quorumLab(["salvage", ...args])).code).toBe(2);
 });
 
 test.skipIf(!hasRealCluster)(
@@ -134,7 +134,7 @@ test.skipIf(!hasRealCluster)(
 
     await cluster.restart(async (member) => {
       const backup = async (command: string, ...args: string[]): Promise<string> =>
-        (await run(program, ["backup", command, member.dataDir, "-n", "shop", ...args])).stdout;
+        (await quorumLabOrThrow(["backup", command, member.dataDir, "-n", "shop", ...args])).stdout;
       expect(await backup("get", "roles", "--deleted")).toContain("gone");
       expect(await backup("extract", "role/gone", "--deleted")).toContain("name: gone");
       copyFileSync(stale.file, databasePath(member.dataDir));

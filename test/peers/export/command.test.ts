@@ -1,11 +1,8 @@
 /** `quorum-lab lab export`: which data and settings it takes, and what it refuses. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { ownProgram } from "../../kube/servers.ts";
-import { run } from "../harness/run.ts";
+import { quorumLabOrThrow, start } from "../../shell/quorum-lab.ts";
 import { Labs, readYaml, repeated } from "./labs.ts";
 
 const LIMIT_MS = 180_000;
@@ -23,7 +20,7 @@ const stateOf = (directory: string): string[] =>
   });
 
 async function summaryOf(directory: string): Promise<unknown> {
-  const { stdout } = await run(ownProgram("quorum-lab"), ["backup", "size", join(directory, "snapshot.db"), "--json"]);
+  const { stdout } = await quorumLabOrThrow(["backup", "size", join(directory, "snapshot.db"), "--json"]);
   return JSON.parse(stdout).backup;
 }
 
@@ -71,15 +68,14 @@ it(
     await labs.command("create", "open");
     const put = (host: string): string => repeated(`etcdctl --endpoints=${host}:2379 put ${host} 1`);
     const script = `${put("m1")}; systemctl stop etcd; ${put("m2")}; echo written; sleep 600`;
-    const lab = spawn(ownProgram("quorum-lab"), ["sh", "--labs", labs.library, "--lab", "open", "-c", script], {
-      stdio: ["ignore", "pipe", "ignore"],
-    });
-    const exited = once(lab, "exit");
-    const close = async (): Promise<void> => void (await (lab.kill("SIGTERM"), exited));
-    onTestFinished(close, LIMIT_MS);
-    await new Promise((resolve) => lab.stdout.on("data", (data) => String(data).includes("written") && resolve(true)));
+    const { child, stop } = start(["sh", "--labs", labs.library, "--lab", "open", "-c", script]);
+    child.stdin.end();
+    onTestFinished(() => stop(), LIMIT_MS);
+    await new Promise((resolve) =>
+      child.stdout.on("data", (data) => String(data).includes("written") && resolve(true)),
+    );
     expect((await labs.export("open", "compose")).stdout).toMatch(/2 keys at revision \d+, from m[23]/);
-    await close();
+    await stop();
     expect((await labs.export("open", "compose", "--host", "m1")).stdout).toMatch(/1 key at revision \d+, from m1/);
 
     for (const host of ["m2", "m3"]) writeFileSync(databaseOf("open", host), "x".repeat(32_768));

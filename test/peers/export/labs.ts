@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
-import { ownProgram } from "../../kube/servers.ts";
-import { outcomeOf, run, type RunResult } from "../harness/run.ts";
+import { quorumLab, quorumLabOrThrow } from "../../shell/quorum-lab.ts";
+import { outcomeOf, type RunResult } from "../harness/run.ts";
 
 /** A lab's script starts when any member serves, so m1 may not be ready, and an election can fail any request. */
 export const repeated = (command: string): string => `until ${command}; do sleep 0.2; done`;
@@ -15,24 +15,24 @@ export class Labs {
   private exports = 0;
 
   async create(name: string, options: readonly string[], script: string): Promise<void> {
-    await run(ownProgram("quorum-lab"), ["lab", "create", name, ...options, "--labs", this.library]);
+    await quorumLabOrThrow(["lab", "create", name, ...options, "--labs", this.library]);
     await this.sh(name, script);
   }
 
   sh(name: string, script: string): Promise<RunResult> {
     const args = ["sh", "--labs", this.library, "--lab", name, "-c", `set -e; ${script}`];
     // The limit ends a script that repeats a command forever.
-    return run(ownProgram("quorum-lab"), args, { limitMs: 110_000 });
+    return quorumLabOrThrow(args, { limitMs: 110_000 });
   }
 
-  command(...args: string[]): ReturnType<typeof outcomeOf> {
-    return outcomeOf(ownProgram("quorum-lab"), ["lab", ...args, "--labs", this.library]);
+  command(...args: string[]): ReturnType<typeof quorumLab> {
+    return quorumLab(["lab", ...args, "--labs", this.library]);
   }
 
   async export(name: string, to: string, ...options: string[]): Promise<{ directory: string; stdout: string }> {
     const directory = join(this.directory, `export-${++this.exports}`);
     const args = ["lab", "export", name, "--to", to, directory, ...options, "--labs", this.library];
-    return { directory, stdout: (await run(ownProgram("quorum-lab"), args)).stdout };
+    return { directory, stdout: (await quorumLabOrThrow(args)).stdout };
   }
 
   close(): void {

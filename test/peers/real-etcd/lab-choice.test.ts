@@ -1,24 +1,22 @@
 /** Tests how a lab is configured to run real etcd, and the lifetime of its processes. Uses the built quorum-lab. */
-import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { outcomeOf } from "../harness/run.ts";
+import { QUORUM_LAB, quorumLab, start } from "../../shell/quorum-lab.ts";
 import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 
 const release = newestOf("3.6");
-const program = join(import.meta.dirname, "../../../dist/bin/quorum-lab");
 const WAIT = { timeout: 60_000 };
 
-describe.skipIf(!isBuilt(release) || !existsSync(program) || process.platform !== "linux")(
+describe.skipIf(!isBuilt(release) || !existsSync(QUORUM_LAB) || process.platform !== "linux")(
   `lab create --etcd (${needsRelease(release)}; npm run build)`,
   { timeout: 180_000 },
   () => {
     let base: string;
     const env = (): NodeJS.ProcessEnv => ({ ...process.env, XDG_DATA_HOME: base });
     async function run(...args: readonly string[]): Promise<string> {
-      const { stdout, stderr } = await outcomeOf(process.execPath, [program, ...args], { cwd: base, env: env() });
+      const { stdout, stderr } = await quorumLab(args, { cwd: base, env: env() });
       return stdout + stderr;
     }
     const askMember = (lab: string): Promise<string> =>
@@ -64,13 +62,11 @@ describe.skipIf(!isBuilt(release) || !existsSync(program) || process.platform !=
       const script = `sed -i '/^listen/s,//[0-9.]*,//0.0.0.0,' /etc/etcd/etcd.conf.yml; systemctl restart etcd
         fault pause m1 >/dev/null
         echo pid $(systemctl show etcd -p MainPID --value) at $(hostname -i); sleep 600`;
-      const lab = spawn(process.execPath, [program, "sh", "--lab", "a", "-c", script], { env: env(), stdio: "pipe" });
+      const { child: lab, text } = start(["sh", "--lab", "a", "-c", script], { env: env() });
       onTestFinished(() => void lab.kill("SIGKILL"));
-      let output = "";
-      lab.stdout.on("data", (data: Buffer) => (output += data.toString()));
       const printed = /pid (\d+) at (\S+)\n/;
-      await expect.poll(() => output, WAIT).toMatch(printed);
-      const [, pid, address] = printed.exec(output)!;
+      await expect.poll(() => text.out, WAIT).toMatch(printed);
+      const [, pid, address] = printed.exec(text.out)!;
       expect(readFileSync(join(base, "quorum-lab/labs/a/run/m1.etcd.conf.yml"), "utf8")).toContain(
         `"listen-client-urls": "http://${address}:2379"`,
       );

@@ -1,10 +1,10 @@
 /** A real etcd cluster on test hosts: what a test does to it, and observes of it, without the runbook. */
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { vi } from "vitest";
 import { parse } from "yaml";
 import { realKubectl } from "../../kube/real-kubectl.ts";
-import { ourEtcd } from "../../peers/harness/programs.ts";
 import { run } from "../../peers/harness/run.ts";
+import { QUORUM_LAB } from "../../shell/quorum-lab.ts";
 import { COMPONENTS, ipv4, ipv6, MANIFESTS, unit, UNITS } from "./host-files.ts";
 import { apiserver, kubeadm, type Layout, type TestMember } from "./layouts.ts";
 import { WORKSTATION } from "./markdown-steps.ts";
@@ -42,7 +42,7 @@ export class TestCluster {
     const real = async (): Promise<Record<string, string>> => ({
       "kube-apiserver": apiserver!,
       kubectl: (await run("bash", ["-c", 'command -v "$0"', realKubectl.program])).stdout.trim(),
-      "quorum-lab": join(dirname(await ourEtcd()), "quorum-lab"),
+      "quorum-lab": QUORUM_LAB,
     });
     const programs = layout.hasRealKubernetes === true ? await real() : { kubectl: "/bin/true" };
     await hosts.start(layout.etcd, { ...programs, ...(kubeadm && { kubeadm }) });
