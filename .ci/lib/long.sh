@@ -168,7 +168,7 @@ test_on_node() {
 # Only the installers that are made without a download.
 test_installers() {
   needs everything
-  INSTALLERS=$(mktemp -d -p "$stage_records")
+  INSTALLERS=$(mktemp -d -p "${stage_records:?}")
   export INSTALLERS
   npm run installers -- deb tar.gz --fast --out "$INSTALLERS"
   with_summary installers npm run test:installers --
