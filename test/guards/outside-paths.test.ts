@@ -2,15 +2,16 @@
  * Gives a path of the real computer to every flag, variable and configuration key of the programs on a host, and
  * watches with strace what the lab and its processes touch. `.ci/nightly` makes all attempts; other runs make a share.
  */
-import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { leaveToNightly } from "../nightly.ts";
+import { quorumLabSync } from "../shell/quorum-lab.ts";
 import { CLIENT_COMMANDS, CLIENT_SETUP, clients } from "./outside-paths/clients.ts";
 import { components } from "./outside-paths/components.ts";
 import { flagsIn, WALK } from "./outside-paths/help.ts";
-import { isAttempt, prelude, selected } from "./outside-paths/script.ts";
+import { isAttempt, makesEveryAttempt, prelude, selected } from "./outside-paths/script.ts";
 import * as servers from "./outside-paths/servers.ts";
 import { canTrace, isIn, outsideOf, traced } from "./outside-paths/trace.ts";
 
@@ -34,7 +35,8 @@ function kubeadmLab() {
   const { home, target, env, trace } = places();
   const lab = ["--labs", join(home, "l")];
   const create = ["lab", "create", "k", "--template", "kubeadm", "--members", "1", ...lab];
-  execFileSync(process.execPath, [join(bin, "quorum-lab"), ...create], { env });
+  const { status, stderr } = quorumLabSync(create, { env });
+  expect(status, stderr).toBe(0);
   const sh = (lines: readonly string[]) => {
     writeFileSync(join(home, "script"), [prelude(dirname(target)), ...lines, "echo finished"].join("\n"));
     return trace("quorum-lab", "sh", "--lab", "k", ...lab, join(home, "script"));
@@ -63,6 +65,8 @@ function kubeadmLab() {
 const patient = (line: string): string => `PATIENCE=100000; ${line}; unset PATIENCE; tail -n 2 /tmp/log`;
 
 describe.skipIf(!canTrace)("a path outside the lab (needs strace and unshare)", { timeout: 3_600_000 }, () => {
+  if (!makesEveryAttempt) leaveToNightly("outside-paths", "is not reached through the other shares of the settings");
+
   it("is reported by the trace if a program outside a lab uses it", async () => {
     const { home, target, trace } = places();
     const uses = async (program: string, ...args: string[]) =>

@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { outcomeOf } from "../peers/harness/run.ts";
+import { join } from "node:path";
+import { QUORUM_LAB, quorumLab } from "../shell/quorum-lab.ts";
 
 /** A command of quorum-lab that must exit with 0. */
 export interface Step {
@@ -13,10 +13,8 @@ export interface Step {
   readonly prints?: readonly string[];
 }
 
-const PROGRAM = resolve("dist/bin/quorum-lab");
-
 /** Elsewhere, the program ignores XDG_DATA_HOME, and would change the user's own data. */
-export const canUseSets = process.platform === "linux" && existsSync(PROGRAM);
+export const canUseSets = process.platform === "linux" && existsSync(QUORUM_LAB);
 
 const COMMAND_MS = 600_000;
 
@@ -33,12 +31,16 @@ export class StoredSet {
     return join(this.directory, name);
   }
 
+  text(name: string): string {
+    return readFileSync(this.path(name), "utf8");
+  }
+
   /** Runs quorum-lab in `files`. @param data the data directory, relative to the set */
   run(
     args: readonly string[],
     { input = "", data = "data" } = {},
   ): Promise<{ code: number | null; stdout: string; stderr: string }> {
-    return outcomeOf(process.execPath, [PROGRAM, ...args], {
+    return quorumLab(args, {
       cwd: this.path("files"),
       env: { ...process.env, XDG_DATA_HOME: this.path(data), QUORUM_LAB_KUBECTL: "own" },
       input,
@@ -64,7 +66,7 @@ export class StoredSet {
 export async function checkSet(archive: string): Promise<number> {
   const set = new StoredSet(archive);
   try {
-    const checks = JSON.parse(readFileSync(set.path("checks.json"), "utf8")) as readonly Step[];
+    const checks = JSON.parse(set.text("checks.json")) as readonly Step[];
     for (const check of checks) await set.perform(check);
     return checks.length;
   } finally {
