@@ -4,6 +4,7 @@
  */
 import { X509Certificate } from "node:crypto";
 import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
+import { memoize } from "../platform/memoize.ts";
 import { verificationErrorText } from "./tls-errors.ts";
 
 /** Extended key usages. */
@@ -19,6 +20,15 @@ const INCONCLUSIVE: ReadonlySet<string> = new Set(["CERT_HAS_EXPIRED", "CERT_NOT
 /** Node compares names only after the chain was verified. */
 const VERIFIED: ReadonlySet<string> = new Set(["", "ERR_TLS_CERT_ALTNAME_INVALID"]);
 const UNKNOWN_ISSUER = "UNABLE_TO_VERIFY_LEAF_SIGNATURE";
+
+/**
+ * A peer that is rejected presents the same certificates ten times a second, and with OpenSSL 3.0, parsing one costs
+ * more than the handshake's signatures.
+ * @param encoded PEM or DER, in Latin-1
+ */
+const parsed = memoize(64, (encoded: string) => new X509Certificate(Buffer.from(encoded, "latin1")));
+/** by certificate and authority */
+const signatures = new WeakMap<X509Certificate, WeakMap<X509Certificate, boolean>>();
 
 /** The time-independent result of verifying a peer's certificate. */
 export interface PeerChain {
@@ -77,7 +87,7 @@ export function presentedChain(socket: TLSSocket): X509Certificate[] {
   const chain: DetailedPeerCertificate[] = [];
   let next: DetailedPeerCertificate | undefined = socket.getPeerCertificate(true);
   for (; next?.raw !== undefined && !chain.includes(next); next = next.issuerCertificate) chain.push(next);
-  return chain.map(({ raw }) => new X509Certificate(raw));
+  return chain.map(({ raw }) => parsed(raw.toString("latin1")));
 }
 
 /** Invalid certificates are skipped, as in Go's CertPool. */
@@ -85,7 +95,7 @@ export function certificatesIn(pem: string | Buffer | undefined): X509Certificat
   return (pem?.toString().match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? []).flatMap(
     (block) => {
       try {
-        return [new X509Certificate(block)];
+        return [parsed(block)];
       } catch {
         return [];
       }
@@ -108,7 +118,11 @@ function pathToAuthority(
 }
 
 function isSignedBy(certificate: X509Certificate, authority: X509Certificate): boolean {
-  return authority.ca && certificate.issuer === authority.subject && certificate.verify(authority.publicKey);
+  if (!authority.ca || certificate.issuer !== authority.subject) return false;
+  const known = signatures.get(certificate) ?? new WeakMap<X509Certificate, boolean>();
+  const isSigned = known.get(authority) ?? certificate.verify(authority.publicKey);
+  signatures.set(certificate, known.set(authority, isSigned));
+  return isSigned;
 }
 
 function allows(certificate: X509Certificate, purpose: string): boolean {

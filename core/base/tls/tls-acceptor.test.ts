@@ -1,10 +1,11 @@
 /** Tests both ends of TLS: which connections are accepted or rejected, and the error that each end reports. */
+import { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, type Server, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, afterEach, describe, expect, it } from "vitest";
+import { afterAll, afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { TestCa, hasOpenssl, needsOpenssl, replacePair } from "./testing/test-ca.ts";
 import { TlsDialer } from "./tls-dial.ts";
 import { type Rejection, TlsAcceptor, verifiedCommonName } from "./tls-acceptor.ts";
@@ -187,6 +188,22 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(await gate.dial(one)).toMatch(/^(closed|EOF)$/);
     await until(() => gate.rejections.length === 2);
     expect(gate.rejections[1]!.error).toBe("x509: malformed crl");
+  });
+
+  it("verifies the signature of a rejected certificate once, on either side, however often it is presented", async () => {
+    const stale = authority.issue("stale", { days: -1 });
+    const [asServer, asClient] = [await serve(stale), await serve(mutual())];
+    const verify = vi.spyOn(X509Certificate.prototype, "verify");
+    onTestFinished(() => verify.mockRestore());
+    const counts: number[] = [];
+    for (let round = 0; round < 3; round++) {
+      expect(await asServer.dial({})).toContain("certificate has expired");
+      expect(await asClient.dial(stale)).toBe("remote error: tls: expired certificate");
+      counts.push(verify.mock.calls.length);
+    }
+    expect(counts).toEqual([1, 1, 1]);
+    replacePair(stale, one);
+    expect([await asServer.dial({}), await asClient.dial(stale)]).toEqual(["hello", "hello"]);
   });
 
   it("serves a renewed certificate from the next handshake, and none while the files are invalid", async () => {
