@@ -1,6 +1,6 @@
 /** Performs a kubelet probe from a host: an HTTP request without certificate verification, or a TCP connection. */
-import { get as getHttp } from "node:http";
-import { Agent, get as getHttps } from "node:https";
+import { Agent as HttpAgent, get as getHttp } from "node:http";
+import { Agent as HttpsAgent, get as getHttps } from "node:https";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { ProbeResult } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
@@ -9,10 +9,10 @@ import { connect } from "../../base/platform/confinement/sockets.ts";
 
 const BODY_CHARS_MAX = 1024;
 /**
- * The real kubelet reconnects for each probe. Here all hosts share one computer, where the TLS handshakes would be most
- * of an idle lab's load.
+ * The real kubelet reconnects for each probe. Here all hosts share one computer, where the new connections would be
+ * most of an idle lab's load.
  */
-const kept = new Agent({ keepAlive: true });
+const kept = { plain: new HttpAgent({ keepAlive: true }), secure: new HttpsAgent({ keepAlive: true }) };
 
 /** The target of a probe. */
 type Target = Pick<Probe, "way" | "scheme" | "host" | "port" | "path">;
@@ -45,8 +45,8 @@ function httpProbe(
     const fail = (why: string): void => resolve({ ok: false, output: `Get ${JSON.stringify(url)}: ${why}` });
     const request =
       probe.scheme === "HTTPS"
-        ? getHttps({ ...options, agent: kept, rejectUnauthorized: false })
-        : getHttp({ ...options, agent: false });
+        ? getHttps({ ...options, agent: kept.secure, rejectUnauthorized: false })
+        : getHttp({ ...options, agent: kept.plain });
     request.on("response", (response) => {
       const code = response.statusCode ?? 0;
       let text = "";

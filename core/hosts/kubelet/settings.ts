@@ -5,6 +5,7 @@ import { componentFlags, StartupError } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { SWAPS } from "../../userland/kernel/settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { memoize } from "../../base/platform/memoize.ts";
 import { existsSync, readFileSync } from "../../base/platform/confinement/fs.ts";
 
 export interface KubeletSettings {
@@ -26,9 +27,12 @@ export interface KubeletSettings {
   readonly config: unknown;
 }
 
+/** Every search for a manifest reads the configuration, for its directory. */
+const parsed = memoize(8, (text: string): unknown => parse(text));
+
 /** Parses a KubeletConfiguration. @throws Error with the kubelet's message */
 export function readConfig(text: string): unknown {
-  const config: unknown = parse(text);
+  const config = parsed(text);
   const kind = textAt(config, "kind");
   if (kind === "") throw new Error("failed to decode: Object 'Kind' is missing");
   if (kind !== "KubeletConfiguration")

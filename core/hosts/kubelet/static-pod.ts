@@ -5,6 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { parseAllDocuments, type YAMLError } from "yaml";
+import { memoize } from "../../base/platform/memoize.ts";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
 import {
   applyDefaults,
@@ -90,10 +91,13 @@ export const fullName = (pod: { readonly name: string; readonly namespace: strin
   `${pod.namespace}/${pod.name}`;
 
 /**
- * @param file as the host sees it
+ * Takes the manifest's text, its path as the host sees it, and the node's name. Each kubelet reads all its manifests
+ * every 20 seconds, and they rarely change.
  * @throws ManifestError
  */
-export function readManifest(source: string, file: string, node: string): StaticPod {
+export const readManifest = memoize(64, parseManifest);
+
+function parseManifest(source: string, file: string, node: string): StaticPod {
   const unparsed = (why: string): ManifestError =>
     new ManifestError(`${file}: couldn't parse as pod(${why}), please check config file`);
   const [document] = parseAllDocuments(source, { uniqueKeys: false, merge: true });

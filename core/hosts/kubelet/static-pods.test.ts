@@ -40,6 +40,11 @@ describe("a manifest", () => {
       port: 6443,
     });
   });
+  it("is parsed once for each file and node", () => {
+    expect(read(etcd)).toBe(read(etcd));
+    expect(readManifest(etcd, FILE, "m2").name).toBe("etcd-m2");
+    expect(readManifest(etcd, "/other.yaml", "m1").file).toBe("/other.yaml");
+  });
   it("that is edited is a different pod; unknown fields are ignored", () => {
     expect(read(etcd.replace("path: /var/lib/etcd\n", "path: /var/lib/etcd-from-backup\n")).uid).not.toBe(
       read(etcd).uid,
