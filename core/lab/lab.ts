@@ -127,7 +127,7 @@ export class Lab implements LabBackend {
     const deadline = this.clock.monotonic() + timeoutMs;
     while (this.clock.monotonic() < deadline && signal?.aborted !== true) {
       const answers = await Promise.all(
-        this.hosts.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)),
+        this.hosts.filter((host) => host.member.serves).map((host) => host.isHealthy(1000)),
       );
       if (answers.some(Boolean)) return true;
       await new Promise<void>((resolve) => this.clock.after(POLL_MS, resolve));

@@ -56,15 +56,16 @@ function spawnBuiltIn(start: EtcdStart): SpawnedEtcd {
   return { process, program: start.program, config: command.config };
 }
 
-const POLL_MS = 50;
-const POLL_SLOW_MS = 500;
+const POLL_MS = 250;
 
 export class EtcdService implements RunningService {
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceExit>;
   private readonly process: MemberProcess;
   private over = false;
-  private isReady = false;
+  private wasReady = false;
+  /** It uses the control channel, so it will report when it is ready. */
+  private saidHello = false;
   private killTimer: Timer | undefined;
   private overdue = false;
 
@@ -94,6 +95,7 @@ export class EtcdService implements RunningService {
     let saidReady: () => void;
     const output = new Promise<void>((resolve) => (saidReady = resolve));
     this.process.onWord((word) => {
+      this.saidHello ||= word.type === "hello";
       if (
         word.type === "records" &&
         word.records.some((record) => record.kind === "happening" && record.what === "ready")
@@ -102,12 +104,17 @@ export class EtcdService implements RunningService {
       start.onWord(word);
     });
     this.ready = Promise.race([output, this.pollHealth()]).then(() => {
-      this.isReady = true;
+      this.wasReady = true;
     });
   }
 
   get pid(): number | undefined {
     return this.process.pid;
+  }
+
+  /** It has joined a quorum, and has begun to serve clients. */
+  get isReady(): boolean {
+    return this.wasReady;
   }
 
   status(): string {
@@ -130,11 +137,10 @@ export class EtcdService implements RunningService {
 
   /** For members that do not use the control channel. Stays pending if the process exits first. */
   private async pollHealth(): Promise<void> {
-    for (let count = 0; ; count++) {
-      if (!this.over && (await this.start.isHealthy(1000))) return;
-      await new Promise<void>((resolve) => this.start.clock.after(count < 100 ? POLL_MS : POLL_SLOW_MS, resolve));
-      if (this.over || this.isReady) return new Promise(() => undefined);
-    }
+    do {
+      await new Promise<void>((resolve) => this.start.clock.after(POLL_MS, resolve));
+      if (this.over || this.isReady || this.saidHello) return new Promise(() => undefined);
+    } while (!(await this.start.isHealthy(1000)));
   }
 }
 

@@ -60,6 +60,10 @@ export class HostMember {
   get runs(): boolean {
     return this.service !== undefined;
   }
+  /** It is running, and has begun to serve clients. Until then a request only waits in the listener's backlog. */
+  get serves(): boolean {
+    return this.service?.isReady === true;
+  }
   /** Resolves when the running process has exited. */
   get ended(): Promise<unknown> | undefined {
     return this.service?.ended;

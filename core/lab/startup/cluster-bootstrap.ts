@@ -90,7 +90,7 @@ export class ClusterBootstrap {
 
   private async leaderIsThere(): Promise<boolean> {
     const answers = await Promise.all(
-      this.options.voters.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)),
+      this.options.voters.filter((host) => host.member.serves).map((host) => host.isHealthy(1000)),
     );
     return answers.some(Boolean);
   }
