@@ -32,6 +32,8 @@ export interface ApiAccess {
   byKind(apiVersion: string, kind: string): Promise<Kind | undefined>;
   get(group: string, plural: string, namespace: string, name: string, as: string): Promise<KubeObject>;
   list(group: string, plural: string, namespace: string, fields?: Fields): Promise<readonly KubeObject[]>;
+  /** Lists from the API server's watch cache (resourceVersion=0), which does not read etcd and may be behind. */
+  listCached(group: string, plural: string): Promise<readonly KubeObject[]>;
   /** @returns a function that cancels the watch */
   watch(group: string, plural: string, fields: Fields, sink: ApiWatchSink): () => void;
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject>;

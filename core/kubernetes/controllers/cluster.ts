@@ -158,10 +158,14 @@ export class Cluster {
 
   /** Lists a resource from its cache if that is complete, otherwise from the API server. @param namespace "": all */
   async list(group: string, plural: string, namespace: string): Promise<readonly KubeObject[]> {
-    const mirror = this.mirrors.get(plural);
-    if (mirror?.group !== group || !mirror.live || Object.keys(mirror.fields).length > 0)
-      return this.api.list(group, plural, namespace);
+    const mirror = this.completeMirror(group, plural);
+    if (mirror === undefined) return this.api.list(group, plural, namespace);
     return namespace === "" ? mirror.all() : mirror.labelled(namespace, {});
+  }
+
+  /** Like `list` for all namespaces, but accepts a result that is behind etcd. */
+  async listCached(group: string, plural: string): Promise<readonly KubeObject[]> {
+    return this.completeMirror(group, plural)?.all() ?? this.api.listCached(group, plural);
   }
 
   /** Reads an object of an uncached resource. @returns undefined if it does not exist */
@@ -286,6 +290,11 @@ export class Cluster {
       reportingInstance: "",
     };
     await this.create("", "events", event, component);
+  }
+
+  private completeMirror(group: string, plural: string): WatchedMirror | undefined {
+    const mirror = this.mirrors.get(plural);
+    return mirror?.group === group && mirror.live && Object.keys(mirror.fields).length === 0 ? mirror : undefined;
   }
 
   private wrote(plural: string, object: KubeObject | undefined): KubeObject | undefined {

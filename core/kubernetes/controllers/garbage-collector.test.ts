@@ -6,7 +6,7 @@ import { EVERYTHING } from "../server/http/list-options.ts";
 import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
 import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
 import { InProcessApiAccess } from "./in-process-access.ts";
-import { collectGarbage } from "./garbage-collector.ts";
+import { collectGarbage, mayHaveGarbage } from "./garbage-collector.ts";
 
 let api: Api;
 let cluster: Cluster;
@@ -49,6 +49,18 @@ it("deletes dependents before their owner in foreground deletion", async () => {
 it("keeps orphaned dependents and removes their owner reference", async () => {
   expect(await left("Orphan")).toEqual([["b-owned", 0]]);
 });
+it.each(["Background", "Foreground", "Orphan"] as const)(
+  "finds out from the watch caches alone that a deletion in %s mode needs a pass",
+  async (propagation) => {
+    await api.start();
+    const list = vi.spyOn(cluster.api, "list");
+    await expect.poll(() => mayHaveGarbage(cluster)).toBe(false);
+    await maps.writes.delete("default", "a-owner", { ...PLAIN_DELETE, propagation });
+    await expect.poll(() => mayHaveGarbage(cluster)).toBe(true);
+    expect(list).not.toHaveBeenCalled();
+    await api.close();
+  },
+);
 it("does not list cached resources again, and treats an owner in another namespace as missing", async () => {
   const secrets = api.named("", "secrets")!;
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "other" } }, TESTER);

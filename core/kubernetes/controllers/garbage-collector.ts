@@ -28,6 +28,30 @@ const placeOf = (
 const waitsForDependents = (object: KubeObject | undefined): boolean =>
   object?.metadata.deletionTimestamp !== undefined && object.metadata.finalizers?.includes(FOREGROUND) === true;
 
+/**
+ * Whether a pass may have anything to do. A pass needs a linearizable read for each uncached resource, and this needs
+ * none. What it misses in a cache that is behind, it finds the next time.
+ */
+export async function mayHaveGarbage(cluster: Cluster): Promise<boolean> {
+  const objects: (readonly KubeObject[])[] = [];
+  for (const type of await cluster.api.stored())
+    if (!SKIPPED.has(typeName(type))) objects.push(await cluster.listCached(type.group, type.plural));
+  // nodes own the mirror pods
+  const owners = new Set(
+    [...objects.flat(), ...(await cluster.listCached("", "nodes"))].map(({ kind, metadata }) =>
+      placeOf(kind, metadata),
+    ),
+  );
+  const isLost = (owner: OwnerReference, namespace = ""): boolean =>
+    !owners.has(placeOf(owner.kind, { ...owner, namespace })) && !owners.has(placeOf(owner.kind, owner));
+  return objects
+    .flat()
+    .some(
+      ({ metadata: { deletionTimestamp, namespace, ownerReferences = [] } }) =>
+        deletionTimestamp !== undefined || ownerReferences.some((owner) => isLost(owner, namespace)),
+    );
+}
+
 /** Makes one pass over all objects. */
 export async function collectGarbage(cluster: Cluster): Promise<void> {
   const everything = new Map<string, Found>();

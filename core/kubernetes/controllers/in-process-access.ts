@@ -51,6 +51,10 @@ export class InProcessApiAccess implements ApiAccess {
     return (await this.resource(group, plural).reads.list(namespace, having(fields))).items;
   }
 
+  async listCached(group: string, plural: string): Promise<readonly KubeObject[]> {
+    return (await this.resource(group, plural).reads.list("", { ...EVERYTHING, resourceVersion: "0" })).items;
+  }
+
   watch(group: string, plural: string, fields: Fields, sink: ApiWatchSink): () => void {
     const stream = this.api.trace.stream({
       from: "controller",

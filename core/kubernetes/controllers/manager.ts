@@ -10,7 +10,7 @@ import { syncDeployments } from "./workloads/deployment.ts";
 import { syncBudgets } from "./disruption.ts";
 import { mirrorEndpoints } from "./endpoint-mirrors.ts";
 import { syncEndpoints } from "./endpoints.ts";
-import { collectGarbage } from "./garbage-collector.ts";
+import { collectGarbage, mayHaveGarbage } from "./garbage-collector.ts";
 import { syncJobs } from "./workloads/jobs.ts";
 import { emptyNamespaces } from "./namespace-deletion.ts";
 import { ensureNamespaceDefaults } from "./namespaces.ts";
@@ -53,7 +53,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
   const [claims, leftOut, served] = [new Map<string, string>(), new Map<string, number>(), new Set<string>()];
   const nodes = new NodeLifecycle(cluster, options.nodeGraceMs);
   const signer = new ClusterInfoSigner(cluster);
-  let garbage = { at: -Infinity, deletions: 0 };
+  let garbage = { at: -Infinity, deletions: 0, succeeded: false };
   /** Some controllers return the ms until their next sync. */
   const controllers: Readonly<Record<string, (cluster: Cluster) => Promise<unknown> | undefined>> = {
     bootstrapsigner: () => signer.sync(hostTime()),
@@ -76,11 +76,15 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
     job: syncJobs,
     nodelifecycle: () => nodes.sync(),
     namespace: async () => ((await emptyNamespaces(cluster)) ? AGAIN_MS : IDLE_MS),
-    garbagecollector: () => {
+    garbagecollector: async () => {
       const now = cluster.clock.monotonic();
-      if (cluster.deletions === garbage.deletions && now - garbage.at < GARBAGE_MS) return undefined;
-      garbage = { at: now, deletions: cluster.deletions };
-      return collectGarbage(cluster);
+      const isQuiet = cluster.deletions === garbage.deletions;
+      if (isQuiet && now - garbage.at < GARBAGE_MS) return;
+      // after a failure, a watch cache may be unable to fill, and a request for it would block the other controllers
+      const isRoutine = isQuiet && garbage.succeeded;
+      garbage = { at: now, deletions: cluster.deletions, succeeded: false };
+      if (!isRoutine || (await mayHaveGarbage(cluster))) await collectGarbage(cluster);
+      garbage.succeeded = true;
     },
   };
   cluster.repeat(async () => {

@@ -90,6 +90,10 @@ export class RemoteApiAccess implements ApiAccess {
     return (await this.listed(`${this.path(group, plural, namespace)}?${selecting(fields)}`)).items;
   }
 
+  async listCached(group: string, plural: string): Promise<readonly KubeObject[]> {
+    return (await this.listed(`${this.path(group, plural, "")}?resourceVersion=0`)).items;
+  }
+
   watch(group: string, plural: string, fields: Fields, sink: ApiWatchSink): () => void {
     const path = `${this.path(group, plural, "")}?${selecting(fields)}`;
     let end: (() => void) | undefined;
