@@ -29,6 +29,17 @@ export class FieldSet {
   filter(keep: (path: string) => boolean): FieldSet {
     return new FieldSet(new Set([...this.paths].filter(keep)));
   }
+  /** The paths that have a member inside them. */
+  containers(): FieldSet {
+    const found = new Set<string>();
+    for (const path of this.paths)
+      for (let end = path.lastIndexOf(SEPARATOR); end > 0; end = path.lastIndexOf(SEPARATOR, end - 1)) {
+        const outer = path.slice(0, end);
+        if (found.has(outer)) break;
+        found.add(outer);
+      }
+    return new FieldSet(found);
+  }
   get size(): number {
     return this.paths.size;
   }

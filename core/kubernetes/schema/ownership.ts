@@ -139,20 +139,14 @@ function changed(
     before ?? (schema?.kind === "object" && schema.message !== undefined ? complete(schema.message, {}) : {});
   const old = fieldsIn(base, schema, true);
   const all = fieldsIn(after, schema, true);
+  const containers = all.containers();
   const now = all.filter((path) => {
     if (!old.has(path)) return true;
+    if (containers.has(path)) return false;
     const steps = stepsOf(path);
-    const value = valueAt(after, schema, steps);
-    const was = valueAt(base, schema, steps);
-    if (isContainer(path, all)) return false;
-    return !isDeepStrictEqual(value, was);
+    return !isDeepStrictEqual(valueAt(after, schema, steps), valueAt(base, schema, steps));
   });
   return { now: ownable(now, after), gone: old.minus(all) };
-}
-
-function isContainer(path: string, set: FieldSet): boolean {
-  for (const other of set.paths) if (other.startsWith(`${path}\u0001`)) return true;
-  return false;
 }
 
 /** The managedFields that `after` must carry when `manager` turned `before` (undefined: created) into it. */
@@ -288,7 +282,7 @@ export function serverSideApply(
   );
   const mine = owners.find((owner) => isThe(owner.entry, manager, "Apply", subresource, applied.apiVersion));
   const wanted = ownable(fieldsIn(wish, schema, false), applied);
-  const leaves = wanted.filter((path) => !isContainer(path, wanted));
+  const leaves = wanted.minus(wanted.containers());
   const object = structuredClone(overlay(live, wish, schema)) as KubeObject;
   // compare with the merged result: `strategy: {}` does not change an existing strategy
   const differing = leaves.filter((path) => {
@@ -306,12 +300,9 @@ export function serverSideApply(
   const dropped = mine === undefined ? new FieldSet() : mine.set.minus(wanted);
   const others = owners.filter((owner) => owner !== mine);
   const longestFirst = [...dropped.paths].sort((a, b) => stepsOf(b).length - stepsOf(a).length);
-  for (const path of longestFirst) {
-    // another manager owns this field or a field inside it
-    if (others.some((owner) => owner.set.has(path) || isContainer(path, owner.set)) || isContainer(path, wanted))
-      continue;
-    removeAt(object, schema, stepsOf(path));
-  }
+  // a field stays if another manager owns it, or if any manager owns a field inside it
+  const kept = [wanted.containers(), ...others.flatMap(({ set }) => [set, set.containers()])];
+  for (const path of longestFirst) if (!kept.some((set) => set.has(path))) removeAt(object, schema, stepsOf(path));
   const all = fieldsIn(object, schema, true);
   for (const owner of others) owner.set = owner.set.minus(differing).within(all);
   // the timestamp is that of the last change, and gaining ownership is not a change

@@ -154,8 +154,10 @@ function healthChecks(
   log: (text: string) => void,
 ): ConstructorParameters<typeof Handler>[0]["health"] {
   const key = `${settings.etcd.root}/health`;
-  const health = new EtcdHealth(store, key, nodeClock, settings.etcd.healthMs);
-  const readiness = new EtcdHealth(store, key, nodeClock, settings.etcd.readyMs);
+  const { healthMs, readyMs } = settings.etcd;
+  const health = new EtcdHealth(store, key, nodeClock, healthMs);
+  // /readyz runs both checks every second, and with the same timeout one read answers both.
+  const readiness = readyMs === healthMs ? health : new EtcdHealth(store, key, nodeClock, readyMs);
   const healthy = (): Promise<string> => Promise.resolve("");
   const bootstrapped = (): Promise<string> => Promise.resolve(state.bootstrapped ? "" : "not finished");
   return {

@@ -131,18 +131,19 @@ async function* rulesOf(
   user: User,
   namespace: string,
 ): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
-  for (const binding of await source.list("clusterrolebindings", "")) yield* granted(source, binding, user);
+  const bindsUser = (binding: KubeObject): boolean =>
+    listAt(binding, "subjects").some((subject) => isSubject(subject, user, binding.metadata.namespace ?? ""));
+  for (const binding of (await source.list("clusterrolebindings", "")).filter(bindsUser))
+    yield* granted(source, binding);
   if (namespace !== "")
-    for (const binding of await source.list("rolebindings", namespace)) yield* granted(source, binding, user);
+    for (const binding of (await source.list("rolebindings", namespace)).filter(bindsUser))
+      yield* granted(source, binding);
 }
 
 async function* granted(
   source: RoleSource,
   binding: KubeObject,
-  user: User,
 ): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
-  if (!listAt(binding, "subjects").some((subject) => isSubject(subject, user, binding.metadata.namespace ?? "")))
-    return;
   const cluster = textAt(binding, "roleRef.kind") === "ClusterRole";
   const roles = await source.list(
     cluster ? "clusterroles" : "roles",

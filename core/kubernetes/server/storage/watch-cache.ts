@@ -33,6 +33,8 @@ interface Waiter {
 
 export class WatchCache {
   private readonly objects = new Map<string, KubeObject>();
+  /** `objects` in key order, until one changes. Authorization lists the roles and bindings for each request. */
+  private ordered: readonly KubeObject[] | undefined;
   private readonly events: ObjectEvent[] = [];
   private readonly listeners = new Set<ObjectWatchListener>();
   private readonly waiters = new Set<Waiter>();
@@ -118,9 +120,9 @@ export class WatchCache {
   }
 
   /** Ordered as in etcd. @param namespace "": all */
-  list(namespace: string): KubeObject[] {
-    const all = [...this.objects].filter(([, object]) => namespace === "" || object.metadata.namespace === namespace);
-    return all.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, object]) => object);
+  list(namespace: string): readonly KubeObject[] {
+    this.ordered ??= [...this.objects].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
+    return namespace === "" ? this.ordered : this.ordered.filter(({ metadata }) => metadata.namespace === namespace);
   }
 
   /** The cache's progress, for the trace. */
@@ -202,6 +204,7 @@ export class WatchCache {
     this.failures = 0;
     this.failure = "";
     this.objects.clear();
+    this.ordered = undefined;
     for (const [key, object] of found) this.objects.set(key, object);
     this.events.length = 0;
     this.revision = revision;
@@ -217,6 +220,7 @@ export class WatchCache {
   }
 
   private apply(events: readonly ObjectEvent[]): void {
+    this.ordered = undefined;
     for (const event of events) {
       const key = this.store.keyOf(event.object.metadata.namespace ?? "", event.object.metadata.name ?? "");
       if (event.type === "DELETED") this.objects.delete(key);
