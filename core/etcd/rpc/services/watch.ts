@@ -1,9 +1,11 @@
 /** etcdserverpb.Watch (etcd server/etcdserver/api/v3rpc/watch.go): one `WatchSession` for each stream. */
+import { nodeClock } from "../../../base/platform/node/clock.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { type WatchRequest, WatchService } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { Log } from "../../server/log.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
+import { ProgressTimers } from "./progress-timers.ts";
 import { WatchEncoder } from "./watch-encoder.ts";
 import { WatchSession } from "./watch-session.ts";
 
@@ -25,6 +27,7 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: Wa
     log.warn("adjusting watch progress notify interval to minimum period", {
       "min-watch-progress-notify-interval": `${interval}ms`,
     });
+  const progress = new ProgressTimers(nodeClock, interval);
   builder.bidirectional(WatchService.Watch, async (stream, context) => {
     const session = new WatchSession(
       server,
@@ -35,8 +38,7 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: Wa
       context,
       times,
     );
-    // up to 10% jitter, so that streams opened together do not all send at once
-    const timer = setInterval(() => session.notifyProgress(), interval + Math.floor((Math.random() * interval) / 10));
+    const timer = progress.every(() => session.notifyProgress());
     // once a client has closed its sending side, only the signal reports its disconnect
     const close = (): void => session.close();
     context.signal.addEventListener("abort", close, { once: true });
@@ -45,7 +47,7 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: Wa
       // a client that has half-closed the stream (as the gateway does at the end of a body) still gets its events
       await Promise.race([pump, serve(session, stream.requests).then(() => pump)]);
     } finally {
-      clearInterval(timer);
+      timer.cancel();
       context.signal.removeEventListener("abort", close);
       session.close();
     }
