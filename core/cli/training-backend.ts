@@ -6,7 +6,6 @@ import { createDrillManager } from "../drills/service/index.ts";
 import type { LabCatalog, LabManagerAccess, TrainingBackend } from "../lab/index.ts";
 import { LessonService } from "../lessons/lesson-service.ts";
 import { RehearsalService, type RehearsalServiceOptions } from "../rehearsal/rehearsal-service.ts";
-import { drillCache } from "./drill-cache.ts";
 import { classStore, drillLibrary, learnerRecord, lessonLibrary, ownMaterial } from "./libraries.ts";
 
 interface TrainingOptions {
@@ -26,12 +25,7 @@ export function createTrainingBackend(
 ): TrainingBackend {
   const record = learnerRecord();
   const library = drillLibrary(drillsDirectory, dist);
-  // Not for lessons: a learner can keep a lesson's lab, which must then have keys of its own.
-  const images = drillCache(lab.version, lab.etcdProgram);
-  const drills = createDrillManager(
-    { library, record, lab: { ...lab, images }, isBuiltIn: drillsDirectory === undefined },
-    labs,
-  );
+  const drills = createDrillManager({ library, record, lab, isBuiltIn: drillsDirectory === undefined }, labs);
   const course = lessonLibrary(lessonsDirectory, dist);
   const lessons = new LessonService({ library: course, record, lab }, labs);
   const classes = new ClassService({

@@ -7,7 +7,6 @@ import { DrillRun, type DrillRunOptions, type Report, StartGate } from "../drill
 import { spawnNodeMember } from "../lab/index.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import { etcdProgram } from "./directories.ts";
-import { drillCache } from "./drill-cache.ts";
 
 /** Runs a drill in a temporary lab. @returns undefined if the signal interrupted its setup */
 export async function withDrill<T>(
@@ -22,7 +21,6 @@ export async function withDrill<T>(
       {
         ...which,
         directory,
-        images: drillCache(which.version, etcdProgram()),
         clock: nodeClock,
         spawnMember: spawnNodeMember,
         etcdProgram: etcdProgram(),

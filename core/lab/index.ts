@@ -6,7 +6,6 @@ export { openRecordingFile } from "./recording/recording-backend.ts";
 export { LabDirectoryError } from "./library/lab-file.ts";
 export { LabCatalog, type LabEntry } from "./library/catalog.ts";
 export { beginsAsClass, kindOfFile } from "./library/opened-file.ts";
-export { ImageCache } from "./library/image-cache.ts";
 export { copyRunningLab } from "./library/running-copy.ts";
 export { LabManager } from "./library/lab-manager.ts";
 export type { LabManagerAccess, TrainingBackend, TrainingBackendFactory } from "./library/training-backend.ts";

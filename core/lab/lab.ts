@@ -94,11 +94,6 @@ export class Lab implements LabBackend {
     return this.parts.bootstrap?.within(timeoutMs) ?? true;
   }
 
-  /** Adds the lab to the `images` that lacked it. Call it after the bootstrap, before anything else is changed. */
-  async storeImage(): Promise<void> {
-    await this.home.storeImage?.();
-  }
-
   /** @throws CommandError "unknown-host"; a system error if it cannot listen */
   async publish(ports: readonly PublishedPort[]): Promise<void> {
     for (const port of ports) {

@@ -1,4 +1,4 @@
-/** The time from the UI's Start until a kubeadm drill is open, from nothing, from the cache, and prepared in advance. */
+/** The time from the UI's Start until a kubeadm drill is open, with and without a lab that was prepared in advance. */
 import { spawn } from "node:child_process";
 import { on, once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { WebSocket } from "ws";
 import type { DrillCommands } from "../../core/contract/drills.ts";
-import { AGE_MIN_MS } from "../../core/lab/library/image-cache.ts";
 import type { Figures } from "./figures.ts";
 import { builtProgram } from "./pair.ts";
 import { lookAt } from "./telemetry-cost.ts";
@@ -47,10 +46,9 @@ async function timeUntilOpen(socket: WebSocket, name: string): Promise<number> {
 
 export async function drillStarts(figures: Figures, rounds: number): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
-  const cache = join(directory, "cache");
   const lab = spawn(builtProgram("quorum-lab"), ["start", "--no-open", "--lab", join(directory, "lab")], {
     stdio: ["ignore", "pipe", "inherit"],
-    env: { ...process.env, XDG_DATA_HOME: directory, QUORUM_LAB_DRILL_CACHE: cache },
+    env: { ...process.env, XDG_DATA_HOME: directory },
   });
   const exited = once(lab, "exit");
   try {
@@ -60,17 +58,13 @@ export async function drillStarts(figures: Figures, rounds: number): Promise<voi
     const socket = await lookAt(/Quorum Lab: (\S+)/.exec(output)![1]!);
     const measure = async (name: string, when: string): Promise<void> =>
       figures.note(false, `kubeadm drill ${name}: started ${when}`, "ms", "lower", await timeUntilOpen(socket, name));
-    for (let round = 0; round < rounds; round++) {
-      rmSync(cache, { recursive: true, force: true });
-      for (const name of DRILLS) await measure(name, "for the first time");
-      await sleep(AGE_MIN_MS);
+    for (let round = 0; round < rounds; round++)
       for (const name of DRILLS) {
-        await measure(name, "again");
+        await measure(name, "at once");
         await call(socket, "drill.prepare", { name });
         await sleep(READING_S * 1000);
         await measure(name, `${READING_S} s after it was selected`);
       }
-    }
     socket.close();
   } finally {
     lab.kill("SIGINT");

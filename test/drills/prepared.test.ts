@@ -1,18 +1,18 @@
-/** Tests drills that are prepared in advance or start from a cached image, with real members. */
+/** Tests where the setup of a drill that is prepared in advance waits, with a real member. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import { type Drill, DrillRun, type DrillRunOptions, StartGate } from "../../core/drills/index.ts";
-import { ImageCache, spawnNodeMember } from "../../core/lab/index.ts";
+import { type Drill, DrillRun, StartGate } from "../../core/drills/index.ts";
+import { spawnNodeMember } from "../../core/lab/index.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
 import { library, program } from "./verify-solution.ts";
 
 const PATIENCE = { timeout: 120_000 };
 
-async function prepareUntilGate(changes: Partial<Drill>, options: Partial<DrillRunOptions> = {}) {
+async function prepareUntilGate(changes: Partial<Drill>) {
   const directory = mkdtempSync(join(tmpdir(), "quorum-prepared-"));
   const [gate, interrupt, steps] = [new StartGate(), new AbortController(), [] as string[]];
   const wait = vi.spyOn(gate, "wait");
@@ -26,7 +26,6 @@ async function prepareUntilGate(changes: Partial<Drill>, options: Partial<DrillR
       ...{ spawnMember: spawnNodeMember, etcdProgram: join(dirname(program), "etcd") },
       programs: withInstalledPrograms(),
       onStep: (step) => steps.push(step),
-      ...options,
     },
     interrupt.signal,
   );
@@ -61,48 +60,5 @@ describe.skipIf(!existsSync(program))("a drill that is prepared in advance (npm 
     await run.awaitWrites(2, new AbortController().signal);
     expect(run.ledger.acknowledged().filter(({ startedAt }) => startedAt > heldAt && startedAt < openedAt)).toEqual([]);
     expect(run.startedAt).toBeGreaterThanOrEqual(openedAt);
-  });
-});
-
-describe.skipIf(!existsSync(program))("a kubeadm drill's cached image (npm run build)", { timeout: 300_000 }, () => {
-  function createCache(): ImageCache {
-    const directory = mkdtempSync(join(tmpdir(), "quorum-images-"));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    return new ImageCache({ directory, build: "0", now: () => Date.now() + 60_000 });
-  }
-
-  it("gives the same cluster, without the restarts or changes of the attempt that stored it", async () => {
-    const images = createCache();
-    const find = vi.spyOn(images, "find");
-    const authorities = new Set<string>();
-    // Other tests may take the addresses in between, and a busy lab is not always stored.
-    while (find.mock.results.at(-1)?.value === undefined) {
-      const setup = "kubectl create namespace only-once";
-      const { prepared, gate } = await prepareUntilGate({ setup }, { name: "exam-restore", images });
-      gate.open();
-      const run = await prepared;
-      const output = async (line: string): Promise<string> => (await run.inspector.run("m1", line)).out;
-      const authority = await output("cat /etc/kubernetes/pki/ca.crt");
-      expect(authorities.has(authority)).toBe(find.mock.results.at(-1)!.value !== undefined);
-      authorities.add(authority);
-      expect(await output("ls /var/log/pods/*/etcd")).toBe("0.log\n");
-      await run.close();
-    }
-  });
-
-  it("is not used with before.sh, or for a rehearsal", async () => {
-    const images = createCache();
-    const find = vi.spyOn(images, "find");
-    await prepareUntilGate({ stable: false, before: "true" }, { name: "exam-restore", images });
-    const nothing = (): Promise<void> => Promise.resolve();
-    const ownLab = {
-      options: {},
-      beforeStart: nothing,
-      afterStart: nothing,
-      whenHealthy: nothing,
-      afterClose: nothing,
-    };
-    await prepareUntilGate({ stable: false }, { name: "exam-restore", images, ownLab });
-    expect(find).not.toHaveBeenCalled();
   });
 });

@@ -26,16 +26,10 @@ export function createDrillLab(
     },
     ...options.ownLab?.options,
     founders: members,
-    images: flavour === "kubeadm" && members > 0 && startsUnchanged(options) ? options.images : undefined,
     version: options.version,
     clock: options.clock,
     spawnMember: options.spawnMember,
     etcdProgram: options.etcdProgram,
     ...hooks,
   });
-}
-
-/** A rehearsal holds a user's data, and before.sh changes the hosts before their bootstrap. */
-function startsUnchanged({ ownLab, library, name, seed }: DrillRunOptions): boolean {
-  return ownLab === undefined && library.read(name, seed).before.trim() === "";
 }

@@ -27,8 +27,6 @@ export interface DrillRunOptions {
   readonly exam?: boolean;
   /** For a rehearsal, whose lab and incident the drill format cannot describe. */
   readonly ownLab?: OwnLab;
-  /** Used only by drills that begin with an unchanged kubeadm cluster, and never by a rehearsal. */
-  readonly images?: LabOptions["images"];
   readonly version: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;

@@ -41,7 +41,6 @@ export class DrillSetup {
     if (signal.aborted) throw new DrillSetupError(drill.name, "it was interrupted");
     if (!(await lab.whenFounded(LEADER_MS))) throw new DrillSetupError(drill.name, "kubeadm did not finish");
     await this.recordAccessControl(true);
-    await lab.storeImage();
   }
 
   /** @throws DrillSetupError */

@@ -7,42 +7,29 @@ const PASSES_MAX = 8;
 const CHUNK_BYTES = 256 * 1024;
 
 /**
+ * Files that changed are copied again, until none has. Otherwise, one member's copy could have committed an entry that
+ * the copies of all others lack.
  * @param target an empty directory
  * @returns false if the lab kept changing, in which case the copy is useless
  */
 export async function copyRunningLab(source: string, target: string): Promise<boolean> {
-  const files = new RunningFiles(sparseCopier());
-  await copyLab(source, target, undefined, (from, to) => files.copy(from, to));
-  return files.settle(source);
-}
-
-/**
- * Files that changed are copied again, until none has. Otherwise, one member's copy could have committed an entry that
- * the copies of all others lack.
- */
-export class RunningFiles {
-  private readonly copies = new Map<string, { to: string; stamp: string }>();
-
-  constructor(private readonly copyFile: (from: string, to: string) => void) {}
-
-  copy(from: string, to: string): void {
-    this.copies.set(from, { to, stamp: stampOf(from) });
-    this.copyFile(from, to);
+  const copies = new Map<string, { to: string; stamp: string }>();
+  const copySparse = sparseCopier();
+  const copy = (from: string, to: string): void => {
+    copies.set(from, { to, stamp: stampOf(from) });
+    copySparse(from, to);
+  };
+  await copyLab(source, target, undefined, copy);
+  // Synchronous, so that the controllers and journals of this process write nothing meanwhile.
+  for (let pass = 0; ; pass++) {
+    const changed = [...copies].filter(([from, { stamp }]) => stampOf(from) !== stamp);
+    if (changed.length === 0) break;
+    if (pass === PASSES_MAX) return false;
+    for (const [from, { to }] of changed) copy(from, to);
   }
-
-  /** @returns whether the copies are all files of the lab, as they were at one instant */
-  async settle(source: string): Promise<boolean> {
-    // Synchronous, so that the controllers and journals of this process write nothing meanwhile.
-    for (let pass = 0; ; pass++) {
-      const changed = [...this.copies].filter(([from, { stamp }]) => stampOf(from) !== stamp);
-      if (changed.length === 0) break;
-      if (pass === PASSES_MAX) return false;
-      for (const [from, { to }] of changed) this.copy(from, to);
-    }
-    for await (const { kind, path } of walkLab(source))
-      if (kind === "file" && !this.copies.has(storedPath(source, path))) return false;
-    return true;
-  }
+  for await (const { kind, path } of walkLab(source))
+    if (kind === "file" && !copies.has(storedPath(source, path))) return false;
+  return true;
 }
 
 function stampOf(path: string): string {

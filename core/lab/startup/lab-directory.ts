@@ -6,7 +6,6 @@ import { type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../
 import { AddressMove } from "../library/address-move.ts";
 import { repairLinks } from "../library/host-links.ts";
 import { type LabFile, LabDirectoryError, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
-import { writeImage } from "../library/lab-image.ts";
 import { refuseLaterSideFiles } from "../side-files.ts";
 import type { LabOptions } from "./lab-options.ts";
 
@@ -27,7 +26,6 @@ export class LabDirectory {
     readonly plan: AddressPlan,
     previous: LabFile | undefined,
     private readonly unlock: () => void,
-    readonly storeImage?: () => Promise<void>,
   ) {
     this.shape = shapeOf(file);
     this.move = previous === undefined ? undefined : moveOf(previous, plan.hosts);
@@ -79,14 +77,7 @@ export class LabDirectory {
       };
       if (opened !== undefined && !moveOf(opened, plan.hosts).isNone)
         writeLabFile(directory, { ...opened, moving: [...(opened.moving ?? []), ...plan.hosts] });
-      const { images, founders } = options;
-      if (images === undefined || known !== undefined) return new LabDirectory(directory, file, plan, opened, unlock);
-      const key = JSON.stringify([shape, founders, plan.hosts, plan.folded]);
-      const image = images.find(key);
-      if (image === undefined)
-        return new LabDirectory(directory, file, plan, undefined, unlock, () => images.store(key, directory));
-      await writeImage(image, directory);
-      return new LabDirectory(directory, { ...file, founded: true }, plan, file, unlock);
+      return new LabDirectory(directory, file, plan, opened, unlock);
     } catch (error) {
       plan?.release();
       unlock();

@@ -4,7 +4,6 @@ import type { SpawnMember } from "../../hosts/member/member-process.ts";
 import type { Program } from "../../programs/program.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import type { LabShape, RealEtcdRelease } from "../../contract/labs.ts";
-import type { ImageCache } from "../library/image-cache.ts";
 import type { PublishedPort } from "../published-ports.ts";
 
 export interface LabOptions {
@@ -21,8 +20,6 @@ export interface LabOptions {
    * installed, but is not enabled and belongs to no cluster. Absent: all.
    */
   readonly founders?: number;
-  /** For a new lab that will be thrown away: it starts from a cached image, with that image's keys, if one fits. */
-  readonly images?: ImageCache | undefined;
   /** address blocks (127.0.L.x) that belong to other labs, running or not */
   readonly otherBlocks?: ReadonlySet<number>;
   /** the lab's URLs must work literally, for programs that do not use an address book */
