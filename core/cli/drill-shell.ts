@@ -6,16 +6,19 @@ import type { Keyboard } from "./keyboard.ts";
 /** The lab's prompt turns bracketed paste on, and a shell that is closed at its prompt leaves it on. */
 const PASTE_OFF = "\x1b[?2004l";
 
-/**
- * Attaches this terminal to a shell on the drill's host, until `drill finish` or until the shell exits.
- * @returns undefined if the signal ended it
- */
+/** Lets the learner work in a shell, and grades the result. @returns undefined if the signal ended it */
 export async function runInteractively(
   drill: DrillRun,
   keyboard: Keyboard,
   signal: AbortSignal,
 ): Promise<Report | undefined> {
-  if (signal.aborted) return undefined;
+  await attachShell(drill, keyboard, signal);
+  return signal.aborted ? undefined : drill.finish();
+}
+
+/** Attaches this terminal to a shell on the drill's host, until `drill finish`, the shell's exit or the signal. */
+export async function attachShell(drill: DrillRun, keyboard: Keyboard, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return;
   const { stdout } = process;
   stdout.write(
     `\n${taskText(drill)}\n${drill.isExam ? "Submit the task with drill finish" : "In this shell, use drill check, drill hint and drill finish"}. Run drill to show the task again.\n\n`,
@@ -38,7 +41,7 @@ export async function runInteractively(
   const onResize = (): void => session.resize(size().columns, size().rows);
   const onAbort = (): void => end();
   const detach = keyboard.attach((keys) => session.write(keys));
-  // An exam can time out while the shell is idle.
+  // An exam does not wait for the final checks, and can time out while the shell is idle.
   const unsubscribe = drill.onChange(() => void (drill.isEnding && drill.isExam && end()));
   stdout.on("resize", onResize);
   signal.addEventListener("abort", onAbort);
@@ -53,5 +56,4 @@ export async function runInteractively(
     await session.close();
     stdout.write(PASTE_OFF);
   }
-  return signal.aborted ? undefined : drill.finish();
 }

@@ -1,4 +1,7 @@
 /** The keyboard of a command that opens shells in a lab. */
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { PassThrough } from "node:stream";
 import { discardInputAtExit } from "./unread-input.ts";
 
 const CTRL_C = "\x03";
@@ -8,6 +11,8 @@ const CTRL_C = "\x03";
  * were typed neither for a task that the user has not seen yet, nor for the user's own shell.
  */
 export class Keyboard {
+  /** Called for Ctrl-C while no shell is attached. In raw mode, that is a key and not a signal. */
+  onInterrupt = (): void => void process.emit("SIGINT", "SIGINT");
   private receiver: ((keys: string) => void) | undefined;
   private hasExplained = false;
 
@@ -33,9 +38,30 @@ export class Keyboard {
     };
   }
 
+  /**
+   * Asks a question. Only a line with "y" or "yes" confirms, because people press Ctrl-C twice from habit.
+   * @param signal withdraws the question
+   */
+  async confirm(question: string, signal: AbortSignal): Promise<boolean> {
+    const input = new PassThrough();
+    const reader = createInterface({ input, output: process.stdout, terminal: true, prompt: "Type y or n: ", signal });
+    const detach = this.attach((keys) => input.write(keys));
+    let answer: string | undefined;
+    reader.on("SIGINT", () => undefined);
+    reader.once("line", (line) => {
+      answer = line;
+      reader.close();
+    });
+    process.stdout.write(`\n${question}\n`);
+    reader.prompt();
+    await once(reader, "close");
+    detach();
+    if (answer === undefined) process.stdout.write("\n");
+    return /^y(es)?$/i.test(answer?.trim() ?? "");
+  }
+
   private drop(keys: string): void {
-    // In raw mode, Ctrl-C is a key and not a signal.
-    if (keys.includes(CTRL_C)) process.emit("SIGINT", "SIGINT");
+    if (keys.includes(CTRL_C)) this.onInterrupt();
     else if (!this.hasExplained) {
       this.hasExplained = true;
       process.stderr.write("Input is ignored while no shell is open. Ctrl-C exits.\n");

@@ -21,6 +21,7 @@ import { courseOf } from "../classroom/lesson-numbers.ts";
 import { overview } from "../classroom/overview.ts";
 import { readResultFiles } from "../classroom/results-file.ts";
 import { OVERVIEW_FORMATS } from "../contract/classroom.ts";
+import { SETUP_STEPS, type SetupStep } from "../contract/drills.ts";
 import type { DebriefOptions } from "../drills/run/debrief.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import type { DrillArguments, DrillTestArguments } from "./arguments.ts";
@@ -35,6 +36,7 @@ import { checkOutputFile } from "./output-file.ts";
 import { lint, newDrill } from "./run-authoring.ts";
 import { testDrills } from "./run-drill-test.ts";
 import { readScript } from "./script-file.ts";
+import { stageLine } from "./stage-line.ts";
 import { drillRunArguments } from "./suggested-commands.ts";
 import { DEBRIEF, OVERVIEW, reportFormatOf } from "./training-outputs.ts";
 import { tryWriting } from "./try-writing.ts";
@@ -164,11 +166,14 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
   const options: DebriefOptions = {
     runArguments: (one) => drillRunArguments(one === sample.name ? name : one, args.library),
   };
-  const code = await withDrill({ library, name, seed, version }, signal, async (drill) => {
+  const onStep = (step: SetupStep): void => void (args.json || process.stdout.write(stageLine(SETUP_STEPS[step])));
+  const code = await withDrill({ library, name, seed, version, onStep }, signal, async (drill) => {
     const report =
       keyboard !== undefined
         ? await runInteractively(drill, keyboard, signal)
-        : await runSolutionScript(drill, args, signal);
+        : await solveWithScript(drill, args, signal).then(() =>
+            finishUnlessAborted(drill, args.solution ?? "", signal),
+          );
     if (report === undefined) return 130;
     const isSaved =
       args.solution !== undefined ||
@@ -190,16 +195,16 @@ function page(report: Report, file: string, options: DebriefOptions): string {
       : toMarkdown(report, options);
 }
 
-/** Runs a solution: one of the drill's own by name, a file, or standard input. */
-export async function runSolutionScript(
+/** Runs a solution, unless the signal interrupts it: one of the drill's own by name, a file, or standard input. */
+export async function solveWithScript(
   drill: DrillRun,
   args: Pick<DrillArguments, "solution" | "json">,
   signal: AbortSignal,
-): Promise<Report | undefined> {
+): Promise<void> {
   const { solution } = args;
   const known = solution !== undefined && SOLUTION_NAME.test(solution);
   const script = known ? solutionOf(drill.drill, solution).script : await readScript(solution ?? "-", signal);
-  if (script === undefined) return undefined;
+  if (script === undefined) return;
   const quiet = new CapturingTerminal();
   const terminal: ShellTerminal = args.json
     ? quiet
@@ -211,8 +216,6 @@ export async function runSolutionScript(
         err: (data) => void process.stderr.write(data),
       };
   await drill.solve(script, terminal, signal);
-  if (!signal.aborted) return finishUnlessAborted(drill, solution ?? "", signal);
   // The output so far is the only diagnostic there is.
-  process.stderr.write(Buffer.concat([quiet.stdout, quiet.stderr]));
-  return undefined;
+  if (signal.aborted) process.stderr.write(Buffer.concat([quiet.stdout, quiet.stderr]));
 }

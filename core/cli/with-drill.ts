@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { nodeClock } from "../base/platform/node/clock.ts";
+import { SETUP_STEPS, type SetupStep } from "../contract/drills.ts";
 import { DrillRun, type DrillRunOptions, type Report, StartGate } from "../drills/index.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
@@ -10,7 +11,7 @@ import { etcdProgram } from "./directories.ts";
 
 /** Runs a drill in a temporary lab. @returns undefined if the signal interrupted its setup */
 export async function withDrill<T>(
-  which: Pick<DrillRunOptions, "library" | "name" | "seed" | "version" | "exam" | "gate">,
+  which: Pick<DrillRunOptions, "library" | "name" | "seed" | "version" | "exam" | "gate" | "onStep">,
   signal: AbortSignal,
   use: (drill: DrillRun) => Promise<T>,
 ): Promise<T | undefined> {
@@ -40,8 +41,8 @@ export async function withDrill<T>(
 }
 
 export interface PreparedDrill {
-  /** Finishes the setup, runs the drill and deletes its lab. */
-  run(): Promise<void>;
+  /** Finishes the setup, runs the drill and deletes its lab. @param onStage gets the current and each later setup step */
+  run(onStage: (stage: string) => void): Promise<void>;
   /** Deletes the lab of a drill that was not run. */
   discard(): Promise<void>;
 }
@@ -53,13 +54,22 @@ export function prepareDrill(
   use: (drill: DrillRun) => Promise<void>,
 ): PreparedDrill {
   const [gate, unwanted] = [new StartGate(), new AbortController()];
-  const ended = withDrill({ ...which, gate }, AbortSignal.any([signal, unwanted.signal]), use);
+  let stage = "";
+  let listener: ((stage: string) => void) | undefined;
+  const onStep = (step: SetupStep): void => {
+    stage = SETUP_STEPS[step];
+    listener?.(stage);
+  };
+  const ended = withDrill({ ...which, gate, onStep }, AbortSignal.any([signal, unwanted.signal]), use);
   let hasFailed = false;
   const closed = ended.catch(() => void (hasFailed = true));
   return {
-    run() {
+    run(onStage) {
+      listener = onStage;
+      if (hasFailed) return withDrill({ ...which, onStep }, signal, use);
+      onStage(stage);
       gate.open();
-      return hasFailed ? withDrill(which, signal, use) : ended;
+      return ended;
     },
     discard() {
       unwanted.abort("SIGTERM");
@@ -74,6 +84,7 @@ export async function finishUnlessAborted(
   solution: string,
   signal: AbortSignal,
 ): Promise<Report | undefined> {
+  if (signal.aborted) return undefined;
   const hurry = (): void => drill.hurry();
   signal.addEventListener("abort", hurry);
   const report = await drill.finish(solution).finally(() => signal.removeEventListener("abort", hurry));

@@ -57,6 +57,16 @@ export interface DrillSummary {
 /** The setup steps, in order. Some drills skip some. */
 export type SetupStep = "hosts" | "before" | "members" | "workload" | "scene" | "hand-over";
 
+/** What each step does, for the UI and the terminal. */
+export const SETUP_STEPS: Readonly<Record<SetupStep, string>> = {
+  hosts: "Create the hosts, with their files, units and addresses",
+  before: "Prepare the hosts before any service starts",
+  members: "Start the members and elect a leader",
+  workload: "Start a workload that records acknowledged writes",
+  scene: "Set up the scenario",
+  "hand-over": "Record the initial state, so that only your changes count",
+};
+
 /**
  * ending: waiting for checks that are about to pass, before the final evaluation. failed: the setup did not complete.
  */

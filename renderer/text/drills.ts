@@ -1,6 +1,6 @@
 /** Strings of the Drills view. Separate from `text`, so that they are not part of the initial load. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { DrillLine, DrillService, SetupStep } from "../../core/contract/drills.ts";
+import type { DrillLine, DrillService } from "../../core/contract/drills.ts";
 import { count } from "../derive/format.ts";
 
 const SERVICES: Readonly<Record<DrillService, string>> = { etcd: "etcd", kubernetes: "Kubernetes API" };
@@ -15,14 +15,6 @@ export const drillsText = {
   setUp: {
     title: (title: string) => `Preparing the drill: ${title}`,
     hint: "The drill is being set up in a separate lab, with real members. This window switches to it when it is ready.",
-    steps: {
-      hosts: "Create the hosts, with their files, units and addresses",
-      before: "Prepare the hosts before any service starts",
-      members: "Start the members and elect a leader",
-      workload: "Start a workload that records acknowledged writes",
-      scene: "Set up the scenario",
-      "hand-over": "Record the initial state, so that only your changes count",
-    } satisfies Record<SetupStep, string>,
     done: "done",
     now: "in progress",
     cancel: "Cancel",

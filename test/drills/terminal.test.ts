@@ -1,8 +1,10 @@
 /** Drives `exam`, `drill run` and `sh` through a real pseudo-terminal. */
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { type Progress, readProgress } from "../../core/drills/progress.ts";
 import { CTRL_C, hasScript, PROMPT, PseudoTerminal, STRAY_KEYS } from "./pseudo-terminal.ts";
 import { program } from "./verify-solution.ts";
 
@@ -31,12 +33,19 @@ That is all.
 ## Links
 - https://etcd.io/docs/
 `,
-  "checks.yaml": "- id: done\n  name: The key is set\n  key: {key: done, value: 'yes'}\n",
+  "checks.yaml": `- id: done
+  name: The key is set
+  key: {key: done, value: 'yes'}
+- id: released
+  name: The test does not hold back the grading
+  command: {host: m1, run: "while [ -e /root/hold ]; do sleep 0.05; done"}
+`,
   "setup.sh": "touch /root/waiting\nuntil [ -s /root/waiting ]; do sleep 0.05; done\ngrep -q succeed /root/waiting\n",
   "reference.sh": "etcdctl put done yes\n",
   "wrong-1.sh":
     "# title: Any value will do.\n# fails: done because /no/\n# costs: The key is wrong.\netcdctl put done no\n",
 };
+const END_EXAM = /End the exam\?[^]*?Type y or n: /;
 const IGNORED = /Input is ignored while no shell is open/;
 
 /** Waits until a drill's setup is running. @returns a function that lets it end */
@@ -44,9 +53,18 @@ async function duringSetup({ temporary }: PseudoTerminal): Promise<(outcome: "su
   const find = (): string | undefined =>
     readdirSync(temporary)
       .map((lab) => join(temporary, lab, "hosts/m1/root/waiting"))
-      .find((file) => existsSync(file));
+      .find((file) => statSync(file, { throwIfNoEntry: false })?.size === 0);
   await expect.poll(find, { timeout: 150_000 }).toBeDefined();
   return (outcome) => writeFileSync(find()!, outcome);
+}
+
+/** Submits a solved task whose final checks wait. @returns a function that lets them end */
+async function submitAndHold(terminal: PseudoTerminal): Promise<() => void> {
+  terminal.type("etcdctl put done yes; touch /root/hold; drill finish\r");
+  await terminal.sees(/Submitted\./);
+  const files = readdirSync(terminal.temporary).map((lab) => join(terminal.temporary, lab, "hosts/m1/root/hold"));
+  const hold = files.find((file) => existsSync(file))!;
+  return () => rmSync(hold);
 }
 
 async function openShell(terminal: PseudoTerminal): Promise<void> {
@@ -65,6 +83,12 @@ describe.skipIf(!existsSync(program) || !hasScript)("in a terminal (npm run buil
   });
   afterAll(() => rmSync(drills, { recursive: true }));
   const exam = (): PseudoTerminal => new PseudoTerminal(["exam", "--drills", drills, "--tasks", "3", "--seed", "1"]);
+  const recordedExam = (): { terminal: PseudoTerminal; data: string; progress: () => Progress } => {
+    const data = mkdtempSync(join(tmpdir(), "quorum-pty-data-"));
+    onTestFinished(() => rmSync(data, { recursive: true }));
+    const terminal = new PseudoTerminal(["exam", "--drills", drills, "--tasks", "2", "--seed", "1"], { data });
+    return { terminal, data, progress: () => readProgress(join(data, "quorum-lab", "drills.json"), "") };
+  };
   const drill = (): PseudoTerminal => new PseudoTerminal(["drill", "run", "one", "--drills", drills]);
   const sh = (...args: string[]): PseudoTerminal => new PseudoTerminal(["sh", "--members", "1", ...args]);
 
@@ -89,29 +113,71 @@ describe.skipIf(!existsSync(program) || !hasScript)("in a terminal (npm run buil
   });
 
   it("an exam goes on, and shows its result, if the learner's record cannot be written", async () => {
-    const data = mkdtempSync(join(tmpdir(), "quorum-pty-data-"));
-    onTestFinished(() => rmSync(data, { recursive: true }));
-    const terminal = new PseudoTerminal(["exam", "--drills", drills, "--tasks", "2", "--seed", "1"], { data });
+    const { terminal, data } = recordedExam();
     for (const task of [1, 2]) {
       await terminal.sees(new RegExp(`Task ${task} of 2`));
       await openShell(terminal);
       mkdirSync(join(data, "quorum-lab", "drills.json"), { recursive: true });
       terminal.type("etcdctl put done yes; drill finish\r");
-      await terminal.sees(/drills\.json cannot be written/);
     }
+    // Once for each task, and once for the exam.
+    await terminal.sees(/(?:drills\.json cannot be written[^]*){2}drills\.json cannot be written/);
     expect(await terminal.exit()).toEqual({ status: 1, unread: "" });
     expect(terminal.output).toContain("Passed: 100%");
   });
 
-  it("Ctrl-C ends an exam while its next task is being prepared", async () => {
-    const terminal = exam();
+  it("an exam opens the next task while one is graded, and goes on if Ctrl-C is not confirmed", async () => {
+    const { terminal, progress } = recordedExam();
     await openShell(terminal);
-    terminal.type("exit\r");
-    await terminal.sees(/Task 2 of 3/);
+    const releaseFirst = await submitAndHold(terminal);
+    await terminal.sees(/Task 2 of 2[^]*Set up the scenario\.\.\./);
+    const endSetup = await duringSetup(terminal);
+    terminal.type(CTRL_C);
+    await terminal.sees(END_EXAM);
+    endSetup("succeed");
+    terminal.type(`${CTRL_C}stay\r`);
+    await terminal.sees(PROMPT);
+    expect(progress().attempts).toEqual([]);
+    releaseFirst();
+    await expect.poll(() => progress().attempts).toMatchObject([{ points: 100 }]);
+
+    const releaseSecond = await submitAndHold(terminal);
+    await terminal.sees(/Waiting for the final checks/);
+    terminal.type(CTRL_C);
+    await terminal.sees(/Stop the final checks\?[^]*?Type y or n: /);
+    terminal.type("y\r");
+    await terminal.sees(/y\r/);
+    releaseSecond();
+    expect(await terminal.exit()).toEqual({ status: 130, unread: "" });
+    expect(progress().exams).toMatchObject([{ tasks: [{ points: 100 }, { points: 0 }] }]);
+  });
+
+  it("Ctrl-C between tasks ends an exam if that is confirmed, and its results so far are kept", async () => {
+    const { terminal, data } = recordedExam();
+    const [, code] = await terminal.sees(/code (\S+)\)/);
+    await openShell(terminal);
+    terminal.type("etcdctl put done yes; exit\r");
+    await terminal.sees(/Task 2 of 2/);
+    await duringSetup(terminal);
+    terminal.type(CTRL_C + STRAY_KEYS);
+    await terminal.sees(END_EXAM);
+    terminal.type(`y\r${STRAY_KEYS}`);
+    await terminal.sees(/100 of 100[^]* 0 of 100[^]*not started[^]*Not passed: 50%/);
+    expect(await terminal.exit()).toEqual({ status: 130, unread: "" });
+    expect(terminal.output).not.toMatch(/setup\.sh/);
+    const env = { ...process.env, XDG_DATA_HOME: data };
+    expect(execFileSync(process.execPath, [program, "drill", "progress"], { env, encoding: "utf8" })).toMatch(
+      new RegExp(`Exams[^]*${code}[^]*50 \\(not passed\\)`),
+    );
+  });
+
+  it("Ctrl-C ends an exam at once before its first task, and nothing is recorded", async () => {
+    const { terminal, progress } = recordedExam();
     await duringSetup(terminal);
     terminal.type(CTRL_C + STRAY_KEYS);
     expect(await terminal.exit()).toEqual({ status: 130, unread: "" });
-    expect(terminal.output).not.toMatch(/setup\.sh|Task 3/);
+    expect(terminal.output).not.toMatch(/setup\.sh|Task 2|End the exam/);
+    expect(progress().exams).toBeUndefined();
   });
 
   it("a drill survives Ctrl-C, and what follows drill finish does not reach the user's shell", async () => {

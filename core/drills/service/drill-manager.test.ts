@@ -28,6 +28,8 @@ let manager: DrillManager;
 let prepared: DrillRunOptions[];
 let running: Set<string>;
 let failures: number;
+/** The final checks end when it resolves. */
+let grading: Promise<void>;
 
 const prepare: Prepare = async (options, signal) => {
   const { name, seed } = options;
@@ -39,7 +41,7 @@ const prepare: Prepare = async (options, signal) => {
   let ending: Promise<Report> | undefined;
   const finish = (): Promise<Report> => {
     if (ending === undefined) {
-      ending = Promise.resolve({ ...report, drill: name, seed });
+      ending = grading.then(() => ({ ...report, drill: name, seed }));
       listener();
     }
     return ending;
@@ -73,6 +75,7 @@ beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-drill-manager-"));
   for (const name of NAMES) cpSync("resources/drills/first-key", join(base, "drills", name), { recursive: true });
   [clock, prepared, running, failures] = [new ManualClock(), [], new Set(), 0];
+  grading = Promise.resolve();
   cpSync("resources/drills/first-key", join(base, "class", "added"), { recursive: true });
   library = new DrillLibrary(join(base, "drills"), () => [join(base, "class")]);
   createManager(true);
@@ -146,6 +149,21 @@ describe("an exam", () => {
     await call("drill.prepare", { name: names[1]! });
     await open(names[2]!);
     await expect.poll(() => [...running]).toEqual(names.slice(2));
+  });
+
+  it("opens the next task, and runs its clock, while a submitted one is graded", async () => {
+    let endGrading = (): void => undefined;
+    grading = new Promise((resolve) => (endGrading = resolve));
+    const stateOfFirst = async (): Promise<string> => (await now()).exam!.tasks.find(({ name }) => name === "a")!.state;
+    await open("a");
+    await call("drill.finish", {});
+    const id = await open("b");
+    const { runsSince } = (await now()).exam!;
+    expect([await stateOfFirst(), runsSince]).toEqual(["grading", clock.now()]);
+    clock.advance(MINUTE);
+    endGrading();
+    await expect.poll(stateOfFirst).toBe("done");
+    expect(await now()).toMatchObject({ drill: { id, phase: "open" }, exam: { runsSince } });
   });
 
   it("limits the number of labs, and frees one when a task is submitted", async () => {

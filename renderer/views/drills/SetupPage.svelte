@@ -1,6 +1,6 @@
 <!-- The progress of a drill's setup, or the error if it failed. -->
 <script lang="ts">
-  import type { DrillView } from "../../../core/contract/drills.ts";
+  import { type DrillView, SETUP_STEPS } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import { drills, lab, screen } from "../../state/app.ts";
@@ -42,7 +42,9 @@
       {#each drill.steps as one, at (one.step)}
         {@const now = at === drill.steps.length - 1}
         <li class:now>
-          <Icon name={now ? "clock" : "check"} />{t.steps[one.step]}<span class="unseen">: {now ? t.now : t.done}</span>
+          <Icon name={now ? "clock" : "check"} />{SETUP_STEPS[one.step]}<span class="unseen">
+            : {now ? t.now : t.done}
+          </span>
         </li>
       {/each}
     </ol>
