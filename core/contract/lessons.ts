@@ -118,6 +118,9 @@ export interface LessonEndView {
 
 export type LessonPage = LessonStepView | LessonQuestionView | LessonEndView;
 
+/** The stages of a lesson's start, in order. Most lessons skip some. "replay" repeats the steps before `returningTo`. */
+export type LessonStage = "before" | "members" | "apiservers" | "cluster" | "leader" | "scene" | "replay";
+
 export interface LessonView {
   /** also the ID of its lab */
   readonly id: string;
@@ -129,6 +132,14 @@ export interface LessonView {
   readonly questions: number;
   /** The pages that the learner has reached: steps, then questions, then the end. Empty during the setup. */
   readonly pages: readonly LessonPage[];
+  /** Present until there are pages. The last stage is in progress, or has failed. */
+  readonly setup?: {
+    /** wall ms */
+    readonly startedAt: number;
+    readonly stages: readonly LessonStage[];
+    /** the index of the page that is being repeated */
+    readonly page: number;
+  };
   /** Present while a reset or resumed lesson rebuilds its lab for this page. There are no pages until then. */
   readonly returningTo?: number;
   /** why the place for Resume could not be stored */

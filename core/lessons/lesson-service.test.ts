@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Clock } from "../base/platform/clock.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { WindowBackend } from "../contract/backend.ts";
 import { checkArgs } from "../contract/check.ts";
@@ -22,6 +23,13 @@ const base = mkdtempSync(join(tmpdir(), "quorum-lesson-service-"));
 const record = { file: join(base, "record.json"), learner: "Ada" };
 let manager: LabManager;
 let window: WindowBackend;
+/** Lets a test reach a deadline without waiting for it. */
+let skippedMs = 0;
+const clock: Clock = {
+  now: () => nodeClock.now(),
+  monotonic: () => nodeClock.monotonic() + skippedMs,
+  after: (delayMs, fire) => nodeClock.after(delayMs, fire),
+};
 
 function write(name: string, files: ReadonlyMap<string, string>): void {
   mkdirSync(join(base, "lessons", name), { recursive: true });
@@ -49,7 +57,7 @@ async function start(name: string): Promise<string> {
 
 beforeAll(async () => {
   const lab = {
-    ...{ version: "0", clock: nodeClock, spawnMember: spawnNodeMember },
+    ...{ version: "0", clock, spawnMember: spawnNodeMember },
     ...{ etcdProgram: join(DIST, "bin", "etcd"), programs: withInstalledPrograms() },
   };
   const drills: TrainingBackendFactory = (labs) => {
@@ -118,6 +126,28 @@ test("a hidden script that fails is reported, and the next lesson replaces this 
   expect([shown(), (await view(next.id))?.name, library().length]).toEqual(["own", "broken", 1]);
   await call("lessons.leave", next);
   expect(library()).toEqual([]);
+});
+
+test("a start shows its stage, and says what it saw if it hangs", PATIENCE, async () => {
+  writeOneStep("hangs", "");
+  write("hangs", new Map([["before.sh", "systemctl disable etcd"]]));
+  const id = await start("hangs");
+  await expect
+    .poll(() => view(id), PATIENCE)
+    .toMatchObject({ setup: { stages: ["before", "members"] }, pages: [], problem: "" });
+  skippedMs += 3_600_000;
+  await expect.poll(async () => (await view(id))?.problem).toBe("etcd on m1 did not become ready\nm1: stopped");
+  await call("lessons.leave", { id });
+});
+
+test("a start fails at once, with etcd's reason, if a member does", PATIENCE, async () => {
+  writeOneStep("fails", "");
+  write("fails", new Map([["before.sh", "echo 'max-learners: many' >>/etc/etcd/etcd.conf.yml"]]));
+  const id = await start("fails");
+  await expect
+    .poll(async () => (await view(id))?.problem, PATIENCE)
+    .toMatch(/^etcd on m1 failed to start\nm1: failed: .*max-learners/);
+  await call("lessons.leave", { id });
 });
 
 test("a lab that is kept opens from the library, with its data", PATIENCE, async () => {

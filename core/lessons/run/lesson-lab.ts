@@ -1,5 +1,6 @@
 /** The lab of a running lesson: its setup, its hidden scripts, and the values of the lesson's variables. */
 import type { Clock } from "../../base/platform/clock.ts";
+import type { LessonStage } from "../../contract/lessons.ts";
 import type { LabState, MemberView } from "../../contract/state.ts";
 import { addressVariables } from "../../drills/format/variables.ts";
 import { LabInspector } from "../../drills/run/lab-inspector.ts";
@@ -11,15 +12,19 @@ import { runScript } from "../../userland/script-runner.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
 import type { Lesson } from "../format/lesson.ts";
 import { raftVariables, substitute, type Values } from "../format/variables.ts";
+import { PatientClock } from "./patient-clock.ts";
 import { Situation } from "./situation.ts";
 import { Transcript } from "./transcript.ts";
 
+/** Both on the patient clock. */
 const START_MS = 180_000;
 const SCRIPT_MS = 180_000;
 /** The reports of a member whose clock is behind never look new. */
 const REPORT_MS = 3000;
 const TRANSFER_MS = 5000;
 const POLL_MS = 100;
+/** How much of a failed command's output is shown. */
+const OUTPUT_CHARS_MAX = 1000;
 /** Until a window attaches. Wide, so that the window wraps the lines itself. */
 const TERMINAL_SIZE = { columns: 500, rows: 24 };
 /** The kubectl requests of hidden scripts stay out of request tracing, which should show only the learner's. */
@@ -37,6 +42,10 @@ export interface Inheritance {
 
 export class LessonLab {
   readonly inspector: LabInspector;
+  readonly patientClock: PatientClock;
+  /** The stages of the setup that have begun. */
+  stages: readonly LessonStage[] = [];
+  onStage: () => void = () => undefined;
   /** The lab as the lesson has left it. */
   expected: Situation;
   remembered: Values = {};
@@ -68,6 +77,7 @@ export class LessonLab {
     readonly transcript: Transcript,
     readonly clock: Clock,
   ) {
+    this.patientClock = new PatientClock(clock);
     const ledger = new Ledger();
     this.history = new MemberHistory(lab.hosts, clock);
     this.inspector = new LabInspector({
@@ -107,17 +117,18 @@ export class LessonLab {
   }
 
   private async boot({ leader, copy }: Inheritance): Promise<void> {
-    const { lab, lesson, inspector } = this;
+    const { lab, lesson } = this;
     const founders = copy?.running ?? lesson.needs.hosts.slice(0, lesson.needs.members);
     this.remembered = copy?.remembered ?? {};
-    if (copy === undefined) await this.script("before.sh", lesson.before, "m1");
+    if (copy === undefined) await this.setupScript("before", "before.sh", lesson.before);
+    this.begin("members");
     lab.start();
-    for (const host of founders) await this.waitFor(`etcd on ${host}`, () => inspector.serves(host));
-    for (const host of lesson.needs.shape.kubernetes ? founders : [])
-      await this.waitFor(
-        `the API server on ${host}`,
-        async () => (await inspector.run(host, "kubectl get --raw /readyz")).status === 0,
-      );
+    for (const host of founders) await this.awaitMember(host);
+    if (lesson.needs.shape.kubernetes) {
+      this.begin("apiservers");
+      for (const host of founders) await this.awaitApiserver(host);
+      this.begin("cluster");
+    }
     await this.waitFor("the cluster", () => lab.whenFounded(POLL_MS));
     // A member that serves may not have reported yet, and would be missing from the variables.
     await this.waitFor("the cluster", () => {
@@ -128,7 +139,37 @@ export class LessonLab {
     });
     if (leader !== "") await this.moveLeader(leader);
     this.observe();
-    if (copy === undefined) await this.script("setup.sh", lesson.setup, "m1");
+    if (copy === undefined) await this.setupScript("scene", "setup.sh", lesson.setup);
+  }
+
+  private begin(stage: LessonStage): void {
+    this.stages = [...this.stages, stage];
+    this.onStage();
+  }
+
+  private async setupScript(stage: LessonStage, name: string, text: string): Promise<void> {
+    if (text.trim() === "") return;
+    this.begin(stage);
+    await this.script(name, text, "m1");
+  }
+
+  private awaitMember(host: string): Promise<void> {
+    return this.waitFor(`etcd on ${host}`, () => {
+      // systemd has given up then, so there is nothing to wait for.
+      if (this.inspector.unit(host, "etcd")?.activity === "failed")
+        throw new Error(`etcd on ${host} failed to start\n${this.describeMembers()}`);
+      return this.inspector.serves(host);
+    });
+  }
+
+  private awaitApiserver(host: string): Promise<void> {
+    let answer = "";
+    const isReady = async (): Promise<boolean> => {
+      const { status, err } = await this.inspector.run(host, "kubectl get --raw /readyz");
+      answer = err.trim().slice(-OUTPUT_CHARS_MAX);
+      return status === 0;
+    };
+    return this.waitFor(`the API server on ${host}`, isReady, () => answer);
   }
 
   /** Turns on step mode with a leader, equal logs and no held message, so that a lesson can predict every message. */
@@ -211,14 +252,14 @@ export class LessonLab {
     if (machine === undefined) throw new Error(`${name}: there is no host named ${this.substitute(host)}`);
     const terminal = new CapturingTerminal();
     const timeout = new AbortController();
-    const timer = this.clock.after(SCRIPT_MS, () => timeout.abort("SIGTERM"));
+    const timer = this.patientClock.after(SCRIPT_MS, () => timeout.abort("SIGTERM"));
     try {
       const signal = AbortSignal.any([this.stop.signal, timeout.signal]);
       const options = { world, host: machine, terminal, inner: true };
       const status = await runScript(`${PREAMBLE}\n${this.substitute(text)}`, options, signal);
       if (status === 0 && !signal.aborted) return terminal.stdout.toString();
       const ending = timeout.signal.aborted ? "timed out" : `exited with code ${status}`;
-      throw new Error(`${name} ${ending}\n${terminal.stderr.toString().slice(-1000)}`.trimEnd());
+      throw new Error(`${name} ${ending}\n${terminal.stderr.toString().slice(-OUTPUT_CHARS_MAX)}`.trimEnd());
     } finally {
       timer.cancel();
     }
@@ -243,6 +284,7 @@ export class LessonLab {
   }
 
   private moveLeader(host: string): Promise<void> {
+    this.begin("leader");
     return this.waitFor(`the leader ${host}`, async () => {
       const { members } = this.state;
       const { leader } = raftVariables(members);
@@ -258,11 +300,26 @@ export class LessonLab {
     });
   }
 
-  private async waitFor(what: string, isReady: () => boolean | Promise<boolean>): Promise<void> {
-    const deadline = this.clock.monotonic() + START_MS;
+  private describeMembers(): string {
+    return this.state.members.map(describeMember).join("\n");
+  }
+
+  /** @param explain says what was seen last, for the error at the deadline */
+  private async waitFor(
+    what: string,
+    isReady: () => boolean | Promise<boolean>,
+    explain: () => string = () => this.describeMembers(),
+  ): Promise<void> {
+    const deadline = this.patientClock.monotonic() + START_MS;
     while (!(await isReady())) {
-      if (this.clock.monotonic() > deadline) throw new Error(`${what} did not become ready`);
+      if (this.patientClock.monotonic() > deadline)
+        throw new Error(`${what} did not become ready\n${explain()}`.trimEnd());
       await this.pause();
     }
   }
+}
+
+function describeMember({ host, process, failure, raft }: MemberView): string {
+  if (failure !== "") return `${host}: ${process}: ${failure}`;
+  return process === "running" && !raft?.lead ? `${host}: running, without a leader` : `${host}: ${process}`;
 }

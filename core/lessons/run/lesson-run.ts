@@ -40,6 +40,8 @@ export class LessonRun {
   private end: LessonEndView | undefined;
   /** The lab is being set up, or the earlier pages are being replayed. */
   private returning = true;
+  private isReplaying = false;
+  private readonly startedAt: number;
   private closed = false;
   private leader: string;
   private problem = "";
@@ -51,11 +53,14 @@ export class LessonRun {
 
   constructor(readonly options: LessonRunOptions) {
     this.leader = options.from.leader;
+    this.startedAt = options.lab.clock.now();
+    options.lab.onStage = options.onChange;
     this.setup = this.reporting(this.begin());
   }
 
   get view(): LessonView {
-    const { id, lesson, number, from } = this.options;
+    const { id, lesson, number, from, lab } = this.options;
+    const stages = lab.stages.concat(this.isReplaying ? ["replay"] : []);
     return {
       id,
       name: lesson.name,
@@ -65,6 +70,7 @@ export class LessonRun {
       steps: lesson.steps.length,
       questions: lesson.questions.length,
       pages: this.returning ? [] : this.pages,
+      ...(this.returning && { setup: { startedAt: this.startedAt, stages, page: this.pages.length - 1 } }),
       ...(this.returning && from.page > 0 && { returningTo: from.page }),
       ...(this.placeNotSaved !== "" && { placeNotSaved: this.placeNotSaved }),
       problem: this.problem,
@@ -139,6 +145,7 @@ export class LessonRun {
     await lab.setUp(checkpoints.latest ?? from);
     this.leader ||= lab.expected.leader;
     this.earlier.push(...(checkpoints.latest?.pages ?? []));
+    this.isReplaying = this.earlier.length < from.page;
     this.runStep();
     for (let page = this.earlier.length; page <= from.page; page++) {
       const answers = from.answers[page] ?? [];

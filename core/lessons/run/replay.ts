@@ -15,10 +15,10 @@ const MANUAL_MS = 20_000;
  */
 export async function replayStep(step: StepRun, lab: LessonLab, choice: number): Promise<boolean> {
   let actedAt = Infinity;
-  let matchedAt = lab.clock.monotonic();
+  let matchedAt = lab.patientClock.monotonic();
   for (; step.view.phase !== "done"; await lab.pause(POLL_MS)) {
     const { phase, command, button, host, difference, prediction } = step.view;
-    const now = lab.clock.monotonic();
+    const now = lab.patientClock.monotonic();
     if (difference === "") matchedAt = now;
     else if (now - matchedAt > DIFFERENCE_MS) throw new Error(difference);
     if (now - actedAt > MANUAL_MS && (!lab.lesson.guarded || command + button === "")) return false;
