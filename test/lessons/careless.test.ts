@@ -95,6 +95,8 @@ test.each(all)("%s is guarded, names its parts, and has a check of every step's 
   expect(steps.map(({ title }) => title)).toEqual(expect.arrayContaining(checked));
 });
 
+if (wanted !== "all") test.skip("plays the other lessons [nightly: careless]");
+
 test.each(names.flatMap((name) => seeds.map((seed) => [name, seed] as const)))(
   "plays %s, seed %i",
   { timeout: 3_600_000 },
