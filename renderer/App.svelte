@@ -16,14 +16,33 @@
   import TimeStrip from "./frame/TimeStrip.svelte";
   import TopBar from "./frame/TopBar.svelte";
   import { handleShortcut } from "./shortcuts.ts";
-  import { dialogPart, drillPart, examBarPart, prefetchComponents, viewParts, welcomePart } from "./lazy.ts";
+  import {
+    dialogPart,
+    drillPart,
+    examBarPart,
+    keepingPart,
+    prefetchComponents,
+    viewParts,
+    welcomePart,
+  } from "./lazy.ts";
   import Palette from "./overlay/Palette.svelte";
   import Lazy from "./parts/Lazy.svelte";
   import Splitter from "./parts/Splitter.svelte";
   import MenuLayer from "./parts/MenuLayer.svelte";
   import NotRecorded from "./rewind/NotRecorded.svelte";
-  import { shows } from "./parts/visible.svelte.ts";
-  import { drills, lab, navigation, preferences, rewind, screen, terminals, watching, welcome } from "./state/app.ts";
+  import { showOnly, shows } from "./parts/visible.svelte.ts";
+  import {
+    drills,
+    keeping,
+    lab,
+    navigation,
+    preferences,
+    rewind,
+    screen,
+    terminals,
+    watching,
+    welcome,
+  } from "./state/app.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";
   import { isJob } from "./views/index.ts";
@@ -56,6 +75,7 @@
       welcome.shown !== "nothing" &&
       (!screen.presenting || welcome.shown === "lesson" || welcome.asked > 0),
   );
+  const showsLesson = $derived(showsWelcome && welcome.shown === "lesson");
   const taskPane = $derived(showsWelcome ? "left" : drillPane);
   const paneText = $derived(text.side.panes[showsWelcome && welcome.shown !== "nothing" ? welcome.shown : "drill"]);
   /** With the task pane open, a narrow window has space for the selection, but not for events and faults. */
@@ -113,6 +133,13 @@
         text.windowNames[alone === "terminal" ? alone : view],
         lab.state?.lab.name ?? "",
       );
+  });
+
+  // The lesson pane chooses the parts, but loads later. Until then, the status bar would show a starting lab as an outage.
+  $effect.pre(() => {
+    if (!showsLesson) return;
+    untrack(() => showOnly(new Set()));
+    return () => showOnly(null);
   });
 
   // A job shows nothing of a recording that was just opened.
@@ -191,54 +218,61 @@
   });
 </script>
 
-<svelte:window onkeydown={handleShortcut} bind:innerWidth={width} bind:innerHeight={height} />
+<svelte:window
+  onkeydown={(event) => keeping.current === null && handleShortcut(event)}
+  bind:innerWidth={width}
+  bind:innerHeight={height}
+/>
 
-<div class="frame" class:single-view={singleView} class:time-strip={timeStrip} class:past>
-  {#if !singleView}<Rail />{/if}
-  {#if inExamTask}<header data-pane="exam">
-      <Lazy load={examBarPart} />
-    </header>{:else if showsJob && lab.state !== null}<JobBar />{:else}<TopBar />{/if}
-  {#if timeStrip}<TimeStrip />{/if}
-  <div
-    class="work"
-    style:grid-template-columns={panes.columns}
-    style:grid-template-rows={panes.rows}
-    style:grid-template-areas={panes.areas}
-  >
-    {#if past || stale}<Banner />{/if}
-    {#if alone === "terminal"}
-      <Dock {stale} at="main" size={0} max={0} />
-    {:else}
-      <main class:stale>
-        {#if notRecorded}<NotRecorded name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Lazy
-            load={viewParts[view]}
-          />{/if}
-      </main>
-    {/if}
-    {#if taskPane !== "hidden"}
-      <section class="drill at-{taskPane}" data-pane="drill" aria-label={paneText.name} class:stale>
-        <Splitter
-          label={paneText.resize}
-          axis="x"
-          value={panes.drill}
-          min={DRILL_MIN}
-          max={panes.drillMax}
-          edge={taskPane === "left" ? "end" : "start"}
-          onchange={(value) => preferences.set(widthPreference, value)}
-        />
-        <Lazy load={showsWelcome ? welcomePart : drillPart} />
-      </section>
-    {/if}
-    {#if inspector !== "hidden"}<Inspector
-        {stale}
-        size={panes.side}
-        max={panes.sideMax}
-        edge={inspector === "left" ? "end" : "start"}
-        {selectionOnly}
-      />{/if}
-    {#if panes.dockAt !== "none"}<Dock {stale} at={panes.dockAt} size={panes.dock} max={panes.dockMax} />{/if}
+{#if keeping.current !== null}
+  <Lazy load={keepingPart} />
+{:else}
+  <div class="frame" class:single-view={singleView} class:time-strip={timeStrip} class:past>
+    {#if !singleView}<Rail />{/if}
+    {#if inExamTask}<header data-pane="exam">
+        <Lazy load={examBarPart} />
+      </header>{:else if showsJob && lab.state !== null}<JobBar />{:else}<TopBar />{/if}
+    {#if timeStrip}<TimeStrip />{/if}
+    <div
+      class="work"
+      style:grid-template-columns={panes.columns}
+      style:grid-template-rows={panes.rows}
+      style:grid-template-areas={panes.areas}
+    >
+      {#if past || stale}<Banner />{/if}
+      {#if alone === "terminal"}
+        <Dock {stale} at="main" size={0} max={0} />
+      {:else}
+        <main class:stale>
+          {#if notRecorded}<NotRecorded name={text.views[view]} />{:else if view === "cluster"}<ClusterView
+            />{:else}<Lazy load={viewParts[view]} />{/if}
+        </main>
+      {/if}
+      {#if taskPane !== "hidden"}
+        <section class="drill at-{taskPane}" data-pane="drill" aria-label={paneText.name} class:stale>
+          <Splitter
+            label={paneText.resize}
+            axis="x"
+            value={panes.drill}
+            min={DRILL_MIN}
+            max={panes.drillMax}
+            edge={taskPane === "left" ? "end" : "start"}
+            onchange={(value) => preferences.set(widthPreference, value)}
+          />
+          <Lazy load={showsWelcome ? welcomePart : drillPart} />
+        </section>
+      {/if}
+      {#if inspector !== "hidden"}<Inspector
+          {stale}
+          size={panes.side}
+          max={panes.sideMax}
+          edge={inspector === "left" ? "end" : "start"}
+          {selectionOnly}
+        />{/if}
+      {#if panes.dockAt !== "none"}<Dock {stale} at={panes.dockAt} size={panes.dock} max={panes.dockMax} />{/if}
+    </div>
   </div>
-</div>
+{/if}
 
 <Notices />
 <!-- Its own landmark, because the menu is outside all the others. -->

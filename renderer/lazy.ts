@@ -28,6 +28,7 @@ export const viewParts = Object.fromEntries(
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));
 export const examBarPart: Load = part(() => import("./views/drills/ExamBar.svelte"));
 export const welcomePart: Load = part(() => import("./welcome/WelcomePane.svelte"));
+export const keepingPart: Load = part(() => import("./lessons/KeepingPage.svelte"));
 export const dialogPart: Load = part(() => import("./overlay/Dialogs.svelte"));
 export const detailsPart: Load = part(() => import("./inspect/Details.svelte"));
 
@@ -37,7 +38,7 @@ const QUIET_MS = 3000;
 /** Prefetches the components one by one. A failure is reported when the component is opened. */
 export function prefetchComponents(): void {
   setTimeout(
-    () => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart]),
+    () => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart, keepingPart]),
     QUIET_MS,
   );
 }

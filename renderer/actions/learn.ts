@@ -37,7 +37,8 @@ function startAction(id: string, label: string, name: string, start: () => Promi
       learn.starting = name;
       start()
         .catch((error: unknown) => reportFailure(label, error))
-        .finally(() => (learn.starting = ""));
+        // After a switch of labs, this page stays until the new one has loaded.
+        .finally(() => labs.moving || (learn.starting = ""));
     },
   };
 }

@@ -1,24 +1,37 @@
-<!-- Says why a step cannot go on. It is outside the scrolling page, so that it is always in sight. -->
+<!-- Says why a start or a step cannot go on. It is outside the scrolling page, so that it is always in sight. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
+  import type { LessonStage } from "../../core/contract/lessons.ts";
   import Icon from "../parts/Icon.svelte";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
   import { reveal } from "./focus.ts";
 
-  /** `children`: the button that resets the step */
-  const { problem, difference, children }: { problem: string; difference: string; children: Snippet } = $props();
+  interface Props {
+    readonly problem: string;
+    readonly difference: string;
+    /** undefined once the lesson has started */
+    readonly failedStage: LessonStage | undefined;
+    /** the button that resets the step */
+    readonly children: Snippet;
+  }
+  const { problem, difference, failedStage, children }: Props = $props();
 </script>
 
 <div class="interruption scroll" data-testid={problem === "" ? "lesson-difference" : "lesson-problem"} {@attach reveal}>
   <div role="alert">
-    <h3><Icon name="info" />{problem === "" ? t.difference : t.problem}</h3>
-    {#if problem === ""}<Markdown text={difference} />{:else}<p>{t.problemHint}</p>{/if}
+    {#if failedStage === undefined}
+      <h3><Icon name="info" />{problem === "" ? t.difference : t.problem}</h3>
+      {#if problem === ""}<Markdown text={difference} />{:else}<p>{t.problemHint}</p>{/if}
+    {:else}
+      <h3><Icon name="info" />{t.notStarted}</h3>
+      <p>{t.failedAt(t.stages[failedStage])}</p>
+    {/if}
   </div>
   {@render children()}
-  <p class="small muted">{t.resetHint}</p>
+  {#if failedStage === undefined}<p class="small muted">{t.resetHint}</p>{/if}
   {#if problem !== ""}
-    <details class="small">
+    <details class="small" open={failedStage !== undefined}>
       <summary>{t.details}</summary>
       <pre>{problem}</pre>
     </details>

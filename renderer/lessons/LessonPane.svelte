@@ -3,7 +3,7 @@
   import { onMount } from "svelte";
   import Icon from "../parts/Icon.svelte";
   import { showOnly } from "../parts/visible.svelte.ts";
-  import { lab, rewind, screen } from "../state/app.ts";
+  import { lab, labs, rewind, screen } from "../state/app.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Choices from "./Choices.svelte";
@@ -11,6 +11,7 @@
   import { reveal } from "./focus.ts";
   import Interruption from "./Interruption.svelte";
   import { leaveLesson, resetStep, startLesson } from "./start.ts";
+  import SetupProgress from "./SetupProgress.svelte";
   import StepPage from "./StepPage.svelte";
   import { lesson } from "./store.svelte.ts";
 
@@ -37,10 +38,7 @@
       : { length: steps, at: view?.returningTo ?? index },
   );
 
-  onMount(() => {
-    lesson.follow();
-    return () => showOnly(null);
-  });
+  onMount(() => lesson.follow());
   $effect(() => showOnly(lesson.showsEverything ? null : lesson.parts));
 
   /** Commands go to the backend only while the window shows the present. */
@@ -71,7 +69,7 @@
     data-testid="lesson-reset"
     onclick={() => live(reset)}
   >
-    <Icon name="restart" size={14} />{resetting ? t.resetting : t.reset}
+    <Icon name="restart" size={14} />{resetting ? t.resetting : page === undefined ? t.retry : t.reset}
   </button>
 {/snippet}
 
@@ -113,12 +111,7 @@
     <div class="body scroll" tabindex="0" role="group" aria-label={page === undefined ? t.starting : heading}>
       {#if page === undefined}
         <h3>{view?.question ?? t.starting}</h3>
-        {#if view?.returningTo !== undefined && !interrupted}
-          {@const returning = t.returning(view.returningTo, steps)}
-          <p role="status" data-testid="lesson-returning">{returning}</p>
-          <progress aria-label={returning}></progress>
-          <p class="small muted">{t.returningHint}</p>
-        {:else if view?.problem === ""}<p class="muted" role="status">{t.starting}</p>{/if}
+        {#if view !== null && !interrupted}<SetupProgress {view} />{/if}
       {:else}
         <h3 {@attach reveal}>{heading}</h3>
         {#if lesson.isEarlier && page.kind === "step"}<p class="small muted">{t.earlier}</p>{/if}
@@ -129,10 +122,15 @@
       {/if}
     </div>
   {/key}
-  {#if interrupted}<Interruption {problem} {difference}>{@render resetButton("main")}</Interruption>{/if}
-  {#if attempt.failure !== ""}<p class="failure small bad" role="alert">{t.failed(attempt.failure)}</p>{/if}
+  {#if interrupted}
+    <Interruption {problem} {difference} failedStage={view?.setup?.stages.at(-1)}>
+      {@render resetButton("main")}
+    </Interruption>
+  {/if}
+  {#if labs.moving && !resetting}<p class="note small muted" role="status">{t.switching}</p>{/if}
+  {#if attempt.failure !== ""}<p class="note small bad" role="alert">{t.failed(attempt.failure)}</p>{/if}
   {#if view?.placeNotSaved !== undefined}
-    <p class="failure small warn" role="status">{t.placeNotSaved(view.placeNotSaved)}</p>
+    <p class="note small warn" role="status">{t.placeNotSaved(view.placeNotSaved)}</p>
   {/if}
   <!-- Next comes first in the tab order, because it is what follows a page. -->
   <div class="foot">
@@ -206,14 +204,10 @@
   .body:focus-visible {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
-  progress {
-    width: 100%;
-  }
-  progress,
   input {
     accent-color: var(--accent-fill);
   }
-  .failure {
+  .note {
     padding: var(--s2) var(--s4);
   }
   .foot {

@@ -1,6 +1,8 @@
 /** Starts, resets and leaves a lesson. Each switches this window to another lab, which reloads the page. */
+import { workingIn } from "../derive/kept-lab.ts";
 import { noticeAfterReload } from "../frame/notice-after-reload.ts";
-import { drills, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
+import { drills, keeping, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
+import type { Keeping } from "../state/keeping.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
 import { lessonText as t } from "../text/lessons.ts";
 import { type View, views } from "../views/index.ts";
@@ -70,13 +72,23 @@ export function leaveLesson(view?: View): Promise<void> {
 }
 
 /** Moves the lesson's lab into the library, and opens it there. */
-export function keepLessonLab(): Promise<void> {
-  return labs.move(async () => {
-    const { id } = await lab.call("lessons.keep", { id: welcome.lesson });
-    await lab.call("labs.open", { id, left: "runs" });
-    await restoreOrigin(preferences.get("view"));
-    return id;
-  });
+export async function keepLessonLab(): Promise<void> {
+  if (lab.present === null || labs.moving) return;
+  let progress: Keeping = { startedAt: Date.now(), before: workingIn(lab.present), id: "", problem: "" };
+  keeping.current = progress;
+  try {
+    await labs.move(async () => {
+      const { id } = await lab.call("lessons.keep", { id: welcome.lesson });
+      keeping.current = progress = { ...progress, id };
+      await lab.call("labs.open", { id, left: "runs" });
+      // It would invite the learner to start the course.
+      welcome.close();
+      await restoreOrigin(preferences.get("view"));
+      return id;
+    });
+  } catch (error) {
+    keeping.current = { ...progress, problem: error instanceof Error ? error.message : String(error) };
+  }
 }
 
 export function leaveForDrill(name: string): Promise<void> {

@@ -2,6 +2,7 @@
 import { connectToBackend } from "../link/backend-connection.ts";
 import { createLinkResolver } from "../terminal/link-resolver.ts";
 import { DrillsStore } from "./drills.svelte.ts";
+import { KeepingStore } from "./keeping.svelte.ts";
 import { KeysStore } from "./keys.svelte.ts";
 import { LabStore } from "./lab.svelte.ts";
 import { LastMessages } from "./last-messages.ts";
@@ -36,4 +37,5 @@ export const terminals = new Terminals(
   createLinkResolver(lab, keys, preferences, screen),
 );
 export const welcome = new WelcomeStore(lab, preferences, navigation);
+export const keeping = new KeepingStore();
 export const rewind = new RewindStore(lab, screen);

@@ -15,12 +15,10 @@ export const drillsText = {
   setUp: {
     title: (title: string) => `Preparing the drill: ${title}`,
     hint: "The drill is being set up in a separate lab, with real members. This window switches to it when it is ready.",
-    done: "done",
-    now: "in progress",
     cancel: "Cancel",
     cancelling: "Stopping the drill lab...",
     seed: (seed: number) => `Seed ${seed}`,
-    elapsed: (time: string) => `${time} elapsed; setup usually takes 10 to 40 seconds`,
+    elapsed: (time: string) => `${time} elapsed; setup usually takes 10 to 40 seconds, and longer on a busy computer`,
     failed: (title: string) => `Could not prepare the drill: ${title}`,
     failedHint: "Your lab was not changed. Error:",
     retry: "Try again",

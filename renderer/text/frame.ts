@@ -353,6 +353,7 @@ export const frameText = {
     copied: "Copied.",
   },
   presenter: { leave: "Escape exits presenter mode; L toggles the spotlight" },
+  stages: { done: "done", now: "in progress" },
   later: {
     away: "This part of the UI is not loaded yet",
     awayHint: "The lab is unreachable. Loading resumes when it is back.",

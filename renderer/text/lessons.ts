@@ -1,7 +1,25 @@
 /** Strings of the lesson pane. They load with it. */
+import type { LessonStage } from "../../core/contract/lessons.ts";
+
+const MEMBERS = "Start the members and elect a leader";
 
 export const lessonText = {
   starting: "Starting the lab for this lesson...",
+  stages: {
+    before: "Prepare the hosts",
+    members: MEMBERS,
+    apiservers: "Start the Kubernetes API server",
+    cluster: "Finish setting up Kubernetes",
+    leader: "Restore the members' roles",
+    scene: "Set up the lesson",
+    replay: "Repeat the earlier steps",
+  } satisfies Record<LessonStage, string>,
+  repeating: (page: number, all: number) => `Repeating step ${Math.min(page + 1, all)} of ${all}.`,
+  elapsed: (time: string) => `${time} elapsed. On a busy computer, this can take several minutes.`,
+  notStarted: "The lab could not be started",
+  failedAt: (stage: string) => `It failed at this stage: ${stage}.`,
+  retry: "Try again",
+  switching: "Closing this lab...",
   title: (number: number, title: string) => `Lesson ${number}: ${title}`,
   returning: (page: number, steps: number) =>
     page < steps ? `Returning to step ${page + 1}...` : "Returning to the questions...",
@@ -56,6 +74,22 @@ export const lessonText = {
   drill: "Practice it in a drill",
   keep: "Keep this lab",
   keepHint: "Add it to your labs and go on experimenting. Otherwise it is deleted when you leave.",
+  keeping: {
+    title: "Keeping this lab",
+    hint: "The lab restarts with its data, and then opens in this window.",
+    /** In order. */
+    stages: {
+      save: "Stop the lab and add it to your labs",
+      open: "Open it again",
+      members: MEMBERS,
+      services: "Start the other services",
+    },
+    skip: "Show the lab now",
+    kept: (name: string) => `"${name}" is now one of your labs.`,
+    notKept: "The lab could not be kept",
+    notOpened: "The lab was kept, but could not be opened",
+    close: "Close",
+  },
   toLearn: "All lessons and drills",
   failed: (why: string) => `Failed: ${why}`,
   inDrill: "a drill is still open; go to Practice and leave it first",

@@ -4,10 +4,13 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { LessonLibrary } from "../../core/lessons/library.ts";
+import type { LabState, ServiceView } from "../../core/contract/state.ts";
+import { awaitedIn, workingIn } from "../../renderer/derive/kept-lab.ts";
 import { violations } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { LessonPlayer } from "./lesson-player.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
+import { RecordedLab } from "./recorded-lab.ts";
 
 const FENCE = "```";
 const LESSON = `---
@@ -57,6 +60,22 @@ Is it green?
 
 Nothing changed it.
 `;
+
+test("a kept lab is shown when all that worked before works again", () => {
+  const { state } = new RecordedLab({ members: 3, live: false, now: () => 1_000_000 });
+  const lab = (running: number, active: ServiceView["active"]): LabState => ({
+    ...state,
+    members: state.members
+      .toSorted((a, b) => Number(b.raft?.role === "leader") - Number(a.raft?.role === "leader"))
+      .map((member, at) => (at < running ? member : { ...member, process: "stopped" })),
+    services: [{ host: "m1", name: "kube-apiserver", active, detail: "" }],
+  });
+  const restart = [lab(0, "activating"), lab(2, "activating"), lab(2, "active")];
+  const awaited = (before: LabState): string[] => restart.map((now) => awaitedIn(now, workingIn(before)));
+  expect(awaited(lab(2, "active"))).toEqual(["members", "services", "nothing"]);
+  expect(awaited(lab(2, "failed"))).toEqual(["members", "nothing", "nothing"]);
+  expect(awaited(lab(1, "active"))).toEqual(["nothing", "nothing", "nothing"]);
+});
 
 describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "the lesson pane in Chromium (apt-get install chromium; npm run build)",

@@ -40,15 +40,26 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       });
     });
 
-    test.runIf(names.at(-1) === all.at(-1))("the lab of the last lesson can be kept", async () => {
-      const lesson = library.read(names.at(-1)!);
-      await new LessonPlayer(window.page, lesson).press("lesson-keep");
-      await window.page.getByTestId("lab-menu").getByText(lesson.title).waitFor();
-      await window.page
-        .getByTestId("sentence")
-        .getByText(/(\d) of \1 members? serving/)
-        .waitFor();
-      expect(readdirSync(join(window.base, "labs"))).toEqual([expect.stringMatching(/^[a-z]/)]);
-    });
+    if (process.env["LESSON_SHOTS"] === undefined) test.skip("every step passes axe in both themes [nightly: lessons]");
+
+    test.runIf(names.at(-1) === all.at(-1))(
+      "the lab of the last lesson can be kept, without looking like a failure",
+      async () => {
+        const lesson = library.read(names.at(-1)!);
+        await Promise.all([
+          window.page.getByTestId("lesson-keeping").getByText("Stop the lab and add it to your labs").waitFor(),
+          new LessonPlayer(window.page, lesson).press("lesson-keep"),
+        ]);
+        await window.page.getByText(`"${lesson.title}" is now one of your labs.`).waitFor();
+        await window.page.getByTestId("lab-menu").getByText(lesson.title).waitFor();
+        await window.page
+          .getByTestId("sentence")
+          .getByText(/(\d) of \1 members? serving/)
+          .waitFor();
+        expect(await window.page.getByRole("alert").allTextContents()).toEqual([]);
+        expect(await window.page.locator("[data-pane=drill]").count()).toBe(0);
+        expect(readdirSync(join(window.base, "labs"))).toEqual([expect.stringMatching(/^[a-z]/)]);
+      },
+    );
   },
 );

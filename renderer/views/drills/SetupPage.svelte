@@ -2,7 +2,7 @@
 <script lang="ts">
   import { type DrillView, SETUP_STEPS } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";
-  import Icon from "../../parts/Icon.svelte";
+  import Stages from "../../parts/Stages.svelte";
   import { drills, lab, screen } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
@@ -38,16 +38,7 @@
   {:else}
     <h2>{t.title(drill.title)}</h2>
     <p class="muted">{t.hint}</p>
-    <ol role="status">
-      {#each drill.steps as one, at (one.step)}
-        {@const now = at === drill.steps.length - 1}
-        <li class:now>
-          <Icon name={now ? "clock" : "check"} />{SETUP_STEPS[one.step]}<span class="unseen">
-            : {now ? t.now : t.done}
-          </span>
-        </li>
-      {/each}
-    </ol>
+    <Stages stages={drill.steps.map(({ step }) => SETUP_STEPS[step])} />
     <p class="small muted">{t.seed(drill.seed)}. {t.elapsed(span(screen.now - from))}</p>
     <div>
       <button
@@ -72,25 +63,6 @@
   }
   h2 {
     font-size: var(--t-title);
-  }
-  ol {
-    display: grid;
-    gap: var(--s2);
-  }
-  li {
-    display: flex;
-    gap: var(--s2);
-    color: var(--ink-2);
-  }
-  li :global(svg) {
-    margin-top: 2px;
-    color: var(--good);
-  }
-  li.now {
-    color: var(--ink);
-  }
-  li.now :global(svg) {
-    color: var(--accent);
   }
   pre {
     white-space: pre-wrap;
