@@ -60,6 +60,7 @@ const POLL_MS = 50;
 const POLL_SLOW_MS = 500;
 
 export class EtcdService implements RunningService {
+  readonly loaded: Promise<void> | undefined;
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceExit>;
   private readonly process: MemberProcess;
@@ -91,9 +92,13 @@ export class EtcdService implements RunningService {
         resolve({ code, signal, failure: failure ?? "", overdue: this.overdue });
       });
     });
+    let saidHello: (() => void) | undefined;
+    // Real etcd has no control channel.
+    this.loaded = spawn === spawnBuiltIn ? new Promise((resolve) => (saidHello = resolve)) : undefined;
     let saidReady: () => void;
     const output = new Promise<void>((resolve) => (saidReady = resolve));
     this.process.onWord((word) => {
+      if (word.type === "hello") saidHello?.();
       if (
         word.type === "records" &&
         word.records.some((record) => record.kind === "happening" && record.what === "ready")

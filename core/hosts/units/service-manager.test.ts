@@ -9,8 +9,12 @@ import { ServiceManager } from "./service-manager.ts";
 import type { RunningService, ServiceExit } from "./service-runner.ts";
 import { ManualClock } from "../../lab/testing/manual-clock.ts";
 
+/** What the next service reports as `loaded`. */
+let loading: Promise<void> | undefined;
+
 class Fake implements RunningService {
   readonly pid = 42;
+  readonly loaded = loading;
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceExit>;
   becomeReady!: () => void;
@@ -51,6 +55,7 @@ beforeEach(() => {
   );
   clock = new ManualClock();
   started = [];
+  loading = undefined;
   const tree = new HostTree(join(directory, "host"));
   journal = new Journal(join(directory, "journal.jsonl"), clock);
   manager = new ServiceManager({
@@ -115,6 +120,15 @@ describe("a service", () => {
     expect((await journal.read("etcd.service")).map((line) => line.text)).toContain(
       "etcd.service: Main process exited, code=exited, status=1/FAILURE",
     );
+  });
+  it("fails to start however slowly it loads before it exits", async () => {
+    loading = new Promise(() => undefined);
+    const start = manager.start("etcd");
+    await settle();
+    clock.advance(60_000);
+    await settle();
+    started[0]!.end({ code: 1, signal: null, failure: "" });
+    await expect(start).rejects.toThrow("Job for etcd.service failed");
   });
   it("returns from a start when readiness takes too long, and keeps running", async () => {
     const start = manager.start("etcd");

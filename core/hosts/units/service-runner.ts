@@ -4,6 +4,8 @@ import type { User } from "../../base/platform/permissions/user.ts";
 export interface RunningService {
   /** undefined for services that have no process of their own */
   readonly pid: number | undefined;
+  /** Resolves when it has done what it can do alone, and begins to wait for other hosts. Absent if that is unknown. */
+  readonly loaded?: Promise<void> | undefined;
   /** Resolves when it is ready. Never rejects, and may never resolve. */
   readonly ready: Promise<void>;
   /** Resolves when it has exited. */

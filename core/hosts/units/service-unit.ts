@@ -14,8 +14,10 @@ import { ROOT } from "../../base/platform/permissions/user.ts";
 import { environmentOf } from "./unit-environment.ts";
 import { type FailedStep, prepareUser } from "./unit-user.ts";
 
-/** A start returns after at most this long. A member without quorum keeps trying. */
+/** A start returns this long after the program has loaded, at the latest. A member without quorum keeps trying. */
 const START_WAIT_MS = 15_000;
+/** systemd's DefaultTimeoutStartSec */
+const LOAD_WAIT_MS = 90_000;
 /** systemd's DefaultTimeoutStopSec */
 const STOP_GRACE_MS = 90_000;
 /** Signals that are sent to make a process exit. */
@@ -110,7 +112,7 @@ export class ServiceUnit implements HostUnit {
     this.check();
     // The unit is active until the exit of a killed process is seen. A script's next command comes sooner than that.
     if (this.killed !== undefined && this.killed === this.running) {
-      await this.waitFor(this.killed.ended);
+      await this.waitFor(START_WAIT_MS, this.killed.ended);
       this.killed = undefined;
       if (this.stopping) return;
     }
@@ -400,14 +402,16 @@ export class ServiceUnit implements HostUnit {
       await this.job;
       return;
     }
-    await this.waitFor(running.ready, running.ended);
+    // On a busy computer, loading alone can outlast the wait, and a start that is about to fail would report success.
+    if (running.loaded !== undefined) await this.waitFor(LOAD_WAIT_MS, running.loaded, running.ready, running.ended);
+    await this.waitFor(START_WAIT_MS, running.ready, running.ended);
   }
 
   /** Waits for the first of these events, or until the wait times out. */
-  private async waitFor(...events: Promise<unknown>[]): Promise<void> {
+  private async waitFor(limitMs: number, ...events: Promise<unknown>[]): Promise<void> {
     let timer: Timer | undefined;
     const waited = new Promise<void>((resolve) => {
-      timer = this.place.clock.after(START_WAIT_MS, resolve);
+      timer = this.place.clock.after(limitMs, resolve);
     });
     await Promise.race([...events, waited]);
     timer?.cancel();
