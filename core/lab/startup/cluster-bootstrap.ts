@@ -90,7 +90,7 @@ export class ClusterBootstrap {
 
   private async leaderIsThere(): Promise<boolean> {
     const answers = await Promise.all(
-      this.options.voters.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)),
+      this.options.voters.filter((host) => host.member.runs).map((host) => host.isHealthy(CALL_MS)),
     );
     return answers.some(Boolean);
   }
@@ -119,7 +119,7 @@ export class ClusterBootstrap {
       (host) => host.kubeadm !== undefined && host.services.status("kubelet").enabled,
     );
     for (const host of hosts) {
-      while (!this.over && !(await host.isApiserverReady(1000))) await this.pause(POLL_MS);
+      while (!this.over && !(await host.isApiserverReady(CALL_MS))) await this.pause(POLL_MS);
       const phases =
         host === hosts[0]
           ? ["upload-config all", "bootstrap-token", "addon all", "mark-control-plane"]
