@@ -67,7 +67,7 @@ export const drillsText = {
     leaving: "Stopping the drill lab...",
     debrief: "View debrief",
     ending:
-      "Running the final checks. After Finish, services that are still starting get up to 15 seconds. A reboot check takes longer.",
+      "Running the final checks. After Finish, services that are still starting get time to finish. A reboot check takes longer.",
     over: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}, ${points} of 100 points`,
     overHint: "The drill lab keeps running until you leave.",
     rebootLeft: "Only the reboot check is left. It runs once, when you finish.",

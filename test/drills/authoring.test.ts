@@ -1,6 +1,6 @@
 /** Tests `drill test`, and pastes into a shell the commands that `class`, `drill` and `lesson` suggest. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
@@ -29,8 +29,9 @@ const run = (line: string): Promise<Finished> => start(line).finished;
 const suggestions = ({ out, err }: Finished): string[] => (out + err).match(/quorum-lab [^`\n]*[^`\n.]/g) ?? [];
 const edit = (file: string, text: string): void => writeFileSync(join(directory, file), text);
 const labs = (): string[] => readdirSync(join(directory, "tmp")).filter((name) => name.startsWith("quorum-lab-drill"));
-/** A wrong solution that does not make grading wait. */
-const GIVES_UP = "# title: Wait\n# fails: replicas because /0/\n# costs: Time.\ndrill give-up\n";
+/** A solution that is declared to be wrong, but passes. */
+const NOT_WRONG =
+  "# title: Wait\n# fails: replicas because /0/\n# costs: Time.\netcdctl put /shop/replicas {{replicas}}\n";
 
 /** A command that serves the UI opens no browser, and is stopped once it has printed its address. */
 async function expectToWork(line: string): Promise<void> {
@@ -56,8 +57,6 @@ describe.skipIf(!existsSync(program))("writing a class (npm run build)", { timeo
     ["lesson", 2],
   ])("the commands that %s new suggests work as printed", async (kind, count) => {
     const lines = suggestions(await run(String.raw`quorum-lab ${kind} new "Ada's \$5 course/mine"`));
-    // The class has the same drill, with its own wrong solution.
-    if (kind === "drill") edit("Ada's $5 course/mine/wrong-1.sh", GIVES_UP);
     expect(lines).toHaveLength(count);
     for (const line of lines) await expectToWork(line);
   });
@@ -104,7 +103,7 @@ describe.skipIf(!existsSync(program))("writing a class (npm run build)", { timeo
     }, WAIT.timeout);
 
     it("says what differs, and how to see the output", async () => {
-      edit("drills/mine/wrong-1.sh", GIVES_UP.replace("drill give-up", "etcdctl put /shop/replicas {{replicas}}"));
+      edit("drills/mine/wrong-1.sh", NOT_WRONG);
       const result = await run("quorum-lab drill test --drills drills");
       expect(result.out.split("\n")).toEqual([
         "[1/2] mine, reference, seed 1: ok (100 points)",
@@ -118,14 +117,24 @@ describe.skipIf(!existsSync(program))("writing a class (npm run build)", { timeo
       await expectToWork(suggestions(result)[0]!);
     });
 
-    it("continues after a setup that fails, and prints JSON", async () => {
-      edit("drills/mine/before.sh", "test {{seed}} = 5\n");
+    it("says where and why a setup fails, continues, and prints JSON", async () => {
+      const text = readFileSync(join(directory, "drills/mine/drill.md"), "utf8");
+      edit("drills/mine/drill.md", text.replace("vars:", "vars:\n  b: [b]\n  a: {of: [a, b], except: [b]}"));
+      const dropped = "# a comment\n{{if a: b}}\nfalse\n{{end if}}\n";
+      const loop = "for n in 1; do\n  test {{seed}} = 5 || cat /missing\n  true\ndone\n";
+      edit("drills/mine/before.sh", `${dropped}echo first\n${loop}echo later\n`);
+      const failure = [
+        "the setup of mine failed: before.sh exited with code 1 at line 7: test 4 = 5 || cat /missing",
+        "Its last output:",
+        "  first",
+        "  cat: /missing: No such file or directory",
+      ].join("\n");
       const { code, out } = await run("quorum-lab drill test --seed 4,5 --solution reference --json");
       const common = { drill: "drills/mine", solution: "reference" };
       expect(JSON.parse(out)).toEqual({
         passed: false,
         runs: [
-          { ...common, seed: 4, points: null, differences: [expect.stringContaining("before.sh")] },
+          { ...common, seed: 4, points: null, differences: [failure] },
           { ...common, seed: 5, points: 100, differences: [] },
         ],
       });

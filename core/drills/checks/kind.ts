@@ -1,4 +1,5 @@
 /** The definition of a check kind, which is a key in checks.yaml. Each kind is one file in `kinds`. */
+import type { Args } from "./args.ts";
 import type { Evaluate } from "./verdict.ts";
 
 export type ArgType =
@@ -26,5 +27,10 @@ export interface CheckKind {
   readonly needs?: "writes" | "service" | "kubernetes" | "chaos";
   /** Expensive, so it is polled less often during the attempt. */
   readonly slow?: true;
+  /**
+   * Whether it can begin to pass through background work while no service is starting, such as a controller's. Grading
+   * then gives it the full time.
+   */
+  readonly lags?: (args: Args) => boolean;
   readonly evaluate: Evaluate;
 }

@@ -112,6 +112,8 @@ export interface Drill {
   readonly before: string;
   /** The script that runs once the cluster is healthy and the workload is writing. */
   readonly setup: string;
+  /** By file name: the number in that file of each line that the seed's conditions have kept. */
+  readonly sourceLines?: ReadonlyMap<string, readonly number[]>;
   readonly checks: readonly CheckSpec[];
   readonly solutions: readonly Solution[];
   readonly seed: number;

@@ -174,6 +174,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
       links: bullets(sections.get("Links")!),
       before: filled.get("before.sh") ?? "",
       setup,
+      sourceLines,
       checks,
       solutions,
       seed,

@@ -39,8 +39,14 @@ export class CheckMonitor {
 
   /** Evaluates every check now. */
   async checkAll(): Promise<readonly CheckOutcome[]> {
-    await Promise.all(this.options.checks.map((check) => this.refresh(check)));
+    await this.failingOf(this.options.checks);
     return this.outcomes;
+  }
+
+  /** Evaluates these checks now. @returns those that fail */
+  async failingOf(checks: readonly CheckSpec[]): Promise<readonly CheckSpec[]> {
+    await Promise.all(checks.map((check) => this.refresh(check)));
+    return checks.filter(({ id }) => this.latest.get(id)?.passed !== true);
   }
 
   /** @param at when the attempt starts, which is recorded as the pass time of checks that already pass */
@@ -50,7 +56,7 @@ export class CheckMonitor {
     for (const check of this.options.checks) this.schedule(check);
   }
 
-  /** From now on only `checkAll` evaluates. */
+  /** From now on checks are evaluated only on request. */
   pause(): void {
     if (this.state === "running") this.state = "idle";
     for (const timer of this.timers.values()) timer.cancel();

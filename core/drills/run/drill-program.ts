@@ -1,9 +1,12 @@
 /** The `drill` command in the shells of a drill's lab: subcommands for the learner, and helpers for setup scripts. */
 import { readFileSync, writeFileSync } from "node:fs";
+import { quote } from "../../base/text/shell-quote.ts";
 import type { Program, ProgramIo } from "../../programs/program.ts";
+import { lastErrorLine } from "../checks/kubectl.ts";
 import type { DrillRun } from "./drill-run.ts";
 import { flipValue } from "./flip-value.ts";
 import { expire, writeCertificates } from "./pki.ts";
+import { withRetries } from "./waiting.ts";
 import { FAULT_REPORT_NAMES } from "../chaos/plan.ts";
 import { DANGER_COSTS, HINT_COSTS, WRONG_REPORT_COSTS } from "./score.ts";
 
@@ -132,22 +135,29 @@ export function taskText(run: DrillRun): string {
   return `${drill.title}\n\n${drill.why}\n\n${drill.task}\n\n${drill.checks.map((check) => `[ ] ${check.name}\n`).join("")}`;
 }
 
-/**
- * Retries a put, because a setup on a busy computer runs into elections and timeouts. A full database is not retried.
- */
-async function putWithRetries(run: DrillRun, key: string, value: Buffer): Promise<void> {
-  for (let tries = 0; ; tries++) {
-    try {
-      const host =
-        run.inspector.hosts.filter((name) => run.lab.machine(name).member.runs)[tries % run.inspector.hosts.length] ??
-        run.inspector.hosts[0]!;
-      await run.inspector.client(host).put({ key: Buffer.from(key), value }, { timeoutMs: 10_000 });
-      return;
-    } catch (error) {
-      if (tries > 20 || (error instanceof Error && error.message.includes("space exceeded"))) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 300));
-    }
-  }
+/** Tries the running members in turn. A full database is not retried. */
+async function putWithRetries(run: DrillRun, key: string, value: Buffer, signal: AbortSignal): Promise<void> {
+  let tries = 0;
+  const put = (): Promise<unknown> => {
+    const running = run.lab.hosts.filter(({ member }) => member.runs);
+    if (running.length === 0) throw new Error("etcd is not running on any host");
+    const { name } = running[tries++ % running.length]!;
+    return run.inspector.client(name).put({ key: Buffer.from(key), value }, { timeoutMs: 10_000, signal });
+  };
+  await withRetries(run.clock, signal, put, ({ message }) => message.includes("space exceeded"));
+}
+
+/** @throws Error unless the host's member is the leader afterward */
+async function moveLeader({ inspector }: DrillRun, host: string): Promise<void> {
+  const statuses = await Promise.all(
+    inspector.hosts.map(async (name) => ({ name, status: await inspector.status(name) })),
+  );
+  const wanted = statuses.find(({ name }) => name === host)?.status;
+  const leader = statuses.find(({ status }) => status !== undefined && status.id === status.leader);
+  if (wanted === undefined || leader === undefined) throw new Error(`${host} did not become the leader`);
+  if (leader.name === host) return;
+  await inspector.client(leader.name).moveLeader(BigInt(`0x${wanted.id}`), { timeoutMs: 3000 });
+  if ((await inspector.status(host))?.leader !== wanted.id) throw new Error(`${host} did not become the leader`);
 }
 
 type SetupVerb = (run: DrillRun, words: readonly string[], io: ProgramIo) => Promise<void>;
@@ -155,35 +165,28 @@ type SetupVerb = (run: DrillRun, words: readonly string[], io: ProgramIo) => Pro
 /** Subcommands that are available only in setup scripts. */
 const setupVerbs: Readonly<Record<string, SetupVerb>> = {
   /** drill mark NAME [PREFIX]: records the time and revision for checks to refer to, and the keys under PREFIX */
-  async mark(run, [name = "", prefix]) {
+  async mark(run, [name = "", prefix], io) {
     if (!/^[a-z][a-z0-9-]*$/.test(name))
       throw new Error("expected a mark name of lowercase letters, digits and dashes");
-    await run.mark(name, prefix);
+    await run.mark(name, prefix, io.signal);
   },
   /** drill writes N: waits for N more acknowledged writes of the workload */
   async writes(run, [count = ""], io) {
     if (!/^\d+$/.test(count)) throw new Error("expected a number of writes");
     await run.awaitWrites(Number(count), io.signal);
   },
+  /** drill retry COMMAND...: repeats the command on the learner's host until it succeeds, and prints that output */
+  async retry(run, words, io) {
+    if (words.length === 0) throw new Error("expected a command");
+    await withRetries(run.clock, io.signal, async () => {
+      const result = await run.inspector.run(run.drill.host, words.map(quote).join(" "));
+      if (result.status !== 0) throw new Error(lastErrorLine(result));
+      io.stdout.write(result.out);
+    });
+  },
   /** drill lead HOST: makes its member the leader */
-  async lead(run, [host = ""]) {
-    for (let tries = 0; tries < 50; tries++) {
-      const statuses = await Promise.all(
-        run.inspector.hosts.map(async (name) => ({ name, status: await run.inspector.status(name) })),
-      );
-      const wanted = statuses.find((one) => one.name === host)?.status;
-      const leader = statuses.find((one) => one.status !== undefined && one.status.id === one.status.leader);
-      if (wanted !== undefined && leader?.name === host) return;
-      if (wanted !== undefined && leader !== undefined) {
-        // the transfer fails during an election, and is then retried
-        await run.inspector
-          .client(leader.name)
-          .moveLeader(BigInt(`0x${wanted.id}`), { timeoutMs: 3000 })
-          .catch(() => undefined);
-      }
-      await new Promise((resolve) => setTimeout(resolve, 200));
-    }
-    throw new Error(`${host} did not become the leader`);
+  async lead(run, [host = ""], io) {
+    await withRetries(run.clock, io.signal, () => moveLeader(run, host));
   },
   /** drill flip HOST KEY VALUE: changes a value in the database of a stopped member */
   async flip(run, [host = "", key = "", value = ""]) {
@@ -205,7 +208,8 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
   /** drill fill PREFIX COUNT BYTES: writes COUNT keys with values of BYTES bytes */
   async fill(run, [prefix = "", count = "", bytes = ""], io) {
     for (let number = 1; number <= Number(count) && !io.signal.aborted; number++) {
-      await putWithRetries(run, `${prefix}${String(number).padStart(4, "0")}`, Buffer.alloc(Number(bytes), "x"));
+      const key = `${prefix}${String(number).padStart(4, "0")}`;
+      await putWithRetries(run, key, Buffer.alloc(Number(bytes), "x"), io.signal);
     }
   },
   /** drill certificates HOST...: creates a CA and a certificate for each host, in /etc/etcd/pki */

@@ -2,6 +2,7 @@
  * One attempt at a drill in its own lab: runs the setup, monitors the checks while the learner works, and scores the
  * result.
  */
+import type { Clock } from "../../base/platform/clock.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { SetupStep } from "../../contract/drills.ts";
 import { nextDrill } from "../../contract/next-drill.ts";
@@ -10,6 +11,7 @@ import type { ShellTerminal } from "../../userland/terminal.ts";
 import { ChaosDay } from "../chaos/day.ts";
 import { planChaos } from "../chaos/plan.ts";
 import { ledgerKeys } from "../checks/queries.ts";
+import type { CheckSpec } from "../checks/evaluate.ts";
 import { type Drill, hasKubernetesApi } from "../format/drill.ts";
 import { DrillLibrary } from "../format/library.ts";
 import { ApiProbe } from "./api-probe.ts";
@@ -32,12 +34,15 @@ import { Writer } from "./writer.ts";
 import { AttemptLog, learnerCommand } from "./attempt-log.ts";
 import { createDrillLab } from "./create-lab.ts";
 import type { DrillRunOptions } from "./run-options.ts";
+import { requestMember } from "./member-request.ts";
+import { settle } from "./settle.ts";
+import { underWay } from "./under-way.ts";
 import { DrillSetup, DrillSetupError } from "./setup.ts";
 import { pause, withRetries } from "./waiting.ts";
 
 export type Phase = "set-up" | "open" | "over";
 
-/** How long the final evaluation waits for failing checks to pass. */
+/** How long the final evaluation waits for each service that is still starting. */
 const SETTLE_MS = 15_000;
 const REVEALED = "The cause was revealed.";
 
@@ -60,6 +65,8 @@ export class DrillRun {
   private isMonitored = true;
   private handover = { at: 0, cluster: "" };
   private atHandover: readonly CheckOutcome[] = [];
+  /** All but the reboot check. */
+  private readonly monitored: readonly CheckSpec[];
   private readonly monitor: CheckMonitor;
   private readonly log = new AttemptLog();
   private isHurried = false;
@@ -116,6 +123,7 @@ export class DrillRun {
       order: () => this.drillMonitor.order(),
       dangers: () => this.drillMonitor.dangers,
       chaos: () => this.day?.state,
+      request: (host, reach, call) => requestMember(lab.machine(host), options.clock, reach, call),
     });
     const reboot = drill.checks.find(({ kind }) => kind.name === "reboot");
     this.reboot =
@@ -125,11 +133,13 @@ export class DrillRun {
         inspector: this.inspector,
         clock: options.clock,
         reboot: (hosts) => rebootHosts(hosts.map((host) => lab.machine(host))),
+        underWay: () => underWay(lab.hosts, this.inspector),
         isClosed: () => this.phase === "over" || this.isHurried,
         onChange: () => this.notify(),
       });
+    this.monitored = drill.checks.filter((check) => check !== reboot);
     this.monitor = new CheckMonitor({
-      checks: drill.checks.filter((check) => check !== reboot),
+      checks: this.monitored,
       inspector: this.inspector,
       clock: options.clock,
       onOutcome: ({ name, passed, reason }, changed) => {
@@ -230,7 +240,7 @@ export class DrillRun {
     return runScript(script, { world, host: world.host(this.drill.host)!, terminal }, signal);
   }
 
-  /** Finishes the attempt: waits briefly for components that are still starting, then runs the final checks. */
+  /** Finishes the attempt: runs the final checks, and waits for components that are still starting. */
   finish(solution = ""): Promise<Report> {
     return this.endOnce(solution, false);
   }
@@ -266,9 +276,13 @@ export class DrillRun {
 
   // used by the `drill` command during the setup
 
+  get clock(): Clock {
+    return this.options.clock;
+  }
+
   /** @param prefix the keys under it are recorded too */
-  async mark(name: string, prefix?: string): Promise<number> {
-    const { revision, kvs } = await withRetries(this.options.clock, () =>
+  async mark(name: string, prefix: string | undefined, signal: AbortSignal): Promise<number> {
+    const { revision, kvs } = await withRetries(this.options.clock, signal, () =>
       this.inspector.range(prefix ?? "mark", prefix !== undefined),
     );
     this.ledger.marks.set(name, {
@@ -293,7 +307,7 @@ export class DrillRun {
     if (drill.before.trim() !== "") {
       if (!drill.stable) await this.awaitLearner(signal);
       step("before");
-      await setup.runScript("before.sh", drill.before, signal);
+      await setup.runScript("before", signal);
     }
     step("members");
     await setup.startCluster(signal);
@@ -310,12 +324,12 @@ export class DrillRun {
     }
     if (drill.setup.trim() !== "") {
       step("scene");
-      await setup.runScript("setup.sh", drill.setup, signal);
+      await setup.runScript("setup", signal);
     }
     await this.awaitLearner(signal);
     await this.options.ownLab?.whenHealthy(lab, this.inspector);
     step("hand-over");
-    await this.startAttempt(setup);
+    await this.startAttempt(setup, signal);
   }
 
   /** The workload pauses meanwhile: a restore must not lose more writes because its drill was prepared early. */
@@ -326,8 +340,8 @@ export class DrillRun {
     if (signal.aborted) throw new DrillSetupError(this.drill.name, "it was interrupted");
   }
 
-  private async startAttempt(setup: DrillSetup): Promise<void> {
-    await Promise.all([setup.recordAccessControl(false), this.drillMonitor.start()]);
+  private async startAttempt(setup: DrillSetup, signal: AbortSignal): Promise<void> {
+    await Promise.all([setup.recordAccessControl(false, signal), this.drillMonitor.start()]);
     this.handover = { at: this.options.clock.now(), cluster: this.drillMonitor.main };
     this.history.start();
     this.eventHistory.start();
@@ -416,7 +430,8 @@ export class DrillRun {
     if (!gaveUp) await this.settle();
     await this.writer?.stop();
     await this.apiProbe?.finish();
-    const checks = await this.check();
+    await (gaveUp ? this.check() : this.checkRecords());
+    const { checks } = this;
     this.stopMonitoring();
     const endedAt = this.options.clock.now();
     this.log.note(endedAt, "drill", "", gaveUp ? "the drill was given up" : "the drill finished");
@@ -446,13 +461,28 @@ export class DrillRun {
    * recorded.
    */
   private async settle(): Promise<void> {
-    const deadline = this.options.clock.monotonic() + SETTLE_MS;
-    while ((await this.check()).some((check) => !check.passed) && this.options.clock.monotonic() < deadline) {
-      if (this.isHurried) break;
-      await pause(this.options.clock, 500);
-      await this.day?.poll();
-    }
+    await settle({
+      checks: this.monitored,
+      evaluate: async (checks) => {
+        await this.day?.poll();
+        return this.monitor.failingOf(checks);
+      },
+      underWay: () => underWay(this.lab.hosts, this.inspector),
+      limitMs: SETTLE_MS,
+      clock: this.options.clock,
+      isCancelled: () => this.isHurried || this.phase === "over",
+    });
     await this.drillMonitor.refresh();
+  }
+
+  /** Repeats the checks of writes, outages and dangerous actions, whose records have grown since their evaluation. */
+  private async checkRecords(): Promise<void> {
+    const passing = new Set(this.checks.filter(({ passed }) => passed).map(({ id }) => id));
+    const failing = await this.monitor.failingOf(
+      this.monitored.filter(({ kind }) => kind.needs === "writes" || kind.needs === "service" || kind.name === "never"),
+    );
+    // an election at this moment must not decide the result
+    if (failing.some(({ id }) => passing.has(id))) await this.settle();
   }
 
   /** Undefined if no member responds. */

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 import { type SnapshotStatus, snapshotStatus } from "../../programs/etcdutl/status.ts";
-import type { Client } from "../../etcd/client/index.ts";
+import type { CallOptions, Client } from "../../etcd/client/index.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
@@ -31,10 +31,10 @@ import { apiserverUrl, KubernetesClients } from "./kubernetes-clients.ts";
 import { memberExposures, observeAccessControl } from "./observe-access-control.ts";
 import type { Ledger } from "../records/ledger.ts";
 import type { MemberHistory } from "./member-history.ts";
+import { type Reach, REQUEST_MS } from "./member-request.ts";
 import { clientOf } from "./host-client.ts";
 import { withOwnKubectl } from "../../userland/programs.ts";
 
-const REQUEST_MS = 2500;
 /** Keeps the kubectl requests of checks out of request tracing, which should show only the learner's requests. */
 const UNTRACED = "export KUBECTL_COMMAND_HEADERS=0; ";
 const COMMAND_MS = 15_000;
@@ -45,6 +45,8 @@ const PAGE = 5000;
 /** A larger file is not something that the learner wrote, and is read as empty. */
 const FILE_MAX = 4 * 1024 * 1024;
 const ALARMS: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT" };
+
+type Call<T> = (client: Client, within: CallOptions) => Promise<T>;
 
 export const hexId = (id: bigint | undefined): string => BigInt.asUintN(64, id ?? 0n).toString(16);
 
@@ -60,6 +62,8 @@ export interface LabInspectorOptions {
   readonly order: () => readonly string[];
   readonly dangers: () => readonly Danger[];
   readonly chaos: () => ChaosState | undefined;
+  /** Limits the wait for a member. Absent: a fixed timeout. */
+  readonly request?: <T>(host: string, reach: Reach, call: (options: CallOptions) => Promise<T>) => Promise<T>;
 }
 
 export class LabInspector implements ClusterInspector {
@@ -129,14 +133,14 @@ export class LabInspector implements ClusterInspector {
   async range(key: string, prefix: boolean, at = 0): Promise<{ kvs: readonly KeyValue[]; revision: number }> {
     const start = Buffer.from(key);
     if (!prefix) {
-      const answer = await this.ask((client) => client.range({ key: start, revision: at }, { timeoutMs: REQUEST_MS }));
+      const answer = await this.ask((client, within) => client.range({ key: start, revision: at }, within));
       return { kvs: answer.kvs, revision: answer.header?.revision ?? 0 };
     }
     const kvs: KeyValue[] = [];
     let from = start;
     for (let revision = at; ;) {
-      const page = await this.ask((client) =>
-        client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, { timeoutMs: REQUEST_MS }),
+      const page = await this.ask((client, within) =>
+        client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, within),
       );
       revision = revision === 0 ? (page.header?.revision ?? 0) : revision;
       kvs.push(...page.kvs);
@@ -146,8 +150,8 @@ export class LabInspector implements ClusterInspector {
   }
 
   isCompacted(revision: number): Promise<boolean> {
-    return this.ask((client) =>
-      client.range({ key: Buffer.from("health"), revision }, { timeoutMs: REQUEST_MS }).then(
+    return this.ask((client, within) =>
+      client.range({ key: Buffer.from("health"), revision }, within).then(
         () => false,
         (error: unknown) => {
           if (error instanceof Error && error.message.includes("required revision has been compacted")) return true;
@@ -158,7 +162,7 @@ export class LabInspector implements ClusterInspector {
   }
 
   async members(): Promise<readonly MemberRow[]> {
-    const answer = await this.ask((client) => client.memberList({ linearizable: true }, { timeoutMs: REQUEST_MS }));
+    const answer = await this.ask((client, within) => client.memberList({ linearizable: true }, within));
     return answer.members.map((member) => ({
       id: hexId(member.ID),
       name: member.name,
@@ -170,7 +174,7 @@ export class LabInspector implements ClusterInspector {
   async status(host: string): Promise<MemberStatus | undefined> {
     if (!this.runs(host)) return undefined;
     try {
-      const answer = await this.client(host).status({ timeoutMs: REQUEST_MS });
+      const answer = await this.request(host, "local", (client, within) => client.status(within));
       return {
         id: hexId(answer.header?.memberId),
         cluster: hexId(answer.header?.clusterId),
@@ -193,7 +197,7 @@ export class LabInspector implements ClusterInspector {
   async serves(host: string): Promise<boolean> {
     if (!this.runs(host)) return false;
     try {
-      await this.client(host).range({ key: Buffer.from("health") }, { timeoutMs: REQUEST_MS });
+      await this.request(host, "quorum", (client, within) => client.range({ key: Buffer.from("health") }, within));
       return true;
     } catch {
       // any failure means that the member is not healthy
@@ -202,14 +206,12 @@ export class LabInspector implements ClusterInspector {
   }
 
   async alarms(): Promise<readonly { alarm: string; member: string }[]> {
-    const answer = await this.ask((client) =>
-      client.alarm({ action: 0, memberID: 0n, alarm: 0 }, { timeoutMs: REQUEST_MS }),
-    );
+    const answer = await this.ask((client, within) => client.alarm({ action: 0, memberID: 0n, alarm: 0 }, within));
     return answer.alarms.map((one) => ({ alarm: ALARMS[one.alarm] ?? String(one.alarm), member: hexId(one.memberID) }));
   }
 
   async hash(host: string, revision: number): Promise<number> {
-    return (await this.client(host).hashKv({ revision }, { timeoutMs: REQUEST_MS })).hash;
+    return (await this.request(host, "local", (client, within) => client.hashKv({ revision }, within))).hash;
   }
 
   file(host: string, path: string): Buffer | undefined {
@@ -321,13 +323,18 @@ export class LabInspector implements ClusterInspector {
     return state === "running" || state === "starting";
   }
 
+  private request<T>(host: string, reach: Reach, call: Call<T>): Promise<T> {
+    const send = (within: CallOptions): Promise<T> => call(this.client(host), within);
+    return this.options.request?.(host, reach, send) ?? send({ timeoutMs: REQUEST_MS });
+  }
+
   /** Tries the hosts in order, and returns the first response. @throws Error when no member responds */
-  private async ask<T>(call: (client: Client) => Promise<T>): Promise<T> {
+  private async ask<T>(call: Call<T>): Promise<T> {
     let last = "etcd is not running on any host";
     for (const host of this.options.order()) {
       if (!this.runs(host)) continue;
       try {
-        return await call(this.client(host));
+        return await this.request(host, "quorum", call);
       } catch (error) {
         last = error instanceof Error ? error.message : String(error);
       }

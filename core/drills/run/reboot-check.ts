@@ -6,12 +6,11 @@ import { bad, good, list, type Verdict } from "../checks/verdict.ts";
 import type { Drill } from "../format/drill.ts";
 import type { VisibleCheck } from "./concealing.ts";
 import type { CheckOutcome } from "./score.ts";
-import { pause } from "./waiting.ts";
+import { settle } from "./settle.ts";
 
-/** How long the services get to start, unless the check says otherwise. */
+/** How long each service gets to start, unless the check says otherwise. */
 const ETCD_MS = 45_000;
 const KUBERNETES_MS = 120_000;
-const RETRY_MS = 500;
 
 export interface RebootCheckOptions {
   readonly drill: Pick<Drill, "checks" | "kubernetes">;
@@ -19,6 +18,7 @@ export interface RebootCheckOptions {
   readonly clock: Clock;
   /** @returns the units that were active but not enabled, which is the usual cause of a failure */
   readonly reboot: (hosts: readonly string[]) => Promise<readonly string[]>;
+  readonly underWay: () => Promise<readonly string[]>;
   readonly isClosed: () => boolean;
   readonly onChange: () => void;
 }
@@ -29,6 +29,8 @@ export class RebootCheck {
   private readonly hosts: readonly string[];
   private readonly repeated: readonly CheckSpec[];
   private readonly limitMs: number;
+  /** The reasons of the repeated checks whose last evaluation failed. */
+  private readonly failures = new Map<CheckSpec, string>();
   /** The hosts, as messages name them. */
   private readonly subject: string;
 
@@ -47,7 +49,7 @@ export class RebootCheck {
 
   /** What the learner is waiting for. */
   get progress(): string {
-    return `rebooting ${this.subject}, and waiting up to ${this.limitMs / 1000} seconds for the services`;
+    return `rebooting ${this.subject}, and waiting for the services to start`;
   }
 
   /** The outcome if there is no result that could survive a reboot; undefined if all the listed checks pass. */
@@ -66,27 +68,38 @@ export class RebootCheck {
   }
 
   private async rebootAndRepeat(): Promise<Verdict> {
-    const { clock, reboot, isClosed, onChange } = this.options;
+    const { clock, reboot, underWay, isClosed, onChange } = this.options;
     this.visible = this.deferred(this.progress);
     onChange();
     const disabled = await reboot(this.hosts);
     const remark = disabled.length === 0 ? "" : `. Running before, but not enabled: ${list(disabled)}`;
-    const deadline = clock.monotonic() + this.limitMs;
-    while (!isClosed()) {
-      const problem = await this.firstProblem();
-      if (problem === undefined) return good(`the checks passed again after a reboot of ${this.subject}`);
-      if (clock.monotonic() >= deadline) return bad(`after a reboot of ${this.subject}, ${problem}${remark}`);
-      await pause(clock, RETRY_MS);
-    }
-    return bad("not checked, because the drill was closed");
+    await settle({
+      checks: this.repeated,
+      evaluate: (checks) => this.failingOf(checks),
+      // The author who sets `within` may know of something that no state shows, such as a cron job.
+      underWay: async () => [...(await underWay()), ...(this.spec.args.has("within") ? ["within"] : [])],
+      limitMs: this.limitMs,
+      clock,
+      isCancelled: isClosed,
+    });
+    if (isClosed()) return bad("not checked, because the drill was closed");
+    const failed = this.repeated.find((check) => this.failures.has(check));
+    return failed === undefined
+      ? good(`the checks passed again after a reboot of ${this.subject}`)
+      : bad(`after a reboot of ${this.subject}, "${failed.name}" fails: ${this.failures.get(failed)!}${remark}`);
   }
 
-  private async firstProblem(): Promise<string | undefined> {
-    for (const check of this.repeated) {
+  /** Stops at the first failure, because more requests would only slow down the services that are starting. */
+  private async failingOf(checks: readonly CheckSpec[]): Promise<readonly CheckSpec[]> {
+    for (const [at, check] of checks.entries()) {
       const { passed, reason } = await evaluate(check, this.options.inspector);
-      if (!passed) return `"${check.name}" fails: ${reason}`;
+      if (passed) this.failures.delete(check);
+      else {
+        this.failures.set(check, reason);
+        return checks.slice(at);
+      }
     }
-    return undefined;
+    return [];
   }
 
   private outcome({ passed, reason }: Verdict, at?: number): CheckOutcome {

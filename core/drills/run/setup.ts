@@ -1,12 +1,12 @@
 /** The steps of a drill's setup: starting the cluster, running the scripts and recording the baseline. */
 import type { Lab } from "../../lab/index.ts";
-import { runScript } from "../../userland/script-runner.ts";
-import { CapturingTerminal } from "../../userland/terminal.ts";
 import type { AccessControl } from "../checks/access-control.ts";
+import type { CommandResult } from "../checks/cluster-inspector.ts";
+import { lastErrorLine } from "../checks/kubectl.ts";
 import { type Drill, hasKubernetesApi } from "../format/drill.ts";
 import type { LabInspector } from "./lab-inspector.ts";
-import { withOwnKubectl } from "../../userland/programs.ts";
 import type { DrillRunOptions } from "./run-options.ts";
+import { runSetupScript } from "./setup-script.ts";
 import { pause, withRetries } from "./waiting.ts";
 
 /** A drill's setup failed or was interrupted. */
@@ -18,8 +18,10 @@ export class DrillSetupError extends Error {
   }
 }
 
-const LEADER_MS = 180_000;
-const SETUP_MS = 600_000;
+/** What has not started by then hangs, however busy the computer is. */
+const HANG_MS = 300_000;
+const POLL_MS = 100;
+const KUBECTL_POLL_MS = 300;
 
 export class DrillSetup {
   constructor(
@@ -34,77 +36,77 @@ export class DrillSetup {
     const { drill, lab } = this;
     lab.start();
     await this.options.ownLab?.afterStart(this.inspector);
-    if (drill.members > 0 && !(await lab.waitForLeader(LEADER_MS, signal)))
-      throw new DrillSetupError(drill.name, "the cluster did not elect a leader");
-    await this.membersUp(signal);
+    if (drill.members > 0) await this.membersUp(signal);
     if (drill.kubernetes) await this.apiserversUp(signal);
     if (signal.aborted) throw new DrillSetupError(drill.name, "it was interrupted");
-    if (!(await lab.whenFounded(LEADER_MS))) throw new DrillSetupError(drill.name, "kubeadm did not finish");
-    await this.recordAccessControl(true);
+    if (!(await lab.whenFounded(HANG_MS))) throw new DrillSetupError(drill.name, "kubeadm did not finish");
+    await this.recordAccessControl(true, signal);
     await lab.storeImage();
   }
 
   /** @throws DrillSetupError */
-  async runScript(name: string, text: string, signal: AbortSignal): Promise<void> {
-    const terminal = new CapturingTerminal();
-    const stop = new AbortController();
-    const timer = this.options.clock.after(SETUP_MS, () => stop.abort("SIGTERM"));
-    const onAbort = (): void => stop.abort("SIGINT");
-    signal.addEventListener("abort", onAbort, { once: true });
-    try {
-      const world = withOwnKubectl(this.lab.world);
-      const code = await runScript(
-        `set -e\n${text}`,
-        { world, host: world.host(this.drill.host)!, terminal },
-        stop.signal,
-      );
-      if (code !== 0)
-        throw new DrillSetupError(
-          this.drill.name,
-          `${name} exited with code ${code}\n${terminal.stdout.toString()}${terminal.stderr.toString()}`.trimEnd(),
-        );
-    } finally {
-      timer.cancel();
-      signal.removeEventListener("abort", onAbort);
-    }
+  async runScript(which: "before" | "setup", signal: AbortSignal): Promise<void> {
+    const place = { world: this.lab.world, clock: this.options.clock };
+    const failure = await runSetupScript(this.drill, which, place, signal);
+    if (failure !== undefined)
+      throw new DrillSetupError(this.drill.name, signal.aborted ? "it was interrupted" : failure);
   }
 
   /**
    * Records the baseline for `access-control` checks.
    * @param required false if the setup may have stopped the API servers
    */
-  async recordAccessControl(required: boolean): Promise<void> {
+  async recordAccessControl(required: boolean, signal: AbortSignal): Promise<void> {
     if (!hasKubernetesApi(this.drill) || !this.drill.checks.some(({ kind }) => kind.name === "access-control")) return;
     const observe = (): Promise<AccessControl> => this.inspector.accessControl();
     try {
-      this.inspector.initialAccessControl.push(await (required ? withRetries(this.options.clock, observe) : observe()));
+      this.inspector.initialAccessControl.push(
+        await (required ? withRetries(this.options.clock, signal, observe) : observe()),
+      );
     } catch (error) {
       if (required) throw new DrillSetupError(this.drill.name, (error as Error).message);
     }
   }
 
-  /** A leader can be elected before every member is ready, and setup scripts expect all members to be healthy. */
+  /**
+   * Setup scripts expect all members to be healthy, except one that before.sh has broken. The inspector keeps its
+   * connections, whereas a busy computer may never finish a health probe's TLS handshake in time.
+   */
   private async membersUp(signal: AbortSignal): Promise<void> {
     const founders = this.lab.hosts.slice(0, this.drill.members);
-    const deadline = this.options.clock.monotonic() + LEADER_MS;
-    while (!signal.aborted && this.options.clock.monotonic() < deadline) {
-      const serving = await Promise.all(
-        founders.filter((host) => host.member.runs).map((host) => this.inspector.serves(host.name)),
-      );
-      if (serving.every(Boolean)) return;
-      await pause(this.options.clock, 100);
-    }
+    const areUp = await this.until(signal, async () => {
+      const running = founders.filter(({ member }) => member.runs);
+      const serving = await Promise.all(running.map(({ name }) => this.inspector.serves(name)));
+      return running.length > 0 && serving.every(Boolean);
+    });
+    if (areUp || founders.some((host) => host.member.runs && host.view().raft?.role === "leader")) return;
+    const states = founders.map((host) => `${host.name}: ${host.view().failure || host.view().process}`);
+    throw new DrillSetupError(this.drill.name, `the cluster did not elect a leader (${states.join("; ")})`);
   }
 
   /** The API servers start together with their members, but become ready later. */
   private async apiserversUp(signal: AbortSignal): Promise<void> {
-    const deadline = this.options.clock.monotonic() + LEADER_MS;
-    for (const host of this.lab.hosts.slice(0, this.drill.members)) {
-      while (!signal.aborted && (await this.inspector.run(host.name, "kubectl get --raw /readyz")).status !== 0) {
-        if (this.options.clock.monotonic() > deadline)
-          throw new DrillSetupError(this.drill.name, `the API server on ${host.name} did not become ready`);
-        await pause(this.options.clock, 300);
-      }
+    for (const { name } of this.lab.hosts.slice(0, this.drill.members)) {
+      let answer!: CommandResult;
+      const isReady = async (): Promise<boolean> =>
+        (answer = await this.inspector.run(name, "kubectl get --raw /readyz")).status === 0;
+      if (!(await this.until(signal, isReady, KUBECTL_POLL_MS)))
+        throw new DrillSetupError(
+          this.drill.name,
+          `the API server on ${name} did not become ready: ${lastErrorLine(answer)}`,
+        );
     }
+  }
+
+  /** @returns false if it hangs @throws DrillSetupError if it is interrupted */
+  private async until(signal: AbortSignal, holds: () => Promise<boolean>, pollMs = POLL_MS): Promise<boolean> {
+    const { clock } = this.options;
+    const deadline = clock.monotonic() + HANG_MS;
+    while (!(await holds())) {
+      if (signal.aborted) throw new DrillSetupError(this.drill.name, "it was interrupted");
+      if (clock.monotonic() >= deadline) return false;
+      await pause(clock, pollMs);
+    }
+    return true;
   }
 }

@@ -70,5 +70,7 @@ export const kind: CheckKind = {
     "since-boot": "boolean",
   },
   slow: true,
+  // a cron job may save the next one
+  lags: () => true,
   evaluate,
 };

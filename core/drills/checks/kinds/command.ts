@@ -32,5 +32,7 @@ export const kind: CheckKind = {
   name: "command",
   takes: { host: "host!", run: "text!", exit: "number", fails: "boolean", prints: "text", matches: "pattern" },
   slow: true,
+  // it may depend on a controller, or on a load balancer's health checks
+  lags: (args) => /\b(kubectl|curl)\b/.test(args.text("run")),
   evaluate,
 };

@@ -41,5 +41,7 @@ export const kind: CheckKind = {
   },
   needs: "kubernetes",
   slow: true,
+  // controllers and kubelets update objects
+  lags: () => true,
   evaluate,
 };

@@ -27,5 +27,7 @@ const evaluate: Evaluate = async (args, inspector) => {
 export const kind: CheckKind = {
   name: "version",
   takes: { hosts: "hosts!", server: "pattern", storage: "pattern", downgrade: "boolean" },
+  // the leader updates the cluster version on a timer
+  lags: () => true,
   evaluate,
 };
