@@ -1,3 +1,3 @@
-etcdctl put /shop/order {{order}} > /dev/null
+drill retry etcdctl put /shop/order {{order}} > /dev/null
 drill mark order
 drill writes 5

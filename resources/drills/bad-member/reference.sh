@@ -5,7 +5,7 @@ ssh m3 grep -e peer-urls -e initial-cluster /etc/etcd/etcd.conf.yml
 # Membership commands take the member's ID, which is the first column.
 id=$(etcdctl member list | grep unstarted | cut -d, -f1)
 # Correct the URL. This change needs two votes of three, so m1 and m2 must both stay up.
-etcdctl member update $id --peer-urls={{m3.peer}}
+until etcdctl member update $id --peer-urls={{m3.peer}}; do sleep 1; done
 # A joining member must list all members, with the URLs that the cluster has for them. `existing` makes it join instead of bootstrapping a cluster.
 ssh m3 "sed -i 's|^initial-cluster:.*|initial-cluster: {{all-cluster}}|; s|^initial-cluster-state:.*|initial-cluster-state: existing|' /etc/etcd/etcd.conf.yml"
 # Start the member, now and at boot. It receives the data from the leader.

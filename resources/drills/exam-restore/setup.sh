@@ -5,7 +5,7 @@ kubectl -n {{ns}} rollout status deployment/desk > /dev/null
 drill writes 10
 mkdir -p /opt/backup
 drill mark snapshot
-etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /opt/backup/{{file}}.db > /dev/null 2>&1
+drill retry etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key snapshot save /opt/backup/{{file}}.db > /dev/null
 drill writes 5
 kubectl delete namespace {{ns}} > /dev/null
 # etcd only appends to its WAL, so the first bytes identify this data directory.

@@ -15,4 +15,4 @@ while crictl ps -q | grep -q .; do sleep 0.5; done
 mv /root/manifests/*.yaml /etc/kubernetes/manifests/
 until kubectl get --raw /readyz 2> /dev/null; do sleep 0.5; done
 # A successful write proves the whole path from kubectl to etcd.
-kubectl create namespace {{ns}}
+until kubectl create namespace {{ns}}; do sleep 1; done

@@ -1,6 +1,6 @@
-etcdctl put /notes/today {{old}} > /dev/null
-etcdctl put /notes/today later > /dev/null
-etcdctl put {{gone}}-new 1 > /dev/null
-etcdctl put /old/other 1 > /dev/null
+drill retry etcdctl put /notes/today {{old}} > /dev/null
+drill retry etcdctl put /notes/today later > /dev/null
+drill retry etcdctl put {{gone}}-new 1 > /dev/null
+drill retry etcdctl put /old/other 1 > /dev/null
 drill mark kept /
-etcdctl put {{gone}} 1 > /dev/null
+drill retry etcdctl put {{gone}} 1 > /dev/null

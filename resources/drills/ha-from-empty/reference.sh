@@ -27,4 +27,4 @@ systemctl enable kube-apiserver
 # The API server reads its flags only at startup.
 systemctl restart kube-apiserver
 # A successful write shows that the cluster has a leader and a quorum.
-etcdctl put /{{key}} up
+until etcdctl put /{{key}} up; do sleep 1; done

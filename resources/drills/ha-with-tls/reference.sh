@@ -30,4 +30,4 @@ export ETCDCTL_ENDPOINTS=https://127.0.0.1:{{m1.client-port}} ETCDCTL_CACERT=/et
 # Three healthy members prove both kinds of connection: each check reaches a member as a client, and needs a quorum of its peers.
 until etcdctl endpoint health --cluster; do sleep 0.5; done
 # The write uses the same TLS settings from the environment.
-etcdctl put /{{key}} safe
+until etcdctl put /{{key}} safe; do sleep 1; done

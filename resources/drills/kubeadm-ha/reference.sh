@@ -28,4 +28,4 @@ kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/
 # Run the saved join command with `--control-plane` on m2, and then on m3. Each join adds an etcd member, so they must not overlap.
 for host in m2 m3; do grep -A2 '^  kubeadm join' init.txt | ssh $host; done
 # The cluster is complete when all three nodes are `Ready`.
-kubectl wait --for=condition=Ready node --all --timeout=120s
+kubectl wait --for=condition=Ready node --all --timeout=300s

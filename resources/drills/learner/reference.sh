@@ -9,6 +9,6 @@ ssh m4 systemctl enable --now etcd
 # etcd refuses the promotion until the learner has caught up, so retry. From then on, the quorum is three of four.
 until etcdctl member promote $id; do sleep 0.5; done
 # Write the key through m1.
-etcdctl put /app/read-by-m4 {{word}}
+until etcdctl put /app/read-by-m4 {{word}}; do sleep 1; done
 # Read it on m4. This is a linearizable read, which only a voting member serves.
 until ssh m4 etcdctl get /app/read-by-m4; do sleep 0.5; done

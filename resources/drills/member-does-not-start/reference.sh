@@ -28,7 +28,7 @@ ssh {{victim}} 'hostname -i; grep urls /etc/etcd/etcd.conf.yml'
 # The member list has the old address too. The member's ID is in the first column.
 id=$(etcdctl member list | grep ', {{victim}},' | cut -d, -f1)
 # Update it there, because the others take the peer URL from the member list, not from any flag.
-etcdctl member update $id --peer-urls={{{{victim}}.peer}}
+until etcdctl member update $id --peer-urls={{{{victim}}.peer}}; do sleep 1; done
 # Replace the address in every URL of the configuration.
 ssh {{victim}} "sed -i 's|//{{m4.address}}:|//{{{{victim}}.address}}:|g' /etc/etcd/etcd.conf.yml"
 {{end if}}

@@ -1,7 +1,7 @@
 drill lead m1
-etcdctl --endpoints={{{{victim}}.client}} put /app/state before-maintenance > /dev/null
+drill retry etcdctl --endpoints={{{{victim}}.client}} put /app/state before-maintenance > /dev/null
 drill writes 10
-id=$(etcdctl member list | grep ', {{victim}},' | cut -d, -f1)
+id=$(drill retry etcdctl member list | grep ', {{victim}},' | cut -d, -f1)
 ssh {{victim}} systemctl stop etcd
 {{if cause: wal}}
 drill damage {{victim}} $(ssh {{victim}} 'ls /var/lib/etcd/member/wal/*.wal') before-maintenance
@@ -17,11 +17,12 @@ ssh {{victim}} rm -r /var/lib/etcd/member
 ssh {{victim}} "sed -i 's|^initial-cluster-state:.*|initial-cluster-state: existing|' /etc/etcd/etcd.conf.yml"
 {{end if}}
 {{if cause: address}}
-etcdctl member update $id --peer-urls={{m4.peer}} > /dev/null
+drill retry etcdctl member update $id --peer-urls={{m4.peer}} > /dev/null
 ssh {{victim}} "sed -i 's|//{{{{victim}}.address}}:|//{{m4.address}}:|g' /etc/etcd/etcd.conf.yml"
 {{end if}}
 {{if cause: owner}}
 ssh {{victim}} chown -R root:root /var/lib/etcd
 {{end if}}
 drill writes 5
-if ssh {{victim}} systemctl start etcd 2> /dev/null; then exit 1; fi
+ssh {{victim}} systemctl start etcd 2> /dev/null || true
+until ssh {{victim}} systemctl is-failed -q etcd; do sleep 0.1; done

@@ -1,2 +1,2 @@
-etcdctl put /app/name {{word}} > /dev/null
+drill retry etcdctl put /app/name {{word}} > /dev/null
 drill writes 10

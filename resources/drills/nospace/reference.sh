@@ -7,10 +7,10 @@ etcdctl get /{{topic}}/ --prefix --keys-only -w fields | grep -e '"Key"' -e '"Ve
 # No history is needed, so take the current revision as the point to compact to.
 rev=$(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
 # Compaction discards the old values on all members, and keeps the current value of every key. `--physical` waits until their pages are free.
-etcdctl compact --physical $rev
+etcdctl --command-timeout=60s compact --physical $rev
 # The quota applies to the size of the file, which only defragmentation reduces. `--cluster` defragments the members one after the other.
-etcdctl defrag --cluster
+etcdctl --command-timeout=60s defrag --cluster
 # The alarm stays until you clear it. Do this last, or the next write raises it again.
-etcdctl alarm disarm
+until etcdctl alarm disarm; do sleep 1; done
 # Every database is now well below the quota, and the `ERRORS` column is empty.
 etcdctl endpoint status --cluster -w table

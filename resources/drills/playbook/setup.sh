@@ -1,4 +1,4 @@
-for kind in pods services configmaps; do etcdctl put /registry/shop/$kind {{value}} > /dev/null; done
+for kind in pods services configmaps; do drill retry etcdctl put /registry/shop/$kind {{value}} > /dev/null; done
 drill mark shop /registry/shop/
 systemctl start kube-apiserver
 cat > /root/mistake.sh <<'EOF'

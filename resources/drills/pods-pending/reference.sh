@@ -29,4 +29,4 @@ kubectl describe node m1 | grep -A5 Allocatable
 kubectl set resources deployment {{app}} --requests cpu=100m
 {{end if}}
 # The scheduler picks up Pending pods by itself. This command returns when both replicas are available.
-kubectl rollout status deployment/{{app}} --timeout 90s
+kubectl rollout status deployment/{{app}}

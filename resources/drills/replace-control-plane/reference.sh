@@ -17,4 +17,4 @@ key=$(kubeadm init phase upload-certs --upload-certs | tail -1)
 # Create a bootstrap token, and run the printed join command on {{victim}}. With a certificate key, it joins as a control-plane node and adds an etcd member.
 ssh {{victim}} "$(kubeadm token create --print-join-command --certificate-key $key)"
 # The repair is complete when the new node is `Ready`.
-kubectl wait --for=condition=Ready node/{{victim}} --timeout=120s
+kubectl wait --for=condition=Ready node/{{victim}} --timeout=300s

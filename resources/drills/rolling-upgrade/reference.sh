@@ -1,5 +1,5 @@
 # Take the backup first. Once the upgrade is complete, you cannot go back by only reinstalling the old binary.
-etcdctl snapshot save /root/before-upgrade.db
+until etcdctl snapshot save /root/before-upgrade.db; do sleep 1; done
 # Find the leader, which goes last so that leadership changes only once. It is the member whose metric `etcd_server_is_leader` is 1.
 until [ -n "$leader" ]; do
   for host in m1 m2 m3; do

@@ -1,6 +1,6 @@
 mkdir -p /root/samples
-etcdctl put /calendar/month {{good}} > /dev/null
-etcdctl snapshot save /root/samples/{{good}}.db > /dev/null 2>&1
-etcdctl put /calendar/month {{bad}} > /dev/null
-etcdctl snapshot save /root/samples/{{bad}}.db > /dev/null 2>&1
+drill retry etcdctl put /calendar/month {{good}} > /dev/null
+drill retry etcdctl snapshot save /root/samples/{{good}}.db > /dev/null
+drill retry etcdctl put /calendar/month {{bad}} > /dev/null
+drill retry etcdctl snapshot save /root/samples/{{bad}}.db > /dev/null
 drill damage m1 /root/samples/{{bad}}.db {{bad}}

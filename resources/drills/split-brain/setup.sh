@@ -1,4 +1,4 @@
-etcdctl put /team/motto {{old}} > /dev/null
+drill retry etcdctl put /team/motto {{old}} > /dev/null
 drill writes 5
 drill lead {{victim}}
 fault isolate {{victim}} > /dev/null

@@ -1,5 +1,5 @@
 kubectl create configmap {{kept}} --from-literal=a=1 > /dev/null
-etcdctl snapshot save /root/{{file}}.db > /dev/null 2>&1
+drill retry etcdctl snapshot save /root/{{file}}.db > /dev/null
 for n in 1 2 3; do kubectl create configmap {{ghost}}-$n --from-literal=a=1 > /dev/null; done
 drill fill /other/work- 200 20
 kubectl delete configmap {{kept}} > /dev/null

@@ -43,4 +43,4 @@ ssh m2 systemctl daemon-reload
 # Restart the kubelet instead of waiting for systemd's next attempt.
 ssh m2 systemctl restart kubelet
 # The node becomes `Ready` as soon as the kubelet posts its status again.
-kubectl wait --for=condition=Ready node/m2 --timeout=60s
+kubectl wait --for=condition=Ready node/m2 --timeout=300s

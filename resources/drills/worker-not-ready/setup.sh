@@ -1,4 +1,4 @@
-ssh m2 'rm /etc/kubernetes/admin.conf /root/.kube/config; kubeadm reset -f; systemctl enable kubelet' > /dev/null 2>&1
+ssh m2 'rm /etc/kubernetes/admin.conf /root/.kube/config; kubeadm reset -f; systemctl enable kubelet' > /dev/null
 ssh m2 "$(kubeadm token create --print-join-command)" > /dev/null
 kubectl wait --for=condition=Ready node/m2 --timeout=300s > /dev/null
 case {{cause}} in
