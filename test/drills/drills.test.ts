@@ -2,6 +2,7 @@
  * Verifies drills: the setup alone fails, the reference and every correct solution pass, and every wrong solution fails
  * for its stated reason. Runs two short drills by default. `DRILLS=all DRILL_SEEDS=1,2,3` runs all of them (`npm run
  * test:drills`); `DRILLS=first-key,learner` runs the named ones, and `SHARD=K/N` a share of their solutions.
+ * `DRILL_SOLUTIONS=reference` runs only the solutions with these names.
  */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
@@ -15,6 +16,7 @@ const TIMEOUT = 1_200_000;
 const wanted = process.env.DRILLS ?? "";
 const names = wanted === "all" ? library.names() : wanted === "" ? SHORT : wanted.split(",");
 const seeds = (process.env.DRILL_SEEDS ?? "1").split(",").map(Number);
+const only = process.env.DRILL_SOLUTIONS?.split(",");
 const missing = !existsSync(program);
 
 describe("the bundled drills", () => {
@@ -37,10 +39,22 @@ describe("the bundled drills", () => {
 });
 
 describe.skipIf(missing)(`drills${missing ? " (skipped: dist/bin/quorum-lab not built; npm run build)" : ""}`, () => {
-  const runs = names.flatMap((name) =>
-    seeds.flatMap((seed) => library.read(name, seed).solutions.map((one) => [name, seed, one.name] as const)),
-  );
-  it.concurrent.each(inShard(runs))("%s, seed %i, %s", { timeout: TIMEOUT }, async (name, seed, solution) => {
+  const all = library
+    .names()
+    .flatMap((name) =>
+      seeds.flatMap((seed) => library.read(name, seed).solutions.map((one) => [name, seed, one.name] as const)),
+    );
+  const unknown = names.filter((name) => !library.names().includes(name));
+  if (unknown.length > 0) throw new Error(`DRILLS: no such drill: ${unknown.join(", ")}`);
+  const runs = inShard(all.filter(([name, , solution]) => names.includes(name) && (only?.includes(solution) ?? true)));
+  if (runs.length === 0) throw new Error("DRILL_SOLUTIONS: no such solution");
+  it.concurrent.each(runs)("%s, seed %i, %s", { timeout: TIMEOUT }, async (name, seed, solution) => {
     expect((await verifySolution(name, seed, solution)).problems).toEqual([]);
   });
+
+  const omitted = all.filter((run) => !runs.includes(run));
+  for (const name of new Set(omitted.map(([drill]) => drill))) {
+    const solutions = new Set(omitted.filter(([drill]) => drill === name).map(([, , solution]) => solution));
+    it.skip(`${name}: ${[...solutions].join(", ")} [nightly: drills]`, () => undefined);
+  }
 });

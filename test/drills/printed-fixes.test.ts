@@ -74,4 +74,6 @@ describe.skipIf(missing.length > 0)(`the fix that diagnose prints${needs}`, { ti
       results: [`from the log: ${id}`, `with the directory: ${id} ${drill}`, "every step succeeded"],
     });
   });
+
+  if (variants.length === 0) it.skip("for each cause solves member-does-not-start [nightly: fixes]", () => undefined);
 });
