@@ -9,7 +9,7 @@
   writes: {}
 - id: member
   name: The member list shows the host's peer URL
-  command: {host: m1, run: "pgrep -x etcd > /dev/null && etcdctl --command-timeout=30s member list | cut -d, -f4", prints: "{{m1.peer}}"}
+  command: {host: m1, run: "pgrep -x etcd > /dev/null && etcdctl member list | cut -d, -f4", prints: "{{m1.peer}}"}
   passed: "the peer URL is {output}"
   failed: "etcdctl member list should show only {{m1.peer}}, but gives {output}"
 - id: service
