@@ -59,6 +59,7 @@ function spawnBuiltIn(start: EtcdStart): SpawnedEtcd {
 const POLL_MS = 250;
 
 export class EtcdService implements RunningService {
+  readonly loaded: Promise<void> | undefined;
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceExit>;
   private readonly process: MemberProcess;
@@ -92,10 +93,14 @@ export class EtcdService implements RunningService {
         resolve({ code, signal, failure: failure ?? "", overdue: this.overdue });
       });
     });
+    let saidHello: (() => void) | undefined;
+    // Real etcd has no control channel.
+    this.loaded = spawn === spawnBuiltIn ? new Promise((resolve) => (saidHello = resolve)) : undefined;
     let saidReady: () => void;
     const output = new Promise<void>((resolve) => (saidReady = resolve));
     this.process.onWord((word) => {
       this.saidHello ||= word.type === "hello";
+      if (word.type === "hello") saidHello?.();
       if (
         word.type === "records" &&
         word.records.some((record) => record.kind === "happening" && record.what === "ready")
