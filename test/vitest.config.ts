@@ -38,7 +38,6 @@ function project(name: string, include: string[], exclude: string[]): TestProjec
       env: {
         // The same kubectl on every computer. Tests of an installed kubectl set this themselves.
         QUORUM_LAB_KUBECTL: process.env["QUORUM_LAB_KUBECTL"] ?? "own",
-        QUORUM_LAB_DRILL_CACHE: "off",
         // Nothing is left in the user's cache directory.
         QUORUM_LAB_CODE_CACHE: "off",
       },

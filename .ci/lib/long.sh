@@ -138,31 +138,10 @@ long_simulation() {
   npm run simulate -- --from "$from" --seeds "$count"
 }
 
-# with_summary NAME COMMAND...: runs a Vitest command that `npm test` cannot, and checks its skipped tests.
-with_summary() {
-  local report=test/results/$1.json status=0
-  rm -f "$report"
-  "${@:2}" --reporter=default --reporter=json "--outputFile.json=$report" || status=$?
-  node tools/test-report.mjs "$report"
-  return "$status"
-}
-
-# test_on_node MAJOR [ARGUMENT...]: every version of Node uses the same build, as users of the npm package do.
-test_on_node() {
+test_on_node_26() {
   needs debian project
-  node tools/build.mjs --if-stale
-  with_node "$1"
-  node --version
-  export OUR_ETCD=$PWD/dist/bin/etcd
-  unset NODE_EXTRA_CA_CERTS
-  # As in `npm test`: files are in memory, where fsync is free, if 8 GiB are available.
-  if [ "$(df -Pk /dev/shm | awk 'NR == 2 { print $4 }')" -ge $((8 << 20)) ]; then
-    TMPDIR=$(mktemp -d -p /dev/shm)
-    export TMPDIR
-    trap 'rm -rf "$TMPDIR"' EXIT
-  fi
-  with_summary "node-$1" node --max-semi-space-size=64 node_modules/vitest/vitest.mjs run \
-    --config test/vitest.config.ts --maxWorkers=2 test/shell/playbook.test.ts test/shell/same-as-bash.test.ts "${@:2}"
+  with_node 26
+  npm test -- core/ test/shell/{playbook,same-as-bash}.test.ts '--project=!slow-unit'
 }
 
 # Only the installers that are made without a download.
@@ -171,5 +150,5 @@ test_installers() {
   INSTALLERS=$(mktemp -d -p "${stage_records:?}")
   export INSTALLERS
   npm run installers -- deb tar.gz --fast --out "$INSTALLERS"
-  with_summary installers npm run test:installers --
+  npm run test:installers
 }

@@ -75,8 +75,9 @@ run_stages() {
       usage_error "no stage is named $name; --list shows the stages"
     [[ $name == *:* ]] || continue
     [ -n "${sharded:-}" ] || usage_error "$name: these stages have no shards"
-    [[ ${name#*:} =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2])) ||
+    if [[ ! ${name#*:} =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] || ((BASH_REMATCH[1] > BASH_REMATCH[2])); then
       usage_error "$name: a shard is written K/N, with K from 1 to N"
+    fi
   done
 
   stage_records=$(mktemp -d)

@@ -22,7 +22,14 @@ function run(files: Record<string, string>, strict: string) {
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), text);
   }
-  const args = ["node_modules/vitest/vitest.mjs", "run", "--root", root, "--config=config.mjs", "--configLoader=runner"];
+  const args = [
+    "node_modules/vitest/vitest.mjs",
+    "run",
+    "--root",
+    root,
+    "--config=config.mjs",
+    "--configLoader=runner",
+  ];
   const env = { ...process.env, STRICT_SKIPS: strict };
   const { status, stdout } = spawnSync(process.execPath, args, { cwd: project, env, encoding: "utf8" });
   return { status, stdout, lastLine: stdout.trimEnd().split("\n").at(-1) };

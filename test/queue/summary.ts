@@ -6,8 +6,8 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import type { Reporter, TestModule, Vitest } from "vitest/node";
-import { reasonToSkip, skipsAreStrict } from "../../tools/test-skips.mjs";
 import { type Cost, formatCosts } from "./costs.ts";
+import { reasonToSkip, skipsAreStrict } from "./skips.ts";
 
 /** Lines of each error that are repeated at the end. The full text is further up. */
 const ERROR_LINES = 6;
@@ -65,11 +65,14 @@ export default class Summary implements Reporter {
         else if (state === "failed") failed.push(failure(`${path}: ${title}`, errors));
         else if (!skipsAreStrict) skipped.push(`skipped: ${title}`);
         else if (reason !== undefined) skipped.push(`skipped: ${title} (allowed: ${reason})`);
-        else failed.push(failure(`${path}: ${title}`, [{ message: "skipped, and STRICT_SKIPS=1 does not allow that" }]));
+        else
+          failed.push(failure(`${path}: ${title}`, [{ message: "skipped, and STRICT_SKIPS=1 does not allow that" }]));
       }
     }
     const counts = `${passed} passed, ${failed.length} failed, ${skipped.length} skipped`;
-    this.vitest.logger.log([...(this.costs.size > 1 ? costTable(this.costs) : []), ...skipped, ...failed, counts].join("\n"));
+    this.vitest.logger.log(
+      [...(this.costs.size > 1 ? costTable(this.costs) : []), ...skipped, ...failed, counts].join("\n"),
+    );
     if (failed.length > 0) process.exitCode = 1;
   }
 }

@@ -2,14 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { reasonToSkip } from "../queue/skips.ts";
 
 const project = join(import.meta.dirname, "../..");
 const read = (path: string): string => readFileSync(join(project, path), "utf8");
 
-describe("a test that is left to the nightly run", async () => {
-  // The tools are JavaScript, without type declarations.
-  const { reasonToSkip } = await import(join(project, "tools/test-skips.mjs"));
-
+describe("a test that is left to the nightly run", () => {
   it.each(["drills", "installers", "node-26"])("may be skipped if its title names the stage %s", (stage) => {
     expect(reasonToSkip("test/a.test.ts", `some cases [nightly: ${stage}]`)).toBe(`.ci/nightly ${stage} runs it`);
   });

@@ -19,17 +19,17 @@ const ALLOWED = [
   },
 ];
 
-const nightly = readFileSync(new URL("../.ci/nightly", import.meta.url), "utf8");
+const nightly = readFileSync(new URL("../../.ci/nightly", import.meta.url), "utf8");
 const NIGHTLY_STAGES = new Set(nightly.match(/(?<=^stage (?:--background )?)\w[\w-]*/gm));
 
-export const skipsAreStrict = process.env.STRICT_SKIPS === "1";
+export const skipsAreStrict = process.env["STRICT_SKIPS"] === "1";
 
 /**
  * A test whose title ends in ` [nightly: STAGE]` may be skipped in any file, if `.ci/nightly` has that stage.
- * @returns {string | undefined} why CI may skip the test
+ * @returns why CI may skip the test
  */
-export function reasonToSkip(file, title) {
+export function reasonToSkip(file: string, title: string): string | undefined {
   const stage = / \[nightly: ([^\]]*)\]$/.exec(title)?.[1];
   if (stage !== undefined) return NIGHTLY_STAGES.has(stage) ? `.ci/nightly ${stage} runs it` : undefined;
-  return ALLOWED.find((one) => one.file === file.replaceAll("\\", "/") && one.title.test(title))?.reason;
+  return ALLOWED.find((one) => one.file === file && one.title.test(title))?.reason;
 }
