@@ -2,6 +2,7 @@
 import { Agent, type AgentOptions, type RequestOptions } from "node:https";
 import { type ConnectionOptions, type TLSSocket, checkServerIdentity } from "node:tls";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
+import { keyExchangeGroups } from "./key-exchange.ts";
 import { processTime } from "../platform/node/process-time.ts";
 import { connectTls } from "../platform/confinement/sockets.ts";
 
@@ -18,7 +19,7 @@ export class HttpsAgent extends Agent {
   /** Sessions are never resumed, because Node would then skip hostname verification. */
   override createConnection(request: RequestOptions): TLSSocket {
     const options = request as ConnectionOptions;
-    const socket = connectTls({ ...options, rejectUnauthorized: false });
+    const socket = connectTls({ ecdhCurve: keyExchangeGroups(), ...options, rejectUnauthorized: false });
     if (options.rejectUnauthorized === false) return socket;
     // in the same turn in which Node would reject it, before any of the request is sent
     return socket.once("secureConnect", () => {

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, type Server, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import tls from "node:tls";
 import { afterAll, afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { TestCa, hasOpenssl, needsOpenssl, replacePair } from "./testing/test-ca.ts";
 import { TlsDialer } from "./tls-dial.ts";
@@ -188,6 +189,17 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(await gate.dial(one)).toMatch(/^(closed|EOF)$/);
     await until(() => gate.rejections.length === 2);
     expect(gate.rejections[1]!.error).toBe("x509: malformed crl");
+  });
+
+  it("exchanges keys with X25519, as Go does, even if the system prefers the much slower P-384", async () => {
+    const usual = tls.DEFAULT_ECDH_CURVE;
+    onTestFinished(() => void Object.assign(tls, { DEFAULT_ECDH_CURVE: usual }));
+    Object.assign(tls, { DEFAULT_ECDH_CURVE: "P-384:X25519" });
+    const raw = connect((await serve({ maxVersion: "TLSv1.2" })).port, "127.0.0.1");
+    await once(raw, "connect");
+    const socket = await new TlsDialer({ ...noTls, trustedCaFile: authority.caFile }, []).handshake(raw, "localhost");
+    expect(socket.getEphemeralKeyInfo()).toMatchObject({ name: "X25519" });
+    socket.destroy();
   });
 
   it("verifies the signature of a rejected certificate once, on either side, however often it is presented", async () => {

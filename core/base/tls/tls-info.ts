@@ -6,6 +6,7 @@
 import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { SecureContextOptions, SecureVersion } from "node:tls";
 import { cipherList } from "./cipher-suites.ts";
+import { keyExchangeGroups } from "./key-exchange.ts";
 import { readFileSync } from "../platform/permissions/fs.ts";
 import { readErrorText } from "../platform/errno-text.ts";
 
@@ -168,6 +169,7 @@ export function contextOptions(info: TlsInfo): SecureContextOptions {
     minVersion: info.minVersion,
     ...(info.maxVersion === undefined ? {} : { maxVersion: info.maxVersion }),
     ciphers: cipherList(info.cipherSuites),
+    ecdhCurve: keyExchangeGroups(),
     honorCipherOrder: true,
     // trust every certificate in the pool, even if it is not a root
     ...{ allowPartialTrustChain: true },

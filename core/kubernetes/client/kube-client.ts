@@ -11,6 +11,7 @@ import { checkServerIdentity, createSecureContext } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
+import { keyExchangeGroups } from "../../base/tls/key-exchange.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { textAt } from "../server/objects/kube-object.ts";
@@ -151,7 +152,14 @@ export class KubeClient {
       this.agents.get(kind) ??
       new HttpsAgent(
         ca,
-        { keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) },
+        {
+          keepAlive: true,
+          secureContext: createSecureContext({
+            ca,
+            ecdhCurve: keyExchangeGroups(),
+            ...(kind === "own" && { cert, key }),
+          }),
+        },
         this.now,
       );
     this.agents.set(kind, agent);
