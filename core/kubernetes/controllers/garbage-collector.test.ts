@@ -58,7 +58,7 @@ it.each(["Background", "Foreground", "Orphan"] as const)(
     await maps.writes.delete("default", "a-owner", { ...PLAIN_DELETE, propagation });
     await expect.poll(() => mayHaveGarbage(cluster)).toBe(true);
     expect(list).not.toHaveBeenCalled();
-    await api.close();
+    api.close();
   },
 );
 it("does not list cached resources again, and treats an owner in another namespace as missing", async () => {
