@@ -5,7 +5,11 @@
 import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { compareSolution, DrillLibrary, type Report, solutionOf } from "../../core/drills/index.ts";
+// Not the module's index: loading the whole lab costs each test file several seconds.
+import { solutionOf } from "../../core/drills/format/drill.ts";
+import { DrillLibrary } from "../../core/drills/format/library.ts";
+import { compareSolution } from "../../core/drills/run/compare-solution.ts";
+import type { Report } from "../../core/drills/run/report.ts";
 
 const project = fileURLToPath(new URL("../../", import.meta.url));
 export const program = process.env.DRILL_PROGRAM ?? join(project, "dist/bin/quorum-lab");
