@@ -81,6 +81,8 @@ function wantedPods(): Map<string, string> {
 }
 
 async function kubelet(): Promise<never> {
+  // A handler runs between two turns. The default action could leave a pod without its PID file, to run forever.
+  process.on("SIGTERM", () => process.exit());
   const startedAt = new Map<string, number>();
   for (; ; await sleep(200)) {
     let wanted: Map<string, string>;
