@@ -1,7 +1,7 @@
 /**
  * Verifies drills: the setup alone fails, the reference and every correct solution pass, and every wrong solution fails
- * for its stated reason. Runs two short drills by default. `DRILLS=all DRILL_SEEDS=1,2,3` runs all of them (`npm run
- * test:drills`); `DRILLS=first-key,learner` runs the named ones, and `SHARD=K/N` a share of their solutions.
+ * for its stated reason. Runs two short drills by default. `DRILLS=all DRILL_SEEDS=1,2,3` runs all of them;
+ * `DRILLS=first-key,learner` runs the named ones, and `SHARD=K/N` a share of their solutions.
  * `DRILL_SOLUTIONS=reference` runs only the solutions with these names.
  */
 import { existsSync } from "node:fs";

@@ -5,11 +5,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import type { Reporter, TestModule, Vitest } from "vitest/node";
+import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
 import { type Cost, formatCosts } from "./costs.ts";
 import { reasonToSkip, skipsAreStrict } from "./skips.ts";
 
-/** Lines of each error that are repeated at the end. The full text is further up. */
+/** Lines of each error that are shown here. Vitest prints the full text before this summary. */
 const ERROR_LINES = 6;
 const EXPENSIVE_FILES = 10;
 
@@ -36,6 +36,13 @@ export default class Summary implements Reporter {
 
   onInit(vitest: Vitest): void {
     this.vitest = vitest;
+  }
+
+  /** Vitest itself prints errors only at the end, which can be most of an hour away. */
+  onTestCaseResult(test: TestCase): void {
+    const { state, errors } = test.result();
+    if (state === "failed")
+      this.vitest.logger.log(failure(`${test.module.relativeModuleId}: ${test.fullName}`, errors));
   }
 
   /** Saves after each file, so that an interrupted run leaves its figures too. */
