@@ -127,7 +127,7 @@ wrap_node() {
 with_node() {
   [[ $(node --version) != v$1.* ]] || return 0
   from_conda "node-$1" "nodejs=$1"
-  cached "node-$1-wrapper" wrap_node "$prefix/bin/node"
+  cached "node-$1-wrapper-$(cksum <.ci/lib/node-snapshot.cjs | cut -d ' ' -f 1)" wrap_node "$prefix/bin/node"
   PATH=$prefix:$PATH
 }
 
