@@ -1,6 +1,6 @@
 /** Tests how a deadline grows with the computer's load. */
 import { expect, it } from "vitest";
-import { ManualClock } from "../../lab/testing/manual-clock.ts";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Deadline } from "./deadline.ts";
 
 it.each([
@@ -11,8 +11,8 @@ it.each([
 ])("of $limitMs ms passes after $endsAtMs ms with $share of a core", ({ share, limitMs, endsAtMs }) => {
   const clock = new ManualClock();
   const deadline = new Deadline(clock, limitMs, () => ({ wantedMs: 40, ranMs: 40 * share }));
-  clock.advance(endsAtMs - 1);
+  clock.advanceSync(endsAtMs - 1);
   expect(deadline.hasPassed()).toBe(false);
-  clock.advance(1);
+  clock.advanceSync(1);
   expect(deadline.hasPassed()).toBe(true);
 });

@@ -1,7 +1,7 @@
 /** Tests how long a check waits for a member. */
 import { expect, it } from "vitest";
 import type { ProcessState, RaftView } from "../../contract/state.ts";
-import { ManualClock } from "../../lab/testing/manual-clock.ts";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { type Reach, requestMember } from "./member-request.ts";
 
 it.each<[ProcessState, string, Reach, number, string]>([
@@ -20,6 +20,6 @@ it.each<[ProcessState, string, Reach, number, string]>([
     reach,
     () => new Promise((resolve) => clock.after(ms + 1, () => resolve("responded"))),
   );
-  clock.advance(result === "responded" ? ms + 1 : ms);
+  clock.advanceSync(result === "responded" ? ms + 1 : ms);
   expect(await answer.catch((error: unknown) => (error as Error).message)).toBe(result);
 });

@@ -160,7 +160,7 @@ describe("an exam", () => {
     const id = await open("b");
     const { runsSince } = (await now()).exam!;
     expect([await stateOfFirst(), runsSince]).toEqual(["grading", clock.now()]);
-    clock.advance(MINUTE);
+    clock.advanceSync(MINUTE);
     endGrading();
     await expect.poll(stateOfFirst).toBe("done");
     expect(await now()).toMatchObject({ drill: { id, phase: "open" }, exam: { runsSince } });

@@ -125,7 +125,7 @@ describe("a service", () => {
     loading = new Promise(() => undefined);
     const start = manager.start("etcd");
     await settle();
-    clock.advance(60_000);
+    clock.advanceSync(60_000);
     await settle();
     started[0]!.end({ code: 1, signal: null, failure: "" });
     await expect(start).rejects.toThrow("Job for etcd.service failed");

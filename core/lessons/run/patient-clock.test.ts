@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { ManualClock } from "../../lab/testing/manual-clock.ts";
+import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { PatientClock } from "./patient-clock.ts";
 
 test.each([
@@ -12,10 +12,10 @@ test.each([
   const [fire, canceled] = [vi.fn(), vi.fn()];
   patient.after(10_000, fire);
   const timer = patient.after(10_000, canceled);
-  clock.advance(tookMs - 1);
+  clock.advanceSync(tookMs - 1);
   expect(fire).not.toHaveBeenCalled();
   timer.cancel();
-  clock.advance(1);
+  clock.advanceSync(1);
   expect(fire).toHaveBeenCalledOnce();
   expect(canceled).not.toHaveBeenCalled();
 });
