@@ -12,7 +12,7 @@ const CHECKS = `- {id: good, name: Key, key: {key: /a, value: b}}
 const { checks } = readDrill(files({ "checks.yaml": CHECKS }), 1).drill!;
 
 /** What fails and what is under way, by the second. */
-interface Scene {
+interface Scenario {
   readonly failing: (at: number, id: string) => readonly string[];
   readonly underWay?: (at: number) => readonly string[];
   /** The share of a core that the lab gets. */
@@ -20,7 +20,7 @@ interface Scene {
   readonly cancelledAt?: number;
 }
 
-async function grade({ failing, underWay = () => [], share = 1, cancelledAt = Infinity }: Scene) {
+async function grade({ failing, underWay = () => [], share = 1, cancelledAt = Infinity }: Scenario) {
   let ms = 0;
   const clock: Clock = {
     now: () => ms,
@@ -77,7 +77,7 @@ it("ends although two checks take turns to fail", async () => {
   expect(seconds).toBeLessThanOrEqual(17);
 });
 
-it.each<[string, Scene, number, string[]]>([
+it.each<[string, Scenario, number, string[]]>([
   ["a member that starts", { failing: until(12, "healthy"), underWay: until(12, "m1 etcd") }, 12, []],
   ["a member without quorum", { failing: () => ["healthy"], underWay: () => ["m1 etcd"] }, 15, ["healthy"]],
   ["a check that lags", { failing: until(12, "pods") }, 12, []],
@@ -91,8 +91,8 @@ it.each<[string, Scene, number, string[]]>([
   ["a crash loop", { failing: () => ["healthy"], underWay: (at) => (at % 3 < 2 ? ["m1 etcd"] : []) }, 18, ["healthy"]],
   ["a check that no longer passes", { failing: (at) => [at < 0.5 ? "healthy" : "good"] }, 2, ["good"]],
   ["a cancelled attempt", { failing: () => ["pods"], cancelledAt: 3 }, 3, ["pods"]],
-])("waits as long as needed for %s", async (_, scene, seconds, failed) => {
-  const result = await grade(scene);
+])("waits as long as needed for %s", async (_, scenario, seconds, failed) => {
+  const result = await grade(scenario);
   expect(result.failed).toEqual(failed);
   expect(result.seconds).toBeGreaterThanOrEqual(seconds);
   expect(result.seconds).toBeLessThanOrEqual(seconds + 2);
