@@ -2,11 +2,12 @@
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../../base/probe/channel.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
-import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { APISERVER_PORT } from "../addresses.ts";
 import { LineSplitter } from "../units/lines.ts";
-import { terminateProcess, type MemberProcess, type SpawnMember } from "../member/member-process.ts";
+import type { MemberProcess, SpawnMember } from "../member/member-process.ts";
+import { Termination } from "../member/termination.ts";
 import { serverEnvironment } from "../member/server-environment.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { realApiserverArgs } from "./apiserver-command.ts";
@@ -42,7 +43,7 @@ export class ApiserverService implements RunningService {
   private readonly process: MemberProcess<never, ApiserverMessage>;
   private isReady = false;
   private isPaused = false;
-  private killTimer: Timer | undefined;
+  private readonly termination: Termination;
 
   constructor(private readonly start: ApiserverStart) {
     this.process = start.spawnMember<never, ApiserverMessage>({
@@ -66,9 +67,10 @@ export class ApiserverService implements RunningService {
         start.onWord(word);
       });
     });
+    this.termination = new Termination(this.process, start.clock);
     this.ended = new Promise((resolve) => {
       this.process.onExit((code, signal, failure) => {
-        this.killTimer?.cancel();
+        this.termination.end();
         resolve({ code, signal, failure: failure ?? "" });
       });
     });
@@ -95,9 +97,7 @@ export class ApiserverService implements RunningService {
   }
 
   stop(graceMs: number): void {
-    // It is already stopping; let its grace period run.
-    if (this.killTimer !== undefined && graceMs > 0) return;
-    this.killTimer = terminateProcess(this.process, graceMs, this.start.clock);
+    this.termination.begin(graceMs);
   }
 
   signal(signal: NodeJS.Signals): boolean {

@@ -3,10 +3,11 @@
  * unit that runs one is ready once the proxy logs that it is serving.
  */
 import type { HostAddresses } from "../../base/probe/channel.ts";
-import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { LineSplitter } from "../units/lines.ts";
-import { terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import type { MemberProcess, SpawnMember } from "./member-process.ts";
+import { Termination } from "./termination.ts";
 import { serverEnvironment } from "./server-environment.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 
@@ -69,9 +70,9 @@ export class EtcdProxy implements RunningService {
   readonly ended: Promise<ServiceExit>;
   private readonly process: MemberProcess;
   private serves = false;
-  private killTimer: Timer | undefined;
+  private readonly termination: Termination;
 
-  constructor(private readonly start: EtcdProxyStart) {
+  constructor(start: EtcdProxyStart) {
     this.process = start.spawnMember({
       program: start.program,
       args: realProxyArgs(start.args, start.tree, start.cwd),
@@ -89,9 +90,10 @@ export class EtcdProxy implements RunningService {
         if (!this.serves && stream === "err") lines.add(data);
       });
     });
+    this.termination = new Termination(this.process, start.clock);
     this.ended = new Promise((resolve) => {
       this.process.onExit((code, signal, failure) => {
-        this.killTimer?.cancel();
+        this.termination.end();
         resolve({ code, signal, failure: failure ?? "" });
       });
     });
@@ -106,9 +108,7 @@ export class EtcdProxy implements RunningService {
   }
 
   stop(graceMs: number): void {
-    // It is already stopping; let its grace period run.
-    if (this.killTimer !== undefined && graceMs > 0) return;
-    this.killTimer = terminateProcess(this.process, graceMs, this.start.clock);
+    this.termination.begin(graceMs);
   }
 
   signal(signal: NodeJS.Signals): boolean {

@@ -1,10 +1,11 @@
 /** An etcd process on a host, started by the service manager, the kubelet or a user in a shell. */
 import { type HostAddresses, type LabMessage, type MemberMessage } from "../../base/probe/channel.ts";
-import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import { realCommand } from "./etcd-command.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { LineSplitter } from "../units/lines.ts";
-import { terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import type { MemberProcess, SpawnMember } from "./member-process.ts";
+import { Termination } from "./termination.ts";
 import { serverEnvironment } from "./server-environment.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { asUser, type User } from "../../base/platform/permissions/user.ts";
@@ -67,8 +68,7 @@ export class EtcdService implements RunningService {
   private wasReady = false;
   /** It uses the control channel, so it will report when it is ready. */
   private saidHello = false;
-  private killTimer: Timer | undefined;
-  private overdue = false;
+  private readonly termination: Termination;
 
   constructor(
     private readonly start: EtcdStart,
@@ -86,11 +86,12 @@ export class EtcdService implements RunningService {
       const shown = written.reduce((rest, [real, own]) => rest.replaceAll(real, own), text);
       start.onOutput(shown === text ? data : Buffer.from(shown, "latin1"), stream);
     });
+    this.termination = new Termination(this.process, start.clock);
     this.ended = new Promise((resolve) => {
       this.process.onExit((code, signal, failure) => {
         this.over = true;
-        this.killTimer?.cancel();
-        resolve({ code, signal, failure: failure ?? "", overdue: this.overdue });
+        this.termination.end();
+        resolve({ code, signal, failure: failure ?? "", overdue: this.termination.isOverdue });
       });
     });
     let saidHello: (() => void) | undefined;
@@ -131,9 +132,7 @@ export class EtcdService implements RunningService {
   }
 
   stop(graceMs: number): void {
-    // It is already stopping; let its grace period run.
-    if (this.killTimer !== undefined && graceMs > 0) return;
-    this.killTimer = terminateProcess(this.process, graceMs, this.start.clock, () => (this.overdue = true));
+    this.termination.begin(graceMs);
   }
 
   signal(signal: NodeJS.Signals): boolean {

@@ -1,7 +1,6 @@
 /** Spawns a member as a separate process. Tests can inject another `SpawnMember`. */
 import { type ChildProcess, type Serializable, spawn } from "node:child_process";
 import { nodeFlagsOf } from "./node-flags.ts";
-import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { LabMessage, MemberMessage, SignalMessage } from "../../base/probe/channel.ts";
 
 export interface MemberSpawn {
@@ -71,25 +70,6 @@ export const spawnNodeMember: SpawnMember = <Order, Word>(options: MemberSpawn):
   });
   return new ChildMember(child);
 };
-
-/** Sends SIGTERM, and SIGKILL after `graceMs`; 0 kills immediately. @returns the kill timer */
-export function terminateProcess(
-  process: Pick<MemberProcess, "kill">,
-  graceMs: number,
-  clock: Clock,
-  onOverdue?: () => void,
-): Timer | undefined {
-  if (graceMs === 0) {
-    process.kill("SIGKILL");
-    return undefined;
-  }
-  // A stopped process does not handle SIGTERM until it is continued.
-  process.kill("SIGCONT");
-  process.kill("SIGTERM");
-  return clock.after(graceMs, () => {
-    if (process.kill("SIGKILL")) onOverdue?.();
-  });
-}
 
 /** Signals that have no effect on a running process. */
 const IGNORED_SIGNALS: ReadonlySet<string> = new Set([
