@@ -22,11 +22,13 @@ const labs = new Labs();
 let directory: string;
 
 beforeAll(async () => {
-  await labs.create(
-    NAME,
-    ["--tls"],
-    `${repeated("etcdctl put color green")}; echo 'quota-backend-bytes: 50000000' >> /etc/etcd/etcd.conf.yml`,
-  );
+  const script = [
+    repeated("etcdctl put color green"),
+    // A new cluster's data has no version until all members have met, and an older etcd starts on such data.
+    repeated(`etcdctl endpoint status -w fields | grep 'StorageVersion.*"3.7'`),
+    "echo 'quota-backend-bytes: 50000000' >> /etc/etcd/etcd.conf.yml",
+  ];
+  await labs.create(NAME, ["--tls"], script.join("; "));
   ({ directory } = await labs.export(NAME, "compose", "--host", "m1"));
 }, 120_000);
 afterAll(() => labs.close());
