@@ -165,7 +165,8 @@ async function hashOf(path: string, signal: AbortSignal | undefined): Promise<st
  */
 export async function openArchive(path: string, directory: string, progress: Progress = {}): Promise<Manifest> {
   const source = createReadStream(path, { highWaterMark: CHUNK });
-  const gunzip = createGunzip();
+  // Each chunk costs a round trip to a thread, and every WAL file unpacks to 64 MB.
+  const gunzip = createGunzip({ chunkSize: CHUNK });
   source.once("error", (error) => gunzip.destroy(error));
   const entries = readTar(source.pipe(gunzip));
   try {
