@@ -366,6 +366,13 @@ const directions = Object.entries(may).map(([directory, targets]) => ({
   },
 }));
 
+/** The directories and all that they may import, at any depth. The option `reachable` would double the check's time. */
+function withImports(...directories) {
+  const all = new Set([...directories, "base/text"]);
+  for (const directory of all) for (const target of may[directory]) all.add(target);
+  return [...all];
+}
+
 module.exports = {
   forbidden: [
     ...directions,
@@ -378,8 +385,9 @@ module.exports = {
     {
       name: "reading a backup does not reach the simulated hosts",
       severity: "error",
-      from: { path: "^core/(backup|findings)/", pathNot: tests },
-      to: { path: "^core/(hosts|userland|lab)/", reachable: true },
+      from: { path: withImports("backup", "findings").map(inDirectory), pathNot: tests },
+      // Test helpers may import anything.
+      to: { path: ["^core/(hosts|userland|lab)/", "^core/.*/testing/"] },
     },
     {
       name: "renderer imports only the contract",

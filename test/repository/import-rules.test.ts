@@ -37,6 +37,7 @@ const violations = [
   ["core/live/a.ts", "core/backup/b.ts", "core/live imports only the modules listed for it"],
   ["core/backup/a.ts", "core/hosts/b.ts", "core/backup imports only the modules listed for it"],
   ["core/backup/c.ts", "core/userland/c.ts", "reading a backup does not reach the simulated hosts"],
+  ["core/kubernetes/server/c.ts", "core/hosts/c.ts", "reading a backup does not reach the simulated hosts"],
   ["core/somewhere/a.ts", "core/base/proto/b.ts", "every directory of core has a rule"],
   ["renderer/a.ts", "core/lab/b4.ts", "renderer imports only the contract"],
   ["core/lab/a.ts", "electron/b.ts", "core imports neither electron nor svelte"],
