@@ -2,7 +2,7 @@
  * `npm run build`: builds dist/bin/{etcd,etcdctl,etcdutl,quorum-lab}, dist/window, dist/electron and the files of the
  * npm package. Each program is a launcher in dist/bin plus a script in dist/lib, needs only `node`, and also runs
  * through a symlink.
- * - `--if-stale`: build only if a source file changed since the last build.
+ * - `--if-stale`: build only if a source file changed since the last build. Another Node needs only new code caches.
  * - `--only bin,window,electron`: build these parts.
  * - `--without-caches`: skip the code caches. The build takes a second, and programs start a little slower.
  * - `--without-maps`: no source maps, as in the npm package.
@@ -16,7 +16,7 @@ import { identityConstants } from "./build-identity.mjs";
 import { bundleScripts, common } from "./bundle.mjs";
 import { writeCatalogs } from "./catalogs.mjs";
 import { makeCaches } from "./code-cache.mjs";
-import { dist, isFresh, noteBuilt, project } from "./freshness.mjs";
+import { dist, noteBuilt, project, staleParts } from "./freshness.mjs";
 import { launcherText } from "./launcher.mjs";
 import { writeLicences } from "./licences.mjs";
 import { writeNpmPackage } from "./npm-package.mjs";
@@ -196,8 +196,8 @@ if (only !== undefined) {
   if (!names.every((name) => name in parts)) throw new Error(`--only takes some of ${Object.keys(parts).join(", ")}`);
   await Promise.all(names.map((name) => parts[name]()));
 } else {
-  if (!process.argv.includes("--if-stale") || !isFresh()) {
-    await Promise.all(Object.values(parts).map((part) => part()));
-    noteBuilt();
-  }
+  const stale = process.argv.includes("--if-stale") ? staleParts() : "everything";
+  if (stale === "everything") await Promise.all(Object.values(parts).map((part) => part()));
+  if (stale === "caches") await makeCaches(dist, PROGRAMS);
+  if (stale !== "nothing") noteBuilt();
 }

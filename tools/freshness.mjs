@@ -10,10 +10,13 @@ export const manifest = JSON.parse(readFileSync(join(project, "package.json"), "
 const SOURCES = ["core", "electron", "renderer", "resources", "tools", "package.json", "package-lock.json"];
 const stamp = join(dist, ".stamp");
 
-/** Hashes the names, sizes and times of all sources, and the Node build, for which the code caches are made. */
+/** The code caches are made for one Node build. */
+const nodeBuild = () => `${process.version} ${statSync(process.execPath).size}`;
+
+/** Hashes the names, sizes and times of all sources. */
 function fingerprint() {
-  const names = [process.version];
-  const numbers = [statSync(process.execPath).size];
+  const names = [];
+  const numbers = [];
   const note = (name) => {
     const info = statSync(project + name, { throwIfNoEntry: false });
     if (info?.isDirectory()) visit(name);
@@ -36,12 +39,17 @@ function fingerprint() {
 
 let now;
 
-export function isFresh() {
+/** @returns {"nothing" | "caches" | "everything"} */
+export function staleParts() {
   now ??= fingerprint();
-  return existsSync(stamp) && readFileSync(stamp, "utf8") === now;
+  const [sources, node] = existsSync(stamp) ? readFileSync(stamp, "utf8").split("\n") : [];
+  if (sources !== now) return "everything";
+  return node === nodeBuild() ? "nothing" : "caches";
 }
 
-/** Records dist as built from the sources that `isFresh` saw, or else from the current ones. */
+export const isFresh = () => staleParts() === "nothing";
+
+/** Records dist as built from the sources that `staleParts` saw, or else from the current ones. */
 export function noteBuilt() {
-  writeFileSync(stamp, now ?? fingerprint());
+  writeFileSync(stamp, `${now ?? fingerprint()}\n${nodeBuild()}`);
 }
