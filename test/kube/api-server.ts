@@ -131,6 +131,15 @@ export class ApiServer {
   readonly etcdctl = (...args: string[]): Buffer =>
     execFileSync(ownProgram("etcdctl"), ["--endpoints", `127.0.0.1:${this.etcdPort}`, ...args]);
 
+  /** The revision of etcd, which every write increases. */
+  async revision(): Promise<string> {
+    const reply = await fetch(`http://127.0.0.1:${this.etcdPort}/v3/kv/range`, {
+      method: "POST",
+      body: '{"key":"AA=="}',
+    });
+    return ((await reply.json()) as { header: { revision: string } }).header.revision;
+  }
+
   /** The real kubectl's output, whether it succeeds or fails. */
   readonly real = async (argv: readonly string[]): Promise<KubectlResult> => {
     const { directory } = this;

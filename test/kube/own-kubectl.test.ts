@@ -34,12 +34,21 @@ const steady = (server: ApiServer, output: KubectlResult): string =>
       "…",
     );
 
+/** Most lines write nothing, and listing the objects costs more than the lines do. */
+const listed = new Map<ApiServer, { readonly revision: string; readonly objects: string }>();
+
+async function objectsOf(server: ApiServer): Promise<string> {
+  const revision = await server.revision();
+  if (listed.get(server)?.revision !== revision) {
+    const output = await server.own(["get", KINDS, "--field-selector=metadata.name!=kubernetes", "-o", "yaml"]);
+    listed.set(server, { revision, objects: steady(server, output) });
+  }
+  return listed.get(server)!.objects;
+}
+
 async function left(server: ApiServer): Promise<string[]> {
   const config = join(server.directory, "new");
-  const objects = steady(
-    server,
-    await server.own(["get", KINDS, "--field-selector=metadata.name!=kubernetes", "-o", "yaml"]),
-  );
+  const objects = await objectsOf(server);
   return [
     ...objects.split(/^- /m),
     existsSync(config) ? readFileSync(config, "utf8").replaceAll(server.directory, "FOLDER") : "",

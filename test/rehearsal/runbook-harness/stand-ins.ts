@@ -33,7 +33,7 @@ function start(name: string, { command, environment, user }: Service): void {
     ...(user === "" ? [] : ["setpriv", "--reuid", user, "--regid", user, "--clear-groups"]),
     ...command,
   ];
-  const env = { PATH: process.env["PATH"], ...environment };
+  const env = { PATH: process.env["PATH"], GOGC: process.env["GOGC"], ...environment };
   const child = spawn(program!, args, { env, cwd: "/", detached: true, stdio: ["ignore", log, log] });
   child.unref();
   writeFileSync(`/var/run/${name}.pid`, String(child.pid));
@@ -71,11 +71,19 @@ interface Pod {
   readonly spec: { readonly containers: readonly { readonly command: readonly string[] }[] };
 }
 
+/** By the text of their manifests. Parsing these five times a second would cost more CPU time than etcd uses. */
+const parsed = new Map<string, Pod>();
+
+function podOf(manifest: string): Pod {
+  if (!parsed.has(manifest)) parsed.set(manifest, parse(manifest) as Pod);
+  return parsed.get(manifest)!;
+}
+
 /** Like the kubelet, it runs every file that is not hidden, whatever its name. */
 function wantedPods(): Map<string, string> {
   const commands = readdirSync(MANIFESTS)
     .filter((file) => !file.startsWith("."))
-    .map((file) => parse(readFileSync(`${MANIFESTS}/${file}`, "utf8")) as Pod)
+    .map((file) => podOf(readFileSync(`${MANIFESTS}/${file}`, "utf8")))
     .map(({ metadata, spec }) => [metadata.name, JSON.stringify(spec.containers[0]!.command)] as const);
   return new Map(commands);
 }

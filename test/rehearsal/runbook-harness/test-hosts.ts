@@ -35,6 +35,8 @@ const UNSHARE = [
 ];
 const SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
 export const HOME = "/var/root";
+/** Fewer garbage collections, as in tools/test.mjs. */
+const GO = { GOMAXPROCS: "2", GOGC: "300" };
 
 const PROBE =
   "type nsenter setpriv setsid pgrep openssl curl && ip link add br0 type bridge && ip link add type veth && ip address add fd00::1/64 dev br0";
@@ -89,7 +91,7 @@ esac`,
 
 export class TestHosts {
   private readonly root = mkdtempSync(join(tmpdir(), "test-hosts-"));
-  private readonly env = { PATH: `${this.root}/bin:${this.root}/etcd:${SYSTEM_PATH}`, HOME, GOMAXPROCS: "2" };
+  private readonly env = { PATH: `${this.root}/bin:${this.root}/etcd:${SYSTEM_PATH}`, HOME, ...GO };
   private readonly shells = new Map<string, OpenShell>();
   private outer: ChildProcess | undefined;
 

@@ -12,4 +12,5 @@ export const bug: Omit<Bug, "name"> = {
   ],
   scenario: "chores-at-once",
   seeds: 1,
+  quickSeed: 3,
 };

@@ -12,4 +12,5 @@ export const bug: Omit<Bug, "name"> = {
   ],
   scenario: "death-of-the-elected",
   seeds: 1,
+  quickSeed: 5,
 };

@@ -9,4 +9,5 @@ export const bug: Omit<Bug, "name"> = {
   ],
   scenario: "two-snapshots",
   seeds: 2,
+  quickSeed: 3,
 };

@@ -17,4 +17,5 @@ export const bug: Omit<Bug, "name"> = {
   ],
   scenario: "snapshot-under-load",
   seeds: 2,
+  quickSeed: 2,
 };

@@ -6,4 +6,5 @@ export const bug: Omit<Bug, "name"> = {
   edits: [{ file: "core/etcd/wal/wal.ts", from: "await this.syncWhatWasFound();", to: "" }],
   scenario: "killed-then-power-cut",
   seeds: 2,
+  quickSeed: 5,
 };

@@ -12,4 +12,5 @@ export const bug: Omit<Bug, "name"> = {
   ],
   scenario: "members-come-and-go",
   seeds: 2,
+  quickSeed: 6,
 };
