@@ -139,6 +139,8 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId(`start-${killed}`).first().click();
       await sentence(/^3 of 3 members serving\./);
       await page.getByTestId("terminal-tab-m1").click();
+      // Animations take half of the page's CPU time, and the remaining tests show no new kind.
+      await page.emulateMedia({ reducedMotion: "reduce" });
     });
 
     test("a snapshot saved in the terminal is valid, and can be compared with the live cluster", async () => {

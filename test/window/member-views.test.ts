@@ -1,61 +1,38 @@
 /** The Snapshots, Members and Watchers views on the recorded lab, including keyboard use and accessibility. */
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
-import type { Browser, BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
-import type { UiServer } from "../../core/lab/ui-server/serve-ui.ts";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { CommandError } from "../../core/contract/backend.ts";
 import { violationsInThemes } from "./axe.ts";
-import { REDUCED_MOTION, chromiumPath, launchChromium, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
-import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
-
-const directory = resolve("dist/window");
+import { chromiumPath, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
+import type { RecordedLab, RecordedLabOptions } from "./recorded-lab.ts";
+import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 describe.skipIf(chromiumPath === undefined)(
   "the views of members, watchers and snapshots in Chromium (apt-get install chromium)",
   { timeout: 240_000 },
   () => {
     let browser: Browser;
-    let context: BrowserContext;
+    let window: RecordedWindow;
     let page: Page;
     let lab: RecordedLab;
-    let served: UiServer;
-    let errors: string[];
 
     beforeAll(async () => {
-      if (!existsSync(`${directory}/index.html`)) {
-        const { build } = await import("vite");
-        await build({ configFile: resolve("renderer/vite.config.ts"), logLevel: "error" });
-      }
-      browser = await launchChromium();
+      browser = await browserForWindow();
     });
     afterAll(() => browser.close());
 
     async function open(options: RecordedLabOptions = {}): Promise<void> {
-      lab = new RecordedLab(options);
-      served = await serveUi({ host: lab, directory, port: 0 });
-      context = await browser.newContext(REDUCED_MOTION);
-      page = await context.newPage();
-      await page.addInitScript(DISABLE_IDLE_CALLBACKS);
-      page.setDefaultTimeout(60_000);
-      page.on("pageerror", (error) => errors.push(error.message));
-      page.on("console", (message) => {
-        if (message.type() === "error" && !/WebSocket/.test(message.text())) errors.push(message.text());
-      });
-      await page.goto(served.url);
+      window = await RecordedWindow.open(
+        browser,
+        options,
+        {},
+        async (blank) => void (await blank.addInitScript(DISABLE_IDLE_CALLBACKS)),
+      );
+      ({ page, lab } = window);
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
     }
 
-    beforeEach(() => {
-      errors = [];
-    });
-    afterEach(async () => {
-      await context.close();
-      lab.stop();
-      await served.close();
-      expect(errors).toEqual([]);
-    });
+    afterEach(() => window.close());
 
     async function clean(place: string): Promise<void> {
       expect([place, await violationsInThemes(page)]).toEqual([place, []]);
@@ -234,13 +211,13 @@ describe.skipIf(chromiumPath === undefined)(
           ),
         )
         .toBe(2);
-      await served.close();
+      await window.served.close();
       await page.getByTestId("disconnected").waitFor();
       await expect.poll(() => page.getByTestId("snapshot-save").isDisabled()).toBe(true);
       // a view that is not loaded yet is not requested while the backend is down
       await page.getByTestId("view-log").click();
       await page.getByText("This part of the UI is not loaded yet").waitFor();
-      served = await serveUi({ host: lab, directory, port: served.port, token: served.token });
+      await window.serveAgain();
       await page.getByText("No entries yet").waitFor();
     });
 
@@ -270,7 +247,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("view-watchers").click();
       const leases = page.getByTestId("lease-list").getByRole("option");
       await leases.first().waitFor();
-      await served.close();
+      await window.served.close();
       await page.getByTestId("disconnected").waitFor();
       await expect.poll(() => leases.count()).toBe(3);
     });

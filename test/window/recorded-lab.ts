@@ -33,6 +33,8 @@ export interface RecordedLabOptions {
   readonly differences?: number;
   /** false: time advances only through `step` */
   readonly live?: boolean;
+  /** the number of steps that a live lab reports at once; more steps mean fewer frames for the UI to draw */
+  readonly stepsPerFrame?: number;
   readonly now?: () => number;
   /** no members and no history */
   readonly empty?: boolean;
@@ -106,7 +108,8 @@ export class RecordedLab implements LabBackend {
       deflate: deflateQuickly,
     });
     if (options.empty !== true) fillKeys(this.keys, options.keys ?? 0);
-    if (options.live !== false) this.#timer = setInterval(() => this.step(), STEP_MS);
+    const { live = true, stepsPerFrame = 1 } = options;
+    if (live) this.#timer = setInterval(() => this.step(stepsPerFrame), stepsPerFrame * STEP_MS);
   }
 
   /** Time stops; commands still work. */
@@ -133,10 +136,12 @@ export class RecordedLab implements LabBackend {
     return this.#cluster.state;
   }
 
-  /** Advances the lab by 100 ms. */
-  step(): void {
-    this.#cluster.step();
-    for (const change of this.views.changesAt(this.#cluster.steps)) this.#cluster.add(change);
+  /** Advances the lab by 100 ms for each step. */
+  step(count = 1): void {
+    for (let left = count; left > 0; left--) {
+      this.#cluster.step();
+      for (const change of this.views.changesAt(this.#cluster.steps)) this.#cluster.add(change);
+    }
     this.#flush();
   }
 

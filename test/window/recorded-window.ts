@@ -11,6 +11,9 @@ import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 
 const directory = resolve(process.env["WINDOW_FOLDER"] ?? "dist/window");
 
+/** Drawing ten frames a second without a GPU would keep half a core busy. */
+const STEPS_PER_FRAME = 5;
+
 export class RecordedWindow {
   served!: UiServer;
   /** page and console errors, including any Content Security Policy violations */
@@ -29,7 +32,7 @@ export class RecordedWindow {
     context: BrowserContextOptions = {},
     before?: (page: Page) => Promise<void>,
   ): Promise<RecordedWindow> {
-    const lab = new RecordedLab(options);
+    const lab = new RecordedLab({ stepsPerFrame: STEPS_PER_FRAME, ...options });
     const served = await serveUi({ host: lab, directory, port: 0 });
     const made = await browser.newContext({ ...REDUCED_MOTION, ...context });
     const page = await made.newPage();
@@ -40,7 +43,8 @@ export class RecordedWindow {
     await before?.(page);
     await page.goto(served.url);
     await page.getByTestId("live").or(page.getByTestId("sentence")).first().waitFor();
-    await page.getByTestId("sentence").getByText("serving.").or(page.getByText("No members yet.")).first().waitFor();
+    if (options.bare !== true)
+      await page.getByTestId("sentence").getByText("serving.").or(page.getByText("No members yet.")).first().waitFor();
     return opened;
   }
 

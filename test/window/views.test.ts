@@ -2,35 +2,24 @@
  * The main views on the recorded lab in a real browser, including keyboard use and accessibility. The UI is built first
  * if dist/window is missing.
  */
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
-import type { UiServer } from "../../core/lab/ui-server/serve-ui.ts";
+import type { Browser, BrowserContextOptions, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { violations, violationsInThemes } from "./axe.ts";
-import { REDUCED_MOTION, chromiumPath, launchChromium, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
-import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
-
-const directory = resolve("dist/window");
+import { chromiumPath, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
+import type { RecordedLab, RecordedLabOptions } from "./recorded-lab.ts";
+import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 describe.skipIf(chromiumPath === undefined)(
   "the UI in Chromium (apt-get install chromium)",
   { timeout: 240_000 },
   () => {
     let browser: Browser;
-    let context: BrowserContext;
+    let window: RecordedWindow;
     let page: Page;
     let lab: RecordedLab;
-    let served: UiServer;
-    let errors: string[];
 
     beforeAll(async () => {
-      if (!existsSync(`${directory}/index.html`)) {
-        const { build } = await import("vite");
-        await build({ configFile: resolve("renderer/vite.config.ts"), logLevel: "error" });
-      }
-      browser = await launchChromium();
+      browser = await browserForWindow();
     });
 
     afterAll(async () => {
@@ -43,31 +32,17 @@ describe.skipIf(chromiumPath === undefined)(
       less: Pick<RecordedLabOptions, "empty" | "bare"> = {},
       more: BrowserContextOptions = {},
     ): Promise<void> {
-      lab = new RecordedLab({ members, keys, ...less });
-      served = await serveUi({ host: lab, directory, port: 0 });
-      context = await browser.newContext({ ...REDUCED_MOTION, ...more });
-      page = await context.newPage();
-      await page.addInitScript(DISABLE_IDLE_CALLBACKS);
-      page.setDefaultTimeout(60_000);
-      page.on("pageerror", (error) => errors.push(error.message));
-      page.on("console", (message) => {
-        if (message.type() === "error" && !/WebSocket/.test(message.text())) errors.push(message.text());
-      });
-      await page.goto(served.url);
+      window = await RecordedWindow.open(
+        browser,
+        { members, keys, ...less },
+        more,
+        async (blank) => void (await blank.addInitScript(DISABLE_IDLE_CALLBACKS)),
+      );
+      ({ page, lab } = window);
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
     }
 
-    beforeEach(() => {
-      errors = [];
-    });
-
-    afterEach(async () => {
-      await context.close();
-      lab.stop();
-      await served.close();
-      // This includes any Content Security Policy violations.
-      expect(errors).toEqual([]);
-    });
+    afterEach(() => window.close());
 
     const sentence = (): ReturnType<Page["getByTestId"]> => page.getByTestId("sentence");
 
@@ -375,12 +350,11 @@ describe.skipIf(chromiumPath === undefined)(
       await open();
       // The terminal's code loads after the first paint. It must not be loading when the backend stops.
       await page.getByTestId("terminal-input-m1").waitFor({ state: "attached" });
-      const { port, token } = served;
-      await served.close();
+      await window.served.close();
       await page.getByTestId("disconnected").waitFor();
       await page.getByTestId("live").getByText("Not live").waitFor();
       await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
-      served = await serveUi({ host: lab, directory, port, token });
+      await window.serveAgain();
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
       await page.getByTestId("disconnected").waitFor({ state: "detached" });
     });
@@ -388,10 +362,10 @@ describe.skipIf(chromiumPath === undefined)(
     test("an unresponsive backend is not shown as live, although its connection stays open", async () => {
       await open();
       let still = false;
-      await page.routeWebSocket(/contract/, (window) => {
-        const host = window.connectToServer();
-        window.onMessage((frame) => still || host.send(frame));
-        host.onMessage((frame) => still || window.send(frame));
+      await page.routeWebSocket(/contract/, (ui) => {
+        const host = ui.connectToServer();
+        ui.onMessage((frame) => still || host.send(frame));
+        host.onMessage((frame) => still || ui.send(frame));
       });
       await page.reload();
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
@@ -408,7 +382,7 @@ describe.skipIf(chromiumPath === undefined)(
 
     test("a link from an earlier run is reported as such, and not retried", async () => {
       await open();
-      await page.goto(`${served.url.split("#")[0]}#wrong`);
+      await page.goto(`${window.served.url.split("#")[0]}#wrong`);
       await page.reload();
       await sentence().getByText("This link is from an earlier run.").waitFor();
     });
