@@ -4,8 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import type { Finished } from "../shell/quorum-lab.ts";
-import { program } from "./verify-solution.ts";
+import { type Finished, QUORUM_LAB } from "../shell/quorum-lab.ts";
 
 const WAIT = { timeout: 120_000 };
 let directory: string;
@@ -15,7 +14,7 @@ function start(line: string): { child: ChildProcess; text: { out: string }; fini
   const script = `quorum-lab() { exec "$NODE" "$PROGRAM" "$@"; }; ${line}`;
   const child = spawn("bash", ["-c", script], {
     cwd: directory,
-    env: { ...env, NODE: process.execPath, PROGRAM: program },
+    env: { ...env, NODE: process.execPath, PROGRAM: QUORUM_LAB },
     stdio: ["ignore", "pipe", "pipe"],
   });
   onTestFinished(() => void child.kill());
@@ -44,7 +43,7 @@ async function expectToWork(line: string): Promise<void> {
   } else expect(await finished, line).toMatchObject({ code: 0, err: "" });
 }
 
-describe.skipIf(!existsSync(program))("writing a class (npm run build)", { timeout: 300_000 }, () => {
+describe.skipIf(!existsSync(QUORUM_LAB))("writing a class (npm run build)", { timeout: 300_000 }, () => {
   beforeEach(() => {
     directory = mkdtempSync(join(tmpdir(), "quorum-authoring-"));
     mkdirSync(join(directory, "tmp"));

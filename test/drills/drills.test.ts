@@ -6,8 +6,10 @@
  */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { leaveToNightly } from "../nightly.ts";
 import { inShard } from "../shard.ts";
-import { verifySolution, library, program } from "./verify-solution.ts";
+import { QUORUM_LAB } from "../shell/quorum-lab.ts";
+import { verifySolution, library } from "./verify-solution.ts";
 
 /** Two quick drills: one without a workload and one with. */
 const SHORT = ["first-key", "restore-one-member"];
@@ -17,7 +19,7 @@ const wanted = process.env.DRILLS ?? "";
 const names = wanted === "all" ? library.names() : wanted === "" ? SHORT : wanted.split(",");
 const seeds = (process.env.DRILL_SEEDS ?? "1").split(",").map(Number);
 const only = process.env.DRILL_SOLUTIONS?.split(",");
-const missing = !existsSync(program);
+const missing = !existsSync(QUORUM_LAB);
 
 describe("the bundled drills", () => {
   it.each(library.names())("%s is valid", (name) => {
@@ -55,6 +57,6 @@ describe.skipIf(missing)(`drills${missing ? " (skipped: dist/bin/quorum-lab not 
   const omitted = all.filter((run) => !runs.includes(run));
   for (const name of new Set(omitted.map(([drill]) => drill))) {
     const solutions = new Set(omitted.filter(([drill]) => drill === name).map(([, , solution]) => solution));
-    it.skip(`${name}: ${[...solutions].join(", ")} [nightly: drills]`, () => undefined);
+    leaveToNightly("drills", `${name}: ${[...solutions].join(", ")}`);
   }
 });

@@ -1,28 +1,23 @@
 /** Tests `quorum-lab exam` with real members. Task selection and scoring are tested in core/drills/exam. */
-import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { examCode } from "../../core/contract/exam-code.ts";
-import { library, program } from "./verify-solution.ts";
+import { QUORUM_LAB, quorumLabSync } from "../shell/quorum-lab.ts";
+import { library } from "./verify-solution.ts";
 
 const exam = (...args: string[]): string => {
-  const { stdout, stderr, status } = spawnSync(
-    process.execPath,
-    [program, "exam", "--drills", library.directory, ...args],
-    {
-      encoding: "utf8",
-      timeout: 150_000,
-    },
-  );
+  const { stdout, stderr, status } = quorumLabSync(["exam", "--drills", library.directory, ...args], {
+    timeout: 150_000,
+  });
   return `${stdout}${stderr}(status ${status})`;
 };
 
 const PASSED =
   /Task 1 of 1 \(weight 100%\): Read, write and delete keys[^]*\n100 of 100, weight 100% {2}Read, write and delete keys\n\nPassed: 100% \(pass mark: 66%\)\.\n\(status 0\)$/;
 
-describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_000 }, () => {
+describe.skipIf(!existsSync(QUORUM_LAB))("an exam (npm run build)", { timeout: 180_000 }, () => {
   it("is taken by its code, passed by the reference solutions, and saved with a debrief for each task", () => {
     const base = mkdtempSync(join(tmpdir(), "quorum-exam-"));
     onTestFinished(() => rmSync(base, { recursive: true }));

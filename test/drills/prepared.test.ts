@@ -8,7 +8,8 @@ import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { type Drill, DrillRun, StartGate } from "../../core/drills/index.ts";
 import { spawnNodeMember } from "../../core/lab/index.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
-import { library, program } from "./verify-solution.ts";
+import { QUORUM_LAB } from "../shell/quorum-lab.ts";
+import { library } from "./verify-solution.ts";
 
 const PATIENCE = { timeout: 120_000 };
 
@@ -23,7 +24,7 @@ async function prepareUntilGate(changes: Partial<Drill>) {
         read: (...args) => ({ ...library.read(...args), setup: "drill writes 2", writes: 50, ...changes }),
       },
       ...{ name: "scheduled-backup", seed: 1, version: "0", directory, gate, clock: nodeClock },
-      ...{ spawnMember: spawnNodeMember, etcdProgram: join(dirname(program), "etcd") },
+      ...{ spawnMember: spawnNodeMember, etcdProgram: join(dirname(QUORUM_LAB), "etcd") },
       programs: withInstalledPrograms(),
       onStep: (step) => steps.push(step),
     },
@@ -38,7 +39,7 @@ async function prepareUntilGate(changes: Partial<Drill>) {
   return { prepared, gate, interrupt, steps };
 }
 
-describe.skipIf(!existsSync(program))("a drill that is prepared in advance (npm run build)", PATIENCE, () => {
+describe.skipIf(!existsSync(QUORUM_LAB))("a drill that is prepared in advance (npm run build)", PATIENCE, () => {
   it.each([
     [{ stable: false, before: "true" }, ["hosts"]],
     [{ stable: false }, ["hosts", "members"]],

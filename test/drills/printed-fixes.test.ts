@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { quote } from "../../core/base/text/shell-quote.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { missing, needs, start } from "../shell/quorum-lab.ts";
 import { library } from "./verify-solution.ts";
 
@@ -75,5 +76,5 @@ describe.skipIf(missing.length > 0)(`the fix that diagnose prints${needs}`, { ti
     });
   });
 
-  if (variants.length === 0) it.skip("for each cause solves member-does-not-start [nightly: fixes]", () => undefined);
+  if (variants.length === 0) leaveToNightly("fixes", "for each cause solves member-does-not-start");
 });

@@ -1,12 +1,11 @@
 /** Drives `exam`, `drill run` and `sh` through a real pseudo-terminal. */
-import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { type Progress, readProgress } from "../../core/drills/progress.ts";
+import { QUORUM_LAB, quorumLabSync } from "../shell/quorum-lab.ts";
 import { CTRL_C, hasScript, PROMPT, PseudoTerminal, STRAY_KEYS } from "./pseudo-terminal.ts";
-import { program } from "./verify-solution.ts";
 
 /** One host keeps it cheap. Its setup waits for the test, so that typing during the setup is no race. */
 const DRILL = {
@@ -72,7 +71,7 @@ async function openShell(terminal: PseudoTerminal): Promise<void> {
   await terminal.sees(PROMPT);
 }
 
-describe.skipIf(!existsSync(program) || !hasScript)("in a terminal (npm run build; util-linux's script)", () => {
+describe.skipIf(!existsSync(QUORUM_LAB) || !hasScript)("in a terminal (npm run build; util-linux's script)", () => {
   let drills: string;
   beforeAll(() => {
     drills = mkdtempSync(join(tmpdir(), "quorum-pty-drills-"));
@@ -166,7 +165,7 @@ describe.skipIf(!existsSync(program) || !hasScript)("in a terminal (npm run buil
     expect(await terminal.exit()).toEqual({ status: 130, unread: "" });
     expect(terminal.output).not.toMatch(/setup\.sh/);
     const env = { ...process.env, XDG_DATA_HOME: data };
-    expect(execFileSync(process.execPath, [program, "drill", "progress"], { env, encoding: "utf8" })).toMatch(
+    expect(quorumLabSync(["drill", "progress"], { env }).stdout).toMatch(
       new RegExp(`Exams[^]*${code}[^]*50 \\(not passed\\)`),
     );
   });

@@ -2,7 +2,6 @@
  * Runs one solution of a drill with dist/bin/quorum-lab and reports where the result differs from what the drill
  * declares.
  */
-import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 // Not the module's index: loading the whole lab costs each test file several seconds.
@@ -10,42 +9,22 @@ import { solutionOf } from "../../core/drills/format/drill.ts";
 import { DrillLibrary } from "../../core/drills/format/library.ts";
 import { compareSolution } from "../../core/drills/run/compare-solution.ts";
 import type { Report } from "../../core/drills/run/report.ts";
+import { start } from "../shell/quorum-lab.ts";
 
 const project = fileURLToPath(new URL("../../", import.meta.url));
-export const program = process.env.DRILL_PROGRAM ?? join(project, "dist/bin/quorum-lab");
 /** A run that takes longer is assumed to hang and gets SIGTERM, which also stops its lab. */
 const RUN_MS = 600_000;
 export const library = new DrillLibrary(join(project, "resources/drills"));
 
-function runDrill(
+async function runDrill(
   name: string,
   seed: number,
   solution: string,
 ): Promise<{ report: Report | undefined; text: string; code: number | null }> {
-  const args = [
-    program,
-    "drill",
-    "run",
-    name,
-    "--drills",
-    library.directory,
-    "--seed",
-    String(seed),
-    "--solution",
-    solution,
-    "--json",
-  ];
-  const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "pipe"], timeout: RUN_MS });
-  let out = "";
-  let err = "";
-  child.stdout.on("data", (data: Buffer) => (out += data.toString()));
-  child.stderr.on("data", (data: Buffer) => (err += data.toString()));
-  return new Promise((resolve) =>
-    child.on("close", (code) => {
-      const json = out.trim().split("\n").at(-1) ?? "";
-      resolve({ report: json.startsWith("{") ? (JSON.parse(json) as Report) : undefined, text: out + err, code });
-    }),
-  );
+  const args = ["drill", "run", name, "--drills", library.directory, "--seed", String(seed), "--solution", solution];
+  const { code, out, err } = await start([...args, "--json"], { timeout: RUN_MS }).finished;
+  const json = out.trim().split("\n").at(-1) ?? "";
+  return { report: json.startsWith("{") ? (JSON.parse(json) as Report) : undefined, text: out + err, code };
 }
 
 /** The timeline as text, to diagnose failures that cannot be reproduced. */

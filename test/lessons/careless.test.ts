@@ -11,6 +11,7 @@ import { expect, test } from "vitest";
 import { CommandError } from "../../core/contract/backend.ts";
 import type { LessonStepView } from "../../core/contract/lessons.ts";
 import { downMembersOf } from "../../renderer/derive/down-members.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { inShard } from "../shard.ts";
 import { claimsOf } from "./claims.ts";
 import { Learner, library } from "./learner.ts";
@@ -95,7 +96,7 @@ test.each(all)("%s is guarded, names its parts, and has a check of every step's 
   expect(steps.map(({ title }) => title)).toEqual(expect.arrayContaining(checked));
 });
 
-if (wanted !== "all") test.skip("plays the other lessons [nightly: careless]");
+if (wanted !== "all") leaveToNightly("careless", "plays the other lessons");
 
 test.each(names.flatMap((name) => seeds.map((seed) => [name, seed] as const)))(
   "plays %s, seed %i",

@@ -33,7 +33,7 @@ export const quorumLabOrThrow = (args: readonly string[], options?: RunOptions) 
 export const quorumLabSync = (args: readonly string[], options: SpawnSyncOptions = {}) =>
   spawnSync(process.execPath, [QUORUM_LAB, ...args], { maxBuffer: Infinity, ...options, encoding: "utf8" });
 
-interface StartOptions extends Pick<SpawnOptionsWithoutStdio, "cwd" | "env"> {
+interface StartOptions extends Pick<SpawnOptionsWithoutStdio, "cwd" | "env" | "timeout"> {
   readonly nodeFlags?: readonly string[];
 }
 

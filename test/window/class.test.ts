@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test, type TestContext } from "vitest";
+import { quorumLabOrThrow } from "../shell/quorum-lab.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
@@ -81,22 +82,21 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     let base: string;
     let opened: ProgramWindow | undefined;
     const at = (...parts: string[]): string => join(base, ...parts);
-    const run = (...args: string[]): string =>
-      execFileSync(process.execPath, [process.env["QUORUM_LAB"] ?? resolve("dist/bin/quorum-lab"), ...args], {
+    const run = (...args: string[]): Promise<unknown> =>
+      quorumLabOrThrow(args, {
         cwd: base,
         env: { ...process.env, XDG_DATA_HOME: at("data"), LOCALAPPDATA: at("data"), HOME: base },
-        encoding: "utf8",
       });
 
-    beforeAll(() => {
+    beforeAll(async () => {
       base = mkdtempSync(join(tmpdir(), "quorum-class-"));
-      run("class", "new", "intro");
+      await run("class", "new", "intro");
       rmSync(at("intro/lessons"), { recursive: true });
       mkdirSync(at("intro/lessons/votes"), { recursive: true });
       writeFileSync(at("intro/lessons/votes/lesson.md"), LESSON);
-      run("lab", "create", "prepared", "--members", "1");
-      run("lab", "save", "prepared", "intro/labs/prepared.qlab");
-      run("class", "pack", "intro");
+      await run("lab", "create", "prepared", "--members", "1");
+      await run("lab", "save", "prepared", "intro/labs/prepared.qlab");
+      await run("class", "pack", "intro");
     }, 120_000);
     afterAll(async () => {
       rmSync(base, { recursive: true, force: true });

@@ -7,6 +7,7 @@ import { join, resolve } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
 import { LessonLibrary } from "../../core/lessons/library.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { inShard } from "../shard.ts";
 import { chromiumPath } from "./browser.ts";
 import { LessonPlayer } from "./lesson-player.ts";
@@ -40,7 +41,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       });
     });
 
-    if (process.env["LESSON_SHOTS"] === undefined) test.skip("every step passes axe in both themes [nightly: lessons]");
+    if (process.env["LESSON_SHOTS"] === undefined) leaveToNightly("lessons", "every step passes axe in both themes");
 
     test.runIf(names.at(-1) === all.at(-1))(
       "the lab of the last lesson can be kept, without looking like a failure",
