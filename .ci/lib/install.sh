@@ -68,15 +68,11 @@ unpack_kubectl() {
   dpkg -x "$1"/kubernetes-client_*.deb "$1"
 }
 
-# Two references: 1.32, which our kubectl imitates, and Debian's older one. That one is only unpacked, because another
-# package may own /usr/bin/kubectl.
+# The release that our kubectl imitates.
 install_kubectl() {
-  if [[ $(kubectl version --client 2>/dev/null) != *v1.32.* ]]; then
-    from_conda kubectl kubernetes-client=1.32
-    PATH=$prefix/bin:$PATH
-  fi
-  cached debian-kubectl unpack_kubectl
-  export KUBECTL="kubectl:$prefix/usr/bin/kubectl"
+  [[ $(kubectl version --client 2>/dev/null) != *v1.32.* ]] || return 0
+  from_conda kubectl kubernetes-client=1.32
+  PATH=$prefix/bin:$PATH
 }
 
 # The real API server, common Kubernetes tools, and gawk, whose Debian package would replace the system's awk.
@@ -117,17 +113,34 @@ install_etcd() { npm run --silent real-etcd; }
 # wrap_node NODE DIRECTORY: writes DIRECTORY/node, which runs NODE with a startup snapshot. Node's own releases have such
 # a snapshot built in. conda-forge's have none, which more than doubles the CPU time of each of thousands of starts.
 wrap_node() {
+  # A random hash seed makes each start slower, and protects only against attackers.
+  local always=--no-rehash-snapshot
+  # The compiled code in a snapshot is valid for one set of V8 flags. These are a member's, from tools/launcher.mjs.
+  local member=(--heap-growing-percent=20 --max-semi-space-size=8)
   mkdir "$2"
-  "$1" --snapshot-blob="$2/snapshot" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node"
-  printf '#!/bin/sh\nexec "%s" --snapshot-blob="%s" "$@"\n' "$1" "$2/snapshot" >"$2/node"
+  "$1" "$always" --snapshot-blob="$2/default" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node"
+  "$1" "$always" "${member[@]}" --snapshot-blob="$2/member" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node"
+  cat >"$2/node" <<END
+#!/bin/sh
+case "\$*" in *"${member[*]}"*) exec "$1" --snapshot-blob="$2/member" $always "\$@" ;; esac
+exec "$1" --snapshot-blob="$2/default" $always "\$@"
+END
   chmod +x "$2/node"
 }
+
+link_node() { mkdir "$2" && ln -s "$1" "$2/node"; }
 
 # with_node MAJOR: puts that version of Node on PATH, but not its dependencies, which would shadow reference programs.
 with_node() {
   [[ $(node --version) != v$1.* ]] || return 0
   from_conda "node-$1" "nodejs=$1"
-  cached "node-$1-wrapper-$(cksum <.ci/lib/node-snapshot.cjs | cut -d ' ' -f 1)" wrap_node "$prefix/bin/node"
+  if [ "$1" -eq 20 ]; then
+    # It refuses a snapshot that was built with other V8 flags.
+    cached node-20-link link_node "$prefix/bin/node"
+  else
+    cached "node-$1-wrapper-$(declare -f wrap_node | cat - .ci/lib/node-snapshot.cjs | cksum | cut -d ' ' -f 1)" \
+      wrap_node "$prefix/bin/node"
+  fi
   PATH=$prefix:$PATH
 }
 

@@ -12,9 +12,9 @@ function replaceAtStartup(name, replace) {
   define(process, name, undefined, assign);
 }
 
-// Child processes must get the snapshot too, so they are started through the wrapper script, which adds the flag.
+// Child processes must get the snapshot too, so they are started through the wrapper script, which adds two flags.
 replaceAtStartup("execPath", () => wrapper);
-replaceAtStartup("execArgv", (flags) => flags.slice(1));
+replaceAtStartup("execArgv", (flags) => flags.slice(2));
 
 // Node 24 clears this property in snapshots.
 const { Console } = console;
