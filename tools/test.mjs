@@ -1,6 +1,6 @@
 /**
  * Builds the programs, and runs Vitest with test/vitest.config.ts.
- * - `npm test`: the projects `static` and `quick`.
+ * - `npm test`: the static checks, the unit tests and the smoke tests.
  * - `npm run test:all`: every test file.
  * - `npm test -- PATH`: one file or directory. Options, such as `-u` or `--shard=1/2`, go to Vitest.
  */
@@ -19,8 +19,30 @@ const NODE_FLAGS = [
   "--max-semi-space-size=64",
   ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
 ];
-/** These files hardly wait, so further workers would only load the same modules again. */
-const QUICK = ["--project=static", "--project=quick", `--maxWorkers=${Math.min(availableParallelism(), 8) + 1}`];
+const QUICK_PATHS = [
+  ...["core/", "electron/", "renderer/", "test/static/", "test/repository/", "test/linearizability/", "test/queue/"],
+  "test/simulation/first-seeds.test.ts",
+  // A cluster, a drill and the UI, each as built.
+  "test/shell/playbook.test.ts",
+  "test/drills/command-line.test.ts",
+  "test/window/labs.test.ts",
+];
+/** These would double the time of `npm test`. */
+const SLOW = [
+  "core/lab/{certificates,damaged-hosts,eight-hours,killed}.test.ts",
+  "core/lab/backups/{backup-service,create-lab}.test.ts",
+  "core/lab/disk/explore.test.ts",
+  "core/lab/library/same-lab.test.ts",
+  "core/userland/resource-limits.test.ts",
+  "test/queue/summary.test.ts",
+  "test/repository/{bench,release}.test.ts",
+];
+const QUICK = [
+  ...QUICK_PATHS,
+  ...SLOW.map((pattern) => `--exclude=${pattern}`),
+  // These files hardly wait, so further workers would only load the same modules again.
+  `--maxWorkers=${Math.min(availableParallelism(), 8) + 1}`,
+];
 const VITEST = join(project, "node_modules", "vitest", "vitest.mjs");
 
 /** The programs are built first, so no test file needs to bundle them again. */

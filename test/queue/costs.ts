@@ -7,8 +7,8 @@ export interface Cost {
   readonly wall: number;
 }
 
-/** Shorter files are not recorded. They compute, and hardly wait. */
-const SHORT: Cost = { cpu: 3, wall: 3 };
+/** Shorter files are not recorded. They wait mainly for Vitest to send their modules. */
+const SHORT: Cost = { cpu: 2, wall: 3 };
 const table: Readonly<Record<string, Cost>> = recorded;
 
 /** @param file relative to the project, with forward slashes */

@@ -6,7 +6,7 @@ const project = join(import.meta.dirname, "../..");
 const output = (program: string, ...args: string[]): string =>
   execFileSync(program, args, { cwd: project, encoding: "utf8" });
 
-it("every file that is named like a test is in exactly one project", () => {
+it("every file that is named like a test is in the queue once", () => {
   const listed: { file: string }[] = JSON.parse(
     output(
       process.execPath,
