@@ -17,6 +17,11 @@ long_drills() {
   DRILLS=all DRILL_SEEDS=${DRILL_SEEDS:-$((CI_SEED % 3 + 1))} npm test -- test/drills/drills.test.ts --reporter=verbose
 }
 
+long_drill_causes() {
+  needs browser project
+  DRILLS=all npm test -- test/window/drill-causes.test.ts --reporter=verbose
+}
+
 # long_etcd SUITE: one test at a time, because the suites have short timeouts.
 long_etcd() {
   apt_install iproute2
@@ -36,8 +41,8 @@ long_careless() {
 }
 
 long_outside_paths() {
-  needs debian project
-  OUTSIDE_PATHS=all npm test -- test/guards/outside-paths.test.ts --reporter=verbose
+  needs debian project kubectl
+  OUTSIDE_PATHS=all npm test -- test/guards/{outside-paths,installed-kubectl}.test.ts --reporter=verbose
 }
 
 long_verdicts() {
@@ -52,13 +57,20 @@ long_fixes() {
 
 long_runbooks() {
   needs everything
-  RUNBOOK_LAYOUTS=all npm test -- test/rehearsal/runbook-on-hosts.test.ts --reporter=verbose
+  RUNBOOK_LAYOUTS=all npm test -- test/rehearsal/runbook-on-hosts.test.ts test/window/rehearsal.test.ts --reporter=verbose
 }
 
 long_real_etcds() {
   needs everything
   REAL_ETCD=all LIFE_OF=real npm test -- test/live/{check,data}.test.ts test/member/cluster-life.test.ts \
     test/peers/{auth-mixed,lease-members,mixed-cluster,mixed-combinations,same-answers-random}.test.ts
+}
+
+long_old_kubectl() {
+  needs project kubectl
+  # Debian's kubectl is only unpacked, because another package may own /usr/bin/kubectl.
+  cached debian-kubectl unpack_kubectl
+  KUBECTL=kubectl:${prefix:?}/usr/bin/kubectl npm test -- test/kube/kubectl.test.ts
 }
 
 long_mixed() {
@@ -133,15 +145,14 @@ long_salvage() {
 
 long_simulation() {
   needs project
-  # The checks of a commit run the seeds just before these.
-  seed_range $((CI_SEED + 50)) 1000
+  seed_range "$CI_SEED" 1000
   npm run simulate -- --from "$from" --seeds "$count"
 }
 
 test_on_node_26() {
   needs debian project
   with_node 26
-  npm test -- core/ test/shell/{playbook,same-as-bash}.test.ts '--project=!slow-unit'
+  npm test -- core/ test/shell/{playbook,same-as-bash}.test.ts
 }
 
 # Only the installers that are made without a download.

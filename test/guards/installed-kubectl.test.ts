@@ -12,6 +12,8 @@ import { KNOWN_COMMANDS } from "../../core/programs/kubectl/installed/known-comm
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
 import { runLines, type SmallWorld, smallWorld } from "../../core/userland/testing/small-world.ts";
 import { realKubectl } from "../kube/real-kubectl.ts";
+import { leaveToNightly } from "../nightly.ts";
+import { makesEveryAttempt, selected } from "./outside-paths/script.ts";
 
 const kubectl = isAbsolute(realKubectl.program)
   ? realKubectl.program
@@ -31,6 +33,8 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
   proxy: "--port=99999",
   run: "a --image=a",
 };
+
+const FILE_FLAG = / --[\w-]*(?:file|dir|cert|key|config|kustomize|output|template|server|www|socket|path|root)[\w-]*=/;
 
 describe.skipIf(realKubectl.minor < 31 || !strace)(
   "the real kubectl on a host (needs kubectl 1.31 or later, and strace)",
@@ -91,6 +95,9 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
       expect(escapes().join("\n")).toContain(`${outside}/map.yaml`);
     });
 
+    if (!makesEveryAttempt)
+      leaveToNightly("outside-paths", "opens no outside path through the other shares of its flags");
+
     it("opens no outside path that is given to any flag in its help", async () => {
       /** Each flag with the first command that has it. Those of kustomize mean something else than elsewhere. */
       const lines = new Map<string, string>();
@@ -115,7 +122,9 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
       // A path alone would be taken for the name of a server, and looked up.
       lines.set("--server", `kubectl get pods --server=${url}${outside}`);
       expect([...lines.keys()]).toEqual(expect.arrayContaining(["--cache-dir", "--cert", "kustomize --output"]));
-      for (const line of lines.values()) await typed(line);
+      // Flags that are known to name files are always tried.
+      const isOptional = (line: string): boolean => !FILE_FLAG.test(line);
+      for (const line of selected([...lines.values()], isOptional)) await typed(line);
       expect(escapes()).toEqual([]);
       expect(readFileSync(trace, "utf8").includes(`openat(AT_FDCWD, "copied-from-host${outside}"`)).toBe(true);
     }, 900_000);

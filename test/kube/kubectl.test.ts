@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { leaveToNightly } from "../nightly.ts";
 import { ApiServer } from "./api-server.ts";
 import { BUDGETS, COUNTED, GET_BUDGETS } from "./budgets.ts";
 import { NO_KUBECTL, realKubectls } from "./real-kubectl.ts";
@@ -15,6 +16,8 @@ const hasOurs = realKubectls.some(({ minor }) => minor === OUR_MINOR);
 const WAIT = { timeout: 60_000, interval: 300 };
 const customType = join(import.meta.dirname, "custom-type.yaml");
 const allTypes = join(import.meta.dirname, "all-types.yaml");
+
+if (realKubectls.length < 2) leaveToNightly("old-kubectl", "an older kubectl");
 
 describe
   .skipIf(realKubectls.length === 0)

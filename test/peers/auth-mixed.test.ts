@@ -10,7 +10,7 @@ vi.setConfig({ testTimeout: 180_000 });
 
 const base64 = (text: string): string => Buffer.from(text).toString("base64");
 
-describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: real, version }) => {
+describeWithEach("auth in clusters with etcd", ["3.7.1"], ({ etcd: real, version }) => {
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();

@@ -41,7 +41,7 @@ class Watcher {
   }
 }
 
-describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, etcd: theirs }) => {
+describeWithEach("mixed clusters with etcd", ["3.7.1"], ({ minor, etcd: theirs }) => {
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();

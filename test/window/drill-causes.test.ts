@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { planChaos } from "../../core/drills/chaos/plan.ts";
 import { type Drill, DrillLibrary } from "../../core/drills/index.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
@@ -38,6 +39,11 @@ const CASES: Readonly<Record<string, Case>> = {
   "worker-not-ready": { when: variant("swap"), cause: /swap/i },
 };
 
+/** One drill for each place where a cause could show: an event, a fault, a host, a link, a log and an object. */
+const SAMPLE = ["nospace", "chaos-day", "replace-lost-member", "split-brain", "apiserver-down", "pods-pending"];
+const runsAll = process.env["DRILLS"] === "all";
+if (!runsAll) leaveToNightly("drill-causes", "the other troubleshooting drills hide their causes");
+
 const library = new DrillLibrary("resources/drills");
 
 test("every troubleshooting drill has a case", () => {
@@ -62,9 +68,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     beforeEach((context) => window.pictureOnFailure(context));
 
     const screen = (): Promise<string> => page.locator("body").innerText();
-    const shows = (pattern: RegExp): Promise<void> => expect.poll(screen, { timeout: 120_000 }).toMatch(pattern);
+    const shows = (pattern: RegExp): Promise<void> =>
+      expect.poll(screen, { timeout: 120_000, interval: 250 }).toMatch(pattern);
 
-    test.each(Object.entries(CASES))(
+    test.each(Object.entries(CASES).filter(([name]) => runsAll || SAMPLE.includes(name)))(
       "%s hides its cause until it is revealed",
       async (name, { when, symptom, cause }) => {
         let seed = 1;

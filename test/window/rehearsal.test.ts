@@ -6,12 +6,19 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { TestBackups } from "../../core/backup/testing/backups.ts";
 import { kubeadmNodes } from "../../core/backup/testing/clusters.ts";
 import { SCENARIOS } from "../../core/contract/rehearsal.ts";
+import { leaveToNightly } from "../nightly.ts";
 import { MockWebhook, userSnapshot } from "../rehearsal/user-cluster.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
-const NAMES = ["cp-a", "cp-b", "cp-c"];
+/** test/released/opens-d78c246f.test.ts runs all scenarios on three kubeadm hosts, without the UI. */
+const isFullSize = process.env["RUNBOOK_LAYOUTS"] === "all";
+const NAMES = isFullSize ? ["cp-a", "cp-b", "cp-c"] : ["cp-a"];
+const NEED_PEERS = ["lost-quorum", "replace-member"];
+const LAST_ADDRESS = `192.0.2.1${NAMES.length}`;
+
+if (!isFullSize) leaveToNightly("runbooks", "a rehearsal of three members in Chromium");
 
 describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "a rehearsal in Chromium (apt-get install chromium; npm run build)",
@@ -38,7 +45,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await window.drop(snapshot);
       await part("backup-rehearse").press("Enter");
       await part("rehearsal-all").and(page.locator(":focus")).waitFor();
-      expect(await part("rehearsal-cluster").textContent()).toBe("kubeadm, etcd 3.6.4, 3 members");
+      expect(await part("rehearsal-cluster").textContent()).toBe(
+        `kubeadm, etcd 3.6.4, ${isFullSize ? "3 members" : "1 member"}`,
+      );
 
       await part("rehearsal-settings").press("Enter");
       await page.getByLabel("Namespace to delete").fill("nope");
@@ -55,6 +64,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.reload();
       for (const scenario of SCENARIOS) {
         const card = part(`scenario-${scenario}`);
+        if (!isFullSize && NEED_PEERS.includes(scenario)) {
+          expect(await card.getByRole("button").count()).toBe(0);
+          continue;
+        }
         await card.locator("summary, [role=alert]").waitFor();
         const text = await card.textContent();
         expect(await card.getByRole("status").innerText(), text ?? "").toBe("Passed");
@@ -71,9 +84,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByRole("dialog").waitFor({ state: "detached" });
       const runbook = await window.saved(() => part("runbook-save").press("Enter"));
       for (const text of [
-        "cp-b=https://192.0.2.12:2380",
+        `${NAMES.at(-1)}=https://${LAST_ADDRESS}:2380`,
         "/mnt/etcd",
-        "--force-new-cluster",
+        ...(isFullSize ? ["--force-new-cluster"] : []),
         "-n payments",
         "in the lab",
       ])
@@ -81,7 +94,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(runbook).not.toMatch(/not rehearsed|127\.0\.[1-9]/i);
 
       await page.getByRole("button", { name: "Do it by hand: Deleted namespace" }).press("Enter");
-      await part("drill-pane").getByText("192.0.2.12").waitFor();
+      await part("drill-pane").getByText(LAST_ADDRESS).waitFor();
       await part("terminal-input-m1").and(page.locator(":focus")).waitFor();
       await page.keyboard.type("quorum-lab backup extract snapshot.db -n payments | kubectl apply -f -\n");
       // Finishing any earlier would ask for confirmation.

@@ -50,9 +50,9 @@ const wanted = process.env["OUTSIDE_PATHS"];
 export const makesEveryAttempt = wanted === "all";
 
 /** `OUTSIDE_PATHS=all` makes every attempt. Otherwise the commit selects a share, as does `OUTSIDE_PATHS=NUMBER`. */
-export function selected(lines: readonly string[]): string[] {
+export function selected(lines: readonly string[], isOptional = isAttempt): string[] {
   if (makesEveryAttempt) return [...lines];
   const commit = spawnSync("git", ["rev-parse", "--short=7", "HEAD"], { encoding: "utf8" }).stdout;
   const share = Number(wanted ?? (Number.parseInt(commit, 16) || 0)) % SHARES;
-  return lines.filter((line, at) => !isAttempt(line) || at % SHARES === share);
+  return lines.filter((line, at) => !isOptional(line) || at % SHARES === share);
 }
