@@ -9,6 +9,9 @@ import { SUITE_FROM, buildSuite } from "../e2e-suite.ts";
 import { type GoPrograms, isBuilt, oldEtcd, realCfssl } from "../go-programs.ts";
 import { allReleases } from "./releases.ts";
 
+/** The linker drops the debug data, so the compiler need not spend time on it. */
+const WITHOUT_DEBUG_DATA = ["-ldflags=-s -w", "-gcflags=all=-dwarf=false"];
+
 /** @returns why the programs could not be built, or undefined */
 function build(programs: GoPrograms): string | undefined {
   const { modules, directory } = programs;
@@ -19,10 +22,11 @@ function build(programs: GoPrograms): string | undefined {
     // `tool` means all programs that go.mod names; without cgo, as etcd's own releases are
     const { status, error } = spawnSync(
       "go",
-      ["build", "-trimpath", "-ldflags=-s -w", "-o", `${unfinished}/`, "tool"],
+      ["build", "-trimpath", ...WITHOUT_DEBUG_DATA, "-o", `${unfinished}/`, "tool"],
       {
         cwd: modules,
-        env: { ...process.env, CGO_ENABLED: "0" },
+        // The compiler is a Go program too, and fewer garbage collections make it faster.
+        env: { GOGC: "400", ...process.env, CGO_ENABLED: "0" },
         stdio: ["ignore", "inherit", "inherit"],
       },
     );
