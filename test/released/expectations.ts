@@ -11,12 +11,15 @@ export async function expectInLab(set: StoredSet, lab: string, checks: readonly 
   expect(stdout.split("\n"), stderr).toEqual([...checks.flatMap(([, ...prints]) => prints), ""]);
 }
 
+/** The keys of a report's `clusters` are cluster IDs, which depend on the addresses that were free for the lab. */
+const pathOf = (parent: string, key: string): string => `${parent}.${parent.endsWith(".clusters") ? "ID" : key}`;
+
 /** Every path in a JSON value, with its type. The elements of an array share one path. */
 function fieldsOf(value: unknown, path = ""): string[] {
   if (value === null) return [];
   if (Array.isArray(value)) return [`${path}: array`, ...value.flatMap((item) => fieldsOf(item, `${path}[]`))];
   const inner = typeof value === "object" ? Object.entries(value) : [];
-  return [`${path}: ${typeof value}`, ...inner.flatMap(([name, item]) => fieldsOf(item, `${path}.${name}`))];
+  return [`${path}: ${typeof value}`, ...inner.flatMap(([name, item]) => fieldsOf(item, pathOf(path, name)))];
 }
 
 /** Further fields are allowed. */
