@@ -6,6 +6,10 @@ import { afterEach, describe, expect, it } from "vitest";
 import { alive, missing, needs, start } from "./quorum-lab.ts";
 
 const TIMEOUT = 90_000;
+/** Causes an error for each line. A busy process reads several lines at once. */
+const FAULTS_ON_INPUT = `
+const faults = { thrown() { throw new Error("thrown"); }, rejected() { Promise.reject(new Error("rejected")); } };
+process.stdin.on("data", (lines) => String(lines).match(/\\w+/g).forEach((word) => setImmediate(faults[word]))).unref();`;
 const directories: string[] = [];
 afterEach(() => {
   for (const directory of directories.splice(0)) rmSync(directory, { recursive: true, force: true });
@@ -53,10 +57,7 @@ describe.skipIf(missing.length > 0)(`the lab process${needs}`, () => {
       const directory = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
       directories.push(directory);
       const faults = join(directory, "faults.cjs");
-      writeFileSync(
-        faults,
-        'process.stdin.on("data", (word) => { if (/thrown/.test(word)) throw new Error("thrown"); Promise.reject(new Error("rejected")); }).unref();',
-      );
+      writeFileSync(faults, FAULTS_ON_INPUT);
       const { child, text, finished } = start(
         [
           "--lab",
@@ -74,7 +75,7 @@ describe.skipIf(missing.length > 0)(`the lab process${needs}`, () => {
       try {
         await expect.poll(() => text.out, { timeout: TIMEOUT }).toMatch(/^m1\t/m);
         for (const word of ["thrown", "thrown", "rejected"]) {
-          child.stdin.write(word);
+          child.stdin.write(`${word}\n`);
           await expect.poll(() => text.err, { timeout: TIMEOUT }).toContain(`Error: ${word}`);
           const health = `${/^m1\t(.*)/m.exec(text.out)![1]!}/health`;
           await expect
