@@ -14,12 +14,12 @@ seed_range() {
 
 long_drills() {
   needs project
-  DRILLS=all DRILL_SEEDS=${DRILL_SEEDS:-$((CI_SEED % 3 + 1))} npm test -- test/drills/drills.test.ts --reporter=verbose
+  DRILLS=all DRILL_SEEDS=${DRILL_SEEDS:-$((CI_SEED % 3 + 1))} npm test -- test/drills/drills.test.ts
 }
 
 long_drill_causes() {
   needs browser project
-  DRILLS=all npm test -- test/window/drill-causes.test.ts --reporter=verbose
+  DRILLS=all npm test -- test/window/drill-causes.test.ts
 }
 
 # long_etcd SUITE: one test at a time, because the suites have short timeouts.
@@ -32,22 +32,22 @@ long_etcd() {
 long_lessons() {
   needs browser project
   mkdir -p test/results/lessons
-  LESSON_SHOTS=test/results/lessons npm test -- test/window/lessons.test.ts --reporter=verbose
+  LESSON_SHOTS=test/results/lessons npm test -- test/window/lessons.test.ts
 }
 
 long_careless() {
   needs project
-  LESSONS=all CARELESS_SEEDS=$((CI_SEED + 1)) npm test -- test/lessons/careless.test.ts --reporter=verbose
+  LESSONS=all CARELESS_SEEDS=$((CI_SEED + 1)) npm test -- test/lessons/careless.test.ts
 }
 
 long_outside_paths() {
   needs debian project kubectl
-  OUTSIDE_PATHS=all npm test -- test/guards/{outside-paths,installed-kubectl}.test.ts --reporter=verbose
+  OUTSIDE_PATHS=all npm test -- test/guards/{outside-paths,installed-kubectl}.test.ts
 }
 
 long_verdicts() {
   needs everything
-  ENCRYPTION_CONFIGS=all PRINTED_COMMANDS=all npm test -- test/backup/{real-encryption,printed-commands}.test.ts --reporter=verbose
+  ENCRYPTION_CONFIGS=all PRINTED_COMMANDS=all npm test -- test/backup/{real-encryption,printed-commands}.test.ts
 }
 
 long_fixes() {
@@ -57,7 +57,7 @@ long_fixes() {
 
 long_runbooks() {
   needs everything
-  RUNBOOK_LAYOUTS=all npm test -- test/rehearsal/runbook-on-hosts.test.ts test/window/rehearsal.test.ts --reporter=verbose
+  RUNBOOK_LAYOUTS=all npm test -- test/rehearsal/runbook-on-hosts.test.ts test/window/rehearsal.test.ts
 }
 
 long_real_etcds() {
@@ -75,7 +75,7 @@ long_old_kubectl() {
 
 long_mixed() {
   needs debian project
-  MIXED=all npm test -- test/peers/mixed-combinations.test.ts --reporter=verbose
+  MIXED=all npm test -- test/peers/mixed-combinations.test.ts
 }
 
 long_api_mutations() {
@@ -90,7 +90,7 @@ long_damaged_labs() {
 
 long_platform_drills() {
   needs debian project
-  PLATFORM_DRILLS=all npm test -- test/platforms/drills.test.ts --reporter=verbose
+  PLATFORM_DRILLS=all npm test -- test/platforms/drills.test.ts
 }
 
 long_welcome() {
