@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { missedEveryPoint, runRounds } from "./rounds.ts";
 
-const ROUNDS = 15;
+const ROUNDS = 30;
 
 it("members that crash at any point recover with all acknowledged writes", { timeout: 900_000 }, async () => {
   const { failures, deaths, acknowledged } = await runRounds({ from: 1, count: ROUNDS, rows: 3 });

@@ -2,7 +2,7 @@
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 
 /** Cases per target. Set `FUZZ_CASES=100000` for a long run, and `FUZZ_SEED` for different cases. */
-export const CASES = Number(process.env.FUZZ_CASES ?? 1000);
+export const CASES = Number(process.env.FUZZ_CASES ?? 2000);
 export const SEED = Number(process.env.FUZZ_SEED ?? 1);
 /** The timeout grows with the number of cases. */
 export const FUZZ_TIMEOUT_MS = 30_000 + CASES * 20;
