@@ -366,7 +366,7 @@ const directions = Object.entries(may).map(([directory, targets]) => ({
   },
 }));
 
-/** The directories and all that they may import, at any depth. The option `reachable` would double the check's time. */
+/** The directories and all that they may import, at any depth. The option `reachable` is much slower. */
 function withImports(...directories) {
   const all = new Set([...directories, "base/text"]);
   for (const directory of all) for (const target of may[directory]) all.add(target);
