@@ -2,6 +2,18 @@
  * Which directory may import which: the module map of docs/architecture.md as a check. Anything not listed is
  * forbidden. test/repository/import-rules.test.ts verifies that each rule reports a violation.
  */
+const etcdFormats = [
+  "etcd/apply",
+  "etcd/auth",
+  "etcd/backend",
+  "etcd/bbolt",
+  "etcd/membership",
+  "etcd/mvcc",
+  "etcd/snap",
+  "etcd/wal",
+  "base/platform",
+  "base/proto",
+];
 const may = {
   "base/platform": [],
   "base/tls": ["base/platform"],
@@ -216,6 +228,9 @@ const may = {
     "base/systemd",
     "etcd/server",
     "backup",
+    "cluster-profile",
+    "etcd-files",
+    "salvage",
     "diagnosis",
     "kubernetes/upstream",
     "hosts",
@@ -234,11 +249,13 @@ const may = {
     "base/probe",
     "base/proto",
   ],
-  // It applies a member's WAL to a copy of its database, with the replay of backup/salvage.
+  // It applies a member's WAL to a copy of its database, with the replay of salvage.
   "lab/export": [
     "findings",
     "lab",
     "backup",
+    "etcd-files",
+    "salvage",
     "hosts",
     "contract",
     "etcd/backend",
@@ -248,8 +265,16 @@ const may = {
     "base/platform",
     "base/proto",
   ],
-  // A salvage applies a WAL to a new database with a member's own stores.
+  // From Kubernetes it needs the layout of the keys.
+  "etcd-files": ["contract", "kubernetes/server", "kubernetes/upstream", ...etcdFormats],
+  "data-directory": ["etcd-files", "contract", ...etcdFormats],
+  // It applies a WAL to a new database with a member's own stores.
+  salvage: ["data-directory", "etcd-files", "procedures", "findings", "contract", "etcd/lease", ...etcdFormats],
   backup: [
+    "salvage",
+    "data-directory",
+    "etcd-files",
+    "procedures",
     "findings",
     // For Go's durations.
     "programs",
@@ -259,22 +284,23 @@ const may = {
     "kubernetes/schema",
     "kubernetes/server",
     "kubernetes/upstream",
-    "etcd/apply",
-    "etcd/auth",
-    "etcd/backend",
-    "etcd/lease",
-    "etcd/bbolt",
-    "etcd/membership",
-    "etcd/snap",
-    "etcd/mvcc",
-    "etcd/wal",
+    "base/tls",
+    ...etcdFormats,
+  ],
+  "cluster-profile": ["backup", "etcd-files", "findings", "contract", "kubernetes/schema", "kubernetes/server"],
+  findings: ["contract", "base/tls"],
+  procedures: ["findings", "contract"],
+  diagnosis: ["data-directory", "etcd-files", "procedures", "findings", "contract", "base/platform"],
+  live: [
+    "procedures",
+    "findings",
+    "contract",
+    "etcd/client",
     "base/platform",
     "base/proto",
+    "base/schedule",
     "base/tls",
   ],
-  findings: ["contract", "base/tls"],
-  diagnosis: ["backup", "findings", "contract", "base/platform"],
-  live: ["findings", "contract", "etcd/client", "base/platform", "base/proto", "base/schedule", "base/tls"],
   contract: ["base/probe", "base/platform"],
   drills: [
     "base/schedule",
@@ -298,10 +324,11 @@ const may = {
   ],
   lessons: ["drills", "lab", "hosts", "contract", "userland", "programs", "base/platform"],
   classroom: ["lessons", "drills", "lab", "userland", "contract", "base/platform"],
-  // From programs it needs the edit distance, for suggestions.
-  "command-line": ["contract", "programs"],
+  "cli/syntax": ["contract"],
   rehearsal: [
-    "command-line",
+    "cluster-profile",
+    "etcd-files",
+    "procedures",
     "findings",
     "backup",
     "drills",
@@ -323,7 +350,11 @@ const may = {
   ],
   api: ["lab", "hosts", "cli", "base/platform"],
   cli: [
-    "command-line",
+    "cli/syntax",
+    "cluster-profile",
+    "etcd-files",
+    "salvage",
+    "procedures",
     "findings",
     "backup",
     "diagnosis",
@@ -385,7 +416,7 @@ module.exports = {
     {
       name: "reading a backup does not reach the simulated hosts",
       severity: "error",
-      from: { path: withImports("backup", "findings").map(inDirectory), pathNot: tests },
+      from: { path: withImports("cluster-profile", "diagnosis").map(inDirectory), pathNot: tests },
       // Test helpers may import anything.
       to: { path: ["^core/(hosts|userland|lab)/", "^core/.*/testing/"] },
     },

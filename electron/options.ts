@@ -3,7 +3,7 @@
  * own.
  */
 import { fileURLToPath } from "node:url";
-import { findTopic, scan } from "../core/command-line/parse.ts";
+import { findTopic, scan } from "../core/cli/syntax/parse.ts";
 import { type PublishedPort, readPublishedPort } from "../core/lab/published-ports.ts";
 
 export interface AppOptions {

@@ -140,7 +140,7 @@ long_crash() {
 long_salvage() {
   needs debian project etcd
   seed_range "$CI_SEED" 500
-  SALVAGE_FROM=$from SALVAGE_SEEDS=$count npm test -- test/diagnosis/salvage/random-damage.test.ts
+  SALVAGE_FROM=$from SALVAGE_SEEDS=$count npm test -- test/salvage/random-damage.test.ts
 }
 
 long_simulation() {

@@ -1,16 +1,16 @@
 /** Opens a user's backup. The file is never changed, and no connection is made to anything that is named in it. */
 import { plural } from "../base/text/numbers.ts";
 import type { BackupSummary } from "../contract/backups.ts";
-import { BackupError } from "./backup-error.ts";
-import { explainDamagedDirectory } from "./data-directory/check.ts";
-import type { BackupDatabase } from "./database/index.ts";
-import type { BackupInput, InputOptions } from "./input/index.ts";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import { explainDamagedDirectory } from "./check/data-directory.ts";
+import type { BackupDatabase } from "../etcd-files/database/index.ts";
+import type { BackupInput, InputOptions } from "../etcd-files/input/index.ts";
 import { type BackupKeys, findKeys, type GivenKeys, keyWarnings } from "./keys/index.ts";
-import { ClusterKeys } from "./objects/cluster-keys.ts";
+import { ClusterKeys } from "../etcd-files/cluster-keys.ts";
 import { readKeyFile } from "./objects/keyring.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
-import type * as Reading from "./salvage/reading/index.ts";
-import { closeSource, openSource, withName } from "./source.ts";
+import type * as Reading from "../salvage/reading/index.ts";
+import { closeSource, openSource, withName } from "../etcd-files/source.ts";
 
 export interface BackupOptions extends InputOptions {
   /** the text of an EncryptionConfiguration */
@@ -28,7 +28,7 @@ export interface BackupOptions extends InputOptions {
 }
 
 /** It loads a member's stores, which a snapshot does not need. */
-const reading = (): Promise<typeof Reading> => import("./salvage/reading/index.ts");
+const reading = (): Promise<typeof Reading> => import("../salvage/reading/index.ts");
 
 export class Backup {
   readonly summary: BackupSummary;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { COMMANDS } from "../command-line/commands/index.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { COMMANDS } from "./syntax/commands/index.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import { readArguments } from "./arguments.ts";
 
 describe("--publish", () => {

@@ -1,10 +1,10 @@
 /** Converts a parsed command line into the typed arguments of the function that runs it. */
-import { SHELLS } from "../command-line/commands/about.ts";
-import { COMPLETE_REQUEST } from "../command-line/completion-scripts.ts";
-import { type HelpTopic, lastWord } from "../command-line/definition.ts";
-import type { CommandInput } from "../command-line/input.ts";
-import { parseCommandLine } from "../command-line/parse.ts";
-import { similarNames, UsageError } from "../command-line/usage-error.ts";
+import { SHELLS } from "./syntax/commands/about.ts";
+import { COMPLETE_REQUEST } from "./syntax/completion-scripts.ts";
+import { type HelpTopic, lastWord } from "./syntax/definition.ts";
+import type { CommandInput } from "./syntax/input.ts";
+import { parseCommandLine } from "./syntax/parse.ts";
+import { similarNames, UsageError } from "./syntax/usage-error.ts";
 import { type PublishedPort, readPublishedPort } from "../lab/published-ports.ts";
 import { classArguments, type ClassArguments, type LessonArguments, lessonArguments } from "./class-arguments.ts";
 import { examArguments, type ExamArguments } from "./exam-arguments.ts";

@@ -1,6 +1,6 @@
 /** The arguments of `quorum-lab class` and `quorum-lab lesson`. */
-import { lastWord } from "../command-line/definition.ts";
-import type { CommandInput } from "../command-line/input.ts";
+import { lastWord } from "./syntax/definition.ts";
+import type { CommandInput } from "./syntax/input.ts";
 
 type ClassVerb = "new" | "pack" | "add" | "list" | "remove" | "export";
 

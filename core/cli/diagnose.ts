@@ -1,6 +1,6 @@
 /** `quorum-lab diagnose`. */
-import type { CommandInput } from "../command-line/input.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import type { CommandInput } from "./syntax/input.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import { diagnose } from "../diagnosis/index.ts";
 import { diagnosisText } from "../diagnosis/text.ts";
 import type { BackupCall } from "./backup/command.ts";

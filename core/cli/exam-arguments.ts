@@ -1,6 +1,6 @@
 /** The arguments of `quorum-lab exam`. */
-import type { CommandInput } from "../command-line/input.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import type { CommandInput } from "./syntax/input.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import { DRILL_TOPICS } from "../contract/drills.ts";
 import { parseExamCode } from "../contract/exam-code.ts";
 import { EXAM_TASKS_MAX, SEED_MAX, type ExamSettings } from "../contract/exam.ts";

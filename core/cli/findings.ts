@@ -2,7 +2,7 @@
 import { plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import type { Finding, FindingStatus } from "../contract/backups.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import { table } from "./backup/table.ts";
 
 /**

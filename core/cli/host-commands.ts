@@ -1,6 +1,6 @@
 /** Limits `quorum-lab` on a lab's host to the commands that only use files. The others start programs or open ports. */
 import { rootIn } from "../base/platform/confinement/server-process.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import type { Arguments } from "./arguments.ts";
 
 const ON_HOSTS: ReadonlySet<string> = new Set([

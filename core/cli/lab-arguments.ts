@@ -1,7 +1,7 @@
 /** The arguments of `quorum-lab lab`. */
-import { lastWord } from "../command-line/definition.ts";
-import type { CommandInput } from "../command-line/input.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { lastWord } from "./syntax/definition.ts";
+import type { CommandInput } from "./syntax/input.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import {
   LAB_TEMPLATES,
   type LabShape,

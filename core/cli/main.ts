@@ -2,10 +2,10 @@
 import { InputError } from "../base/platform/input-text.ts";
 import { describeUnexpected, nameSources } from "../base/platform/node/source-stack.ts";
 import { plainLine } from "../base/text/plain-line.ts";
-import { COMPLETION_SCRIPTS } from "../command-line/completion-scripts.ts";
-import { helpText } from "../command-line/help.ts";
-import { usageAdvice } from "../command-line/parse.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { COMPLETION_SCRIPTS } from "./syntax/completion-scripts.ts";
+import { helpText } from "./syntax/help.ts";
+import { usageAdvice } from "./syntax/parse.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import { CommandError } from "../contract/backend.ts";
 import { readArguments } from "./arguments.ts";
 import { thisBuild, versionLine } from "./build-identity.ts";

@@ -1,5 +1,5 @@
 /** Advice for the name of a drill or lesson that does not exist. */
-import { similarNames } from "../command-line/usage-error.ts";
+import { similarNames } from "./syntax/usage-error.ts";
 import { isPath, type Kind, Material } from "../drills/format/material.ts";
 
 /** @returns a line, or "" if the name exists or there is no advice */

@@ -1,6 +1,6 @@
 /** --etcd on the command line, and how the output names real etcd. */
 import { homedir } from "node:os";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import type { RealEtcdChoice, RealEtcdRelease } from "../contract/labs.ts";
 
 /** @param values each is DIR or HOST,...=DIR @throws UsageError */

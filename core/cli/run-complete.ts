@@ -1,7 +1,7 @@
 /** Answers the scripts of `quorum-lab completion`. */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { completionAnswer } from "../command-line/completion.ts";
+import { completionAnswer } from "./syntax/completion.ts";
 import { libraryDirectory } from "./directories.ts";
 
 /** @param typed the arguments up to the cursor */

@@ -2,7 +2,7 @@
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import {
   compareSolution,
   DrillFormatError,

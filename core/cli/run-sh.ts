@@ -8,7 +8,7 @@ import { hasLab } from "../lab/library/lab-file.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import { runScript } from "../userland/script-runner.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import type { ShArguments } from "./arguments.ts";
 import { etcdProgram, otherApiserver } from "./directories.ts";
 import { processTerminal } from "./process-terminal.ts";

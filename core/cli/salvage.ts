@@ -1,8 +1,8 @@
 /** `quorum-lab salvage`. */
-import { salvage } from "../backup/salvage/index.ts";
-import { salvageText } from "../backup/salvage/text.ts";
-import type { CommandInput } from "../command-line/input.ts";
-import { UsageError } from "../command-line/usage-error.ts";
+import { salvage } from "../salvage/index.ts";
+import { salvageText } from "../salvage/text.ts";
+import type { CommandInput } from "./syntax/input.ts";
+import { UsageError } from "./syntax/usage-error.ts";
 import type { BackupCall } from "./backup/command.ts";
 import { runCommand } from "./backup/index.ts";
 

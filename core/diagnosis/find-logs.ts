@@ -1,17 +1,23 @@
 /** Looks through one input for logs, by their content, and notices whether it also has data directories. */
 import { readdir, realpath, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { BackupError } from "../backup/backup-error.ts";
-import { type ArchiveEntry, type Chunks, PeekableChunks, readRange, type RegularFile } from "../backup/input/chunks.ts";
-import { explain, type Obstacle } from "../backup/input/explanations.ts";
-import { type Format, formatOf, HEAD_BYTES } from "../backup/input/formats.ts";
-import { inflate } from "../backup/input/inflate.ts";
-import { checkFileCount, isMemberFile } from "../backup/input/members.ts";
-import type { SearchOptions } from "../backup/input/search.ts";
-import { tarEntries } from "../backup/input/tar.ts";
-import type { TemporaryFiles } from "../backup/input/temporary-files.ts";
-import { zipEntries } from "../backup/input/zip.ts";
-import { decompressZstd } from "../backup/input/zstd.ts";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import {
+  type ArchiveEntry,
+  type Chunks,
+  PeekableChunks,
+  readRange,
+  type RegularFile,
+} from "../etcd-files/input/chunks.ts";
+import { explain, type Obstacle } from "../etcd-files/input/explanations.ts";
+import { type Format, formatOf, HEAD_BYTES } from "../etcd-files/input/formats.ts";
+import { inflate } from "../etcd-files/input/inflate.ts";
+import { checkFileCount, isMemberFile } from "../etcd-files/input/members.ts";
+import type { SearchOptions } from "../etcd-files/input/search.ts";
+import { tarEntries } from "../etcd-files/input/tar.ts";
+import type { TemporaryFiles } from "../etcd-files/input/temporary-files.ts";
+import { zipEntries } from "../etcd-files/input/zip.ts";
+import { decompressZstd } from "../etcd-files/input/zstd.ts";
 import { goError } from "../base/platform/errno-text.ts";
 import type { BackupContainer } from "../contract/backups.ts";
 import type { MemberLog } from "./logs/member-log.ts";

@@ -1,6 +1,6 @@
 /** Finds out why etcd does not start or serve, from logs and data directories. */
-import { BackupError } from "../backup/backup-error.ts";
-import type { InputOptions } from "../backup/input/index.ts";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import type { InputOptions } from "../etcd-files/input/index.ts";
 import type { Cause, DiagnosisReport, DirectoryReport } from "../contract/diagnosis.ts";
 import { diagnoseDirectories } from "./directories/index.ts";
 import { type DiagnosisInput, Inputs } from "./inputs.ts";

@@ -1,11 +1,11 @@
 /** Collects the logs and data directories of all inputs. */
 import { stat } from "node:fs/promises";
 import { Readable } from "node:stream";
-import { BackupError } from "../backup/backup-error.ts";
-import type { MemberFiles } from "../backup/data-directory/member-files.ts";
-import { openDataDirectories } from "../backup/data-directory/open.ts";
-import { type InputOptions, withTemporaryFiles } from "../backup/input/index.ts";
-import { readPipe } from "../backup/input/pipe.ts";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import type { MemberFiles } from "../etcd-files/member-files.ts";
+import { openDataDirectories } from "../data-directory/open.ts";
+import { type InputOptions, withTemporaryFiles } from "../etcd-files/input/index.ts";
+import { readPipe } from "../etcd-files/input/pipe.ts";
 import { plural } from "../base/text/numbers.ts";
 import { LogSearch } from "./find-logs.ts";
 import type { MemberLog } from "./logs/member-log.ts";

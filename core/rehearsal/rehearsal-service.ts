@@ -1,5 +1,5 @@
 /** Serves the UI's rehearsal commands. A rehearsal lasts as long as its backup is open. */
-import { BackupError } from "../backup/backup-error.ts";
+import { BackupError } from "../etcd-files/backup-error.ts";
 import { CommandError } from "../contract/backend.ts";
 import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../contract/rehearsal-commands.ts";
 import { drillNameOf, type Scenario, SCENARIOS } from "../contract/rehearsal.ts";

@@ -2,8 +2,8 @@
 import { rmSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { BackupError } from "../backup/backup-error.ts";
-import type { RehearsalSource } from "../backup/rehearsal/index.ts";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import type { RehearsalSource } from "../cluster-profile/rehearsal-source/index.ts";
 import type { RealEtcdRelease } from "../contract/labs.ts";
 import {
   type ClusterProfile,

@@ -2,7 +2,7 @@
 import { constants } from "node:fs";
 import { chmod, copyFile, link, mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { RehearsalSource } from "../backup/rehearsal/index.ts";
+import type { RehearsalSource } from "../cluster-profile/rehearsal-source/index.ts";
 import { AlarmRequest_AlarmAction as Action } from "../base/proto/gen/etcdserverpb.ts";
 import { quote } from "../base/text/shell-quote.ts";
 import type { BackupSummary } from "../contract/backups.ts";

@@ -3,7 +3,7 @@
  * commands that it prints work on that server. ENCRYPTION_CONFIGS=all starts the server for every row of the table.
  */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { BackupError } from "../../core/backup/backup-error.ts";
+import { BackupError } from "../../core/etcd-files/backup-error.ts";
 import type { Checked } from "../../core/backup/check/testing/checks.ts";
 import { secret } from "../../core/backup/check/testing/keys.ts";
 import { REAL_VERSIONS } from "../diagnosis/real-members.ts";

@@ -1,6 +1,6 @@
 /** What `quorum-lab backup rehearse` prints about the cluster before it creates a lab. */
 import { afterAll, expect, it } from "vitest";
-import { readRehearsalSource } from "../../core/backup/rehearsal/index.ts";
+import { readRehearsalSource } from "../../core/cluster-profile/rehearsal-source/index.ts";
 import { TestBackups } from "../../core/backup/testing/backups.ts";
 import { membersBucket } from "../../core/backup/testing/clusters.ts";
 import { profileText } from "../../core/cli/backup/rehearse-text.ts";

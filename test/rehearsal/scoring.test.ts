@@ -2,7 +2,7 @@
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { readRehearsalSource } from "../../core/backup/rehearsal/index.ts";
+import { readRehearsalSource } from "../../core/cluster-profile/rehearsal-source/index.ts";
 import { TestBackups } from "../../core/backup/testing/backups.ts";
 import { kubeadmNodes } from "../../core/backup/testing/clusters.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";

@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { DrillLibrary } from "../../core/drills/index.ts";
 import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
-import { commandReference } from "../../core/command-line/help.ts";
+import { commandReference } from "../../core/cli/syntax/help.ts";
 import { text } from "../../renderer/text/index.ts";
 import { KNOWN_DIFFERENCES } from "../peers/differential/known-differences.ts";
 

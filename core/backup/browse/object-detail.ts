@@ -4,10 +4,10 @@ import type { BackupObjectDetail } from "../../contract/backup-commands.ts";
 import { hexDump } from "../../contract/hex-dump.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
 import { yamlText } from "../../kubernetes/schema/index.ts";
-import { BackupError } from "../backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Backup } from "../backup.ts";
-import { encodingOf, isEncrypted } from "../database/read-record.ts";
-import type { StoredRecord } from "../database/record-index.ts";
+import { encodingOf, isEncrypted } from "../../etcd-files/database/read-record.ts";
+import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
 import { isConfidentialKey, isMaskable, isSecret, MASK, maskSecret } from "../objects/secrets.ts";
 import { textOf } from "../objects/value-text.ts";
 

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { BackupRow, BackupSearch } from "../../contract/backup-commands.ts";
 import type { Backup } from "../backup.ts";
 import { KeyGroups } from "../size/key-groups.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 
 const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
 

@@ -5,7 +5,7 @@ import { isUnavailable } from "../../findings/unavailable.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { ConfigFiles } from "./config/files.ts";
 import type { Settings } from "./config/settings.ts";
 import type { Inventory } from "./inventory.ts";

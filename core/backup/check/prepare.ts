@@ -1,8 +1,8 @@
 /** Gathers the input of the rules from a backup and the options of `check`. */
 import type { Backup } from "../backup.ts";
-import { readNodes } from "../profile/evidence.ts";
-import { detectVendor } from "../profile/vendor.ts";
-import type { Task } from "../task.ts";
+import { readNodes } from "./nodes.ts";
+import { detectVendor } from "./vendor.ts";
+import type { Task } from "../../etcd-files/task.ts";
 import { readConfigFiles } from "./config/files.ts";
 import { mirrorPodSettings } from "./config/mirror-pods.ts";
 import type { CheckContext } from "./context.ts";

@@ -11,8 +11,8 @@ import { selectSegments } from "../../etcd/wal/segment-name.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
 import { MIB } from "../../findings/thresholds.ts";
 import { at, isPlainObject, textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import type { MemberFiles } from "../data-directory/member-files.ts";
-import { checkpoint, type Task } from "../task.ts";
+import type { MemberFiles } from "../../etcd-files/member-files.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 
 /** Clients' keys. The membership is under /0. */
 const KEYS = "/1/";

@@ -2,7 +2,7 @@
 import { objectText } from "../../findings/format.ts";
 import { HOUR_MS } from "../../findings/thresholds.ts";
 import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import type { StoredRecord } from "../database/record-index.ts";
+import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
 import type { CheckContext } from "./context.ts";
 
 /** Fields that are set to the current time. Others, such as deletionTimestamp, can be in the future. */

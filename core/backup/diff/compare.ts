@@ -3,7 +3,7 @@ import { isUnavailable } from "../../findings/unavailable.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
-import type { StoredRecord } from "../database/record-index.ts";
+import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
 import type { Reading } from "../objects/object-store.ts";
 
 /** A key's current value in one of the two backups. */

@@ -1,9 +1,9 @@
 /** Compares the current keys of two backups, to show what a restore of the older one would lose. */
 import { plural } from "../../base/text/numbers.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
-import { BackupError } from "../backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Backup } from "../backup.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { compareContent, type Comparison, sameBytes, type Side, sideOf } from "./compare.ts";
 import { keyChanges, type KeySet } from "./key-changes.ts";
 

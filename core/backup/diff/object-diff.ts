@@ -3,7 +3,7 @@ import { formatBytes } from "../../base/text/numbers.ts";
 import { type KubeObject, yamlText } from "../../kubernetes/schema/index.ts";
 import { at, isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
-import { isEncrypted } from "../database/read-record.ts";
+import { isEncrypted } from "../../etcd-files/database/read-record.ts";
 import { isConfidentialKey, isMaskable, MASK, maskSecret } from "../objects/secrets.ts";
 import { textOf } from "../objects/value-text.ts";
 import { readBoth, sameBytes, type Side, sideOf } from "./compare.ts";

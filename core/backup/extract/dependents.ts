@@ -1,7 +1,7 @@
 /** Finds the objects that the selected ones own, which the garbage collector deletes with them. */
 import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { lastObject, lastState, revisionBefore } from "./deletion.ts";
 import { leftOutByName } from "./left-out.ts";
 import type { Notes, Topic } from "./notes.ts";

@@ -2,9 +2,9 @@
 import { nameOf } from "../../findings/format.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
 import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import { BackupError } from "../backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import {
   type HelmRecord,
   helmRecords,

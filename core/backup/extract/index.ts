@@ -4,7 +4,7 @@ import type { ExtractReport, ExtractSelection } from "../../contract/backups.ts"
 import { nameOf } from "../../findings/format.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { DEFAULT_FILE } from "./commands.ts";
 import { type LastState, lastState, revisionBefore } from "./deletion.ts";
 import { dependentsOf } from "./dependents.ts";

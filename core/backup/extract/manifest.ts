@@ -4,7 +4,7 @@ import type { BackupObjectName, ExtractReport } from "../../contract/backups.ts"
 import { nameOf } from "../../findings/format.ts";
 import { type KubeObject, yamlText } from "../../kubernetes/schema/index.ts";
 import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import { BackupError } from "../backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry, Reading } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";

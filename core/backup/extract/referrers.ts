@@ -4,7 +4,7 @@ import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../kubernetes/server/objects/selectors.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { checklist, type Notes, type Topic } from "./notes.ts";
 import type { Timeline } from "./timeline.ts";
 import { fieldsIn } from "./walk.ts";

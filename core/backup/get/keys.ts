@@ -3,7 +3,7 @@ import { isUtf8 } from "node:buffer";
 import { isUnavailable } from "../../findings/unavailable.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../task.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { Scope } from "./elsewhere.ts";
 import type { ReadProblems } from "./read-problems.ts";
 

@@ -2,11 +2,11 @@
 import { formatBytes, plural } from "../../base/text/numbers.ts";
 import { quote } from "../../base/text/shell-quote.ts";
 import type { KeyScriptReport } from "../../contract/backups.ts";
-import { BackupError } from "../backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import { isConfidentialKey } from "../objects/secrets.ts";
-import { checkpoint } from "../task.ts";
+import { checkpoint } from "../../etcd-files/task.ts";
 import { type Put, scriptOf } from "./script.ts";
 import { type KeySelection, selectKeys, type SelectOptions } from "./select.ts";
 

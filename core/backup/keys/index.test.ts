@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import { stored, TestChecks } from "../check/testing/checks.ts";
 import { bootstrapWith, configOf, configText, encrypted, provider, secret } from "../check/testing/keys.ts";
-import { readRehearsalSource } from "../rehearsal/index.ts";
+import { readRehearsalSource } from "../../cluster-profile/rehearsal-source/index.ts";
 import type { Write } from "../testing/backups.ts";
 import { type Files, tar, zip } from "../testing/containers.ts";
 

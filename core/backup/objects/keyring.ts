@@ -8,8 +8,8 @@ import {
   encryptionRules,
 } from "../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../kubernetes/server/storage/encryption.ts";
-import { BackupError } from "../backup-error.ts";
-import { encodingOf } from "../database/read-record.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
+import { encodingOf } from "../../etcd-files/database/read-record.ts";
 
 /** The parts of an encrypted record's `encoding`. For KMS, `keyName` is the name of the provider. */
 export function encryptionOf(encoding: string): { readonly provider: string; readonly keyName: string } {

@@ -12,11 +12,11 @@ import {
   type FieldFilter,
   upstreamResources,
 } from "../../kubernetes/upstream/index.ts";
-import { BackupError } from "../backup-error.ts";
-import type { BackupDatabase } from "../database/index.ts";
-import { isEncrypted } from "../database/read-record.ts";
-import type { StoredRecord } from "../database/record-index.ts";
-import type { ClusterKeys } from "./cluster-keys.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
+import type { BackupDatabase } from "../../etcd-files/database/index.ts";
+import { isEncrypted } from "../../etcd-files/database/read-record.ts";
+import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import type { ClusterKeys } from "../../etcd-files/cluster-keys.ts";
 import type { Keyring } from "./keyring.ts";
 import {
   type BackupResource,

@@ -2,8 +2,8 @@
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect } from "vitest";
-import { BackupError } from "../backup-error.ts";
-import { type BackupInput, type InputOptions, openInput } from "../input/index.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
+import { type BackupInput, type InputOptions, openInput } from "../../etcd-files/input/index.ts";
 import { TestBackups } from "./backups.ts";
 import type { Files } from "./containers.ts";
 

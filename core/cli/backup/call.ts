@@ -1,15 +1,15 @@
 /** Connects a subcommand of `quorum-lab backup` to the process: its options, files, output and progress. */
 import { once } from "node:events";
-import { BackupError } from "../../backup/backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import { Backup, type BackupOptions } from "../../backup/backup.ts";
 import { readKeyFile } from "../../backup/objects/keyring.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import type { CommandInput } from "../../command-line/input.ts";
+import type { CommandInput } from "../syntax/input.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, OpenOptions } from "./command.ts";
 
 /** A quick command shows no progress. */

@@ -1,9 +1,9 @@
 /** `quorum-lab backup check`. */
-import { BackupError } from "../../backup/backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import { checkBackup, RULE_IDS, unreadableReport } from "../../backup/check/index.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import type { CheckReport, UnreadableReport } from "../../contract/backups.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import { failureTest, findingsText } from "../findings.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { fileAndConfigPaths, rejectMisplacedFile } from "./file-operand.ts";

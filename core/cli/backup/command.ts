@@ -1,7 +1,7 @@
-/** How a subcommand of `quorum-lab backup` is run. Its options and help are in core/command-line. */
+/** How a subcommand of `quorum-lab backup` is run. Its options and help are in core/cli/syntax. */
 import type { Backup, BackupOptions } from "../../backup/backup.ts";
-import type { Task } from "../../backup/task.ts";
-import type { CommandInput } from "../../command-line/input.ts";
+import type { Task } from "../../etcd-files/task.ts";
+import type { CommandInput } from "../syntax/input.ts";
 
 export interface BackupCommand {
   /**

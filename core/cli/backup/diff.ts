@@ -1,11 +1,11 @@
 /** `quorum-lab backup diff`. */
 import { diffBackups, diffObject } from "../../backup/diff/index.ts";
-import { checkpoint } from "../../backup/task.ts";
+import { checkpoint } from "../../etcd-files/task.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
 import { nameOf } from "../../findings/format.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { table } from "./table.ts";
 

@@ -2,7 +2,7 @@
 import type { Backup } from "../../backup/backup.ts";
 import { DEFAULT_SCRIPT, extractKeys, streamKeys } from "../../backup/key-script/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import type { KeyScriptReport } from "../../contract/backups.ts";
 import type { BackupCall } from "./command.ts";
 import { outputFile } from "./output-file.ts";

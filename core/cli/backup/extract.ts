@@ -7,7 +7,7 @@ import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport, ExtractSelection } from "../../contract/backups.ts";
 import { nameOf } from "../../findings/format.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { isPrefix, mayBePrefixes, printKeyScript } from "./extract-keys.ts";
 import { shortOption } from "./get-options.ts";

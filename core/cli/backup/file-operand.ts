@@ -5,9 +5,9 @@
 import { existsSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
 import { readConfigFiles } from "../../backup/check/config/files.ts";
-import { looksLikeBackup } from "../../backup/input/index.ts";
-import type { CommandInput } from "../../command-line/input.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { looksLikeBackup } from "../../etcd-files/input/index.ts";
+import type { CommandInput } from "../syntax/input.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 
 /** @throws UsageError if another operand may be the backup that the user means */
 export async function fileAndConfigPaths(input: CommandInput): Promise<{ file: string; configPaths: string[] }> {

@@ -1,7 +1,7 @@
 /** `quorum-lab backup get` with Kubernetes types. */
-import { BackupError } from "../../backup/backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Backup } from "../../backup/backup.ts";
-import { isEncrypted } from "../../backup/database/read-record.ts";
+import { isEncrypted } from "../../etcd-files/database/read-record.ts";
 import { RowPrinter } from "../../backup/get/cells.ts";
 import { entriesOf, hintsForEmpty, type Scope } from "../../backup/get/elsewhere.ts";
 import { rowFields, WITHOUT_MANAGED_FIELDS } from "../../backup/get/needed-fields.ts";
@@ -10,11 +10,11 @@ import { ObjectSelector, parseSelectors, type Selected } from "../../backup/get/
 import { type BackupType, qualifiedName } from "../../backup/get/served-type.ts";
 import { resolveTargets, type Target, targetWords } from "../../backup/get/targets.ts";
 import type { ObjectEntry } from "../../backup/objects/object-store.ts";
-import { checkpoint } from "../../backup/task.ts";
+import { checkpoint } from "../../etcd-files/task.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall } from "./command.ts";
 import type { GetOptions } from "./get-options.ts";
 import { DELETION_HEADER, ListOutput, TableOutput } from "./get-output.ts";

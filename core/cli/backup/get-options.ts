@@ -1,6 +1,6 @@
 /** The options of `quorum-lab backup get`. */
 import type { Scope } from "../../backup/get/elsewhere.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall } from "./command.ts";
 
 const FORMATS = ["yaml", "json", "name", "wide"] as const;

@@ -1,8 +1,8 @@
 /** `quorum-lab backup`: loads the subcommand, and turns failures into exit codes. */
-import { BackupError } from "../../backup/backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import { lastWord } from "../../command-line/definition.ts";
-import type { CommandInput } from "../../command-line/input.ts";
+import { lastWord } from "../syntax/definition.ts";
+import type { CommandInput } from "../syntax/input.ts";
 import { ProcessCall } from "./call.ts";
 import type { BackupCommand } from "./command.ts";
 

@@ -1,9 +1,9 @@
 /** `quorum-lab backup rehearse`. */
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
-import { BackupError } from "../../backup/backup-error.ts";
-import { OverrideError, parseOverrides } from "../../backup/profile/overrides.ts";
-import { readRehearsalSource } from "../../backup/rehearsal/index.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
+import { OverrideError, parseOverrides } from "../../cluster-profile/overrides.ts";
+import { readRehearsalSource } from "../../cluster-profile/rehearsal-source/index.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import {
@@ -13,7 +13,7 @@ import {
   SCENARIO_TITLES,
   SCENARIOS,
 } from "../../contract/rehearsal.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import { thisBuild } from "../build-identity.ts";
 import { Keyboard } from "../keyboard.ts";
 import { checkOutputFile, type OutputKind } from "../output-file.ts";

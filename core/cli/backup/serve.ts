@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { parse } from "yaml";
 import { type BackupServer, serveBackup } from "../../backup/serve/index.ts";
 import { writeKubeconfig } from "../../backup/serve/kubeconfig-file.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 
 const PORT_MAX = 65_535;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { parseCommandLine } from "../../command-line/parse.ts";
+import { parseCommandLine } from "../syntax/parse.ts";
 import { type CheckArguments, readCheckArguments } from "./arguments.ts";
 
 function read(line: string, env: NodeJS.ProcessEnv = {}): CheckArguments {

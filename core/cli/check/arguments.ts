@@ -1,12 +1,12 @@
 /** The command line of `quorum-lab check`, with etcdctl's connection flags and their environment variables. */
 import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
-import type { ETCDCTL_OPTIONS } from "../../command-line/commands/check.ts";
-import type { CommandInput } from "../../command-line/input.ts";
+import type { ETCDCTL_OPTIONS } from "../syntax/commands/check.ts";
+import type { CommandInput } from "../syntax/input.ts";
 import type { Finding } from "../../contract/backups.ts";
 import { endpointProblem, type LiveOptions, metricsUrlProblem, RULE_IDS } from "../../live/index.ts";
 import { parseDurationNs } from "../../programs/go/duration.ts";
 import { quote } from "../../userland/shell/quote.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import { failureTest } from "../findings.ts";
 
 const TIMEOUT_MAX_MS = 3_600_000;

@@ -4,9 +4,9 @@ import { createInterface } from "node:readline";
 import { MEBIBYTE } from "../../base/platform/node/input-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
-import type { CommandInput } from "../../command-line/input.ts";
+import type { CommandInput } from "../syntax/input.ts";
 import { observe, reportOf } from "../../live/index.ts";
-import { UsageError } from "../../command-line/usage-error.ts";
+import { UsageError } from "../syntax/usage-error.ts";
 import { findingsText } from "../findings.ts";
 import { readCheckArguments } from "./arguments.ts";
 

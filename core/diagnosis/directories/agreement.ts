@@ -1,9 +1,9 @@
 /** Whether two members of one cluster have the same data, as far as both of them go. */
 import { createHash } from "node:crypto";
-import type { Directory } from "../../backup/data-directory/cluster.ts";
-import { termAt } from "../../backup/data-directory/wal-runs.ts";
-import type { BackupDatabase } from "../../backup/database/index.ts";
-import { checkpoint, type Task } from "../../backup/task.ts";
+import type { Directory } from "../../data-directory/startup.ts";
+import { termAt } from "../../data-directory/wal-runs.ts";
+import type { BackupDatabase } from "../../etcd-files/database/index.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { DirectoryComparison } from "../../contract/diagnosis.ts";
 
 export interface Agreement {

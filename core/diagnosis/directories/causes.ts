@@ -1,12 +1,12 @@
 /** The causes that data directories show: damaged files, and members that no longer fit their cluster. */
-import { type Advice, damagedFilesAdvice, replaceMemberAdvice } from "../../backup/data-directory/advice.ts";
-import { byNewest, type ClusterDirectories, type Directory, isIntact } from "../../backup/data-directory/cluster.ts";
-import type { Fault } from "../../backup/data-directory/startup.ts";
-import type { StoredMember } from "../../backup/database/metadata.ts";
+import { type Advice, damagedFilesAdvice, replaceMemberAdvice } from "../advice/damage.ts";
+import { byNewest, type ClusterDirectories, isIntact } from "./cluster.ts";
+import type { Directory, Fault } from "../../data-directory/startup.ts";
+import type { StoredMember } from "../../etcd-files/database/metadata.ts";
 import type { Cause, Evidence, FixStep } from "../../contract/diagnosis.ts";
 import { argument } from "../../findings/format.ts";
-import { ALARM_ADVICE } from "../logs/advice/alarms.ts";
-import { twoClustersAdvice } from "../logs/advice/membership.ts";
+import { ALARM_ADVICE } from "../advice/alarms.ts";
+import { twoClustersAdvice } from "../advice/membership.ts";
 import { PROBLEMS } from "../logs/problems.ts";
 import type { Agreement } from "./agreement.ts";
 

@@ -1,5 +1,6 @@
 /** Sums up several data directories: whether they are of one cluster, whether they agree, and which is the newest. */
-import { byNewest, type ClusterDirectories, type Directory } from "../../backup/data-directory/cluster.ts";
+import { byNewest, type ClusterDirectories } from "./cluster.ts";
+import type { Directory } from "../../data-directory/startup.ts";
 import type { DirectoryComparison } from "../../contract/diagnosis.ts";
 import type { Agreement } from "./agreement.ts";
 

@@ -1,7 +1,7 @@
 /** What real etcd does not produce. test/diagnosis compares the predictions with it. */
 import { utimesSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import type { MemberFiles } from "../../backup/data-directory/member-files.ts";
+import type { MemberFiles } from "../../etcd-files/member-files.ts";
 import { type SnapshotOptions, TestBackups } from "../../backup/testing/backups.ts";
 import { diagnoseDirectories } from "./index.ts";
 

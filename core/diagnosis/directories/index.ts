@@ -1,15 +1,10 @@
 /** Diagnoses data directories: whether etcd starts on each, how they compare, and what to do. */
-import { BackupError } from "../../backup/backup-error.ts";
-import {
-  type ClusterDirectories,
-  type Directory,
-  groupByCluster,
-  type LoggedPlace,
-} from "../../backup/data-directory/cluster.ts";
-import { joinWalDirectories, type MemberFiles } from "../../backup/data-directory/member-files.ts";
-import { Observer } from "../../backup/data-directory/observe.ts";
-import { predictStart } from "../../backup/data-directory/startup.ts";
-import type { Task } from "../../backup/task.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
+import { type ClusterDirectories, groupByCluster, type LoggedPlace } from "./cluster.ts";
+import { joinWalDirectories, type MemberFiles } from "../../etcd-files/member-files.ts";
+import { Observer } from "../../data-directory/observe.ts";
+import { type Directory, predictStart } from "../../data-directory/startup.ts";
+import type { Task } from "../../etcd-files/task.ts";
 import type { Cause, DirectoryComparison, DirectoryReport } from "../../contract/diagnosis.ts";
 import { type Agreement, comparePairs } from "./agreement.ts";
 import { alarmCauses, damageCauses, disagreementCauses, removalCause, splitCauses, strayCause } from "./causes.ts";

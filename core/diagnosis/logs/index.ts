@@ -1,6 +1,6 @@
 /** Turns the summaries of logs into their part of the report. */
 import type { Cause, DiagnosisReport, Evidence, LogEvent, LogReport, Symptom } from "../../contract/diagnosis.ts";
-import { adviceFor } from "./advice/index.ts";
+import { adviceFor } from "../advice/index.ts";
 import { findCauses, type LogCause, unknownFailure } from "./causes.ts";
 import type { Facts } from "./facts.ts";
 import { historiesOf, type History } from "./history.ts";

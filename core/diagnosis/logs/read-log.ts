@@ -1,6 +1,6 @@
 /** Reads one file as a stream, and separates the members whose lines it has. */
-import type { Chunks } from "../../backup/input/chunks.ts";
-import type { Task } from "../../backup/task.ts";
+import type { Chunks } from "../../etcd-files/input/chunks.ts";
+import type { Task } from "../../etcd-files/task.ts";
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
 import { plural } from "../../base/text/numbers.ts";
 import { factOf } from "./facts.ts";

@@ -1,5 +1,5 @@
 /** An export for the UI: YAML for Kubernetes objects, and a script of `etcdctl` commands if there are only other keys. */
-import { BackupError } from "../../backup/backup-error.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Backup } from "../../backup/backup.ts";
 import { extractObjects, type ExtractOptions } from "../../backup/extract/index.ts";
 import { extractKeys } from "../../backup/key-script/index.ts";

@@ -2,6 +2,7 @@
  * A cobra-compatible command tree: subcommands with prefix matching and aliases, inherited flags, suggestions for
  * misspelled commands, and usage text on errors.
  */
+import { editDistance } from "../../base/text/edit-distance.ts";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "./flags.ts";
 
@@ -57,18 +58,6 @@ export const Exit = {
 
 export function commandName(command: Command): string {
   return command.use.split(" ")[0]!;
-}
-
-/** The edit distance of two strings, for suggestions. */
-export function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++)
-      next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)));
-    row = next;
-  }
-  return row[b.length]!;
 }
 
 function suggestionsFor(root: Command, word: string): string[] {

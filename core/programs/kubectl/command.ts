@@ -2,6 +2,7 @@
  * kubectl's command tree: lookup, flags, help and error output. It works like cobra, with kubectl's messages for
  * unknown commands and flags.
  */
+import { editDistance } from "../../base/text/edit-distance.ts";
 import { firstPositionalIndex } from "../cobra/command.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
@@ -34,21 +35,10 @@ export const BARE: Readonly<Record<string, string>> = {
   validate: "strict",
 };
 
-function distance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, index) => index);
-  for (let i = 1; i <= a.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= b.length; j++)
-      next.push(Math.min(next[j - 1]! + 1, row[j]! + 1, row[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1)));
-    row = next;
-  }
-  return row[b.length]!;
-}
-
 function unknownCommand(path: readonly KubectlCommand[], word: string): KubectlError {
   const near = (path.at(-1)!.commands ?? [])
     .map(({ name }) => name)
-    .filter((name) => distance(word.toLowerCase(), name) <= 2 || name.startsWith(word.toLowerCase()));
+    .filter((name) => editDistance(word.toLowerCase(), name) <= 2 || name.startsWith(word.toLowerCase()));
   const hint = near.length === 0 ? "" : `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join("")}`;
   return new KubectlError(
     `unknown command ${JSON.stringify(word)} for "${path.map(({ name }) => name).join(" ")}"${hint.replace(/\n$/, "")}`,

@@ -1,5 +1,9 @@
 /** A namespace was deleted after the backup. It has to come back without a rollback of everything else. */
-import { type DeletedNamespace, exportedObjects, namespaceKeyTest } from "../../backup/rehearsal/index.ts";
+import {
+  type DeletedNamespace,
+  exportedObjects,
+  namespaceKeyTest,
+} from "../../cluster-profile/rehearsal-source/index.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { plural } from "../../base/text/numbers.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";

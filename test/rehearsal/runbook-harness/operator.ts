@@ -1,7 +1,7 @@
 /** An administrator who writes a runbook from a backup of a test cluster, and pastes its blocks. */
 import { type TestContext, vi } from "vitest";
 import { Backup } from "../../../core/backup/backup.ts";
-import { readRehearsalSource, type RehearsalSource } from "../../../core/backup/rehearsal/index.ts";
+import { readRehearsalSource, type RehearsalSource } from "../../../core/cluster-profile/rehearsal-source/index.ts";
 import { Rehearsal } from "../../../core/rehearsal/index.ts";
 import type { Layout } from "./layouts.ts";
 import { type Block, printedCode, type PrintedStep, printedSteps, WORKSTATION } from "./markdown-steps.ts";

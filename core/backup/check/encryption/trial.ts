@@ -3,10 +3,10 @@ import { isUnavailable } from "../../../findings/unavailable.ts";
 import { MIB } from "../../../findings/thresholds.ts";
 import { rulesFor } from "../../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../../kubernetes/server/storage/encryption.ts";
-import { isEncrypted } from "../../database/read-record.ts";
-import type { StoredRecord } from "../../database/record-index.ts";
+import { isEncrypted } from "../../../etcd-files/database/read-record.ts";
+import type { StoredRecord } from "../../../etcd-files/database/record-index.ts";
 import { decryptWith, encryptionOf, Keyring } from "../../objects/keyring.ts";
-import { checkpoint } from "../../task.ts";
+import { checkpoint } from "../../../etcd-files/task.ts";
 import type { CheckContext } from "../context.ts";
 
 /** Node lacks secretbox, and ours is slow. Beyond this, only the inventory's samples are tried. */

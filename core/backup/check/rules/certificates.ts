@@ -5,7 +5,7 @@ import { objectText } from "../../../findings/format.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import { DAY_MS } from "../../../findings/thresholds.ts";
 import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import { isEncrypted } from "../../database/read-record.ts";
+import { isEncrypted } from "../../../etcd-files/database/read-record.ts";
 import type { ObjectEntry } from "../../objects/object-store.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
 import { type CheckContext, readEach } from "../context.ts";

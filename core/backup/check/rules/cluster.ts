@@ -2,9 +2,8 @@
 import { plural } from "../../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../../findings/thresholds.ts";
-import type { StoredMember } from "../../database/metadata.ts";
-import { peerOf } from "../../profile/selection.ts";
-import { sharesUrl } from "../../profile/values.ts";
+import type { StoredMember } from "../../../etcd-files/database/metadata.ts";
+import { peerOf, sharesUrl } from "../config/values.ts";
 import { ALREADY_COMPACTED, compactAndDefragment } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
 

@@ -2,8 +2,8 @@
 import { formatCount, plural } from "../../../base/text/numbers.ts";
 import { argument, objectText } from "../../../findings/format.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
-import type { StoredRecord } from "../../database/record-index.ts";
-import { checkpoint } from "../../task.ts";
+import type { StoredRecord } from "../../../etcd-files/database/record-index.ts";
+import { checkpoint } from "../../../etcd-files/task.ts";
 import type { CheckContext } from "../context.ts";
 
 interface Outcome {

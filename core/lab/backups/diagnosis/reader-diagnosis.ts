@@ -1,8 +1,8 @@
 /** The diagnosis and the salvage inside a reader process. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { salvage } from "../../../backup/salvage/index.ts";
-import type { Task } from "../../../backup/task.ts";
+import { salvage } from "../../../salvage/index.ts";
+import type { Task } from "../../../etcd-files/task.ts";
 import { SALVAGED_NAMES } from "../../../contract/diagnosis-commands.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import { diagnose } from "../../../diagnosis/index.ts";

@@ -1,0 +1,188 @@
+/** `quorum-lab backup`. */
+import { DISTRIBUTIONS, SCENARIOS } from "../../../contract/rehearsal.ts";
+import type { CommandDefinition, CommandGroup, Operands, OptionDefinition, Options } from "../definition.ts";
+import { directory, file, FINDING_OPTIONS, json, one } from "./common.ts";
+
+const COMMON: Options = {
+  json,
+  "encryption-config": file("the API server's EncryptionConfiguration, to decrypt aescbc, aesgcm and secretbox"),
+  "token-file": file("the K3s or RKE2 server token, which opens the encryption keys inside the backup"),
+  prefix: { value: "PREFIX", help: "the --etcd-prefix of the cluster to read, if the database holds several" },
+};
+
+const namespace = (help: string): OptionDefinition => ({ short: "n", value: "NAMESPACE", help });
+const config = (help: string): OptionDefinition => ({ value: "PATH...", multiple: true, complete: "files", help });
+const revision: OptionDefinition = { value: "N", help: "read the backup as of an earlier revision" };
+
+/** The parser gives an option one value, so the further paths of `--config a b c` arrive as operands. */
+const fileAndConfigPaths: Operands = { min: 1, max: Infinity, expected: "one FILE", complete: ["files"] };
+
+const check: CommandDefinition = {
+  name: "backup check",
+  synopsis: "FILE",
+  summary: "Check whether a backup will restore",
+  description:
+    "It says what else must be kept to use the backup, and lists the findings. Exits with 0, with 1 if there are errors, and with 2 for wrong usage.",
+  operands: fileAndConfigPaths,
+  options: {
+    config: config(
+      "files or directories, after FILE: static pod manifests, systemd units, environment files, the configuration file of etcd, K3s or RKE2, and certificates",
+    ),
+    "max-age": { value: "AGE", help: "an older backup is an error; for example 90m, 36h or 2d" },
+    ...FINDING_OPTIONS,
+    ...COMMON,
+  },
+  examples: [
+    "backup check snapshot.db",
+    "backup check snapshot.db --config etcd.yaml",
+    "backup check snapshot.db --max-age 36h --json",
+  ],
+};
+
+const size: CommandDefinition = {
+  name: "backup size",
+  synopsis: "FILE",
+  summary: "Show what fills the database",
+  description: "It lists sizes by kind, namespace and key, and what compaction and defragmentation would free.",
+  operands: one("one FILE", "files"),
+  options: {
+    top: { value: "N", help: "rows in each table (default 10); --json always has all kinds and namespaces" },
+    ...COMMON,
+  },
+  examples: ["backup size snapshot.db --top 5"],
+};
+
+const verifyDigest = { help: "verify the snapshot's SHA-256 digest first, and warn if it does not match" };
+
+const get: CommandDefinition = {
+  name: "backup get",
+  synopsis: "FILE TYPE [NAME...]",
+  summary: "Print objects as kubectl get does",
+  description: `TYPE can also be a short name, a list (deploy,svc), all, or TYPE/NAME. A TYPE that begins with / is a key prefix, as is any TYPE in a database without Kubernetes.
+Exits with 1 if a NAME is not found, or if an object cannot be printed as YAML or JSON.`,
+  operands: { min: 2, max: Infinity, expected: "a FILE and a TYPE, such as pods", complete: ["files", undefined] },
+  options: {
+    namespace: namespace('the namespace (default "default")'),
+    "all-namespaces": { short: "A", help: "all namespaces" },
+    output: {
+      short: "o",
+      value: "FORMAT",
+      complete: ["yaml", "json", "name", "wide"],
+      help: "yaml, json (always a List), name or wide; yaml, json and --json show Secrets' values",
+    },
+    selector: { short: "l", value: "SELECTOR", help: "only objects with these labels" },
+    "field-selector": { value: "SELECTOR", help: "only objects with these field values" },
+    deleted: { help: "the last state of what was deleted and is still in the history, or in a data directory's files" },
+    revision,
+    "no-headers": { help: "omit the table's header" },
+    "show-labels": { help: "add a column of labels" },
+    "show-managed-fields": { help: "keep managedFields in YAML and JSON" },
+    "verify-digest": verifyDigest,
+    ...COMMON,
+  },
+  examples: [
+    "backup get snapshot.db pods -A",
+    "backup get snapshot.db configmaps -n shop -o yaml",
+    "backup get snapshot.db /registry/namespaces",
+  ],
+};
+
+const extract: CommandDefinition = {
+  name: "backup extract",
+  synopsis: "FILE [TYPE [NAME...] | PREFIX...]",
+  summary: "Export objects for kubectl, or keys for etcdctl",
+  description: `It exports a namespace, a Helm release, or objects by type, name or label, with the CustomResourceDefinitions and PersistentVolumes that they need. TYPE can also be a list (deploy,svc), all, or TYPE/NAME. Whatever was deleted is exported as it was before its deletion began, and a deleted CustomResourceDefinition comes with all its objects. What was left out, what to know first, and the commands that apply the YAML go to standard error.
+For keys that are not Kubernetes objects, it takes prefixes, and prints a shell script of etcdctl commands that puts them back.
+Exits with 1 if an object is missing because it cannot be decrypted or decoded.`,
+  operands: { min: 1, max: Infinity, expected: "a FILE", complete: ["files", undefined] },
+  options: {
+    namespace: namespace("the namespace; without a TYPE, everything in it"),
+    "all-namespaces": { short: "A", help: "all namespaces" },
+    selector: { short: "l", value: "SELECTOR", help: "only objects with these labels" },
+    "helm-release": { value: "NAME", help: "a Helm release with its history, even if it was uninstalled" },
+    deleted: {
+      help: "in a data directory, also look for deleted objects that were compacted; with a PREFIX, include deleted keys",
+    },
+    "include-owned": { help: "also objects that have an owner, and all that the selected objects own" },
+    revision,
+    "no-secrets": { help: "leave out Secrets; by default their values are in the YAML" },
+    ...COMMON,
+  },
+  examples: [
+    "backup extract snapshot.db -n shop > shop.yaml",
+    "backup extract snapshot.db -n shop deployments",
+    "backup extract snapshot.db deploy,svc -A",
+  ],
+};
+
+const diff: CommandDefinition = {
+  name: "backup diff",
+  synopsis: "OLD NEW",
+  summary: "Show what a restore of OLD would lose",
+  description:
+    "It lists the objects that were added, removed and changed, with a YAML diff of the changed ones. Leases and events are only counted, and the values of Secrets are masked. Exits with 0 whether or not they differ.",
+  operands: { min: 2, max: 2, expected: "two files, OLD and NEW", complete: ["files", "files"] },
+  options: {
+    namespace: namespace("compare only this namespace"),
+    summary: { help: "list the objects without their diffs" },
+    ...COMMON,
+  },
+  examples: ["backup diff snapshot.db later.db --summary"],
+};
+
+const serve: CommandDefinition = {
+  name: "backup serve",
+  synopsis: "FILE",
+  summary: "Serve a backup as a read-only Kubernetes API",
+  description:
+    "It listens on 127.0.0.1, for kubectl, k9s and helm, until Ctrl-C. It prints a kubeconfig, whose token gives access to everything in the backup, Secrets included.",
+  operands: one("one FILE", "files"),
+  options: {
+    port: { value: "N", help: "the port (default: any free one)" },
+    kubeconfig: file("write the kubeconfig to a new file instead, which is removed at exit"),
+    revision,
+    "verify-digest": verifyDigest,
+    ...COMMON,
+  },
+  examples: ["backup serve snapshot.db --kubeconfig backup.kubeconfig"],
+};
+
+const rehearse: CommandDefinition = {
+  name: "backup rehearse",
+  synopsis: "FILE",
+  summary: "Rehearse a recovery, and write a runbook",
+  description:
+    "The rehearsal runs in a private lab with your cluster's names, paths and data. Exits with 0 if every scenario is passed.",
+  operands: fileAndConfigPaths,
+  options: {
+    scenario: { value: "NAME", choices: SCENARIOS, help: "the incident (default: the first; with --auto, all)" },
+    auto: { help: "run the runbook's commands unattended, instead of opening a shell" },
+    runbook: file("write the runbook, as Markdown"),
+    config: config("after FILE: etcd's manifest, or its unit with its environment or configuration file"),
+    distribution: { value: "NAME", choices: DISTRIBUTIONS, help: "how the cluster was installed (default: detected)" },
+    set: {
+      value: "[MEMBER:]KEY=VALUE",
+      multiple: true,
+      help: `decide a fact, whatever the backup and --config say. Repeat it for more; the last one wins.
+For all members or one: data-dir, wal-dir, client-url, cacert, cert, key.
+For one member: name, peer-urls, host.
+For the cluster: members, learners (both as in --initial-cluster), unit, owner, etcd-version, control-plane-hosts, control-plane (static-pods or units), and the file with etcd's settings: manifest, flags-file, environment-file or config-file`,
+    },
+    etcd: directory("run the etcd, etcdctl and etcdutl in this directory, instead of the built-in ones"),
+    namespace: namespace("the namespace that deleted-namespace deletes (default: one of typical size)"),
+    keep: { help: "keep each scenario's lab in the library, instead of deleting it" },
+    ...COMMON,
+  },
+  examples: [
+    "backup rehearse snapshot.db --scenario total-loss",
+    "backup rehearse snapshot.db --auto --runbook runbook.md",
+  ],
+};
+
+export const backup: CommandGroup = {
+  name: "backup",
+  summary: "Check, read and compare etcd backups, and rehearse a recovery",
+  description:
+    "FILE is an etcd snapshot, a copy of member/snap/db or a data directory, also inside gzip, zstd, zip or tar. It is never changed.",
+  commands: [check, size, get, extract, diff, serve, rehearse],
+};

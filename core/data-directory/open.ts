@@ -1,0 +1,36 @@
+/** Opens the data directories in a directory or an archive, whichever of their files are damaged or missing. */
+import { stat } from "node:fs/promises";
+import { type InputOptions, readInput, withTemporaryFiles } from "../etcd-files/input/index.ts";
+import { groupMembers, membersInDirectory } from "../etcd-files/input/members.ts";
+import { Search } from "../etcd-files/input/search.ts";
+import type { MemberFiles } from "../etcd-files/member-files.ts";
+
+export interface DataDirectories {
+  /** empty if the input has none, as with a log or a snapshot */
+  readonly members: MemberFiles[];
+  /** why files may be missing or cut off, such as a damaged archive; each begins with the input's name */
+  readonly problems: string[];
+  /** Removes any temporary copy. */
+  close(): void;
+}
+
+/**
+ * @param path a data directory, its `member`, a --wal-dir, a parent of several, or an archive; "-" is standard input
+ * @throws BackupError, whose message begins with the name; or the signal's reason
+ */
+export function openDataDirectories(path: string, options: InputOptions = {}): Promise<DataDirectories> {
+  const name = options.name ?? path;
+  return withTemporaryFiles(name, options, async (temporary) => {
+    const stats = path === "-" ? undefined : await stat(path);
+    const problems: string[] = [];
+    let members: MemberFiles[];
+    if (stats?.isDirectory() === true) members = await membersInDirectory(path, name, options, problems);
+    else {
+      const search = new Search("members", temporary, options);
+      await readInput(search, path, stats, "", options);
+      members = groupMembers(search.contents.memberFiles, name, true);
+      if (search.contents.problem !== undefined) problems.push(search.contents.problem);
+    }
+    return { members, problems: problems.map((problem) => `${name}: ${problem}`), close: () => temporary.close() };
+  });
+}

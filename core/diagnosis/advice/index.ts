@@ -1,0 +1,50 @@
+/** The advice for each cause. test/diagnosis/log-causes.test.ts runs most of it against real etcd. */
+import { type Advice, damagedFilesAdvice } from "./damage.ts";
+import type { Situation } from "../../procedures/fix-steps.ts";
+import type { History } from "../logs/history.ts";
+import type { Hit } from "../logs/member-log.ts";
+import type { ProblemId } from "../logs/problems.ts";
+import { ALARM_ADVICE } from "./alarms.ts";
+import type { Adviser } from "./common.ts";
+import { CONFIGURATION_ADVICE } from "./configuration.ts";
+import { HOST_ADVICE } from "./host.ts";
+import { MEMBERSHIP_ADVICE } from "./membership.ts";
+import { TLS_ADVICE } from "./tls.ts";
+
+const ADVISERS: Readonly<Record<ProblemId, Adviser>> = {
+  "database-behind-snapshot": ({ situation }) => damagedFilesAdvice("database-behind-snapshot", situation),
+  "database-corrupt": ({ situation }) => damagedFilesAdvice("database-corrupt", situation),
+  "wal-corrupt": ({ situation }) => damagedFilesAdvice("wal-corrupt", situation),
+  "wal-missing": ({ situation }) => damagedFilesAdvice("wal-missing", situation),
+  ...ALARM_ADVICE,
+  ...CONFIGURATION_ADVICE,
+  ...HOST_ADVICE,
+  ...MEMBERSHIP_ADVICE,
+  ...TLS_ADVICE,
+};
+
+export function adviceFor(id: ProblemId, history: History, evidence: readonly Hit[]): Advice {
+  const errors = evidence.map(({ text }) => text).join("\n");
+  return ADVISERS[id]({ facts: history.facts, situation: situationOf(history), errors });
+}
+
+function situationOf(history: History): Situation {
+  const { name, id, version, peerUrls, dataDirectory, walDirectory, voters, distribution, serverCertificate } =
+    history.facts;
+  // A starting member replays old configurations, so a single voter alone does not show a cluster of one.
+  const isAlone =
+    voters?.includes(" ") === false &&
+    history.last("ready") !== undefined &&
+    history.last("peer-connected") === undefined;
+  return {
+    name,
+    id,
+    dataDirectory,
+    walDirectory,
+    etcdVersion: version,
+    peerUrls: peerUrls?.split(","),
+    // The temporary etcd of K3s and RKE2 is always alone.
+    others: isAlone && distribution === undefined ? [] : undefined,
+    kubernetes: distribution !== undefined || serverCertificate?.startsWith("/etc/kubernetes/") || undefined,
+  };
+}

@@ -1,0 +1,69 @@
+/** Opens what a salvage is given: data directories, archives of them, and single databases. */
+import { readdir, stat } from "node:fs/promises";
+import { basename, dirname, join, resolve } from "node:path";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import { joinWalDirectories, type MemberFiles } from "../etcd-files/member-files.ts";
+import { openDataDirectories } from "../data-directory/open.ts";
+import { type InputOptions, openInput } from "../etcd-files/input/index.ts";
+import type { NamedPath } from "./output.ts";
+
+/** Each is compared with every other. */
+const MEMBERS_MAX = 16;
+
+export interface Inputs {
+  readonly members: readonly MemberFiles[];
+  /** such as an archive that is cut off */
+  readonly problems: readonly string[];
+}
+
+/** @param opened receives what the caller must close, also after a failure @throws BackupError */
+export async function openInputs(
+  paths: readonly NamedPath[],
+  opened: { close(): void }[],
+  options: InputOptions,
+): Promise<Inputs> {
+  const [members, problems]: [MemberFiles[], string[]] = [[], []];
+  for (const given of paths) {
+    const { path, name = path } = await withItsWal(given);
+    const found = await openDataDirectories(path, { ...options, name });
+    opened.push(found);
+    problems.push(...found.problems);
+    members.push(
+      ...(found.members.length > 0 ? found.members : [await openDatabaseFile(path, opened, { ...options, name })]),
+    );
+  }
+  if (members.length > MEMBERS_MAX)
+    throw new BackupError("too-large", `${members.length} data directories were found; the limit is ${MEMBERS_MAX}`);
+  return { members: joinWalDirectories(members), problems };
+}
+
+/** A member's `snap/db` stands for its directory if that has a WAL, which has the last writes. */
+async function withItsWal(given: NamedPath): Promise<NamedPath> {
+  const { path, name = path } = given;
+  if (basename(path) !== "db" || basename(dirname(resolve(path))) !== "snap") return given;
+  const files = await readdir(join(path, "../../wal")).catch((): string[] => []);
+  if (!files.some((file) => file.endsWith(".wal"))) return given;
+  return { path: join(path, "../.."), name: join(name, "../..") };
+}
+
+async function openDatabaseFile(
+  path: string,
+  opened: { close(): void }[],
+  options: InputOptions & { name: string },
+): Promise<MemberFiles> {
+  const files = { name: options.name, database: path, segments: new Map(), snapshots: new Map() };
+  if (path === "-" || !(await stat(path)).isFile())
+    throw new BackupError(
+      "not-found",
+      `${options.name}: it has no data directory of etcd (member/snap/db or member/wal).`,
+    );
+  try {
+    const input = await openInput(path, options);
+    opened.push(input);
+    return { ...files, database: input.databasePath };
+  } catch (error) {
+    // A database that has lost both meta pages has no recognizable beginning.
+    if (error instanceof BackupError && ["unrecognized", "damaged"].includes(error.code)) return files;
+    throw error;
+  }
+}

@@ -1,0 +1,143 @@
+/** Makes the best database that some members' files allow: the newest, and among equally new ones, an exact one. */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import type { MemberFiles } from "../etcd-files/member-files.ts";
+import type { Task } from "../etcd-files/task.ts";
+import { findCandidates } from "./candidates.ts";
+import { changedError } from "./database/slices.ts";
+import { revisionOf } from "./database/tree.ts";
+import { groupByHistory } from "./histories.ts";
+import { ClusterLog, wasRestored } from "./log/cluster-log.ts";
+import { type Member, readMember } from "./members.ts";
+import { type History, type Plan, plansOf, restorePlansOf } from "./plans.ts";
+import { MismatchError } from "./replay/replay.ts";
+import { type Outcome, type ReplayOptions, runPlan } from "./replay/run-plan.ts";
+import { relateToRestore } from "./restores.ts";
+
+export interface Recovery extends Outcome {
+  readonly members: readonly Member[];
+  /** why the log does not continue a database; "" if nothing showed that */
+  readonly mismatch: string;
+}
+
+/**
+ * @param directory a private one, in which the database is written
+ * @param use is called while the members' files are open
+ * @throws BackupError, a system error, or the signal's reason
+ */
+export async function recover<T>(
+  files: readonly MemberFiles[],
+  directory: string,
+  options: ReplayOptions,
+  use: (recovery: Recovery) => Promise<T>,
+): Promise<T> {
+  const opened: { close(): void }[] = [];
+  try {
+    const read: Member[] = [];
+    for (const one of files) read.push(await readMember(one, opened, options));
+    const members = await relateToRestore(read, options);
+    const histories: History[] = [];
+    for (const group of await groupByHistory(members, options)) histories.push(await historyOf(group, options));
+    const { best, mismatch } = await runHistories(histories, directory, options).finally(() => {
+      if (read.some(({ databases }) => databases.some(({ file }) => file.hasChanged()))) throw changedError();
+    });
+    if (best === undefined) throw nothingLeft(members, mismatch);
+    return await use({ ...best, members, mismatch });
+  } finally {
+    for (const one of opened) one.close();
+  }
+}
+
+async function historyOf(members: readonly Member[], task: Task): Promise<History> {
+  const applied = members
+    .flatMap(({ databases }) => databases)
+    .flatMap(({ tree }) => (tree?.index === undefined ? [] : { index: tree.index, term: tree.metadata.appliedTerm }));
+  const log = new ClusterLog(
+    members.map(({ wal }) => wal),
+    applied,
+  );
+  return { members, log, candidates: await findCandidates(members, log, task) };
+}
+
+/** A snapshot is assumed to be the restored one only if the restored members' own files give no exact result. */
+async function runHistories(
+  histories: readonly History[],
+  directory: string,
+  options: ReplayOptions,
+): ReturnType<typeof runBest> {
+  const known = await runBest(histories.flatMap(plansOf), directory, options);
+  if (known.best?.exact === true && known.best.plan.base?.member.restore !== "before") return known;
+  const assumed = await runBest(restorePlansOf(histories), directory, options);
+  const isUsed = assumed.best !== undefined && assumed.best.revision >= (known.best?.revision ?? 0);
+  return { best: isUsed ? assumed.best : known.best, mismatch: known.mismatch || assumed.mismatch };
+}
+
+async function runBest(
+  plans: readonly Plan[],
+  directory: string,
+  options: ReplayOptions,
+): Promise<{ best: Outcome | undefined; mismatch: string }> {
+  const ranked = plans.map((plan) => ({ plan, damage: damageOf(plan) }));
+  ranked.sort(
+    (a, b) => Math.sign(a.damage) - Math.sign(b.damage) || b.plan.reach - a.plan.reach || a.damage - b.damage,
+  );
+  const done = new Set<Plan["base"]>();
+  let best: Outcome | undefined;
+  let mismatch = "";
+  for (const [at, { plan, damage }] of ranked.entries()) {
+    // The other plans of a database check less, so they must not overrule what this one has found.
+    if (done.has(plan.base) || (best !== undefined && !canImprove(plan, damage, best))) continue;
+    const path = join(directory, `${plan.replay}-${at}.db`);
+    let discarded: string | undefined = path;
+    try {
+      const outcome = await runPlan(plan, path, options);
+      done.add(plan.base);
+      if (best === undefined || isBetter(outcome, best)) [best, discarded] = [outcome, best?.path];
+    } catch (error) {
+      if (!(error instanceof MismatchError)) throw error;
+      mismatch ||= error.message;
+    }
+    if (discarded !== undefined) await rm(discarded);
+  }
+  return { best, mismatch };
+}
+
+/** Roughly how many revisions a plan leaves in doubt; 0 if it can be exact. */
+function damageOf({ flaws, base, start }: Plan): number {
+  const revisions = flaws.reduce((sum, { from, to }) => sum + Math.max(1, Math.min(to, start.revision) - from + 1), 0);
+  return revisions + (base?.tree.buckets.damaged.size ?? 0);
+}
+
+function canImprove({ base, reach }: Plan, damage: number, best: Outcome): boolean {
+  // The older meta page lacks only the last commit, which is not worth a partial result.
+  const isLastCommit = best.plan.base?.meta === "older" && best.plan.base.database === base?.database;
+  if (best.exact && damage > 0 && isLastCommit && reach <= Math.max(best.plan.reach, base.tree.metadata.appliedIndex))
+    return false;
+  if (reach > best.plan.reach || (base !== undefined && revisionOf(base.tree) > best.revision)) return true;
+  // The best plan has stopped at an entry before a database's index, or has turned out not to be exact.
+  return (base?.tree.index ?? 0) > best.index || (damage === 0 && !best.exact && reach >= best.index);
+}
+
+function isBetter(outcome: Outcome, best: Outcome): boolean {
+  if (outcome.exact && !best.exact && outcome.index >= best.index) return true;
+  return (
+    (outcome.revision - best.revision || Number(outcome.exact) - Number(best.exact) || outcome.index - best.index) > 0
+  );
+}
+
+function nothingLeft(members: readonly Member[], mismatch: string): BackupError {
+  const reasons = members.map(({ name, databases, wal }) => {
+    const first = wal.scan.runs[0]?.first;
+    let log = `its WAL begins at entry ${first}`;
+    if (first === undefined) log = "no WAL entry";
+    else if (wasRestored(wal)) log = "its WAL begins after the restore of a snapshot";
+    else if (first === 1) log = mismatch || "its WAL ends before the first election";
+    return `${name} has ${databases.length === 0 ? "no database" : "no readable record in its database"}, and ${log}`;
+  });
+  const restored = members.some(({ wal }) => wasRestored(wal)) ? ": the one that was restored, or a later one" : "";
+  return new BackupError(
+    "damaged",
+    `nothing can be salvaged: ${reasons.join("; ")}. Add another member's data directory, or a snapshot of this cluster${restored}.`,
+  );
+}

@@ -1,0 +1,97 @@
+/** Says what a salvage has. The numbers come from reading the new database as `backup check` does. */
+import { plural } from "../../base/text/numbers.ts";
+import { quote } from "../../base/text/shell-quote.ts";
+import type { DoubtfulKey, FixStep, SalvageReport } from "../../contract/diagnosis.ts";
+import { keyBytes } from "../../etcd/mvcc/key-range.ts";
+import { BUMP_FLAGS } from "../../findings/restore.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
+import { openDatabase } from "../../etcd-files/database/index.ts";
+import { keyText } from "../../etcd-files/database/read-record.ts";
+import { ClusterKeys } from "../../etcd-files/cluster-keys.ts";
+import type { Task } from "../../etcd-files/task.ts";
+import { union } from "../ranges.ts";
+import type { Recovery } from "../recover.ts";
+import { missingAfter } from "./missing.ts";
+import { sourcesOf } from "./sources.ts";
+import { warningsOf } from "./warnings.ts";
+
+/** @param problems of the inputs @throws BackupError if the database is not valid */
+export async function reportOf(
+  recovery: Recovery,
+  file: string,
+  problems: readonly string[],
+  task: Task,
+): Promise<SalvageReport> {
+  const database = await openDatabase(recovery.path, { ...task, verifyDigest: false });
+  database.close();
+  const { damage, liveKeys: keys, revision, metadata, records } = database;
+  if (damage[0] !== undefined)
+    throw new BackupError("damaged", `the salvaged database is not valid: ${damage[0].text}`);
+  const layout = new ClusterKeys(records);
+  const describe = (latin1: string): Omit<DoubtfulKey, "doubt"> => {
+    const { key, resource, namespace, name } = layout.locate(keyText(keyBytes(latin1)));
+    return { key, object: resource && `${resource} ${namespace && `${namespace}/`}${name}` };
+  };
+  const missing = await missingAfter(recovery, (key) => describe(key).object || describe(key).key, task);
+  return {
+    verdict: verdictOf(recovery, keys, missing.length > 0),
+    exact: recovery.exact,
+    revision,
+    keys,
+    etcdVersion: /^\d+\.\d+/.exec(metadata.clusterVersion)?.[0] ?? "",
+    file,
+    sources: sourcesOf(recovery),
+    missing,
+    doubtfulKeys: [...recovery.keys.keys()].sort().map((key) => ({ ...describe(key), doubt: recovery.keys.get(key)! })),
+    lostRevisions: lostRevisionsOf(recovery),
+    warnings: [...warningsOf(recovery), ...problems],
+    next: nextSteps(file, layout.prefixes.length > 0),
+  };
+}
+
+/** A wrong guess adds a revision, so the cluster's own writes with these numbers may come after the last entry. */
+function lostRevisionsOf({ lost, revision, guessedAfter = revision }: Recovery): SalvageReport["lostRevisions"] {
+  const ranges = union([...lost, { from: guessedAfter + 1, to: revision }]);
+  return ranges.map(({ from, to }) => (to === Infinity ? { from } : { from, to }));
+}
+
+function verdictOf(
+  { exact, revision, keys: doubtful, lost, plan, concerns }: Recovery,
+  keys: number,
+  lacksLater: boolean,
+): string {
+  if (exact) {
+    const later = lacksLater ? "Later writes may be missing." : "The files show no later write.";
+    return `Exact up to revision ${revision}: ${plural(keys, "key")}. ${later}`;
+  }
+  const doubts = [
+    ...(concerns.includes("restore-lost")
+      ? ["The database has no key of the snapshot from which the cluster was restored."]
+      : []),
+    ...(plan.replay === "restore"
+      ? [`This assumes that the cluster was restored from ${plan.base!.member.name}.`]
+      : []),
+    ...(doubtful.size > 0 ? [`${plural(doubtful.size, "key")} may differ from the cluster's.`] : []),
+    ...(lost.length > 0 ? ["Some records are lost, and their keys are not known."] : []),
+  ];
+  return `Partial: ${plural(keys, "key")} at revision ${revision}. ${doubts.join(" ") || "See the warnings."}`;
+}
+
+function nextSteps(file: string, isKubernetes: boolean): FixStep[] {
+  const path = quote(file.startsWith("-") ? `./${file}` : file);
+  const bump = isKubernetes ? ` Kubernetes may have seen later revisions, so restore with ${BUMP_FLAGS}.` : "";
+  return [
+    {
+      text: "Check the snapshot. Keep the old data directories until the cluster works again.",
+      command: `quorum-lab backup check ${path}`,
+    },
+    {
+      text: `Rehearse the restore in a lab.${bump}`,
+      command: `quorum-lab backup rehearse ${path} --scenario total-loss`,
+    },
+    {
+      text: "Restore it on every member: follow the fix that quorum-lab diagnose prints for the data directories, or the restore command that the check prints.",
+      command: "",
+    },
+  ];
+}

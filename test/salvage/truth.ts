@@ -1,0 +1,35 @@
+/** Holds a salvage to its report. */
+import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
+import type { SalvageReport } from "../../core/contract/diagnosis.ts";
+
+/**
+ * The keys that differ from the cluster's at the report's revision, although the report neither names them nor the
+ * revision of their last write or deletion. A warning in words excuses nothing.
+ * @param changes the cluster's whole history @param salvaged the keys that the snapshot has
+ */
+export function unreportedDifferences(
+  changes: readonly KeyValue[],
+  salvaged: readonly KeyValue[],
+  report: SalvageReport,
+): string[] {
+  const byKey = (pairs: readonly KeyValue[]): Map<string, KeyValue> =>
+    new Map(pairs.map((pair) => [pair.key.toString(), pair]));
+  const history = changes.filter(({ modRevision }) => modRevision <= report.revision);
+  const [lastChanges, lastPuts, found] = [
+    byKey(history),
+    byKey(history.filter(({ version }) => version > 0)),
+    byKey(salvaged),
+  ];
+  const isLost = (pair: KeyValue | undefined): boolean =>
+    pair !== undefined &&
+    report.lostRevisions.some(({ from, to = Infinity }) => from <= pair.modRevision && pair.modRevision <= to);
+  const isReported = (key: string): boolean =>
+    report.doubtfulKeys.some((one) => one.key === key) || isLost(lastChanges.get(key)) || isLost(lastPuts.get(key));
+  const text = (pair: KeyValue | undefined): string =>
+    pair === undefined || pair.version === 0 ? "" : KeyValue.encode(pair).toString("latin1");
+  const brief = (pair: KeyValue | undefined): string =>
+    pair === undefined ? "nothing" : `version ${pair.version} at ${pair.modRevision}`;
+  return [...new Set([...lastChanges.keys(), ...found.keys()])]
+    .filter((key) => text(lastChanges.get(key)) !== text(found.get(key)) && (report.exact || !isReported(key)))
+    .map((key) => `${key}: ${brief(found.get(key))}, not ${brief(lastChanges.get(key))}`);
+}
