@@ -2,6 +2,7 @@
  * The reports of `quorum-lab diagnose` and `quorum-lab salvage`. `--json` prints them and the Backups view shows them, so
  * their field names are a public interface. None of them contains a stored value, a password or a token.
  */
+import type { DetectedPlatform } from "./platforms.ts";
 
 /** A line of a log, or a place in a file of a data directory. */
 export interface Evidence {
@@ -107,6 +108,10 @@ export interface DiagnosisReport {
   /** most likely first */
   readonly causes: readonly Cause[];
   readonly symptoms: readonly Symptom[];
+  /** whose commands the report has; absent if the input does not show it */
+  readonly platform?: DetectedPlatform;
+  /** If no cause was found: how to fetch the evidence that decides. */
+  readonly next?: FixStep;
   readonly logs: readonly LogReport[];
   readonly directories: readonly DirectoryReport[];
   /** for two or more directories */

@@ -2,6 +2,7 @@
 import { BackupError } from "../etcd-files/backup-error.ts";
 import type { InputOptions } from "../etcd-files/input/index.ts";
 import type { Cause, DiagnosisReport, DirectoryReport } from "../contract/diagnosis.ts";
+import type { Platform } from "../contract/platforms.ts";
 import { diagnoseDirectories } from "./directories/index.ts";
 import { type DiagnosisInput, Inputs } from "./inputs.ts";
 import { diagnoseLogs } from "./logs/index.ts";
@@ -10,19 +11,20 @@ import { mergeCauses } from "./merge.ts";
 /** @throws BackupError if an input cannot be opened or none is of use; or the signal's reason */
 export async function diagnose(
   given: readonly DiagnosisInput[],
-  options: Omit<InputOptions, "name"> = {},
+  options: Omit<InputOptions, "name"> & { readonly platform?: Platform | undefined } = {},
 ): Promise<DiagnosisReport> {
   const inputs = new Inputs(options);
   try {
     for (const input of given) await inputs.add(input);
     if (inputs.logs.length + inputs.members.length === 0) throw new BackupError("unsupported", inputs.notes.join(" "));
-    const logs = diagnoseLogs(inputs.logs);
+    const logs = diagnoseLogs(inputs.logs, options.platform && { id: options.platform, from: "" });
     const files = await diagnoseDirectories(inputs.members, options, logs.members);
     const { causes, notes } = mergeCauses(files.causes, logs.causes, files.directories);
     return {
       verdict: verdictOf(causes[0], logs.observation, files.directories),
       causes,
       symptoms: logs.symptoms,
+      ...(logs.platform && { platform: logs.platform }),
       logs: logs.logs,
       directories: files.directories,
       ...(files.comparison === undefined ? {} : { comparison: files.comparison }),

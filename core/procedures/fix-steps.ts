@@ -4,35 +4,7 @@ import { quote } from "../base/text/shell-quote.ts";
 import type { FixStep } from "../contract/diagnosis.ts";
 import { argument } from "../findings/format.ts";
 import { BUMP_FLAGS, firstWithBump, restoreTool } from "../findings/restore.ts";
-
-/** What was observed of a member. For what is absent or empty, commands have a placeholder in capitals. */
-export interface MemberFacts {
-  readonly name?: string | undefined;
-  /** hex */
-  readonly id?: string | undefined;
-  readonly peerUrls?: readonly string[] | undefined;
-  readonly clientUrls?: readonly string[] | undefined;
-  readonly isLearner?: boolean | undefined;
-  readonly dataDirectory?: string | undefined;
-  /** only if it is not `member/wal` */
-  readonly walDirectory?: string | undefined;
-}
-
-/** What was observed of the affected member and its cluster. */
-export interface Situation extends MemberFacts {
-  /** such as "3.5" or "3.5.21" */
-  readonly etcdVersion?: string | undefined;
-  readonly clusterId?: string | undefined;
-  readonly kubernetes?: boolean | undefined;
-  /** the other members; empty for a cluster of one */
-  readonly others?: readonly MemberFacts[] | undefined;
-  /** whether they have a quorum without this member, or have the files to form one */
-  readonly othersHaveQuorum?: boolean | undefined;
-  /** whether the cluster was restored from a snapshot, and no directory has a database */
-  readonly lacksRestoredKeys?: boolean | undefined;
-  /** the arguments of `quorum-lab salvage`; by default the member's directories */
-  readonly salvageInputs?: readonly string[] | undefined;
-}
+import type { MemberFacts, Situation } from "./situation.ts";
 
 const SNAPSHOT = "salvaged.db";
 /** With the time, so that a second attempt does not move files into the directory of the first. */

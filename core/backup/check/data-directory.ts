@@ -5,7 +5,7 @@ import type { Result } from "../../findings/result.ts";
 import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { InputOptions } from "../../etcd-files/input/index.ts";
 import type { Task } from "../../etcd-files/task.ts";
-import { salvageCommand } from "../../procedures/fix-steps.ts";
+import { salvageCommand } from "../../procedures/index.ts";
 import { layoutOf, type MemberFiles } from "../../etcd-files/member-files.ts";
 import { Observer } from "../../data-directory/observe.ts";
 import { openDataDirectories } from "../../data-directory/open.ts";

@@ -1,9 +1,10 @@
 /** What the advice for all causes shares. Commands have a placeholder in capitals for what the log does not show. */
 import type { Advice } from "./damage.ts";
-import type { Situation } from "../../procedures/fix-steps.ts";
+import type { Situation } from "../../procedures/index.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
 import { argument } from "../../findings/format.ts";
 import type { Facts } from "../logs/facts.ts";
+import { UNAFFECTED } from "../risk.ts";
 
 /** What the log of the affected member shows. */
 export interface Observed {
@@ -31,8 +32,7 @@ export function directoriesOf({ dataDirectory = "DATA_DIR", walDirectory }: Fact
 /** For a cause that leaves the files as they are. */
 export function harmless(drill: string, fix: readonly FixStep[], ...avoid: string[]): Advice {
   return {
-    dataAtRisk: "no",
-    risk: "This problem does not damage stored data.",
+    ...UNAFFECTED,
     avoid: [...avoid, KEEP_DATA],
     fix,
     drill,

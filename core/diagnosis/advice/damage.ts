@@ -1,7 +1,7 @@
 /** What to do, and what not to do, about a member whose files are damaged or no longer fit its cluster. */
 import type { Cause, FixStep } from "../../contract/diagnosis.ts";
 import type { DamageId } from "../../data-directory/startup.ts";
-import { quorumStep, replaceSteps, salvageSteps, type Situation } from "../../procedures/fix-steps.ts";
+import { quorumStep, replaceSteps, salvageSteps, type Situation } from "../../procedures/index.ts";
 
 export type Advice = Pick<Cause, "dataAtRisk" | "risk" | "avoid" | "fix" | "drill">;
 

@@ -1,6 +1,6 @@
 /** The advice for each cause. test/diagnosis/log-causes.test.ts runs most of it against real etcd. */
 import { type Advice, damagedFilesAdvice } from "./damage.ts";
-import type { Situation } from "../../procedures/fix-steps.ts";
+import type { Situation } from "../../procedures/index.ts";
 import type { History } from "../logs/history.ts";
 import type { Hit } from "../logs/member-log.ts";
 import type { ProblemId } from "../logs/problems.ts";

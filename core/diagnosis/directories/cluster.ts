@@ -1,7 +1,7 @@
 /** What the data directories of one cluster say together: who its members are, and whether they can form a quorum. */
 import { posix } from "node:path";
 import type { StoredMember } from "../../etcd-files/database/metadata.ts";
-import type { MemberFacts, Situation } from "../../procedures/fix-steps.ts";
+import type { MemberFacts, Situation } from "../../procedures/index.ts";
 import { layoutOf } from "../../etcd-files/member-files.ts";
 import type { Membership } from "../../data-directory/membership.ts";
 import type { Directory } from "../../data-directory/startup.ts";

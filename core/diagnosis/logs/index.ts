@@ -1,5 +1,6 @@
 /** Turns the summaries of logs into their part of the report. */
 import type { Cause, DiagnosisReport, Evidence, LogEvent, LogReport, Symptom } from "../../contract/diagnosis.ts";
+import type { DetectedPlatform } from "../../contract/platforms.ts";
 import { adviceFor } from "../advice/index.ts";
 import { findCauses, type LogCause, unknownFailure } from "./causes.ts";
 import type { Facts } from "./facts.ts";
@@ -10,7 +11,7 @@ import { isEvent, isProblem, isSymptom, type ProblemId, PROBLEMS, type SymptomId
 const SYMPTOM_EVIDENCE_MAX = 3;
 const IDS = [...Object.keys(PROBLEMS), ...Object.keys(SYMPTOMS)] as (ProblemId | SymptomId)[];
 
-export interface LogDiagnosis extends Pick<DiagnosisReport, "causes" | "symptoms" | "logs" | "notes"> {
+export interface LogDiagnosis extends Pick<DiagnosisReport, "causes" | "symptoms" | "logs" | "notes" | "platform"> {
   /** what the logs show, for the verdict if there is no cause; "" without logs */
   readonly observation: string;
   /** what to collect if there is no cause, a sentence each */
@@ -18,7 +19,8 @@ export interface LogDiagnosis extends Pick<DiagnosisReport, "causes" | "symptoms
   readonly members: readonly Facts[];
 }
 
-export function diagnoseLogs(logs: readonly MemberLog[]): LogDiagnosis {
+/** @param platform chosen by the user; otherwise the logs may show it */
+export function diagnoseLogs(logs: readonly MemberLog[], platform?: DetectedPlatform): LogDiagnosis {
   const histories = historiesOf(logs);
   const found = findCauses(histories);
   const symptoms = IDS.flatMap((id) =>
@@ -35,6 +37,7 @@ export function diagnoseLogs(logs: readonly MemberLog[]): LogDiagnosis {
     observation: logs.length === 0 ? "" : observationOf(histories, symptoms),
     members: histories.map(({ facts }) => facts),
     next: whatToCollect(histories),
+    ...(platform && { platform }),
   };
 }
 

@@ -5,7 +5,7 @@ import { DIGEST_BYTES } from "../../../base/platform/snapshot-digest.ts";
 import { formatBytes, formatCount, plural } from "../../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import { checkStartup } from "../data-directory.ts";
-import { salvageCommand } from "../../../procedures/fix-steps.ts";
+import { salvageCommand } from "../../../procedures/index.ts";
 import { checkpoint } from "../../../etcd-files/task.ts";
 import { addDigest, databaseArgument, repairedName } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
