@@ -1,6 +1,8 @@
 /** Turns lines into the records that a program wrote: it joins wrapped lines, and separates lines that were joined. */
+import { typedCommand } from "./commands.ts";
 import { type Envelope, openEnvelope, undecorated } from "./envelope.ts";
 import { LINE_LENGTH_MAX } from "./lines.ts";
+import { Wrapping } from "./wrapping.ts";
 
 export interface LogRecord extends Readonly<Pick<Envelope, "text" | "source" | "program" | "stamp">> {
   /** its first line, from 1 */
@@ -8,44 +10,44 @@ export interface LogRecord extends Readonly<Pick<Envelope, "text" | "source" | "
   readonly lines: number;
 }
 
-/** How zap, capnslog, Raft, logrus, klog, Bitnami and Go begin a line. */
+/** How zap, capnslog, Raft, logrus, klog, Patroni, Bitnami and Go begin a line. */
 const HEADER =
-  /^(?:\{ ?"|(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.Z+-]{8,26}\s|time="|[A-Z]{4}\[\d|[IWEF]\d{4} |etcd (?:\d\d:|\x1b?\[\d)|panic: |fatal error: |Error: )/;
-/** These lines have no header, but never continue another. */
-const SEPARATE = /^(?:\{?$|goroutine \d|\[signal |\.\.\.|-- |==> |\$ |unexpected fault|flag provided)/;
-/** No terminal is narrower. */
-const WIDTH_MIN = 40;
+  /^(?:\{ ?"|(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.,Z+-]{8,26}\s|time="|[A-Z]{4}\[\d|[IWEF]\d{4} |etcd (?:\d\d:|\x1b?\[\d)|panic: |fatal error: |Error: )/;
 
 export class RecordReader {
   private line = 0;
   private pending: (Envelope & { line: number; lines: number }) | undefined;
-  /** Whether a line without a header would continue the pending record. */
-  private open = false;
+  private readonly wrapping = new Wrapping();
   /** The pending record is JSON with one field on each line, as jq prints it. */
   private indented = false;
+  /** The last line was a command that ends in a backslash. */
+  private inCommand = false;
 
   constructor(private readonly onRecord: (record: LogRecord) => void) {}
 
   add(raw: string): void {
     this.line++;
     const line = undecorated(raw);
-    const { text, source, program, stamp, partial, prefixed } = openEnvelope(line);
-    const hasHeader = prefixed || HEADER.test(text);
+    const envelope = openEnvelope(line);
     const { pending } = this;
-    const continues =
-      pending?.partial === true ||
-      (this.indented && /^["\]}]/.test(text)) ||
-      (this.open && !hasHeader && !SEPARATE.test(text));
+    const hasHeader = envelope.prefixed || HEADER.test(envelope.text);
+    const isPart = pending?.partial === true || (this.indented && /^["\]}]/.test(envelope.text));
+    const command = hasHeader || isPart ? undefined : this.inCommand ? line : typedCommand(line);
+    this.inCommand = command?.trimEnd().endsWith("\\") === true;
+    // A program in the background writes its lines after the prompt.
+    if (command !== undefined) envelope.text = HEADER.test(command) ? command : "";
+    const continues = isPart || (!hasHeader && command === undefined && this.wrapping.continues(raw, line));
     if (pending !== undefined && continues && pending.text.length < LINE_LENGTH_MAX) {
-      pending.text += text;
-      pending.partial = partial;
+      pending.text += envelope.text;
+      pending.partial = envelope.partial;
       pending.lines++;
-    } else {
-      this.end();
-      this.indented = text === "{";
-      this.pending = { text, source, program, stamp, partial, prefixed, line: this.line, lines: 1 };
+      return;
     }
-    this.open = (hasHeader || continues) && raw.length >= WIDTH_MIN && !/["\d\]e]\}$/.test(text.slice(-2));
+    this.end();
+    const { text, source, program, stamp, partial, prefixed } = envelope;
+    this.indented = text === "{";
+    this.pending = { text, source, program, stamp, partial, prefixed, line: this.line, lines: 1 };
+    this.wrapping.begin(raw, line, hasHeader);
   }
 
   end(): void {
