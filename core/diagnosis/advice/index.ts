@@ -1,5 +1,6 @@
 /** The advice for each cause. test/diagnosis/log-causes.test.ts runs most of it against real etcd. */
 import { type Advice, damagedFilesAdvice } from "./damage.ts";
+import type { Platform } from "../../contract/platforms.ts";
 import type { Situation } from "../../procedures/index.ts";
 import type { History } from "../logs/history.ts";
 import type { Hit } from "../logs/member-log.ts";
@@ -23,20 +24,28 @@ const ADVISERS: Readonly<Record<ProblemId, Adviser>> = {
   ...TLS_ADVICE,
 };
 
-export function adviceFor(id: ProblemId, history: History, evidence: readonly Hit[]): Advice {
+export function adviceFor(
+  id: ProblemId,
+  history: History,
+  evidence: readonly Hit[],
+  platform: Platform | undefined,
+): Advice {
   const errors = evidence.map(({ text }) => text).join("\n");
-  return ADVISERS[id]({ facts: history.facts, situation: situationOf(history), errors });
+  return ADVISERS[id]({ facts: history.facts, situation: situationOf(history, platform), errors });
 }
 
-function situationOf(history: History): Situation {
-  const { name, id, version, peerUrls, dataDirectory, walDirectory, voters, distribution, serverCertificate } =
-    history.facts;
+/** On the other platforms, etcd may serve any program. */
+const GENERAL_PURPOSE: readonly (Platform | undefined)[] = [undefined, "systemd", "bitnami", "compose"];
+
+function situationOf(history: History, platform: Platform | undefined): Situation {
+  const { name, id, version, peerUrls, dataDirectory, walDirectory, voters, serverCertificate } = history.facts;
   // A starting member replays old configurations, so a single voter alone does not show a cluster of one.
   const isAlone =
     voters?.includes(" ") === false &&
     history.last("ready") !== undefined &&
     history.last("peer-connected") === undefined;
   return {
+    platform,
     name,
     id,
     dataDirectory,
@@ -44,7 +53,7 @@ function situationOf(history: History): Situation {
     etcdVersion: version,
     peerUrls: peerUrls?.split(","),
     // The temporary etcd of K3s and RKE2 is always alone.
-    others: isAlone && distribution === undefined ? [] : undefined,
-    kubernetes: distribution !== undefined || serverCertificate?.startsWith("/etc/kubernetes/") || undefined,
+    others: isAlone && platform !== "k3s" && platform !== "rke2" ? [] : undefined,
+    kubernetes: !GENERAL_PURPOSE.includes(platform) || serverCertificate?.startsWith("/etc/kubernetes/") || undefined,
   };
 }

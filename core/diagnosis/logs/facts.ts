@@ -42,7 +42,10 @@ export function factOf(text: string, fact: keyof Facts): string | undefined {
 
 export function factsOf(text: string): Facts {
   // K3s and RKE2 first start a temporary etcd on a copy, with another address.
-  if (text.includes("/db/etcd-tmp")) return { distribution: factOf(text, "distribution") ?? "k3s" };
+  if (text.includes("/db/etcd-tmp")) {
+    const distribution = factOf(text, "distribution");
+    return distribution === undefined ? {} : { distribution };
+  }
   const facts = (Object.keys(SOURCES) as (keyof Facts)[]).map((fact) => [fact, factOf(text, fact)]);
   return Object.fromEntries(facts.filter(([, value]) => value !== undefined)) as Facts;
 }

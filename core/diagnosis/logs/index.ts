@@ -1,11 +1,12 @@
 /** Turns the summaries of logs into their part of the report. */
 import type { Cause, DiagnosisReport, Evidence, LogEvent, LogReport, Symptom } from "../../contract/diagnosis.ts";
-import type { DetectedPlatform } from "../../contract/platforms.ts";
+import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
 import { adviceFor } from "../advice/index.ts";
 import { findCauses, type LogCause, unknownFailure } from "./causes.ts";
 import type { Facts } from "./facts.ts";
 import { historiesOf, type History } from "./history.ts";
 import type { Hit, MemberLog } from "./member-log.ts";
+import { detectPlatform } from "./platform.ts";
 import { isEvent, isProblem, isSymptom, type ProblemId, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
 
 const SYMPTOM_EVIDENCE_MAX = 3;
@@ -19,8 +20,11 @@ export interface LogDiagnosis extends Pick<DiagnosisReport, "causes" | "symptoms
   readonly members: readonly Facts[];
 }
 
-/** @param platform chosen by the user; otherwise the logs may show it */
-export function diagnoseLogs(logs: readonly MemberLog[], platform?: DetectedPlatform): LogDiagnosis {
+/** @param chosen by the user; otherwise the logs may show it */
+export function diagnoseLogs(logs: readonly MemberLog[], chosen?: DetectedPlatform): LogDiagnosis {
+  // A directory of logs also has those of unrelated programs.
+  const recognized = logs.filter(({ tallies }) => tallies.length > 0);
+  const platform = chosen ?? detectPlatform(recognized.length > 0 ? recognized : logs);
   const histories = historiesOf(logs);
   const found = findCauses(histories);
   const symptoms = IDS.flatMap((id) =>
@@ -30,7 +34,7 @@ export function diagnoseLogs(logs: readonly MemberLog[], platform?: DetectedPlat
     ),
   );
   return {
-    causes: found.map(causeOf),
+    causes: found.map((cause) => causeOf(cause, platform?.id)),
     symptoms,
     logs: histories.flatMap((history) => history.logs.map((log) => logReport(log, history, found))),
     notes: [...new Set(histories.flatMap((history) => notesOf(history, found)))],
@@ -53,7 +57,7 @@ function evidenceOf({ file, line, text }: Hit): Evidence {
   return { file, line, text };
 }
 
-function causeOf({ id, histories, evidence }: LogCause): Cause {
+function causeOf({ id, histories, evidence }: LogCause, platform: Platform | undefined): Cause {
   const members =
     id === "peer-unreachable" || id === "removed-peer"
       ? evidence.map(({ topic }) => topic)
@@ -63,7 +67,7 @@ function causeOf({ id, histories, evidence }: LogCause): Cause {
     summary: PROBLEMS[id].summary,
     members: [...new Set(members)].filter((member) => member !== ""),
     evidence: evidence.map(evidenceOf),
-    ...adviceFor(id, histories[0]!, evidence),
+    ...adviceFor(id, histories[0]!, evidence, platform),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Reduces one member's records in one file to a summary of bounded size. */
 import { type Facts, factsOf, topicOf } from "./facts.ts";
 import type { Message } from "./messages.ts";
+import type { Sign } from "./platform.ts";
 import { isEvent, isFatal, type Meaning } from "./problems.ts";
 import { clockOf, timeOf } from "./reading/fields.ts";
 import type { LogRecord } from "./reading/records.ts";
@@ -45,6 +46,8 @@ export interface MemberLog {
   readonly source: string;
   readonly lines: number;
   readonly facts: Facts;
+  /** what its file shows of the platform */
+  readonly signs: ReadonlySet<Sign>;
   readonly tallies: readonly Tally[];
   readonly events: readonly { readonly hit: Hit; readonly count: number }[];
 }
@@ -102,7 +105,7 @@ export class MemberLogBuilder {
     else this.events.add({ first: occurrence, count: 1 });
   }
 
-  finish(): MemberLog {
+  finish(signs: ReadonlySet<Sign>): MemberLog {
     // `journalctl --reverse` and log viewers put the newest line first.
     const direction = this.steps.backward > 2 * this.steps.forward ? -1 : 1;
     const sorted = (items: Occurrence[]): Occurrence[] => items.sort((a, b) => direction * (a.order - b.order));
@@ -112,6 +115,7 @@ export class MemberLogBuilder {
       source: structuredClone(this.source),
       lines: this.lines,
       facts: structuredClone(newestFacts(sorted(all.flatMap(({ items }) => items)))),
+      signs,
       tallies: all.map(({ count, items }) => ({
         message: items[0]!.message,
         count,

@@ -7,6 +7,7 @@ import { factOf } from "./facts.ts";
 import { Matcher } from "./match.ts";
 import { type MemberLog, MemberLogBuilder } from "./member-log.ts";
 import type { Message } from "./messages.ts";
+import { type Sign, SignReader } from "./platform.ts";
 import { LINE_LENGTH_MAX, LineSplitter } from "./reading/lines.ts";
 import { type LogRecord, RecordReader } from "./reading/records.ts";
 
@@ -31,7 +32,11 @@ export async function readLog(
 ): Promise<{ logs: MemberLog[]; notes: string[] }> {
   const members = new Members(file);
   const records = new RecordReader((record) => members.add(record));
-  const lines = new LineSplitter(encoding, (line) => records.add(line));
+  const platform = new SignReader();
+  const lines = new LineSplitter(encoding, (line) => {
+    platform.add(line);
+    records.add(line);
+  });
   for await (const chunk of chunks) {
     for (let at = 0; at < chunk.length; at += PIECE_BYTES) {
       lines.write(chunk.subarray(at, at + PIECE_BYTES));
@@ -47,7 +52,7 @@ export async function readLog(
       `${file}: of ${plural(lines.shortened, "line")}, only the first ${LINE_LENGTH_MAX / 1024} KiB were read.`,
     );
   if (members.overflowed) notes.push(`${file}: only the lines of the first ${MEMBERS_MAX} members were read.`);
-  return { logs: members.finish(), notes };
+  return { logs: members.finish(platform.signs), notes };
 }
 
 class Members {
@@ -75,9 +80,9 @@ class Members {
     else member.log.lines += record.lines;
   }
 
-  finish(): MemberLog[] {
+  finish(signs: ReadonlySet<Sign>): MemberLog[] {
     (this.members[0] ?? this.create("")!).log.lines += this.unassignedLines;
-    return this.members.map(({ log }) => log.finish());
+    return this.members.map(({ log }) => log.finish(signs));
   }
 
   /** In logs that were pasted one after the other, only names and IDs show where the next member begins. */
