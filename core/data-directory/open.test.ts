@@ -62,3 +62,33 @@ test("other input has none, and what cannot be read is named", async () => {
   await expect(found(zip(member("member"), { flags: 1 }))).rejects.toThrow(/^in: .* zip password/);
   await expect(found(join(inputs.temporaryDirectory, "absent"))).rejects.toThrow(/^in: .*no such file/);
 });
+
+async function unusedOf(path: string, name: string): Promise<(readonly string[])[]> {
+  const opened = await openDataDirectories(path, { name, temporaryDirectory: inputs.temporaryDirectory });
+  opened.close();
+  return opened.members.map(({ unused }) => unused);
+}
+
+const SET_ASIDE = ["snap.old/db", "snap/0000000000000009.snap.db", "snap/db.bak", `wal/${STEM}.wal.broken`];
+const withCopies = {
+  ...member("etcd/member"),
+  ...Object.fromEntries([...SET_ASIDE, "wal/0.tmp", "snap/db.tmp.123"].map((file) => [`etcd/member/${file}`, ""])),
+};
+
+test.each(["etcd", "etcd/member", "etcd/member/snap"])(
+  "copies that were set aside are listed from %s",
+  async (given) => {
+    const others = ["etcd/member.bak", "etcd/member.old-1", "etcd-old-17/member", "etcd-events/member"];
+    const root = inputs.directory(Object.assign({}, withCopies, ...others.map(member)));
+    expect(await unusedOf(join(root, given), given)).toEqual([
+      ["etcd-old-17", "etcd/member.bak", "etcd/member.old-1", ...SET_ASIDE.map((file) => `etcd/member/${file}`)],
+    ]);
+  },
+);
+
+test("an archive's copies are listed with their own member, unless they are read as members", async () => {
+  const archive = inputs.backups.file(
+    await tar({ ...withCopies, ...member("etcd/member.bak"), ...member("m2/member") }),
+  );
+  expect(await unusedOf(archive, "in")).toEqual([[], SET_ASIDE.map((file) => `in/etcd/member/${file}`), []]);
+});

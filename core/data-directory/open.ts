@@ -10,6 +10,8 @@ export interface DataDirectories {
   readonly members: MemberFiles[];
   /** why files may be missing or cut off, such as a damaged archive; each begins with the input's name */
   readonly problems: string[];
+  /** It is an archive, and has no database or file of a data directory. */
+  readonly isOtherArchive: boolean;
   /** Removes any temporary copy. */
   close(): void;
 }
@@ -24,13 +26,20 @@ export function openDataDirectories(path: string, options: InputOptions = {}): P
     const stats = path === "-" ? undefined : await stat(path);
     const problems: string[] = [];
     let members: MemberFiles[];
+    let isOtherArchive = false;
     if (stats?.isDirectory() === true) members = await membersInDirectory(path, name, options, problems);
     else {
       const search = new Search("members", temporary, options);
       await readInput(search, path, stats, "", options);
-      members = groupMembers(search.contents.memberFiles, name, true);
+      members = groupMembers(search.contents.memberFiles, name, true, search.copies);
+      isOtherArchive = members.length === 0 && search.contents.names.length > 0 && !search.contents.hasDatabase;
       if (search.contents.problem !== undefined) problems.push(search.contents.problem);
     }
-    return { members, problems: problems.map((problem) => `${name}: ${problem}`), close: () => temporary.close() };
+    return {
+      members,
+      isOtherArchive,
+      problems: problems.map((problem) => `${name}: ${problem}`),
+      close: () => temporary.close(),
+    };
   });
 }

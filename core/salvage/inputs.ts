@@ -28,6 +28,14 @@ export async function openInputs(
     const found = await openDataDirectories(path, { ...options, name });
     opened.push(found);
     problems.push(...found.problems);
+    if (found.isOtherArchive)
+      throw new BackupError(
+        "not-found",
+        [
+          ...found.problems,
+          `${name}: the archive has no data directory of etcd (member/snap/db or member/wal), and no snapshot was found in it.`,
+        ].join("; "),
+      );
     members.push(
       ...(found.members.length > 0 ? found.members : [await openDatabaseFile(path, opened, { ...options, name })]),
     );
@@ -51,7 +59,7 @@ async function openDatabaseFile(
   opened: { close(): void }[],
   options: InputOptions & { name: string },
 ): Promise<MemberFiles> {
-  const files = { name: options.name, database: path, segments: new Map(), snapshots: new Map() };
+  const files = { name: options.name, database: path, segments: new Map(), snapshots: new Map(), unused: [] };
   if (path === "-" || !(await stat(path)).isFile())
     throw new BackupError(
       "not-found",

@@ -10,7 +10,7 @@ afterAll(() => backups.close());
 
 async function withoutWal(buckets: SnapshotOptions["buckets"] = {}): Promise<MemberFiles> {
   const database = await backups.snapshot([["a", "1"]], { buckets, digest: false });
-  return { name: "-d", database, segments: new Map(), snapshots: new Map() };
+  return { name: "-d", database, segments: new Map(), snapshots: new Map(), unused: [] };
 }
 
 async function expectNotChecked(files: MemberFiles, reason: RegExp): Promise<void> {

@@ -1,16 +1,17 @@
 /** Finds the files of data directories by their names, as etcd does: a damaged file has no recognizable content. */
 import { readdir, realpath, stat } from "node:fs/promises";
-import { basename, join, posix } from "node:path";
+import { basename, dirname, join, posix } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
 import { formatCount } from "../../base/text/numbers.ts";
 import { parseSegmentName } from "../../etcd/wal/segment-name.ts";
 import { BackupError } from "../backup-error.ts";
 import { joinWalDirectories, type MemberFiles } from "../member-files.ts";
 import type { Task } from "../task.ts";
+import { brokenSegment, copyOf, oldDirectoriesBeside } from "./set-aside.ts";
 
 /** Enough for a copy of /var/lib/rancher from each of several hosts. */
 const DEPTH_MAX = 8;
-const FILES_MAX = 20_000;
+export const FILES_MAX = 20_000;
 const SNAP_FILE = /(^|\/)snap\/(db|[0-9a-f]{16}-[0-9a-f]{16}\.snap|[0-9a-f]{16}\.snap\.db)$/;
 
 const isSegment = (entry: string): boolean => parseSegmentName(posix.basename(entry)) !== undefined;
@@ -25,12 +26,21 @@ export function checkFileCount(count: number): void {
   if (count > FILES_MAX)
     throw new BackupError(
       "invalid",
-      `it has more than ${formatCount(FILES_MAX)} files. Name the data directory itself.`,
+      `it has more than ${formatCount(FILES_MAX)} files. Name only the data directory, or the log of etcd.`,
     );
 }
 
-/** @param files the paths of the members' files, by their entries in the input `name` */
-export function groupMembers(files: ReadonlyMap<string, string>, name: string, archived: boolean): MemberFiles[] {
+/**
+ * @param files the paths of the members' files, by their entries in the input `name`
+ * @param copies the entries of what was set aside, as in `copyOf`
+ */
+export function groupMembers(
+  files: ReadonlyMap<string, string>,
+  name: string,
+  archived: boolean,
+  copies: Iterable<string> = [],
+): MemberFiles[] {
+  const unused = [...copies].map((entry) => posix.join(name, entry)).sort();
   const directories = new Map<string, Map<string, string>>();
   for (const [entry, path] of files) {
     const directory = posix.join(name, posix.dirname(entry)).replace(/(?<=.)\/$/, "");
@@ -51,10 +61,24 @@ export function groupMembers(files: ReadonlyMap<string, string>, name: string, a
       database: directories.get(snap ?? "")?.get("db"),
       segments: filesIn(wal, isSegment),
       snapshots: filesIn(snap, (file) => file.includes(".snap")),
+      brokenSegments: new Map(
+        [...filesIn(wal, (file) => brokenSegment(file) !== undefined)].map(([file, path]) => [
+          brokenSegment(file)!,
+          path,
+        ]),
+      ),
+      unused: unused.filter((copy) => isBeside(copy, isInMember ? parent : wal)),
       layout: { snap, wal, inputs: [archived ? name : own], archived },
     });
   }
   return joinWalDirectories([...members.values()]);
+}
+
+/** @param home a directory `member`, or a separate --wal-dir */
+function isBeside(copy: string, home: string): boolean {
+  const path = posix.resolve(copy);
+  const directory = posix.resolve(home).replace(/\/member$/, "");
+  return path.startsWith(`${directory}/`) || posix.dirname(path) === posix.dirname(directory);
 }
 
 /**
@@ -71,6 +95,7 @@ export async function membersInDirectory(
   const isPart = basename(real) === "snap" || /[\\/]member[\\/]wal$/.test(real);
   const base = isPart ? real : root;
   const files = new Map<string, string>();
+  const copies = new Set<string>();
   let examined = 0;
 
   async function visit(directory: string, depth: number): Promise<void> {
@@ -78,16 +103,21 @@ export async function membersInDirectory(
     checkFileCount((examined += all.length));
     // Beside `member`, people keep old copies of it, which etcd ignores.
     const hasMember = all.some((child) => child.name === "member" && !child.isFile());
+    if (hasMember)
+      for (const old of await oldDirectoriesBeside(join(base, directory), "member"))
+        copies.add(posix.join(directory, old));
     for (const child of all) {
       task.signal?.throwIfAborted();
       const entry = posix.join(directory, child.name);
       const path = join(base, entry);
       const isOwn = ["member", "snap", "wal"].includes(child.name);
-      if ((hasMember || directory === "..") && !isOwn) continue;
+      if (!isOwn && (hasMember || (directory === ".." && !/^(snap|wal)[._-]/.test(child.name)))) continue;
       // etcd follows links, with which people move the WAL to another disk.
       const follow = child.isSymbolicLink() && (isOwn || isMemberFile(entry));
       const kind = follow ? await stat(path).catch(() => child) : child;
-      if (kind.isFile() && isMemberFile(entry)) files.set(entry, path);
+      if (kind.isFile() && (isMemberFile(entry) || brokenSegment(entry) !== undefined)) files.set(entry, path);
+      const copy = kind.isFile() ? copyOf(entry) : undefined;
+      if (copy !== undefined) copies.add(copy);
       if (!kind.isDirectory() || depth === DEPTH_MAX) continue;
       await visit(entry, depth + 1).catch((error: NodeJS.ErrnoException) => {
         // A part of a member that cannot be read must not be reported as missing.
@@ -99,5 +129,11 @@ export async function membersInDirectory(
   }
 
   await visit(isPart ? ".." : "", 0);
-  return groupMembers(files, name, false);
+  // The copies of `member` and of the data directory are outside the input if it is one of these.
+  const top = isPart ? ".." : ".";
+  for (const level of basename(join(real, top)) === "member" ? [top, `${top}/..`] : [top]) {
+    const path = join(real, level);
+    for (const old of await oldDirectoriesBeside(dirname(path), basename(path))) copies.add(`${level}/../${old}`);
+  }
+  return groupMembers(files, name, false, copies);
 }

@@ -10,7 +10,8 @@ import { Contents, type Location } from "./contents.ts";
 import { explain } from "./explanations.ts";
 import { type Format, formatOf, formatOfFile, HEAD_BYTES } from "./formats.ts";
 import { inflate } from "./inflate.ts";
-import { checkFileCount, isMemberFile } from "./members.ts";
+import { checkFileCount, FILES_MAX, isMemberFile } from "./members.ts";
+import { brokenSegment, copyOf } from "./set-aside.ts";
 import { tarEntries } from "./tar.ts";
 import type { TemporaryFiles } from "./temporary-files.ts";
 import { zipEntries } from "./zip.ts";
@@ -21,6 +22,7 @@ const LIMIT_BYTES = 32 * 1024 ** 3;
 const CONTAINERS_MAX = 5;
 const CONFIG_BYTES_MAX = 1024 ** 2;
 const OPENSHIFT_KEYS = /(?:^|\/)kube-apiserver-pod-(\d+)\/secrets\/encryption-config\/encryption-config$/;
+const MAY_HAVE_DATA = /(etcd|snapshot|backup)[^/]*$|\.(db|tar|tgz|gz|zip|zst)$/i;
 const NAME_LENGTH_MAX = 1024;
 /** The attributes that macOS adds to archives. */
 const APPLE_DOUBLE = /(^|\/)(__MACOSX\/|\._[^/]*$)/;
@@ -40,6 +42,9 @@ interface Source {
 
 export class Search {
   readonly contents = new Contents();
+  /** the entries of what was set aside beside a data directory */
+  readonly copies = new Set<string>();
+  private entries = 0;
   private readonly unpacked = { bytes: 0 };
 
   /** @param purpose probe: copies no database, and stops at the first. members: copies only data directories */
@@ -123,6 +128,11 @@ export class Search {
       const entry = archive.entry === "" ? own : `${archive.entry}/${own.replace(/^\//, "")}`;
       const [at, report] = withProblems({ ...archive, entry, archived: true });
       this.contents.addName(entry);
+      const copy = copyOf(entry);
+      if (copy !== undefined) checkFileCount(this.copies.add(copy).size);
+      const isKept = isMemberFile(entry) || (this.purpose === "members" && brokenSegment(entry) !== undefined);
+      // Data directories are found by name. Opening every other file of a support bundle would take long.
+      if (++this.entries > FILES_MAX && this.purpose === "members" && !isKept && !MAY_HAVE_DATA.test(entry)) continue;
       if (typeof content === "string") {
         if (this.purpose === "members" && isMemberFile(entry)) throw explain(content, entry);
         this.contents.addOther(content, at);
@@ -137,7 +147,7 @@ export class Search {
         // The data of a tar archive has been counted already, as part of the stream around it.
         const chunks = archive.containers.at(-1) === "zip" ? this.counted(content(report)) : content(report);
         const source = { chunks, declaredBytes: bytes };
-        await (this.purpose !== "probe" && isMemberFile(entry) ? this.keep(source, at) : this.visit(source, at));
+        await (this.purpose !== "probe" && isKept ? this.keep(source, at) : this.visit(source, at));
         this.contents.noteProblems(at);
       }
       if (this.purpose === "probe" && this.contents.hasDatabase) return;
