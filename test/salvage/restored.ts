@@ -7,7 +7,7 @@ import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { run } from "../peers/harness/run.ts";
 import type { RealVersion } from "../diagnosis/real-members.ts";
 
-/** Makes the data directory of a cluster's only member. */
+/** Makes the data directory of a cluster's only member, unless `flags` has an --initial-cluster. */
 export async function restore(
   { minor, etcd }: RealVersion,
   snapshot: string,

@@ -1,6 +1,9 @@
 /** Holds a salvage to its report. */
+import { crc32 } from "node:zlib";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import type { SalvageReport } from "../../core/contract/diagnosis.ts";
+import { openDatabase } from "../../core/etcd-files/database/index.ts";
+import type { History } from "./workload.ts";
 
 /**
  * The keys that differ from the cluster's at the report's revision, although the report neither names them nor the
@@ -32,4 +35,49 @@ export function unreportedDifferences(
   return [...new Set([...lastChanges.keys(), ...found.keys()])]
     .filter((key) => text(lastChanges.get(key)) !== text(found.get(key)) && (report.exact || !isReported(key)))
     .map((key) => `${key}: ${brief(found.get(key))}, not ${brief(lastChanges.get(key))}`);
+}
+
+/** Whether the cluster had exactly these users, roles and leases while it was at the revision. */
+export function hadSettings({ settings }: History, revision: number, lines: readonly string[]): boolean {
+  return settings.some(
+    (state, at) =>
+      state.revision <= revision &&
+      revision <= (settings[at + 1]?.revision ?? Infinity) &&
+      state.lines.join() === lines.join(),
+  );
+}
+
+export const writeOf = ({
+  key,
+  modRevision,
+  version,
+  value,
+}: Pick<KeyValue, "key" | "modRevision" | "version" | "value">): string =>
+  `${key.toString()} at ${modRevision}, version ${version}: ${crc32(value)}`;
+
+/** The writes that gave the keys their values at the revision. */
+export function currentWrites({ changes }: History, revision: number): Set<string> {
+  const last = new Map(
+    changes.filter(({ modRevision }) => modRevision <= revision).map((pair) => [pair.key.toString(), pair]),
+  );
+  return new Set([...last.values()].filter(({ version }) => version > 0).map(writeOf));
+}
+
+/** The writes that gave a snapshot's keys their values. */
+export async function writesIn(snapshot: string): Promise<string[]> {
+  const database = await openDatabase(snapshot, { verifyDigest: false });
+  try {
+    return [...database.records.latest()]
+      .filter(({ deleted }) => !deleted)
+      .map((record) =>
+        writeOf({
+          ...record,
+          key: Buffer.from(record.key),
+          modRevision: record.revision,
+          value: database.value(record),
+        }),
+      );
+  } finally {
+    database.close();
+  }
 }
