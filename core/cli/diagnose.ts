@@ -1,6 +1,7 @@
 /** `quorum-lab diagnose`. */
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
+import { PLATFORMS } from "../contract/platforms.ts";
 import { diagnose } from "../diagnosis/index.ts";
 import { diagnosisText } from "../diagnosis/text.ts";
 import type { BackupCall } from "./backup/command.ts";
@@ -18,7 +19,7 @@ async function run(call: BackupCall): Promise<number> {
     throw new UsageError("standard input is a terminal; pipe a log into it, or name a file");
   const report = await diagnose(
     paths.map((path) => ({ path })),
-    call.task,
+    { ...call.task, platform: call.input.choice("platform", PLATFORMS) },
   );
   await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : diagnosisText(report));
   return report.causes.length > 0 ? 1 : 0;

@@ -15,3 +15,8 @@ export interface DetectedPlatform {
   /** completes "detected from ...", such as "the path /var/lib/rancher/k3s"; "" if the user chose it */
   readonly from: string;
 }
+
+/** "K3s, detected from the path /var/lib/rancher/k3s" */
+export function platformText({ id, from }: DetectedPlatform): string {
+  return `${PLATFORM_NAMES[id]}${from === "" ? "" : `, detected from ${from}`}`;
+}

@@ -11,8 +11,11 @@ import type {
   Symptom,
 } from "../contract/diagnosis.ts";
 import { fixBranches } from "../contract/fix-branches.ts";
+import { platformText } from "../contract/platforms.ts";
 
 const WIDTH = 100;
+/** The first step begins within these rows of a terminal that is WIDTH columns wide. */
+const FIRST_SCREEN = 25;
 const STARTS: Readonly<Record<DirectoryReport["starts"], string>> = {
   yes: "etcd will start",
   no: "etcd will not start",
@@ -24,14 +27,24 @@ export function diagnosisText({
   verdict,
   causes,
   symptoms,
+  platform,
+  next,
   logs,
   directories,
   comparison,
   notes,
 }: DiagnosisReport): string {
+  const heading = [
+    verdict,
+    ...causes.slice(0, 1).map(causeLine),
+    ...(platform ? [`Platform: ${platformText(platform)}`] : []),
+  ];
   const blocks = [
-    ...(causes.length === 0 ? [[plainLine(verdict)]] : []),
-    ...causes.flatMap((cause, index) => causeBlocks(index === 0 ? verdict : `Also: ${cause.summary}`, cause)),
+    ...(causes.length === 0 ? [heading.map(plainLine)] : []),
+    section("Next", next === undefined ? [] : stepLines(next, "  ")),
+    ...causes.flatMap((cause, index) =>
+      causeBlocks(index === 0 ? heading : [`Also: ${cause.summary}`, causeLine(cause)], cause),
+    ),
     section("Symptoms and other messages", symptoms.flatMap(symptomLines)),
     section("Data directories", directories.flatMap(directoryLines)),
     section("Comparison", comparison?.details.flatMap(bullet) ?? []),
@@ -41,23 +54,41 @@ export function diagnosisText({
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join("\n")}\n`)).join("\n");
 }
 
-function causeBlocks(title: string, { id, members, evidence, dataAtRisk, risk, avoid, fix, drill }: Cause): string[][] {
-  return [
-    [title, `Cause: ${id}${members.length === 0 ? "" : ` (${members.join(", ")})`}`].map(plainLine),
-    section(
-      "Evidence",
-      evidence.map((one) => `  ${evidenceLine(one)}`),
-    ),
+function causeLine({ id, members }: Cause): string {
+  return `Cause: ${id}${members.length === 0 ? "" : ` (${members.join(", ")})`}`;
+}
+
+/** Evidence that would push the first step off the first screen follows the fix. */
+function causeBlocks(title: readonly string[], { evidence, dataAtRisk, risk, avoid, fix, drill }: Cause): string[][] {
+  const heading = title.map(plainLine);
+  const shown = section(
+    "Evidence",
+    evidence.map((one) => `  ${evidenceLine(one)}`),
+  );
+  const warnings = [
     section(`Data at risk: ${dataAtRisk}`, wrapped("  ", risk)),
     section("What not to do", avoid.flatMap(bullet)),
-    ...fixBranches("Fix", fix).map((branch) =>
-      section(
-        branch.title,
-        branch.steps.flatMap((step, index) => stepLines(step, branch.start + index)),
-      ),
+  ];
+  const steps = fixBranches("Fix", fix).map((branch) =>
+    section(
+      branch.title,
+      branch.steps.flatMap((step, index) => stepLines(step, `${String(branch.start + index).padStart(3)}. `)),
     ),
+  );
+  // The fix has a title, and then its first step.
+  const fits = rowsOf([heading, shown, ...warnings]) + 2 <= FIRST_SCREEN;
+  return [
+    heading,
+    ...(fits ? [shown, ...warnings, ...steps] : [...warnings, ...steps, shown]),
     drill === "" ? [] : [`Practice it: quorum-lab drill run ${drill}`],
   ];
+}
+
+/** With the empty line after each block. */
+function rowsOf(blocks: readonly (readonly string[])[]): number {
+  return blocks
+    .flatMap((lines) => (lines.length === 0 ? [] : [...lines, ""]))
+    .reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / WIDTH)), 0);
 }
 
 function section(title: string, lines: readonly string[]): string[] {
@@ -69,12 +100,9 @@ function bullet(text: string): string[] {
 }
 
 /** Commands are not wrapped, so that they can be copied. */
-function stepLines({ text, command }: FixStep, position: number): string[] {
+function stepLines({ text, command }: FixStep, prefix: string): string[] {
   const commands = command === "" ? [] : command.split("\n");
-  return [
-    ...wrapped(`${String(position).padStart(3)}. `, text),
-    ...commands.map((line) => `       ${markedLine(line)}`),
-  ];
+  return [...wrapped(prefix, text), ...commands.map((line) => `${" ".repeat(prefix.length + 2)}${markedLine(line)}`)];
 }
 
 function evidenceLine({ file, line, offset, text }: Evidence): string {

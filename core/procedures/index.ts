@@ -1,3 +1,4 @@
-export { evidenceStep, type Need } from "./evidence.ts";
-export { quorumStep, replaceSteps, salvageCommand, salvageSteps } from "./fix-steps.ts";
+export { proceduresFor } from "./catalog.ts";
+export { evidenceStep, type Need, quorumStep, requestStep } from "./evidence.ts";
+export { directoriesOf, replaceSteps, restoreSteps, salvageCommand, salvageSteps } from "./recovery.ts";
 export type { MemberFacts, Situation } from "./situation.ts";

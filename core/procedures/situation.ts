@@ -29,6 +29,10 @@ export interface Situation extends MemberFacts {
   readonly othersHaveData?: boolean | undefined;
   /** The member is known to have reached this revision. */
   readonly revision?: number | undefined;
+  /** Health checks fail while an alarm is active, so the steps leave them out. */
+  readonly hasAlarm?: boolean | undefined;
+  /** etcdctl with the flags that are known to reach these endpoints. It replaces the platform's own way. */
+  readonly connect?: ((endpoints: string) => string) | undefined;
   /** whether the cluster was restored from a snapshot, and no directory has a database */
   readonly lacksRestoredKeys?: boolean | undefined;
   /** the arguments of `quorum-lab salvage`; by default the member's directories */

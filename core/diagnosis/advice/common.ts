@@ -1,10 +1,12 @@
 /** What the advice for all causes shares. Commands have a placeholder in capitals for what the log does not show. */
 import type { Advice } from "./damage.ts";
-import type { Situation } from "../../procedures/index.ts";
+import { proceduresFor, type Situation } from "../../procedures/index.ts";
+import { step } from "../../procedures/steps.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
-import { argument } from "../../findings/format.ts";
 import type { Facts } from "../logs/facts.ts";
 import { UNAFFECTED } from "../risk.ts";
+
+export { step };
 
 /** What the log of the affected member shows. */
 export interface Observed {
@@ -16,17 +18,19 @@ export interface Observed {
 
 export type Adviser = (observed: Observed) => Advice;
 
-export const WITH_TLS = "With TLS, export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY first.";
 export const KEEP_DATA =
   "Do not delete the data directory or restore a snapshot: that loses data, and leaves the cause in place.";
 
-export const step = (text: string, command = ""): FixStep => ({ text, command });
-export const etcdctl = (args: string): string => `etcdctl --endpoints=CLIENT_URL ${args}`;
-export const START_AND_CHECK = step(`Start etcd, and check it. ${WITH_TLS}`, etcdctl("endpoint health"));
+export const startAndCheck = (situation: Situation): FixStep => proceduresFor(situation).start(situation);
 
-/** The data directory, and the WAL's if it has its own, as arguments. */
-export function directoriesOf({ dataDirectory = "DATA_DIR", walDirectory }: Facts): string {
-  return [dataDirectory, walDirectory ?? []].flat().map(argument).join(" ");
+/** A step with a command for the member's host, if that has a shell. */
+export function onHost(situation: Situation, text: string, command: string): FixStep {
+  return step(text, proceduresFor(situation).hasShell ? command : "");
+}
+
+/** For steps about another member of the same cluster, which must not have the name, ID or paths of this one. */
+export function anotherMember({ platform, kubernetes, etcdVersion }: Situation): Situation {
+  return { platform, kubernetes, etcdVersion };
 }
 
 /** For a cause that leaves the files as they are. */

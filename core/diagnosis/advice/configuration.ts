@@ -1,19 +1,19 @@
 /** Advice for settings and releases that etcd refuses. Upgrades follow https://etcd.io/docs/latest/upgrades/upgrade_3_6/. */
-import { type Adviser, harmless, START_AND_CHECK, step } from "./common.ts";
+import { type Adviser, harmless, startAndCheck, step } from "./common.ts";
 
 const BACK_TO_3_5 = "Copy the data directory, and start this member with etcd 3.5 again.";
 const STOP_UPGRADE =
   "Do not change the release of more members: they could fail too, and the cluster would lose its quorum.";
 
 export const CONFIGURATION_ADVICE = {
-  "invalid-configuration": () =>
+  "invalid-configuration": ({ situation }) =>
     harmless("bad-member", [
       step(
         "Correct the setting that the error names. It can come from a flag, an ETCD_ variable or --config-file. After an upgrade, the flag may no longer exist.",
       ),
-      START_AND_CHECK,
+      startAndCheck(situation),
     ]),
-  "initial-cluster-mismatch": () =>
+  "initial-cluster-mismatch": ({ situation }) =>
     harmless("bad-member", [
       step(
         "Give --initial-cluster an entry NAME=URL that has exactly this member's --name and --initial-advertise-peer-urls. Host names in it must resolve.",
@@ -21,16 +21,16 @@ export const CONFIGURATION_ADVICE = {
       step(
         "etcd compares them only when it finds no WAL. If this member has run before, first check that --data-dir is right and mounted.",
       ),
-      START_AND_CHECK,
+      startAndCheck(situation),
     ]),
-  "version-mismatch": () =>
+  "version-mismatch": ({ situation }) =>
     harmless(
       "rolling-downgrade",
       [
         step(
           "Install the release that this member ran before, or that the other members run. Upgrade by one minor version at a time, and go back only with etcd's downgrade procedure.",
         ),
-        START_AND_CHECK,
+        startAndCheck(situation),
       ],
       STOP_UPGRADE,
     ),

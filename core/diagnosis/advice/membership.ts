@@ -1,10 +1,17 @@
 /** Advice for members that do not fit or reach their cluster. See https://etcd.io/docs/v3.5/op-guide/runtime-configuration/. */
 import { type Advice, replaceMemberAdvice } from "./damage.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
-import { argument } from "../../findings/format.ts";
-import { type Adviser, etcdctl, harmless, type Observed, START_AND_CHECK, step, WITH_TLS } from "./common.ts";
+import {
+  proceduresFor,
+  quorumStep,
+  replaceSteps,
+  requestStep,
+  restoreSteps,
+  type Situation,
+} from "../../procedures/index.ts";
+import { onlyIf } from "../../procedures/steps.ts";
+import { type Adviser, anotherMember, harmless, type Observed, onHost, startAndCheck, step } from "./common.ts";
 
-const OTHERS = "etcdctl --endpoints=OTHER_CLIENT_URLS";
 const NOT_NEW = "Do not set --initial-cluster-state=new to get past the error: that can start a second, empty cluster.";
 
 /** What the error of a connection says about the peer. */
@@ -35,49 +42,49 @@ function reachPeers({ errors }: Observed): FixStep {
   );
 }
 
-/** https://docs.k3s.io/cli/etcd-snapshot and https://docs.rke2.io/backup_restore */
-function clusterReset(condition: string, distribution: string | undefined): FixStep {
-  return step(
-    `${condition}, stop all servers, copy server/db, and reset the cluster to the server with the newest data${distribution === undefined ? " (on RKE2, with rke2)" : ""}. Start it as usual. On the others, move server/db aside before you start them.`,
-    `${distribution ?? "k3s"} server --cluster-reset`,
-  );
+/** Makes a removal depend on what the member list shows. */
+function removeIf(condition: string, situation: Situation): FixStep[] {
+  return proceduresFor(situation)
+    .remove(situation)
+    .map(({ text, command }) => step(`Only if ${condition}: ${text}`, command));
 }
 
-function forceNewCluster({ facts }: Observed): FixStep[] {
-  const condition = "Only if a majority is lost for good";
-  if (facts.distribution !== undefined) return [clusterReset(condition, facts.distribution)];
-  return [
-    step(
-      `${condition}: stop all members, and copy their data directories. \`quorum-lab diagnose\` on the copies says which has the newest data. With Talos or an operator, use its recovery procedure from here.`,
-    ),
-    step(
-      "Start that member once with --force-new-cluster, and remove the flag again. Then add the others one by one, with `etcdctl member add` and empty data directories.",
-    ),
-  ];
+/** etcd logs this only when it has no WAL. The cluster that it asked may be what is left after a total loss. */
+function notAddedAdvice({ situation }: Observed): Advice {
+  const { text, command } = quorumStep(situation, "the cluster's data");
+  // The ID in its log was computed from its flags.
+  const unlisted = { ...situation, id: undefined };
+  return {
+    dataAtRisk: "unknown",
+    risk: "This member has no data. The cluster that it tries to join may have lost its data too, and restarted empty.",
+    avoid: [
+      "Do not join a cluster of one before you know that it has the data: a first member that lost its files can restart empty, with the old IDs.",
+      NOT_NEW,
+    ],
+    fix: [
+      step(`${text} Then follow only one of the two lists below.`, command),
+      ...onlyIf("If they have the data", [
+        step('If this member is listed as "unstarted", it has been added already: skip the step that adds it.'),
+        ...removeIf('this member is listed as "started", or for a member that no longer exists', unlisted),
+        ...replaceSteps(unlisted, false),
+      ]),
+      ...onlyIf("If the data is lost", [
+        step(
+          "If any host still has its old files, run `quorum-lab diagnose` on them first: they may be newer than a backup.",
+        ),
+        ...restoreSteps({ ...unlisted, others: undefined }),
+      ]),
+    ],
+    drill: "member-does-not-start",
+  };
 }
 
-function newAddress({ facts, situation, errors }: Observed): FixStep[] {
-  if (facts.distribution !== undefined || errors.includes("not a member of the etcd cluster"))
-    return [
-      clusterReset(
-        "If that is impossible: while the other servers have a quorum, replace this one. Otherwise",
-        facts.distribution,
-      ),
-    ];
-  const update = `member update ${facts.id ?? "MEMBER_ID"} --peer-urls=NEW_PEER_URL`;
-  const lookup = facts.id === undefined ? " `etcdctl member list` shows the ID." : "";
-  const flags = step(
-    "Otherwise put the new address in --listen-peer-urls, --listen-client-urls, --initial-advertise-peer-urls and --advertise-client-urls, in the member's certificates, and in its clients' endpoints. Behind NAT, change only the two --listen flags, and skip the update.",
-  );
-  if (situation.others?.length === 0)
-    return [flags, START_AND_CHECK, step(`Update the stored peer URL.${lookup}`, etcdctl(update))];
+function newAddress({ situation, errors }: Observed): FixStep[] {
+  if (situation.platform !== undefined || !errors.includes("not a member of the etcd cluster"))
+    return proceduresFor(situation).changeAddress(situation);
   return [
-    flags,
-    step(
-      `Update the stored peer URL.${lookup} If the others have no quorum without this member, or there are none, start it first and use its own client URL. If all addresses of a larger cluster changed, recover as from a lost quorum.`,
-      `${OTHERS} ${update}`,
-    ),
-    START_AND_CHECK,
+    step("This message is from K3s or RKE2. The next steps are for K3s; for RKE2, add --platform rke2."),
+    ...proceduresFor({ platform: "k3s" }).changeAddress(situation),
   ];
 }
 
@@ -93,12 +100,14 @@ export const MEMBERSHIP_ADVICE = {
     };
   },
   // The member of this log is still in the cluster, so it must not be named in a command.
-  "removed-peer": () => ({
-    ...replaceMemberAdvice({}, false),
+  "removed-peer": ({ situation }) => ({
+    ...replaceMemberAdvice(anotherMember(situation), false),
     fix: [
-      step(
-        `Leave the member that logged this as it is. The removed one is on the host or pod that this list lacks. ${WITH_TLS}`,
-        etcdctl("member list -w table"),
+      requestStep(
+        situation,
+        "self",
+        "Leave the member that logged this as it is. The removed one is on the host or pod that this list lacks.",
+        "members",
       ),
       step(
         "If it was removed on purpose, only keep it from restarting. Otherwise run `quorum-lab diagnose` on its log, which gives the commands that make it a member again.",
@@ -122,30 +131,13 @@ export const MEMBERSHIP_ADVICE = {
       ],
     };
   },
-  "member-not-added": ({ facts }) =>
-    harmless(
-      "member-does-not-start",
-      [
-        step(`List the members. ${WITH_TLS}`, `${OTHERS} member list -w table`),
-        step(
-          'If this member is listed as "started", it has lost its data: remove it with `etcdctl member remove`. Also remove members that no longer exist.',
-        ),
-        step(
-          'Add it, unless it is listed as "unstarted". Check the URL first: a cluster of one has no quorum until the new member runs.',
-          `${OTHERS} member add ${argument(facts.name ?? "NAME")} --peer-urls=${argument(facts.peerUrls ?? "PEER_URL")}`,
-        ),
-        step(
-          "Set --initial-cluster-state=existing, and an --initial-cluster with exactly the listed members and this one, as `member add` prints it.",
-        ),
-        START_AND_CHECK,
-      ],
-      NOT_NEW,
-    ),
+  "member-not-added": notAddedAdvice,
   // Both clusters log the same message, so the member of this log must not be named in a command.
-  "cluster-id-mismatch": twoClustersAdvice,
+  "cluster-id-mismatch": ({ situation }) => twoClustersAdvice(situation),
   "address-changed": (observed) =>
     harmless("member-does-not-start", [
-      step(
+      onHost(
+        observed.situation,
         "Compare the address in the error with the host's. If you can give the host that address back, or it is a typing error, correct that and start etcd: nothing else is needed.",
         "ip addr",
       ),
@@ -160,7 +152,7 @@ export const MEMBERSHIP_ADVICE = {
         "If this member has run before, check that --data-dir is right and mounted. Check the URLs in --initial-cluster too.",
       ),
       reachPeers(observed),
-      START_AND_CHECK,
+      startAndCheck(observed.situation),
     ],
     drill: "replace-lost-member",
   }),
@@ -173,36 +165,52 @@ export const MEMBERSHIP_ADVICE = {
     ],
     fix: [
       reachPeers(observed),
-      step(
-        `The cluster recovers by itself when a majority is connected. Check that. ${WITH_TLS}`,
-        etcdctl("endpoint health"),
+      requestStep(
+        observed.situation,
+        "self",
+        "The cluster recovers by itself when a majority is connected. Check that.",
+        "health",
       ),
-      ...forceNewCluster(observed),
+      ...onlyIf("Only if a majority is lost for good", [
+        quorumStep(observed.situation),
+        step("If they have both, stop here: only this member is cut off from them."),
+        ...proceduresFor(observed.situation).lostQuorum(observed.situation),
+      ]),
     ],
     drill: "lost-quorum",
   }),
-  "peer-unreachable": (observed) =>
-    harmless(
+  "peer-unreachable": (observed) => {
+    const { situation } = observed;
+    const peer = anotherMember(situation);
+    return harmless(
       "replace-lost-member",
       [
-        step(`See which members are healthy. ${WITH_TLS}`, etcdctl("endpoint health --cluster")),
+        requestStep(situation, "self", "See which members are healthy.", "cluster-health"),
         reachPeers(observed),
-        step("If it is gone for good, remove it with `etcdctl member remove` before you add a replacement."),
+        ...onlyIf("Only if the peer is gone for good", [
+          quorumStep(peer, "the peer's data"),
+          ...removeIf("they have both", peer),
+          step("Add a replacement only after the removal."),
+        ]),
       ],
       "Do not restart the other members now: the cluster could lose its quorum.",
-    ),
-  "learner-stuck": () =>
-    harmless("learner", [
-      step(`Find the learner. ${WITH_TLS}`, `${OTHERS} member list -w table`),
+    );
+  },
+  "learner-stuck": ({ situation }) => {
+    const learner = anotherMember(situation);
+    return harmless("learner", [
+      quorumStep(learner, "the cluster's data"),
       step(
-        "If it runs and has caught up, promote it with `etcdctl member promote`. Otherwise remove it.",
-        `${OTHERS} member remove LEARNER_ID`,
+        "Find the learner in that list. If it runs, diagnose its log. Once it has caught up, it can be promoted, by the platform or with `etcdctl member promote`.",
       ),
-    ]),
+      ...removeIf("the learner does not run, and the others have the data", learner),
+    ]);
+  },
 } satisfies Record<string, Adviser>;
 
 /** For when nothing shows which of the clusters is the right one. */
-export function twoClustersAdvice(): Advice {
+export function twoClustersAdvice(situation: Situation = {}): Advice {
+  const member = anotherMember(situation);
   return {
     dataAtRisk: "unknown",
     risk: "If clients have written to both clusters, each has writes that the other lacks.",
@@ -211,14 +219,17 @@ export function twoClustersAdvice(): Advice {
       "Do not assume that the larger group has your data: two members that lost their files can form a new, empty cluster.",
     ],
     fix: [
-      step(
-        `Compare the cluster IDs and revisions of all members, and decide which cluster has your data. For a member that does not answer, run \`quorum-lab diagnose\` on its data directory. ${WITH_TLS}`,
-        "etcdctl --endpoints=ALL_CLIENT_URLS endpoint status -w fields | grep -E 'ClusterID|Revision|Endpoint'",
+      requestStep(
+        { ...member, name: "each member", clientUrls: ["ALL_CLIENT_URLS"] },
+        "self",
+        "Compare the cluster IDs and revisions of all members, and decide which cluster has your data. For a member that does not answer, run `quorum-lab diagnose` on its data directory.",
+        "revision",
       ),
       step(
-        "If a member of the wrong cluster is only a leftover, stop it. If it should be in yours, replace it as follows; OTHER_CLIENT_URLS are those of the cluster that you keep.",
+        "If a member of the wrong cluster is only a leftover, stop it. If it should be in yours, replace it as follows; the other members are those of the cluster that you keep.",
       ),
-      ...replaceMemberAdvice({}).fix,
+      quorumStep(member, "your data"),
+      ...replaceSteps(member, true),
     ],
     drill: "replace-lost-member",
   };

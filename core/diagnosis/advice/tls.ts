@@ -1,15 +1,16 @@
 /** Advice for certificates. A rejected handshake is logged on both sides, so the log rarely shows whose certificate it is. */
 import { argument } from "../../findings/format.ts";
 import type { Facts } from "../logs/facts.ts";
-import { type Adviser, etcdctl, harmless, START_AND_CHECK, step, WITH_TLS } from "./common.ts";
+import { proceduresFor, requestStep, type Situation } from "../../procedures/index.ts";
+import type { FixStep } from "../../contract/diagnosis.ts";
+import { type Adviser, harmless, onHost, startAndCheck, step } from "./common.ts";
 
 const KEEP_TLS =
   "Do not turn off TLS or client certificates: anyone who reaches the port could then read and change all keys.";
 const BOTH_SIDES = "Do that on every member, and for the certificates of clients such as the API server.";
-const CHECK = step(
-  `Restart what uses the new certificates, one member at a time, and check the result. ${WITH_TLS}`,
-  etcdctl("endpoint health --cluster"),
-);
+const RESTART = "Restart what uses the new certificates, one member at a time, and check the result.";
+
+const check = (situation: Situation, text: string): FixStep => requestStep(situation, "self", text, "cluster-health");
 
 function show({ peerCertificate, serverCertificate }: Facts, options: string): string {
   const files = [...new Set([peerCertificate ?? [], serverCertificate ?? []].flat())];
@@ -19,63 +20,67 @@ function show({ peerCertificate, serverCertificate }: Facts, options: string): s
 }
 
 export const TLS_ADVICE = {
-  // https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/, and `kubeadm certs renew all --help`
-  "certificate-expired": ({ facts }) =>
+  "certificate-expired": ({ facts, situation }) =>
     harmless(
       "expired-certificates",
       [
-        step(
+        onHost(
+          situation,
           `Check the clock, and find the certificate that has expired. ${BOTH_SIDES} It can also be the CA's.`,
           `date -u\n${show(facts, "-dates")}`,
         ),
-        step(
-          "Issue it again from the same CA, with the same names. With kubeadm, run `kubeadm certs renew all` on each control plane node.",
-        ),
-        CHECK,
+        ...proceduresFor(situation).renewCertificates(situation),
+        check(situation, "Check the result."),
       ],
       "Do not copy one host's new certificates to the others: each must list its own addresses.",
       KEEP_TLS,
     ),
-  "certificate-not-yet-valid": ({ facts }) =>
+  "certificate-not-yet-valid": ({ facts, situation }) =>
     harmless(
       "expired-certificates",
       [
-        step(`Compare the clock with the certificates' dates. ${BOTH_SIDES}`, `date -u\n${show(facts, "-dates")}`),
+        onHost(
+          situation,
+          `Compare the clock with the certificates' dates. ${BOTH_SIDES}`,
+          `date -u\n${show(facts, "-dates")}`,
+        ),
         step("Correct the clock. If it was wrong when the certificate was issued, issue that again."),
       ],
       KEEP_TLS,
     ),
-  "certificate-name-mismatch": ({ facts }) =>
+  "certificate-name-mismatch": ({ facts, situation }) =>
     harmless(
       "ha-with-tls",
       [
-        step(
+        onHost(
+          situation,
           "On each member, compare the names in its certificates with the address in the error.",
           show(facts, "-ext subjectAltName"),
         ),
         step(
           "Issue each member a certificate with its own names and addresses, including the address that its connections come from.",
         ),
-        CHECK,
+        check(situation, RESTART),
       ],
       "Do not just renew it with kubeadm, which keeps the names of the old certificate.",
       KEEP_TLS,
     ),
-  "certificate-rejected": ({ facts }) =>
+  "certificate-rejected": ({ facts, situation }) =>
     harmless(
       "ha-with-tls",
       [
         step(
           '"remote error" means that the other side rejected this one. Its log has the reason, so diagnose that too.',
         ),
-        step(
+        onHost(
+          situation,
           `Check the issuer, dates, names and usages. ${BOTH_SIDES}`,
           show(facts, "-issuer -dates -ext subjectAltName,extendedKeyUsage"),
         ),
         step(
           "Give each side a valid certificate from a CA that the other trusts (--trusted-ca-file, --peer-trusted-ca-file). A member's certificates need both server and client authentication.",
         ),
-        CHECK,
+        check(situation, RESTART),
       ],
       KEEP_TLS,
     ),
@@ -90,14 +95,14 @@ export const TLS_ADVICE = {
       ],
       KEEP_TLS,
     ),
-  "certificate-unreadable": () =>
+  "certificate-unreadable": ({ situation }) =>
     harmless(
       "ha-with-tls",
       [
         step(
           "Check that the files of etcd's TLS flags exist, also inside its container, that its user can read them, and that each key belongs to its certificate.",
         ),
-        START_AND_CHECK,
+        startAndCheck(situation),
       ],
       KEEP_TLS,
     ),

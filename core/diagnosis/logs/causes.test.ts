@@ -171,7 +171,7 @@ it("does not repeat evidence as a symptom", async () => {
 
 it("asks for the data directory first, and prints alternatives as lists of their own", async () => {
   expect(diagnosisText(await reportOf(failure(0, CRC)))).toMatch(
-    /\nFix\n {2}1\. Before you change .*\n\nWith a quorum\n {2}3\. .*\n\nWithout a quorum\n {2}3\. Keep every member/s,
+    /\nFix\n {2}1\. Before you change .*\n\nWith a quorum\n {2}3\. .*\n\nWithout a quorum\n {2}3\. .*4\. Keep every member/s,
   );
 });
 

@@ -1,4 +1,5 @@
 /** Options and operands that several commands share. */
+import { PLATFORMS } from "../../../contract/platforms.ts";
 import type { Completion, Operands, OptionDefinition } from "../definition.ts";
 
 export const file = (help: string): OptionDefinition => ({ help, value: "FILE", complete: "files" });
@@ -9,8 +10,15 @@ export const labs = directory("use this directory as the library of labs");
 export const drills = directory("use the drills in this directory instead of the built-in ones");
 export const lessons = directory("add the lessons in this directory to the built-in ones");
 
+export const platform: OptionDefinition = {
+  value: "NAME",
+  choices: PLATFORMS,
+  help: "print the commands of this platform, instead of the detected one",
+};
+
 /** For `check` and `backup check`. */
 export const FINDING_OPTIONS = {
+  platform,
   "fail-on": {
     value: "LEVEL",
     complete: ["error", "warning"],

@@ -1,6 +1,6 @@
 /** `quorum-lab diagnose`. */
 import type { CommandDefinition } from "../definition.ts";
-import { json } from "./common.ts";
+import { json, platform } from "./common.ts";
 
 export const diagnose: CommandDefinition = {
   name: "diagnose",
@@ -14,6 +14,10 @@ The first line is the most likely cause. Exits with 1 if a cause is found, with 
     expected: "logs or data directories, or - for standard input",
     complete: ["files"],
   },
-  options: { json },
-  examples: ["diagnose etcd.log /var/lib/etcd", "diagnose m1.tar.gz m2.tar.gz m3.tar.gz --json"],
+  options: { json, platform },
+  examples: [
+    "diagnose etcd.log /var/lib/etcd",
+    "diagnose etcd.log --platform k3s",
+    "diagnose m1.tar.gz m2.tar.gz m3.tar.gz --json",
+  ],
 };

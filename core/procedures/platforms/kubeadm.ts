@@ -1,0 +1,96 @@
+/** etcd and the control plane as static pods, with kubeadm's paths. */
+import type { TlsFiles } from "../../contract/rehearsal.ts";
+import { inEtcdContainer, ownClient, whereToRun } from "../etcdctl.ts";
+import { selfManaged } from "../self-managed/index.ts";
+import type { Settings } from "../self-managed/service.ts";
+import { chain, continued, diagnosed, latencyFromMetrics, overSsh, step } from "../steps.ts";
+
+export const MANIFESTS = "/etc/kubernetes/manifests";
+export const PKI = "/etc/kubernetes/pki";
+export const RENEW_ALL = "kubeadm certs renew all";
+/** Also of a container that has exited. */
+export const ETCD_CONTAINER_LOG = "crictl logs $(crictl ps -a -q --latest --name '^etcd')";
+
+/** The kubelet would run a copy in its own directory. The runbook uses the same place. */
+const STOPPED = `${MANIFESTS}.stopped`;
+const TLS: TlsFiles = {
+  ca: `${PKI}/etcd/ca.crt`,
+  cert: `${PKI}/etcd/healthcheck-client.crt`,
+  key: `${PKI}/etcd/healthcheck-client.key`,
+};
+/** By name, because kube-vip's manifest must stay. */
+const CONTROL_PLANE = "kube-{apiserver,controller-manager,scheduler}.yaml";
+
+/** It can be repeated. */
+const stopPods = (manifests: string, process: string): string =>
+  chain(
+    `mkdir -p ${STOPPED}`,
+    `for file in ${MANIFESTS}/${manifests}; do\n  [ ! -e "$file" ] || mv "$file" ${STOPPED}/\ndone`,
+    `while pgrep -x ${process} > /dev/null; do sleep 1; done`,
+  );
+const startPods = (manifests: string): string => `mv ${STOPPED}/${manifests} ${MANIFESTS}/`;
+
+/** kubeadm writes one flag on each line, and always --name. */
+function edit(settings: Settings): string {
+  const added = Object.entries(settings).flatMap(([flag, value]) =>
+    value === undefined ? [] : `\\n\\1--${flag}=${value}`,
+  );
+  return continued(
+    `sed -i -E -e '/- --(${Object.keys(settings).join("|")})(=|$)/d'`,
+    added.length === 0 ? "" : `-e 's|^( *- )--name=.*|&${added.join("")}|'`,
+    `${STOPPED}/etcd.yaml`,
+  );
+}
+
+export const KUBEADM = selfManaged({
+  page: "https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/",
+  // kubeadm does not install etcdctl on the host.
+  client: ownClient((situation, target) => ({
+    program: inEtcdContainer(TLS),
+    note: whereToRun(situation, target, "control-plane host"),
+  })),
+  tools:
+    "kubeadm does not install etcdutl: take it from the same release of etcd, at https://github.com/etcd-io/etcd/releases.",
+  dataDirectory: ({ dataDirectory }) => dataDirectory || "/var/lib/etcd",
+  log: (host) =>
+    step(
+      `Diagnose the logs of etcd's pod on ${host ?? "a control-plane host"}, which include its earlier runs.`,
+      diagnosed(overSsh(host, "cd /var/log/pods && tar -cf - kube-system_etcd-*")),
+    ),
+  diskLatency: latencyFromMetrics,
+  stop: (who) =>
+    step(`On the host of ${who}, stop etcd. This waits until it has exited.`, stopPods("etcd.yaml", "etcd")),
+  configure: (text, settings) =>
+    step(
+      `${text} On its host, this edits the manifest${settings["initial-cluster"] ? "; put that value in place of INITIAL_CLUSTER" : ""}.`,
+      edit(settings),
+    ),
+  start: (text) => step(text, startPods("etcd.yaml")),
+  retry: step(`The kubelet starts etcd again by itself, with the settings in ${MANIFESTS}/etcd.yaml. Check it.`),
+  // Beside an API server without etcd, the kubelet blocks for a minute or more on each change of a static pod.
+  controlPlane: {
+    stop: (where) =>
+      step(
+        `On ${where}, stop the control plane before etcd. This waits until the API server has exited, which takes about 30 seconds. Workloads keep running.`,
+        stopPods(CONTROL_PLANE, "kube-apiserver"),
+      ),
+    start: (where) =>
+      step(
+        `On ${where}, start the control plane. The API server needs a minute or two, and the node can be NotReady until then.`,
+        startPods(CONTROL_PLANE),
+      ),
+  },
+  // https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
+  renewCertificates: () => [
+    step("On each control-plane host, renew the certificates. This cannot renew a CA.", RENEW_ALL),
+    step(
+      "On one host at a time, restart the control plane and etcd. Then replace every copy of /etc/kubernetes/admin.conf.",
+      chain(
+        stopPods(CONTROL_PLANE, "kube-apiserver"),
+        stopPods("etcd.yaml", "etcd"),
+        startPods("etcd.yaml"),
+        startPods(CONTROL_PLANE),
+      ),
+    ),
+  ],
+});

@@ -1,0 +1,38 @@
+/** What a platform has where no steps were checked: etcdctl to look at the cluster, and the vendor's page to change it. */
+import { accessWith, type Client, freeSpace, localClient } from "../etcdctl.ts";
+import type { Procedures } from "../procedures.ts";
+import { follow, sentences, step } from "../steps.ts";
+
+export interface Pages {
+  readonly recovery: string;
+  readonly members: string;
+}
+
+const COPY_ALL = step("Copy every member's data directory, and keep the copies until the cluster works again.");
+
+export function linked(name: string, pages: Pages, client: Client = localClient): Procedures {
+  const access = accessWith(client);
+  return {
+    hasShell: true,
+    page: pages.recovery,
+    dataDirectory: ({ dataDirectory }) => dataDirectory,
+    access,
+    log: (host) =>
+      step(
+        `Save etcd's own log on ${host ?? "the member's host"} as etcd.log, and diagnose it.`,
+        "quorum-lab diagnose etcd.log",
+      ),
+    start(situation) {
+      const { note, command } = access(situation, "self");
+      return step(sentences(`When ${name} has started etcd again, check it.`, note), command("health"));
+    },
+    remove: () => follow(`remove a member from ${name}`, pages.members),
+    replace: () => follow(`replace a member of ${name}`, pages.members),
+    lostQuorum: () => [COPY_ALL, ...follow(`recover ${name} from a lost quorum`, pages.recovery)],
+    prepareRestore: () => [COPY_ALL],
+    restore: (_, { file }) => follow(`restore ${file} with the tools of ${name}`, pages.recovery),
+    freeSpace: (situation, full) => freeSpace(client, situation, full),
+    renewCertificates: () => [step(`${name} issues etcd's certificates. Renew them as its documentation describes.`)],
+    changeAddress: () => follow("replace the member with one at the new address", pages.members),
+  };
+}

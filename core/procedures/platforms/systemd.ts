@@ -1,0 +1,37 @@
+/** etcd as the unit etcd.service. */
+import { localClient } from "../etcdctl.ts";
+import { selfManaged } from "../self-managed/index.ts";
+import { diagnosed, ETCD_GUIDE, latencyFromCheck, overSsh, step } from "../steps.ts";
+
+/** @param unit a shell word, here and below */
+export const journalOf = (unit: string): string => `journalctl -u ${unit}`;
+
+/** A unit that has crashed too often does not start until its failure is reset. etcd is not ready until a majority runs. */
+export const startUnit = (unit: string): string =>
+  `systemctl reset-failed ${unit} 2> /dev/null; systemctl start --no-block ${unit}`;
+
+const START = `systemctl daemon-reload; ${startUnit("etcd")}`;
+
+export const SYSTEMD = selfManaged({
+  page: `${ETCD_GUIDE}/recovery/`,
+  client: localClient,
+  tools: "",
+  dataDirectory: ({ dataDirectory }) => dataDirectory,
+  log: (host) =>
+    host === undefined
+      ? step("Diagnose etcd's own log. Run this as root on the member's host.", diagnosed(journalOf("etcd")))
+      : step(`Diagnose etcd's own log on ${host}.`, diagnosed(overSsh(host, journalOf("etcd")))),
+  diskLatency: () => latencyFromCheck("CLIENT_URL"),
+  stop: (who) =>
+    step(
+      `On the host of ${who}, stop etcd. If its unit has another name, use that in all steps.`,
+      "systemctl stop etcd",
+    ),
+  configure: (text) =>
+    step(
+      `${text} Its settings are in the unit, or in the EnvironmentFile or --config-file that the unit names.`,
+      "systemctl cat etcd",
+    ),
+  start: (text) => step(text, START),
+  retry: step("Start etcd, and check it.", START),
+});

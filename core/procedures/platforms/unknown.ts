@@ -1,0 +1,25 @@
+/** An etcd whose platform is not known. The operator stops, configures and starts it. */
+import { localClient } from "../etcdctl.ts";
+import { selfManaged } from "../self-managed/index.ts";
+import { diagnosed, ETCD_GUIDE, latencyFromCheck, step } from "../steps.ts";
+import { journalOf } from "./systemd.ts";
+
+export const UNKNOWN = selfManaged({
+  page: `${ETCD_GUIDE}/recovery/`,
+  client: localClient,
+  tools: "",
+  dataDirectory: ({ dataDirectory }) => dataDirectory,
+  log: () =>
+    step(
+      "Diagnose etcd's own log. With systemd, run this as root on the member's host. A static pod's log is in /var/log/pods/kube-system_etcd-*. --platform gives the command for another platform.",
+      diagnosed(journalOf("etcd")),
+    ),
+  diskLatency: () => latencyFromCheck("CLIENT_URL"),
+  stop: (who) =>
+    step(
+      `Keep ${who} from running: stop its service, or move its static pod's manifest out of /etc/kubernetes/manifests. If a distribution, a chart or an operator manages etcd, follow its procedure instead, or name it with --platform.`,
+    ),
+  configure: (text) => step(text),
+  start: (text) => step(text),
+  retry: step("Start etcd, and check it."),
+});
