@@ -1,4 +1,5 @@
 /** The types of a parsed drill: its task, faults, checks and solutions, and the errors of the drill format. */
+import { plainLine } from "../../base/text/plain-line.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { DrillTopic } from "../../contract/drills.ts";
@@ -150,7 +151,9 @@ export function missingMessage(file: string, present: Iterable<string>): string 
 }
 
 export function problemLine(drill: string, { file, line, message }: Problem): string {
-  return `${drill}${file === "" ? "" : `/${file}`}${line > 0 ? `:${line}` : ""}: ${message}`;
+  // Names and messages quote the drill, which must not control the terminal.
+  const place = plainLine(`${drill}${file === "" ? "" : `/${file}`}${line > 0 ? `:${line}` : ""}`);
+  return `${place}: ${message.split("\n").map(plainLine).join("\n")}`;
 }
 
 /** @throws RangeError when the drill has no such solution */

@@ -14,6 +14,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { problemLine } from "./drill.ts";
 import { DrillLibrary } from "./library.ts";
 
 describe("an untrusted drill directory", () => {
@@ -59,6 +60,24 @@ describe("an untrusted drill directory", () => {
     cpSync(join(builtIn.directory, "first-key"), file(""), { recursive: true });
     for (const name of readdirSync(file(""))) writeFileSync(file(name), change(readFileSync(file(name), "utf8"), name));
   };
+
+  it("cannot put a control sequence into an error", () => {
+    const sequence = "\x1b]0;title\x07\x9b";
+    copyOfFirstKey();
+    writeFileSync(
+      file("wrong-1.sh"),
+      `# fails: no because /${sequence}/\n# fails: ${sequence}\n# danger: ${sequence}\n`,
+    );
+    writeFileSync(file("checks.yaml"), `- id: "${sequence}"\n  "\\e[2J": 1\n`);
+    const printed = library.lint("a").map((one) => problemLine(`a${sequence}`, one));
+    expect(printed.join("")).toContain("]0;title");
+    expect(printed.join("")).not.toMatch(/[\x1b\x07\x9b]/);
+    expect(() => library.read("a", 1)).toThrow(/^[^\x1b\x07\x9b]+$/);
+  });
+  it("ignores a circular link, whose name the system's error would quote", () => {
+    symlinkSync("loop", join(base, "drills/loop"));
+    expect(library.names()).toEqual(["a", "b"]);
+  });
 
   it.each<[string, (text: string) => string | Buffer]>([
     ["a byte order mark", (text) => `\uFEFF${text}`],

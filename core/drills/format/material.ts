@@ -46,11 +46,12 @@ function textOf(directory: string, file: string, drill: string, kind: Kind): str
 /** A name with a slash is a directory. */
 export const isPath = (name: string): boolean => /[/\\]/.test(name);
 
+/** False for a link that is broken or circular. */
+const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
 function namesIn(directory: string): string[] {
   if (!existsSync(directory)) return [];
-  return readdirSync(directory).filter(
-    (name) => !IGNORED.test(name) && statSync(join(directory, name), { throwIfNoEntry: false })?.isDirectory() === true,
-  );
+  return readdirSync(directory).filter((name) => !IGNORED.test(name) && isDirectory(join(directory, name)));
 }
 
 export class Material {
@@ -73,7 +74,7 @@ export class Material {
   /** The files of one drill or lesson, by its name or path. @throws DrillFormatError if its directory does not exist */
   files(name: string): DrillFiles {
     const directory = (isPath(name) ? [name] : [this.directory, ...this.more()].map((one) => join(one, name))).find(
-      (one) => existsSync(one) && statSync(one).isDirectory(),
+      isDirectory,
     );
     if (directory === undefined)
       throw new DrillFormatError(name, [

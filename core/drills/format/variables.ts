@@ -2,6 +2,7 @@
  * A drill's variables. Their values are derived from a seed in order of declaration, and replace {{name}} in every
  * file. The built-in address variables ({{m1.client}}, {{m2.peer}}, {{cluster}}) are known only once the lab exists.
  */
+import { plainLine } from "../../base/text/plain-line.ts";
 import { type Random, seededRandom } from "../../base/platform/random.ts";
 
 /** One line of `vars:`. */
@@ -77,7 +78,7 @@ function drawOne(name: string, spec: VariableSpec, values: Readonly<Record<strin
     case "choice": {
       const taken = new Set(spec.except.map((other) => values[other]));
       const left = spec.of.filter((one) => !taken.has(one));
-      if (left.length === 0) throw new RangeError(`vars: ${name} has nothing left to choose from`);
+      if (left.length === 0) throw new RangeError(`vars: ${plainLine(name)} has nothing left to choose from`);
       return left[random.below(left.length)]!;
     }
   }
