@@ -31,15 +31,35 @@ async function compile(): Promise<object> {
   const { ZSTDDecoder } = await import("zstddec/stream");
   const decoder = new ZSTDDecoder();
   decoder._init = ({ module }: { module: object }) => module;
-  return decoder.init() as Promise<unknown> as Promise<object>;
+  // If it can, the package fetches its module from a data: URL. That loads Node's HTTP parser, which is WebAssembly
+  // too, and ends the process if it gets no address space. `init` decides before it returns.
+  const { fetch } = globalThis;
+  Object.assign(globalThis, { fetch: undefined });
+  try {
+    return decoder.init() as Promise<unknown> as Promise<object>;
+  } finally {
+    globalThis.fetch = fetch;
+  }
 }
 
-/** Reads all frames. @throws BackupError if a frame needs more memory than the zstd program allows by default */
+/** An instance per stream: its memory never shrinks, and is released with it. */
+async function instantiate(): Promise<Library> {
+  try {
+    const imports = { env: { emscripten_notify_memory_growth: () => {} } };
+    return (await WebAssembly.instantiate(await compile(), imports)).exports;
+  } catch (cause) {
+    if (!(cause instanceof RangeError)) throw cause;
+    throw new BackupError(
+      "unsupported",
+      "reading zstd needs more virtual memory than this process may use (`ulimit -v`). Run `zstd -d` first.",
+      { cause },
+    );
+  }
+}
+
+/** Reads all frames. @throws BackupError without enough memory, or if a frame needs more than the zstd program allows */
 export async function* decompressZstd(source: Chunks, report: ReportProblem): Chunks {
-  // An instance per stream: its memory never shrinks, and is released with it.
-  const { exports: library } = await WebAssembly.instantiate(await compile(), {
-    env: { emscripten_notify_memory_growth: () => {} },
-  });
+  const library = await instantiate();
   const context = library.ZSTD_createDCtx();
   const input = library.malloc(STRUCT_BYTES + BUFFER_BYTES);
   const output = library.malloc(STRUCT_BYTES + BUFFER_BYTES);
