@@ -3,8 +3,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, it, onTestFinished } from "vitest";
+import { tar } from "../backup/testing/containers.ts";
+import { FILES_MAX } from "../etcd-files/input/members.ts";
 import { diagnose } from "./index.ts";
-import { at } from "./testing/logs.ts";
+import { at, failure, idsOf } from "./testing/logs.ts";
 
 function directoryOf(files: Record<string, string | Buffer>): string {
   const root = mkdtempSync(join(tmpdir(), "find-logs-"));
@@ -28,4 +30,33 @@ it("offers the logs of etcd's clients to the rules, and lists only logs with a k
   const path = directoryOf({ ...clients, "pods/shop_web_1/web/0.log": `${at(0)} stdout F GET /\n` });
   const { logs } = await diagnose([{ path, name: "." }]);
   expect(logs.map(({ file }) => file).sort()).toEqual(Object.keys(clients));
+});
+
+const CORRUPT = `${failure(0, "walpb: crc mismatch")}\n`;
+/** It allows 1,024 short lines. */
+const options = { limitBytes: 8 * 1024 ** 2 };
+
+it.each([
+  ["empty lines", "\n".repeat(5000)],
+  ["short lines", "a\r".repeat(5000)],
+  ["short records on one line", `${'{"}'.repeat(5000)}\n\n`],
+  ["short rows of CSV", `time,message\n${",a\n".repeat(5000)}`],
+  ["empty lines in a string of JSON", JSON.stringify([{ timestamp: at(0), line: "\n".repeat(5000) }])],
+])("refuses a file of %s", async (_, text) => {
+  await expect(diagnose([{ name: "log", text }], options)).rejects.toThrow(
+    "log has too many empty or very short lines",
+  );
+});
+
+it("limits the short lines of all files together, and still reads the log among them", async () => {
+  const short = "\n".repeat(1800);
+  const report = await diagnose([{ path: directoryOf({ a: short, b: short, c: CORRUPT.repeat(3000) }) }], options);
+  expect(idsOf(report)).toEqual(["wal-corrupt"]);
+  expect(report.notes.filter((note) => note.includes("very short lines"))).toHaveLength(1);
+});
+
+it("asks for the log itself if an archive has too many files", async () => {
+  const header = (await tar({ empty: "" })).subarray(0, 512);
+  const root = directoryOf({ "bundle.tar": Buffer.concat(Array<Buffer>(FILES_MAX + 1).fill(header)) });
+  await expect(diagnose([{ path: join(root, "bundle.tar") }])).rejects.toThrow(/20,000 files.* the log of etcd/);
 });

@@ -22,9 +22,12 @@ import { goError } from "../base/platform/errno-text.ts";
 import type { BackupContainer } from "../contract/backups.ts";
 import type { MemberLog } from "./logs/member-log.ts";
 import { readLog } from "./logs/read-log.ts";
+import { LineBudget, ShortLinesError } from "./logs/reading/line-budget.ts";
 import { encodingOf } from "./logs/reading/lines.ts";
 
 const LIMIT_BYTES = 32 * 1024 ** 3;
+/** With the default limit, an input may have about four million short lines. */
+const BYTES_PER_SHORT_LINE = 8192;
 const CONTAINERS_MAX = 5;
 const DEPTH_MAX = 12;
 const LOGS_MAX = 500;
@@ -59,11 +62,14 @@ export class LogSearch {
   private files = 0;
   private recognized = 0;
   private readonly visited = new Set<string>();
+  private readonly budget: LineBudget;
 
   constructor(
     private readonly temporary: TemporaryFiles,
     private readonly options: SearchOptions,
-  ) {}
+  ) {
+    this.budget = new LineBudget((options.limitBytes ?? LIMIT_BYTES) / BYTES_PER_SHORT_LINE);
+  }
 
   async file(file: RegularFile, name: string): Promise<void> {
     const before = this.memberFiles;
@@ -131,13 +137,17 @@ export class LogSearch {
       else if (!isContainer(format)) this.skip(format, name);
       else if (depth === CONTAINERS_MAX) this.skip("nested", name);
       else await this.unpack(format, chunks, name, depth + 1, file);
+    } catch (error) {
+      if (!(error instanceof ShortLinesError)) throw error;
+      this.skipped.push(`${name} has too many empty or very short lines for a log. Remove them, or name only the log.`);
     } finally {
       await chunks.close();
     }
   }
 
   private async log(chunks: Chunks, name: string, encoding: string): Promise<void> {
-    const { logs, notes } = await readLog(name, chunks, encoding, this.options);
+    const { temporary, budget, options } = this;
+    const { logs, notes } = await readLog(name, chunks, encoding, { ...options, temporary, budget });
     this.logs.push(...logs);
     this.notes.push(...notes);
     if ((this.recognized += logs.filter(({ tallies }) => tallies.length > 0).length) > LOGS_MAX)

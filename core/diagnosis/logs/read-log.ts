@@ -1,18 +1,13 @@
 /** Reads one file as a stream, and separates the members whose lines it has. */
 import type { Chunks } from "../../etcd-files/input/chunks.ts";
-import type { Task } from "../../etcd-files/task.ts";
-import { yieldIfDue } from "../../base/platform/time-slice.ts";
-import { plural } from "../../base/text/numbers.ts";
 import { factOf } from "./facts.ts";
 import { Matcher } from "./match.ts";
 import { type MemberLog, MemberLogBuilder } from "./member-log.ts";
 import type { Message } from "./messages.ts";
 import { type Sign, SignReader } from "./platform.ts";
-import { LINE_LENGTH_MAX, LineSplitter } from "./reading/lines.ts";
+import { type ReadingContext, readRecords } from "./reading/index.ts";
 import { type LogRecord, RecordReader } from "./reading/records.ts";
 
-/** Small, because a record that is kept holds on to its piece. */
-const PIECE_BYTES = 32 * 1024;
 const MEMBERS_MAX = 64;
 
 interface Member {
@@ -23,36 +18,26 @@ interface Member {
   id?: string | undefined;
 }
 
-/** @returns at least one log, which has no tallies if nothing was recognized */
+/** @returns at least one log, which has no tallies if nothing was recognized @throws ShortLinesError */
 export async function readLog(
   file: string,
   chunks: Chunks,
   encoding: string,
-  task: Task,
+  context: ReadingContext,
 ): Promise<{ logs: MemberLog[]; notes: string[] }> {
   const members = new Members(file);
-  const records = new RecordReader((record) => members.add(record));
   const platform = new SignReader();
-  const lines = new LineSplitter(encoding, (line) => {
-    platform.add(line);
-    records.add(line);
-  });
-  for await (const chunk of chunks) {
-    for (let at = 0; at < chunk.length; at += PIECE_BYTES) {
-      lines.write(chunk.subarray(at, at + PIECE_BYTES));
-      await yieldIfDue();
-      task.signal?.throwIfAborted();
-    }
-  }
-  lines.end();
-  records.end();
-  const notes: string[] = [];
-  if (lines.shortened > 0)
-    notes.push(
-      `${file}: of ${plural(lines.shortened, "line")}, only the first ${LINE_LENGTH_MAX / 1024} KiB were read.`,
-    );
+  const records = new RecordReader(
+    (record) => members.add(record),
+    (line) => platform.add(line),
+  );
+  const { problems, format } = await readRecords(chunks, encoding, records, context);
+  const logs = members.finish(platform.signs);
+  const notes = problems.map((problem) => `${file}: ${problem}.`);
+  if (format !== undefined && logs.some(({ tallies }) => tallies.length > 0))
+    notes.push(`${file} is a ${format} export. Its line numbers count the lines of the log, from the oldest.`);
   if (members.overflowed) notes.push(`${file}: only the lines of the first ${MEMBERS_MAX} members were read.`);
-  return { logs: members.finish(platform.signs), notes };
+  return { logs, notes };
 }
 
 class Members {

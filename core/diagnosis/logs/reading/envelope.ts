@@ -1,4 +1,5 @@
 /** Removes what journald, container runtimes, log collectors and terminals put around a program's line. */
+import { type Entry, entryOf, type Fields, LINE_FIELDS } from "./entry.ts";
 
 export interface Envelope {
   text: string;
@@ -41,22 +42,27 @@ const PREFIXES: readonly RegExp[] = [
 /** zap, capnslog, Raft, logrus and klog. Recognizing them saves trying every prefix. */
 const INNERMOST = /^(?:\{"level"|[\d-]{10} [\d:.]{15} [A-Z] \| |raft\d{4}\/|time="|[IWEF]\d{4} )/;
 
-/** Docker, journald, Google Cloud, Loki and others keep the line in one of these. */
-const WRAPPER_FIELDS = ["log", "MESSAGE", "textPayload", "line", "message"];
+/** Viewers write a time without a zone in that of the browser, so the line's own time is better. */
+const HAS_ZONE = /^[\d.]{10,20}$|(?:Z|[+-]\d\d:?\d\d)$/;
+const QUOTED_LINE_FIELDS = LINE_FIELDS.map((name) => `"${name}"`);
 
-export function openEnvelope(line: string): Envelope {
-  const envelope = { text: line, source: "", program: "", stamp: "", partial: false, prefixed: false };
+/** @param outer the entry of an export that has this line */
+export function openEnvelope(line: string, outer?: Entry): Envelope {
+  const envelope = { text: line, source: "", program: "", stamp: "", partial: false, prefixed: outer !== undefined };
   for (let layer = 0; layer < LAYERS_MAX && !INNERMOST.test(envelope.text); layer++) {
     if (!(envelope.text.startsWith("{") ? removeJson(envelope) : removePrefix(envelope))) break;
     envelope.prefixed = true;
   }
+  if (outer !== undefined) complete(envelope, outer);
   return envelope;
 }
 
-/** Without colors, a byte order mark, indentation, the borders of k9s, and the marks of a Markdown quotation. */
+/** Without colors, a byte order mark, indentation, the borders of k9s, the marks of a Markdown quotation, and curly quotes. */
 export function undecorated(line: string): string {
   const text = line.includes("\x1b") ? line.replace(/\x1b\[[\d;?]{0,32}[A-Za-z]/g, "") : line;
-  const inner = text.replace(/^[\s│┃║`]+|^> /, "");
+  // Beside straight quotes, curly quotes may be part of a key, which must not look like the end of its request.
+  const straight = /[“”]/.test(text) && !text.includes('"') ? text.replace(/[“”„″]/g, '"') : text;
+  const inner = straight.replace(/^[\s│┃║`]+|^> /, "");
   const end = inner.endsWith("\r") ? inner.length - 1 : inner.length;
   return "│┃║`".includes(inner[end - 1] ?? " ") ? inner.slice(0, end - 1).trimEnd() : inner.slice(0, end);
 }
@@ -78,20 +84,21 @@ function removePrefix(envelope: Envelope): boolean {
 
 function removeJson(envelope: Envelope): boolean {
   const { text } = envelope;
-  const name = WRAPPER_FIELDS.find((field) => text.includes(`"${field}"`));
-  if (name === undefined || !text.trimEnd().endsWith("}")) return false;
-  let fields: Record<string, unknown>;
+  if (!QUOTED_LINE_FIELDS.some((name) => text.includes(name)) || !text.trimEnd().endsWith("}")) return false;
+  let entry: Entry | undefined;
   try {
-    fields = JSON.parse(text) as Record<string, unknown>;
+    entry = entryOf(JSON.parse(text) as Fields);
   } catch {
     return false;
   }
-  const string = (field: string): string => (typeof fields[field] === "string" ? fields[field] : "");
-  // Otherwise `message` is zap's `msg` under another name, and the fields beside it are etcd's.
-  if (typeof fields[name] !== "string" || (name === "message" && !/^(\{|\d{4}-)/.test(string(name)))) return false;
-  envelope.text = string(name).trim();
-  envelope.source ||= string("_HOSTNAME").slice(0, 253);
-  envelope.program ||= string("SYSLOG_IDENTIFIER");
-  envelope.stamp ||= string("time") || string("timestamp") || string("__REALTIME_TIMESTAMP");
+  if (entry === undefined) return false;
+  envelope.text = entry.text.trim();
+  complete(envelope, entry);
   return true;
+}
+
+function complete(envelope: Envelope, { source, program, stamp }: Entry): void {
+  envelope.source ||= source;
+  envelope.program ||= program;
+  envelope.stamp ||= HAS_ZONE.test(stamp) ? stamp : "";
 }

@@ -48,14 +48,14 @@ function unquoted(value: string): string {
   return value.includes("\\") ? value.replace(/\\(["\\])/g, "$1") : value;
 }
 
-function ownTime(text: string): number | undefined {
+export function ownTime(text: string): number | undefined {
   return parseTime(/"(?:ts|timestamp|time)": ?"?([^",}]{10,40})/.exec(text)?.[1] ?? text.slice(0, 44));
 }
 
-function parseTime(text: string): number | undefined {
+export function parseTime(text: string): number | undefined {
   const date = DATE.exec(text);
   if (date !== null) return Date.parse(`${date[1]}-${date[2]}-${date[3]}T${date[4]}${date[5] ?? "Z"}`) || undefined;
-  if (/^\d{16}$/.test(text)) return Math.floor(Number(text) / 1000);
+  if (/^(?:\d{13}|\d{16}|\d{19})$/.test(text)) return Number(text.slice(0, 13));
   return /^\d{10}(\.\d+)?$/.test(text) ? Math.floor(Number(text) * 1000) : undefined;
 }
 

@@ -16,24 +16,30 @@ export function encodingOf(head: Buffer): string | undefined {
   return controls <= sample.length * CONTROL_SHARE_MAX ? "utf-8" : undefined;
 }
 
+/** The text of each chunk, without zeros and a byte order mark. */
+export function decoderFor(encoding: string): (chunk: Buffer) => string {
+  // StringDecoder is faster, but has no big-endian UTF-16.
+  const [utf8, other] = [new StringDecoder(), new TextDecoder(encoding)];
+  return (chunk) => {
+    const text = encoding === "utf-8" ? utf8.write(chunk) : other.decode(chunk, { stream: true });
+    return (text.includes("\0") ? text.replace(/\0+/g, "") : text).replace(/^\ufeff/, "");
+  };
+}
+
 export class LineSplitter {
   /** the number of lines that exceeded the limit */
   shortened = 0;
   private rest = "";
-  private readonly decode: (chunk: Buffer) => string;
+  /** The last text ended in a carriage return, so a line feed may follow. */
+  private afterReturn = false;
 
-  constructor(
-    encoding: string,
-    private readonly onLine: (line: string) => void,
-  ) {
-    // StringDecoder is faster, but has no big-endian UTF-16.
-    const [utf8, other] = [new StringDecoder(), new TextDecoder(encoding)];
-    this.decode = (chunk) => (encoding === "utf-8" ? utf8.write(chunk) : other.decode(chunk, { stream: true }));
-  }
+  constructor(private readonly onLine: (line: string) => void) {}
 
-  write(chunk: Buffer): void {
-    const text = this.decode(chunk);
-    const lines = (text.includes("\0") ? text.replace(/\0+/g, "") : text).split("\n");
+  write(piece: string): void {
+    const text = this.afterReturn ? piece.replace(/^\r?\n/, "") : piece;
+    this.afterReturn = piece.endsWith("\r");
+    // A recording of a terminal has two carriage returns.
+    const lines = text.split(text.includes("\r") ? /\r\r?\n|[\r\n]/ : "\n");
     lines[0] = this.rest.length > LINE_LENGTH_MAX ? this.rest : this.rest + lines[0]!;
     this.rest = lines.pop()!;
     for (const line of lines) this.emit(line);

@@ -34,6 +34,11 @@ it.each([
   for (const before of OPEN_ENDED) expect(recordsOf(before, line)).toEqual([before, line.trim()]);
 });
 
+it("does not take an empty string in a line of klog for a cell of CSV", () => {
+  const line = `${OPEN_ENDED[1]} peers="a," node=""`;
+  expect(recordsOf(line)).toEqual([line]);
+});
+
 it("does not continue a line that is shorter than others, or that a pager shortened", () => {
   expect(recordsOf(capnslog(0, REFUSED), capnslog(1, "name = m1"), "and then it stopped")).toHaveLength(3);
   expect(recordsOf(`${failure(0, REFUSED).slice(0, 120)}>`, "Hint: Some lines were ellipsized")).toHaveLength(2);

@@ -1,8 +1,10 @@
 /** Turns lines into the records that a program wrote: it joins wrapped lines, and separates lines that were joined. */
 import { typedCommand } from "./commands.ts";
+import type { Entry } from "./entry.ts";
 import { type Envelope, openEnvelope, undecorated } from "./envelope.ts";
 import { LINE_LENGTH_MAX } from "./lines.ts";
 import { Wrapping } from "./wrapping.ts";
+import { asZap } from "./zap.ts";
 
 export interface LogRecord extends Readonly<Pick<Envelope, "text" | "source" | "program" | "stamp">> {
   /** its first line, from 1 */
@@ -15,6 +17,8 @@ const HEADER =
   /^(?:\{ ?"|(?:raft)?\d{4}[-/]\d\d[-/]\d\d[ T][\d:.,Z+-]{8,26}\s|time="|[A-Z]{4}\[\d|[IWEF]\d{4} |etcd (?:\d\d:|\x1b?\[\d)|panic: |fatal error: |Error: )/;
 
 export class RecordReader {
+  /** the lines, and the further records in lines that were joined */
+  count = 0;
   private line = 0;
   private pending: (Envelope & { line: number; lines: number }) | undefined;
   private readonly wrapping = new Wrapping();
@@ -23,12 +27,19 @@ export class RecordReader {
   /** The last line was a command that ends in a backslash. */
   private inCommand = false;
 
-  constructor(private readonly onRecord: (record: LogRecord) => void) {}
+  /** @param onLine receives each line with its prefixes */
+  constructor(
+    private readonly onRecord: (record: LogRecord) => void,
+    private readonly onLine?: (line: string) => void,
+  ) {}
 
-  add(raw: string): void {
+  /** @param outer the entry of an export that has this line */
+  add(raw: string, outer?: Entry): void {
+    this.onLine?.(raw);
+    this.count++;
     this.line++;
     const line = undecorated(raw);
-    const envelope = openEnvelope(line);
+    const envelope = openEnvelope(line, outer);
     const { pending } = this;
     const hasHeader = envelope.prefixed || HEADER.test(envelope.text);
     const isPart = pending?.partial === true || (this.indented && /^["\]}]/.test(envelope.text));
@@ -54,17 +65,11 @@ export class RecordReader {
     const record = this.pending;
     if (record === undefined) return;
     this.pending = undefined;
-    record.text = unescaped(record.text.trim());
+    record.text = asZap(record.text.trim());
     if (!record.text.includes('{"', 1)) return this.onRecord(record);
-    for (const [index, text] of record.text.split(/(?<=\}) ?(?=\{")|(?<=.{40})(?=\{"level")/).entries())
+    const texts = record.text.split(/(?<=\}) ?(?=\{")|(?<=.{40})(?=\{"level")/);
+    this.count += texts.length - 1;
+    for (const [index, text] of texts.entries())
       this.onRecord({ ...record, text, lines: index === 0 ? record.lines : 0 });
   }
-}
-
-/** For zap inside a string of an unknown or truncated wrapper. */
-function unescaped(text: string): string {
-  const start = text.indexOf('{\\"level\\"');
-  // In a line of etcd itself, this is part of a user's key.
-  if (start < 0 || /"caller"|request|key:/.test(text.slice(0, start))) return text;
-  return text.slice(start).replace(/\\(["\\])/g, "$1");
 }
