@@ -67,3 +67,7 @@ it("shows nothing of a command in a pasted session", async () => {
   ]);
   expect(JSON.stringify(report)).not.toContain("HUSH");
 });
+
+it("leaves out the part of a very long record that it does not search", () => {
+  expect(evidenceText(`panic: ${"a:".repeat(5000)} --token HUSH`)).toBe("panic: ...");
+});

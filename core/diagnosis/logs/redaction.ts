@@ -3,6 +3,8 @@ import { plainLine } from "../../base/text/plain-line.ts";
 import { field, structuredMessage } from "./reading/fields.ts";
 
 const TEXT_LENGTH_MAX = 360;
+/** The search for secrets is slow, so the rest of a longer text is left out. */
+const SEARCHED_LENGTH_MAX = 8192;
 const HIDDEN = "[hidden]";
 
 /** Of zap's fields, only these are shown beside the message and the error. */
@@ -88,7 +90,10 @@ export function withoutPayload(text: string): string {
 }
 
 function withoutSecrets(text: string): string {
-  return SECRETS.reduce((result, pattern) => result.replace(pattern, `$1${HIDDEN}`), text);
+  // Part of a secret would not be recognized, so the cut is between words.
+  const end = Math.max(0, text.lastIndexOf(" ", SEARCHED_LENGTH_MAX));
+  const searched = text.length > SEARCHED_LENGTH_MAX ? `${text.slice(0, end)} ...` : text;
+  return SECRETS.reduce((result, pattern) => result.replace(pattern, `$1${HIDDEN}`), searched);
 }
 
 function shownFields(record: string): string[] {

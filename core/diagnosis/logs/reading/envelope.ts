@@ -43,7 +43,7 @@ const PREFIXES: readonly RegExp[] = [
 const INNERMOST = /^(?:\{"level"|[\d-]{10} [\d:.]{15} [A-Z] \| |raft\d{4}\/|time="|[IWEF]\d{4} )/;
 
 /** Viewers write a time without a zone in that of the browser, so the line's own time is better. */
-const HAS_ZONE = /^[\d.]{10,20}$|(?:Z|[+-]\d\d:?\d\d)$/;
+const HAS_ZONE = /^(?:.{18,32}(?:Z|[+-]\d\d:?\d\d)|[\d.]{10,20})$/;
 const QUOTED_LINE_FIELDS = LINE_FIELDS.map((name) => `"${name}"`);
 
 /** @param outer the entry of an export that has this line */
@@ -57,14 +57,19 @@ export function openEnvelope(line: string, outer?: Entry): Envelope {
   return envelope;
 }
 
-/** Without colors, a byte order mark, indentation, the borders of k9s, the marks of a Markdown quotation, and curly quotes. */
+/** Without colors, a byte order mark, indentation, the borders of k9s, the marks of a Markdown quotation, and typography. */
 export function undecorated(line: string): string {
   const text = line.includes("\x1b") ? line.replace(/\x1b\[[\d;?]{0,32}[A-Za-z]/g, "") : line;
-  // Beside straight quotes, curly quotes may be part of a key, which must not look like the end of its request.
-  const straight = /[“”]/.test(text) && !text.includes('"') ? text.replace(/[“”„″]/g, '"') : text;
-  const inner = straight.replace(/^[\s│┃║`]+|^> /, "");
+  const inner = (/[“”\xa0]/.test(text) ? withoutTypography(text) : text).replace(/^[\s│┃║`]+|^> /, "");
   const end = inner.endsWith("\r") ? inner.length - 1 : inner.length;
   return "│┃║`".includes(inner[end - 1] ?? " ") ? inner.slice(0, end - 1).trimEnd() : inner.slice(0, end);
+}
+
+/** Web pages, chats and word processors change spaces and quotes. */
+function withoutTypography(line: string): string {
+  const text = line.replaceAll("\xa0", " ");
+  // Beside straight quotes, curly quotes may be part of a key, which must not look like the end of its request.
+  return text.includes('"') ? text : text.replace(/[“”„″]/g, '"');
 }
 
 function removePrefix(envelope: Envelope): boolean {

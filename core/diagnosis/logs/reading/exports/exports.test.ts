@@ -217,6 +217,7 @@ it.each<[string, (lines: string[]) => string]>([
         .replace(/"(?=\w)/g, "“")
         .replaceAll('"', "”"),
   ],
+  ["no-break spaces", (lines) => lines.join("\n").replaceAll(" ", "\xa0")],
   ["carriage returns", (lines) => lines.join("\r")],
   ["a recording of a terminal", (lines) => lines.join("\r\r\n")],
 ])("gives the report of the plain log for %s", async (_, format) => {
