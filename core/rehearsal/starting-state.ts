@@ -11,7 +11,8 @@ import type { LabInspector } from "../drills/run/lab-inspector.ts";
 import type { Lab } from "../lab/index.ts";
 import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG, LAB_PREFLIGHT } from "./scenarios/scenario.ts";
 import { perform, type UnattendedOptions } from "./unattended.ts";
-import { initialCluster, restoreCommand } from "./procedure/etcd-tools.ts";
+import { restoreCommand } from "../procedures/restore-command.ts";
+import { clusterToken, initialCluster } from "./procedure/etcd-tools.ts";
 
 const REQUEST_MS = 5000;
 const RETRY_MS = 200;
@@ -60,10 +61,13 @@ function restoreCommands(
       snapshot: LAB_BACKUP,
       dataDir: quote(member.dataDir),
       walDir: member.walDir === "" ? undefined : quote(member.walDir),
-      name: quote(member.name),
-      peerUrls: quote(member.peerUrls.join(",")),
-      initialCluster: quote(initialCluster(members)),
-      backup: { revision, hasDigest: digest === "valid" },
+      member: {
+        name: quote(member.name),
+        peerUrls: quote(member.peerUrls.join(",")),
+        initialCluster: quote(initialCluster(members)),
+        token: clusterToken({ revision }),
+      },
+      hasDigest: digest === "valid",
     }),
     ...(service.form !== "manifest" && service.user !== "" ? [`chown -R ${quote(service.user)}: ${directories}`] : []),
   ].join(" &&\n");

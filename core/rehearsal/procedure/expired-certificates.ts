@@ -1,12 +1,12 @@
 /** Renews the certificates that kubeadm has issued. etcd reads them for each connection, so it has a quorum again before any restart. */
 import { posix } from "node:path";
+import { PKI as DEFAULT_PKI, RENEW_ALL } from "../../procedures/platforms/kubeadm.ts";
 import { START_CONTROL_PLANE, STOP_CONTROL_PLANE } from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { orReadLog, preflightStep } from "./shared-steps.ts";
 import { quote } from "./shell.ts";
 import { type ProcedureInput, type Step } from "./step.ts";
 
-const DEFAULT_PKI = "/etc/kubernetes/pki";
 const OLD = '"$WORK/before-renewal"';
 const KUBELET_PAGE =
   "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/#kubelet-client-cert";
@@ -27,7 +27,7 @@ export function expiredCertificates(input: ProcedureInput): Step[] {
         `{ (for ca in ca etcd/ca; do\n    [ -s ${pki}/$ca.key ] && openssl x509 -noout -checkend 0 -in ${pki}/$ca.crt > /dev/null || exit\n  done) || refuse "A CA has expired, or its key is not on this host."; }`,
         `mkdir -p -m 700 "$WORK" && old=$(mktemp -d ${OLD}.XXXXXX) && ln -sfn "$old" ${OLD}`,
         `cp -a ${pki} "$old/pki" && cp -a /etc/kubernetes/*.conf "$old/"`,
-        `kubeadm certs renew all${option}`,
+        RENEW_ALL + option,
         'openssl x509 -noout -enddate -checkend 86400 -in "$ETCDCTL_CERT"',
       ),
       verify: {

@@ -1,7 +1,10 @@
 /** Builds command lines. Every name, path and URL can come from a backup, so each goes through `quote`. */
 import { quote as quotePrintable } from "../../base/text/shell-quote.ts";
 import { traceQuoted } from "../../userland/shell/quote.ts";
+import { chain } from "../../procedures/steps.ts";
 import type { Action } from "./step.ts";
+
+export { chain, continued } from "../../procedures/steps.ts";
 
 /** On every member's host: the snapshot, and copies of edited files. */
 export const HOST_DIRECTORY = "/var/backups/etcd-recovery";
@@ -21,16 +24,6 @@ export function localPath(path: string): string {
 /** A target for scp. `path` must be plain, because scp can pass it to the remote shell. */
 export function remotePath(host: string, path: string, user = "root"): string {
   return quote(`${user}@${host.includes(":") ? `[${host}]` : host}:${path}`);
-}
-
-/** Stops at the first failure without `set -e`, which would close an interactive shell. */
-export function chain(...commands: readonly string[]): string {
-  return commands.filter((command) => command !== "").join(" &&\n");
-}
-
-/** One command on several lines. */
-export function continued(...lines: readonly string[]): string {
-  return lines.filter((line) => line !== "").join(" \\\n  ");
 }
 
 export function on(host: string, ...commands: readonly string[]): Action {

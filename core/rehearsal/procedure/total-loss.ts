@@ -1,9 +1,10 @@
 /** Restores every member from the backup. The restore comes first, so a wrong file or tool is found while nothing has stopped. */
 import { code } from "../../base/text/markdown.ts";
 import { restoreTool, REVISION_BUMP } from "../../findings/restore.ts";
+import { restoreCommand } from "../../procedures/restore-command.ts";
 import { databasePath, unpack } from "./backup-file.ts";
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
-import { minorVersion, restoreCommand } from "./etcd-tools.ts";
+import { clusterToken, minorVersion } from "./etcd-tools.ts";
 import { placesOf } from "./places.ts";
 import { BEFORE } from "./preflight/member-data.ts";
 import { clearAlarms, finish, JOIN, orReadLog, preflightStep } from "./shared-steps.ts";
@@ -58,10 +59,13 @@ function restore(input: ProcedureInput): Step {
         tool: restoreTool(minorVersion(profile)),
         snapshot: '"$snapshot"',
         dataDir: RESTORED,
-        name: '"$NAME"',
-        peerUrls: '"$PEER_URLS"',
-        initialCluster: '"$INITIAL_CLUSTER"',
-        backup,
+        member: {
+          name: '"$NAME"',
+          peerUrls: '"$PEER_URLS"',
+          initialCluster: '"$INITIAL_CLUSTER"',
+          token: clusterToken(backup),
+        },
+        hasDigest: backup.hasDigest,
         bump: '"$bump"',
       }),
       `echo $((revision + bump)) > ${EXPECTED} && rm "$WORK/snapshot.sha256"`,

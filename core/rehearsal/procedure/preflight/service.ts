@@ -1,5 +1,7 @@
 /** Shell functions that stop and start etcd and the control plane on a host, and observe that it happened. */
 import type { ClusterProfile, ControlPlaneProfile } from "../../../contract/rehearsal.ts";
+import { MANIFESTS } from "../../../procedures/platforms/kubeadm.ts";
+import { startUnit } from "../../../procedures/platforms/systemd.ts";
 import { sh } from "./script.ts";
 
 /** A unit that does not exist is inactive too, so only the processes show that etcd has stopped. */
@@ -32,7 +34,6 @@ start_etcd() { start_pod "$SERVICE"; }
 
 /**
  * The unit is disabled while it is stopped, because a reboot in the middle of a recovery could bootstrap an empty cluster.
- * One that has crashed too often does not start until its failure is reset.
  */
 const ETCD_UNIT = sh`
 stop_etcd() {
@@ -41,14 +42,14 @@ stop_etcd() {
 }
 start_etcd() {
   if [ -e "$WORK/enable-$SERVICE" ]; then systemctl enable "$SERVICE" && rm "$WORK/enable-$SERVICE"; fi &&
-  { systemctl reset-failed "$SERVICE" 2> /dev/null; systemctl start --no-block "$SERVICE"; }
+  { ${startUnit('"$SERVICE"')}; }
 }
 `;
 
 const CONTROL_PLANE: Readonly<Record<ControlPlaneProfile["form"], string>> = {
   "static-pods": sh`
 CONTROL_PLANE=static-pods
-control_plane() { local name; for name in apiserver controller-manager scheduler; do "$1_pod" "/etc/kubernetes/manifests/kube-$name.yaml" || return; done; }
+control_plane() { local name; for name in apiserver controller-manager scheduler; do "$1_pod" "${MANIFESTS}/kube-$name.yaml" || return; done; }
 `,
   // The controller manager and the scheduler need not run on every host that has an API server.
   units: sh`

@@ -1,3 +1,4 @@
+import { K0S } from "../../../procedures/platforms/others.ts";
 import { code } from "../../../base/text/markdown.ts";
 import { backupName } from "../../procedure/backup-file.ts";
 import { chain, HOST_DIRECTORY, localPath, moveAside, on, quote } from "../../procedure/shell.ts";
@@ -15,7 +16,6 @@ import {
   type VendorStep,
 } from "./vendor.ts";
 
-const BACKUP_PAGE = "https://docs.k0sproject.io/stable/backup/";
 const ARCHIVE = `${HOST_DIRECTORY}/k0s_backup.tar.gz`;
 const DATA_DIR = "/var/lib/k0s";
 const CONFIG = "/etc/k0s/k0s.yaml";
@@ -89,7 +89,7 @@ function totalLoss(input: RunbookInput, archive: string, owner: string | undefin
           IS_FRESH,
           "mkdir -p /etc/k0s",
           moveAside(CONFIG, `${CONFIG}.before-recovery`),
-          `k0s restore --config-out ${CONFIG} ${ARCHIVE}`,
+          K0S.restore("--config-out", CONFIG, ARCHIVE),
         ),
       ],
       verify: { expect: "The configuration is there.", actions: [on(host, `ls -l ${CONFIG}`)] },
@@ -161,15 +161,15 @@ export function k0s(input: RunbookInput): VendorRunbook {
     },
     procedures: {
       "total-loss": {
-        page: BACKUP_PAGE,
+        page: K0S.recovery,
         note:
           address === undefined
             ? "On the workstation, set `NODE` to the name or address of the host to restore on."
             : `This archive can be restored only on a host with the address ${code(address)}.`,
         steps: totalLoss(input, isArchive ? localPath(backupName(file)) : "K0S_BACKUP.tar.gz", owner),
       },
-      "lost-quorum": `Otherwise follow [Total loss](#total-loss): [the k0s documentation](${BACKUP_PAGE}) has no recovery from a survivor.`,
-      "replace-member": { page: "https://docs.k0sproject.io/stable/remove_controller/", steps: REPLACE },
+      "lost-quorum": `Otherwise follow [Total loss](#total-loss): [the k0s documentation](${K0S.recovery}) has no recovery from a survivor.`,
+      "replace-member": { page: K0S.members, steps: REPLACE },
       nospace: `k0s documents no steps for this: on the controllers, ${FREE_SPACE}.`,
     },
   };

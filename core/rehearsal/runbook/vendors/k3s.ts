@@ -1,6 +1,21 @@
 /** K3s and RKE2, which share their code for etcd. */
 import { code } from "../../../base/text/markdown.ts";
 import {
+  clusterReset,
+  configFile,
+  dbDirectory,
+  defaultDataDir,
+  hostEtcdctl,
+  killAll,
+  MEMBER_CONTROLLER,
+  PRODUCTS,
+  type Program,
+  restoreFlags,
+  startServer,
+  stopServer,
+} from "../../../procedures/platforms/k3s.ts";
+import { RKE1 } from "../../../procedures/platforms/others.ts";
+import {
   chain,
   continued,
   HOST_DIRECTORY,
@@ -12,18 +27,17 @@ import {
 import { NOTHING_TO_UNDO, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";
 import { isClosed, isSet, isSurvivor, refuseUnless } from "./guards.ts";
-import { RANCHER_RESTORE } from "./rke1.ts";
 import {
   copyDatabaseTo,
   FREE_SPACE,
   hostsOf,
-  localStatus,
   needsDigest,
   NODES_ARE_READY,
   onChosenNode,
   onEach,
   READ_STATUS,
   ROLES,
+  STATUS,
   type VendorRunbook,
   type VendorStep,
 } from "./vendor.ts";
@@ -31,17 +45,12 @@ import {
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
 const REGENERATE = "Rehearse again, with the unit and the configuration of this server as --config.";
 const BEFORE = ".before-recovery";
-const MEMBER_CONTROLLER = "https://github.com/k3s-io/k3s/blob/v1.27.9%2Bk3s1/pkg/etcd/member_controller.go";
-const PRODUCTS = {
-  k3s: { unit: "k3s", page: "https://docs.k3s.io/cli/etcd-snapshot" },
-  rke2: { unit: "rke2-server", page: "https://docs.rke2.io/datastore/backup_restore" },
-};
 /** Rancher writes its drop-in as JSON. */
 const SERVER_OPTION = quote('^[[:space:]]*"?server"?:[[:space:]]*["\']?https');
 const DATA_DIR_OPTION = quote(`s/^[[:space:]]*"?data-dir"?:[[:space:]]*["']?([^"',#]*[^"',#[:space:]/]).*/\\1/p`);
 
 interface Servers {
-  readonly program: keyof typeof PRODUCTS;
+  readonly program: Program;
   readonly unit: string;
   readonly dataDir: string;
   /** the directory with etcd's data and the local snapshots */
@@ -54,16 +63,16 @@ interface Servers {
   readonly withoutEtcd: readonly string[];
 }
 
-function serversOf(program: keyof typeof PRODUCTS, input: RunbookInput): Servers {
-  const { dataDir = `/var/lib/rancher/${program}`, controlPlaneNodes = [] } = input.profile.vendor ?? {};
+function serversOf(program: Program, input: RunbookInput): Servers {
+  const { dataDir = defaultDataDir(program), controlPlaneNodes = [] } = input.profile.vendor ?? {};
   const withEtcd = [...hostsOf(input), ...input.profile.learners.map(({ host }) => host)];
   return {
     program,
     unit: PRODUCTS[program].unit,
     dataDir,
-    db: `${dataDir}/server/db`,
-    database: `${dataDir}/server/db/etcd/member/snap/db`,
-    configFiles: `/etc/rancher/${program}/config.yaml{,.d/*.yaml}`,
+    db: dbDirectory(dataDir),
+    database: `${dbDirectory(dataDir)}/etcd/member/snap/db`,
+    configFiles: `${configFile(program)}{,.d/*.yaml}`,
     withEtcd,
     withoutEtcd: controlPlaneNodes.map(({ name }) => name).filter((name) => !withEtcd.includes(name)),
   };
@@ -102,12 +111,12 @@ function stopServers({ program, unit, dataDir, database, withEtcd, withoutEtcd }
       (isRke2
         ? " The containers of etcd and the API server outlive the unit, so `rke2-killall.sh` follows. **It kills every pod on the host.**"
         : ""),
-    actions: onEach(all, `systemctl stop ${unit}`, isRke2 ? `RKE2_DATA_DIR=${quote(dataDir)} rke2-killall.sh` : ""),
+    actions: onEach(all, stopServer(program, dataDir)),
     verify: {
       expect: "The unit is not `active`, and no process has the database open.",
       actions: onEach(all, `! systemctl is-active ${unit}`, isClosed(database)),
     },
-    backOut: { text: "Start them again.", actions: onEach(all, `systemctl start --no-block ${unit}`) },
+    backOut: { text: "Start them again.", actions: onEach(all, startServer(program)) },
   };
 }
 
@@ -157,10 +166,7 @@ function reset({ program, unit, dataDir, db, database, configFiles }: Servers, h
           refuseUnless(`[ ! -e ${quote(`${db}/reset-flag`)} ]`, "This server has been reset already. Start it."),
           isClosed(database),
           keep,
-          continued(
-            `${program} server --cluster-reset --data-dir=${quote(dataDir)}`,
-            restores ? `--etcd-s3=false --cluster-reset-restore-path=${SNAPSHOT}` : "",
-          ),
+          continued(clusterReset(program, dataDir), restores ? restoreFlags(SNAPSHOT) : ""),
         ),
       ],
       verify: { expect: "The command says that the membership has been reset, and exits.", actions: [] },
@@ -175,7 +181,7 @@ function reset({ program, unit, dataDir, db, database, configFiles }: Servers, h
               on(
                 host,
                 refuseUnless(`[ -d ${quote(copy)} ]`, "This host has no copy of its old data."),
-                program === "rke2" ? `RKE2_DATA_DIR=${quote(dataDir)} rke2-killall.sh` : "",
+                killAll(program, dataDir),
                 isClosed(database),
                 moveAside(db, `${db}.abandoned`),
                 `mv -T ${quote(copy)} ${quote(db)}`,
@@ -186,7 +192,7 @@ function reset({ program, unit, dataDir, db, database, configFiles }: Servers, h
     {
       title: "Start that server",
       why: "It is now a cluster of one. If it has no API server, do not wait for the unit to become `active`.",
-      actions: [on(host, `systemctl start --no-block ${unit}`)],
+      actions: [on(host, startServer(program))],
       verify: { expect: "etcd answers, and is the leader.", actions: [on(host, etcdStatus(dataDir))] },
       backOut: { text: "Stop it again.", actions: [on(host, `systemctl stop ${unit}`)] },
     },
@@ -201,7 +207,7 @@ function rejoin({ program, unit, db, database, configFiles, withEtcd, withoutEtc
   const start: VendorStep = {
     title: "Start the servers that have no etcd",
     why: "Their `server:` must lead to a running server.",
-    actions: onEach(withoutEtcd, `systemctl start --no-block ${unit}`),
+    actions: onEach(withoutEtcd, startServer(program)),
     verify: { expect: "The API server answers.", actions: NODES_ARE_READY.actions },
     backOut: { text: "Stop them again.", actions: onEach(withoutEtcd, `systemctl stop ${unit}`) },
   };
@@ -228,24 +234,21 @@ function rejoin({ program, unit, db, database, configFiles, withEtcd, withoutEtc
   return [...(withoutEtcd.length > 0 ? [start] : []), ...(withEtcd.length > 1 ? [others] : [])];
 }
 
-function etcdStatus(dataDir: string): string {
-  const tls = `${dataDir}/server/tls/etcd`;
-  return localStatus(2379, { ca: `${tls}/server-ca.crt`, cert: `${tls}/client.crt`, key: `${tls}/client.key` });
-}
+const etcdStatus = (dataDir: string): string => `${hostEtcdctl(dataDir)} ${STATUS}`;
 
-export function k3s(program: keyof typeof PRODUCTS, input: RunbookInput): VendorRunbook {
+export function k3s(program: Program, input: RunbookInput): VendorRunbook {
   const servers = serversOf(program, input);
   const { page } = PRODUCTS[program];
   const rancher =
     input.profile.vendor?.hasRancher === true
-      ? `**If Rancher provisioned this cluster, [restore it in Rancher](${RANCHER_RESTORE}) instead.** Rancher manages the servers' settings, in \`config.yaml.d/50-rancher.yaml\`. `
+      ? `**If Rancher provisioned this cluster, [restore it in Rancher](${RKE1.restoreInRancher}) instead.** Rancher manages the servers' settings, in \`config.yaml.d/50-rancher.yaml\`. `
       : "";
   const note = (which: string): string =>
     `${rancher}On the workstation, set \`NODE\` to the name or address of ${which}.`;
   const [check, stop] = [checkServers(servers), stopServers(servers)];
   return {
     needs: [
-      `The server token from the time of the backup (${code(`${servers.dataDir}/server/token`)}). On a new host, also set it as \`token:\` in ${code(`/etc/rancher/${program}/config.yaml`)}.`,
+      `The server token from the time of the backup (${code(`${servers.dataDir}/server/token`)}). On a new host, also set it as \`token:\` in ${code(configFile(program))}.`,
       `Root access to every server, with ${code(program)} in a release that has the same minor version of etcd, and \`etcdctl\`, which it does not install.`,
       ...needsDigest(input),
     ],

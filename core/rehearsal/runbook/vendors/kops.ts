@@ -1,3 +1,5 @@
+import { onLocalhost } from "../../../procedures/etcdctl.ts";
+import { KOPS } from "../../../procedures/platforms/others.ts";
 import { posix } from "node:path";
 import { code } from "../../../base/text/markdown.ts";
 import { on } from "../../procedure/shell.ts";
@@ -6,25 +8,24 @@ import type { RunbookInput } from "../input.ts";
 import { isSet, refuseUnless } from "./guards.ts";
 import {
   FREE_SPACE,
-  localStatus,
   NODES_ARE_READY,
   onEach,
   READ_STATUS,
+  STATUS,
   type VendorRunbook,
   type VendorStep,
   ROLES,
 } from "./vendor.ts";
 
-const PAGE = "https://kops.sigs.k8s.io/operations/etcd_backup_restore_encryption/";
-const CONTROL_LOOP = "https://github.com/kubernetes-sigs/etcd-manager#leader-control-loop";
 const PKI = "/etc/kubernetes/pki/kube-apiserver";
+const TLS = { ca: `${PKI}/etcd-ca.crt`, cert: `${PKI}/etcd-client.crt`, key: `${PKI}/etcd-client.key` };
 const HAS_STORE = ["KOPS_STATE_STORE", "CLUSTER_NAME"].map(isSet);
 
 /** The command for each of the two etcd clusters, from `etcd-manager-ctl` with its store and the variable with its backup. */
 const forBoth = (command: (manager: string, variable: string) => string): string[] =>
   ["main", "events"].map((cluster) =>
     command(
-      `etcd-manager-ctl --backup-store="$KOPS_STATE_STORE/$CLUSTER_NAME/backups/etcd/${cluster}"`,
+      KOPS.manager(`"$KOPS_STATE_STORE/$CLUSTER_NAME/backups/etcd/${cluster}"`),
       `${cluster.toUpperCase()}_BACKUP`,
     ),
   );
@@ -105,20 +106,17 @@ export function kops({ profile, backup: { file } }: RunbookInput): VendorRunbook
       `Root access to the control-plane nodes, and \`etcdctl\` on them.${listed && ` At the time of the backup they were ${listed}; kOps may have replaced them since.`}`,
     ],
     triage: {
-      actions: onEach(
-        hosts,
-        localStatus(4001, { ca: `${PKI}/etcd-ca.crt`, cert: `${PKI}/etcd-client.crt`, key: `${PKI}/etcd-client.key` }),
-      ),
+      actions: onEach(hosts, `${onLocalhost(4001, TLS)} ${STATUS}`),
       reading: READ_STATUS,
     },
     procedures: {
       "total-loss": {
-        page: PAGE,
+        page: KOPS.recovery,
         note: "On the workstation, set `KOPS_STATE_STORE`, such as `s3://bucket`, and `CLUSTER_NAME`.",
         steps: totalLoss(hosts, rehearsed),
       },
-      "lost-quorum": `Otherwise follow [Total loss](#total-loss): [the kOps documentation](${PAGE}) has no recovery from a survivor.`,
-      "replace-member": `Do not change the members by hand: [etcd-manager](${CONTROL_LOOP}) tries to remove an unhealthy member and to add a new one, so repair or replace the node, and follow \`/var/log/etcd.log\`.`,
+      "lost-quorum": `Otherwise follow [Total loss](#total-loss): [the kOps documentation](${KOPS.recovery}) has no recovery from a survivor.`,
+      "replace-member": `Do not change the members by hand: [etcd-manager](${KOPS.members}) tries to remove an unhealthy member and to add a new one, so repair or replace the node, and follow \`/var/log/etcd.log\`.`,
       nospace: `With the \`etcdctl\` variables of the [triage](#triage), ${FREE_SPACE}.`,
     },
   };

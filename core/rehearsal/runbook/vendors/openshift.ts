@@ -1,5 +1,16 @@
 import { posix } from "node:path";
 import { plain } from "../../../base/text/markdown.ts";
+import {
+  DATA_DIR,
+  DEFRAGMENT,
+  DEFRAGMENT_ORDER,
+  DEFRAGMENTING,
+  FIRST_WITH_SCRIPTS,
+  inContainer,
+  onLocalMember,
+  recoveryPage,
+  scriptPath,
+} from "../../../procedures/platforms/openshift.ts";
 import { chain, continued, localPath, on, quote } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, type Step, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";
@@ -15,24 +26,11 @@ import {
   type VendorStep,
 } from "./vendor.ts";
 
-const DOCS = "https://docs.redhat.com/en/documentation/openshift_container_platform";
-const DEFRAGMENTING =
-  "https://github.com/openshift/openshift-docs/blob/00e91b245d31bf57e5d816c3cdf13b815315306d/modules/etcd-defrag.adoc";
-/** The first minor release of OpenShift 4 with disable-etcd.sh and quorum-restore.sh. */
-const FIRST_WITH_SCRIPTS = 18;
 const DIRECTORY = "/home/core/etcd-recovery";
 
-const script = (name: string): string => `sudo -E /usr/local/bin/${name}.sh`;
+const script = (name: string): string => `sudo -E ${scriptPath(name)}`;
 const hasScript = (name: string): string =>
-  refuseUnless(
-    `[ -x /usr/local/bin/${name}.sh ]`,
-    `This host has no ${name}.sh. Follow the documentation of its release.`,
-  );
-
-/** In the container that has etcdctl's settings. `oc rsh` would need a working API server. */
-const inContainer = (command: string): string => `crictl exec "$(crictl ps -q --name '^etcdctl$')" ${command}`;
-const onLocalMember = (command: string): string =>
-  continued(inContainer("env -u ETCDCTL_ENDPOINTS"), `etcdctl --endpoints=https://localhost:2379 ${command}`);
+  refuseUnless(`[ -x ${scriptPath(name)} ]`, `This host has no ${name}.sh. Follow the documentation of its release.`);
 
 const overrides = (value: object | null): string =>
   continued(
@@ -75,7 +73,7 @@ function disable(title: string, why: string, hosts: readonly string[]): VendorSt
     actions: onEach(hosts, hasScript("disable-etcd"), script("disable-etcd")),
     verify: {
       expect: "No process has the database open.",
-      actions: onEach(hosts, isClosed("/var/lib/etcd/member/snap/db")),
+      actions: onEach(hosts, isClosed(`${DATA_DIR}/member/snap/db`)),
     },
     backOut: {
       text: "Only before the next step: put back the manifest that the script moved.",
@@ -177,8 +175,8 @@ function freeSpace(hosts: readonly string[]): VendorStep[] {
   return [
     {
       title: "Defragment each member",
-      why: "One at a time, a minute apart, and the leader last. The member does not answer meanwhile. After a timeout, try a longer one.",
-      actions: onEach(hosts, onLocalMember("--command-timeout=30s defrag")),
+      why: DEFRAGMENT_ORDER,
+      actions: onEach(hosts, DEFRAGMENT),
       verify: {
         expect: "Every `DB SIZE` is well below the quota.",
         actions: [on(ROLES.healthy, inContainer("etcdctl endpoint status -w table"))],
@@ -199,11 +197,7 @@ export function openshift(input: RunbookInput): VendorRunbook {
   const hosts = hostsOf(input);
   const release = input.profile.vendor?.release;
   const minor = Number(/^4\.(\d+)/.exec(release ?? "")?.[1] ?? Infinity);
-  // The chapter moved in 4.19.
-  const page =
-    minor > FIRST_WITH_SCRIPTS
-      ? `${DOCS}/4.19/html/etcd/backing-up-and-restoring-etcd-data`
-      : `${DOCS}/${minor === FIRST_WITH_SCRIPTS ? "4.18" : "4.16"}/html/backup_and_restore/control-plane-backup-and-restore`;
+  const page = recoveryPage(minor);
   const follow = (what: string): string =>
     `Follow "${what}" in [the OpenShift documentation](${page}), after selecting your release there.`;
   const runs = release === undefined ? "" : `This cluster runs OpenShift ${plain(release)}. `;

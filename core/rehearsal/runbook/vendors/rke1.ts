@@ -1,3 +1,4 @@
+import { RKE1 } from "../../../procedures/platforms/others.ts";
 import { posix } from "node:path";
 import { backupName } from "../../procedure/backup-file.ts";
 import { HOST_DIRECTORY, localPath, on, quote } from "../../procedure/shell.ts";
@@ -17,9 +18,7 @@ import {
   type VendorStep,
 } from "./vendor.ts";
 
-const RANCHER_DOCS = "https://ranchermanager.docs.rancher.com";
-export const RANCHER_RESTORE = `${RANCHER_DOCS}/how-to-guides/new-user-guides/backup-restore-and-disaster-recovery/restore-rancher-launched-kubernetes-clusters-from-backup`;
-const SNAPSHOTS = "/opt/rke/etcd-snapshots";
+const SNAPSHOTS = RKE1.snapshots;
 const COPY = `${HOST_DIRECTORY}/backup`;
 
 const etcdctl = (command: string): string => `docker exec etcd etcdctl ${command}`;
@@ -78,24 +77,23 @@ export function rke1(input: RunbookInput): VendorRunbook {
     {
       title: "Restore the cluster",
       why: "**This removes the whole Kubernetes cluster and builds it again.** Run it in the directory of `cluster.yml`, after replacing dead nodes in that file.",
-      actions: [on(WORKSTATION, `rke etcd snapshot-restore --config cluster.yml --name=${quote(name)}`)],
+      actions: [on(WORKSTATION, RKE1.restore(quote(name)))],
       verify: NODES_ARE_READY,
       backOut: CANNOT_UNDO,
     },
   ];
   return {
     needs: [
-      `On the workstation: \`rke\`, and the cluster's \`cluster.yml\` and \`cluster.rkestate\`. If Rancher created the cluster, [restore it in Rancher](${RANCHER_RESTORE}) instead.`,
+      `On the workstation: \`rke\`, and the cluster's \`cluster.yml\` and \`cluster.rkestate\`. If Rancher created the cluster, [restore it in Rancher](${RKE1.restoreInRancher}) instead.`,
       ...needsDigest(input),
     ],
     triage: { actions: onEach(hosts, etcdctl("endpoint status -w table")), reading: READ_STATUS },
     procedures: {
-      "total-loss": { page: "https://rke.docs.rancher.com/etcd-snapshots/restoring-from-backup", steps },
-      "lost-quorum": `Otherwise follow [Total loss](#total-loss), or "Recovering etcd without a Snapshot" in [Rancher's documentation](${RANCHER_RESTORE}).`,
-      "replace-member":
-        "Remove the node from `cluster.yml` and run `rke up`, then add a clean node and run it again, as in [RKE's documentation](https://rke.docs.rancher.com/managing-clusters).",
+      "total-loss": { page: RKE1.recovery, steps },
+      "lost-quorum": `Otherwise follow [Total loss](#total-loss), or "Recovering etcd without a Snapshot" in [Rancher's documentation](${RKE1.restoreInRancher}).`,
+      "replace-member": `Remove the node from \`cluster.yml\` and run \`rke up\`, then add a clean node and run it again, as in [RKE's documentation](${RKE1.members}).`,
       nospace: {
-        page: `${RANCHER_DOCS}/troubleshooting/kubernetes-components/troubleshooting-etcd-nodes`,
+        page: RKE1.troubleshooting,
         steps: freeSpace(hosts),
       },
     },

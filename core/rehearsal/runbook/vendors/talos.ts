@@ -1,4 +1,5 @@
 import { code } from "../../../base/text/markdown.ts";
+import { bootstrapFrom, DATA_DIR, PAGES, RAISE_QUOTA, talosctl, WIPE } from "../../../procedures/platforms/talos.ts";
 import { databasePath, unpack } from "../../procedure/backup-file.ts";
 import { chain, on, quote, WORKSTATION_DIRECTORY } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, WORKSTATION } from "../../procedure/step.ts";
@@ -6,12 +7,8 @@ import type { RunbookInput } from "../input.ts";
 import { isSet, isSurvivor, isUsable, refuseUnless } from "./guards.ts";
 import { NODES_ARE_READY, READ_STATUS, type VendorRunbook, type VendorStep } from "./vendor.ts";
 
-const DOCS = "https://docs.siderolabs.com/talos/v1.13";
-const OPERATIONS = `${DOCS}/build-and-extend-talos/cluster-operations-and-maintenance`;
 const SURVIVOR = `${WORKSTATION_DIRECTORY}/survivor`;
 
-/** @param nodes a shell word */
-const talosctl = (nodes: string, command: string): string => `talosctl --nodes=${nodes} ${command}`;
 const NODE = '"$NODE"';
 
 /** Into a new directory each time, so that a repeated block cannot replace a good copy with an empty one. */
@@ -32,8 +29,8 @@ const wipe = (guard: string): string =>
       "This node does not answer, or its type is not controlplane.",
     ),
     guard,
-    copyOut(NODE, "/var/lib/etcd"),
-    talosctl(NODE, "reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL"),
+    copyOut(NODE, DATA_DIR),
+    talosctl(NODE, WIPE),
   );
 const ERASES = `The block copies etcd's data to \`${WORKSTATION_DIRECTORY}\`, **erases the EPHEMERAL partition** with everything under \`/var\`, and reboots the node.`;
 
@@ -53,13 +50,7 @@ function recover(all: string, database: string, guard: string, hasDigest: boolea
     {
       title: "Bootstrap one node from the database",
       why: "Set `NODE` to any of them. The others join when the control plane is up.",
-      actions: [
-        on(
-          WORKSTATION,
-          isSet("NODE"),
-          talosctl(NODE, `bootstrap --recover-from ${database}${hasDigest ? "" : " --recover-skip-hash-check"}`),
-        ),
-      ],
+      actions: [on(WORKSTATION, isSet("NODE"), talosctl(NODE, bootstrapFrom(database, hasDigest)))],
       verify: {
         expect: `All members are listed. ${NODES_ARE_READY.expect}`,
         actions: [on(WORKSTATION, talosctl(NODE, "etcd members")), ...NODES_ARE_READY.actions],
@@ -77,7 +68,7 @@ function copySurvivor(input: RunbookInput): VendorStep {
       on(
         WORKSTATION,
         isSet("SURVIVOR"),
-        copyOut('"$SURVIVOR"', "/var/lib/etcd/member/snap/db"),
+        copyOut('"$SURVIVOR"', `${DATA_DIR}/member/snap/db`),
         `mkdir -p ${SURVIVOR}`,
         `ln -f "$copy/db" ${SURVIVOR}/db`,
       ),
@@ -126,8 +117,7 @@ function freeSpace(all: string): VendorStep[] {
       why: "Set `NODE` to each in turn. The member does not answer meanwhile.",
       actions: [on(WORKSTATION, isSet("NODE"), talosctl(NODE, "etcd defrag"))],
       verify: {
-        expect:
-          "`DB SIZE` is well below the quota, 2 GiB by default. If `IN USE` is not, raise `quota-backend-bytes` in the machine configuration's `cluster.etcd.extraArgs`, and reboot one node at a time.",
+        expect: `\`DB SIZE\` is well below the quota, 2 GiB by default. If \`IN USE\` is not, ${RAISE_QUOTA}.`,
         actions: [on(WORKSTATION, talosctl(all, "etcd status"))],
       },
       backOut: NOTHING_TO_UNDO,
@@ -150,7 +140,7 @@ export function talos(input: RunbookInput): VendorRunbook {
   );
   const all = quote(addresses.join(","));
   const note = `The control-plane nodes are ${addresses.map(code).join(", ")}.`;
-  const page = `${OPERATIONS}/disaster-recovery`;
+  const page = PAGES.recovery;
   const [database, survivor] = [databasePath(backup.file), `${SURVIVOR}/db`];
   return {
     needs: [
@@ -171,8 +161,8 @@ export function talos(input: RunbookInput): VendorRunbook {
         note,
         steps: [copySurvivor(input), ...recover(all, survivor, isSurvivor(survivor, input), false)],
       },
-      "replace-member": { page: `${DOCS}/reference/cli#talosctl-etcd-remove-member`, note, steps: REPLACE },
-      nospace: { page: `${OPERATIONS}/etcd-maintenance`, note, steps: freeSpace(all) },
+      "replace-member": { page: PAGES.removeMember, note, steps: REPLACE },
+      nospace: { page: PAGES.maintenance, note, steps: freeSpace(all) },
     },
   };
 }

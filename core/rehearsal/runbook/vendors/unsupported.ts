@@ -1,9 +1,10 @@
 /** General guidance for an etcd that runs in a way for which the runbook has no commands. */
 import { plain } from "../../../base/text/markdown.ts";
 import type { ScenarioResult } from "../../../contract/rehearsal.ts";
+import { ETCD_GUIDE } from "../../../procedures/steps.ts";
 import type { RunbookInput } from "../input.ts";
 import { genericOutcome } from "../outcome.ts";
-import { type Covered, ETCD_GUIDE, FREE_SPACE, READ_STATUS } from "./vendor.ts";
+import { type Covered, FREE_SPACE, READ_STATUS } from "./vendor.ts";
 
 export const GUIDANCE: Readonly<Record<Covered, string>> = {
   "total-loss": `Stop the clients and every member, and keep whatever manages them from starting them again. Keep the old volumes. Restore **the same snapshot** for every member, with a revision bump, before any member starts: see [etcd's guide](${ETCD_GUIDE}/recovery/).`,

@@ -1,7 +1,7 @@
 /** A vendor's procedures, after its documentation. No rehearsal runs them. */
-import type { TlsFiles } from "../../../contract/rehearsal.ts";
+import { ETCD_GUIDE } from "../../../procedures/steps.ts";
 import { databasePath, unpack } from "../../procedure/backup-file.ts";
-import { continued, HOST_DIRECTORY, on, quote, remotePath } from "../../procedure/shell.ts";
+import { HOST_DIRECTORY, on, remotePath } from "../../procedure/shell.ts";
 import { type Action, NOTHING_TO_UNDO, type Step, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";
 import { isSet } from "./guards.ts";
@@ -39,21 +39,12 @@ export const ROLES = {
   replaced: "the host that you replace",
 } as const;
 
-export const ETCD_GUIDE = "https://etcd.io/docs/v3.6/op-guide";
 export const FREE_SPACE = `compact, defragment every member and disarm the alarm, as in [etcd's guide](${ETCD_GUIDE}/maintenance/#space-quota)`;
 
 export const READ_STATUS =
   "A member that does not answer is down. `ERRORS` shows `no leader` if the quorum is lost, and any alarm, such as `NOSPACE`.";
 
-/** Variables instead of flags, because etcdctl refuses a flag whose variable is set. */
-export function localStatus(port: number, { ca, cert, key }: TlsFiles): string {
-  return continued(
-    `ETCDCTL_CACERT=${quote(ca)}`,
-    `ETCDCTL_CERT=${quote(cert)}`,
-    `ETCDCTL_KEY=${quote(key)}`,
-    `ETCDCTL_ENDPOINTS=https://127.0.0.1:${port} etcdctl endpoint status -w table`,
-  );
-}
+export const STATUS = "endpoint status -w table";
 
 export const CANNOT_UNDO: Step["backOut"] = { text: "This cannot be undone.", actions: [] };
 
