@@ -2,6 +2,8 @@
 import { plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import type { Finding, FindingStatus } from "../contract/backups.ts";
+import { type DetectedPlatform, platformText } from "../contract/platforms.ts";
+import { stepLines } from "../diagnosis/text.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import { table } from "./backup/table.ts";
 
@@ -23,7 +25,13 @@ export function failureTest(
   return ({ rule, status }) => (status === "error" || status === failOn) && !ignored.includes(rule);
 }
 
-export function findingsText({ verdict, findings }: { verdict: string; findings: readonly Finding[] }): string {
+interface Report {
+  readonly verdict: string;
+  readonly platform?: DetectedPlatform;
+  readonly findings: readonly Finding[];
+}
+
+export function findingsText({ verdict, platform, findings }: Report): string {
   if (findings.length === 0) return `${plainLine(verdict)}\n`;
   const having = (...statuses: FindingStatus[]): Finding[] =>
     findings.filter(({ status }) => statuses.includes(status));
@@ -40,20 +48,26 @@ export function findingsText({ verdict, findings }: { verdict: string; findings:
     `${count("passed")} passed`,
   ];
   return [
-    `${plainLine(verdict)}\n`,
+    [verdict, ...(platform ? [`Platform: ${platformText(platform)}`] : [])]
+      .map((line) => `${plainLine(line)}\n`)
+      .join(""),
     ...having("error", "warning", "info").map(findingText),
     ...(brief.length > 0 ? [table(brief)] : []),
     `${totals.join(", ")}\n`,
   ].join("\n");
 }
 
-function findingText({ status, rule, message, evidence, threshold, fix }: Finding): string {
+function findingText({ status, rule, message, evidence, threshold, fix, steps = [] }: Finding): string {
+  const label = status === "info" ? "Next" : "Fix";
   const details = [
     ...evidence,
     ...(threshold === "" ? [] : [`Threshold: ${threshold}`]),
-    ...(fix === "" ? [] : [`${status === "info" ? "Next" : "Fix"}: ${fix}`]),
+    ...(fix === "" ? [] : [steps.length > 0 ? `${label}:` : `${label}: ${fix}`]),
   ];
-  return [`${status.toUpperCase()} ${rule}: ${message}`, ...details.map((line) => `    ${line}`)]
-    .map((line) => `${plainLine(line)}\n`)
+  return [
+    ...[`${status.toUpperCase()} ${rule}: ${message}`, ...details.map((line) => `    ${line}`)].map(plainLine),
+    ...steps.flatMap((step, index) => stepLines(step, `${String(index + 1).padStart(7)}. `)),
+  ]
+    .map((line) => `${line}\n`)
     .join("");
 }

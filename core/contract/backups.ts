@@ -2,6 +2,8 @@
  * The reports on a user's backup. `quorum-lab backup ... --json` prints them and the Backups view shows them, so their
  * field names are a public interface. None of them contains the value of a Secret.
  */
+import type { FixStep } from "./diagnosis.ts";
+import type { DetectedPlatform } from "./platforms.ts";
 
 export type BackupContainer = "gzip" | "zlib" | "zstd" | "zip" | "tar";
 
@@ -61,6 +63,8 @@ export interface Finding {
   readonly threshold: string;
   /** "" if there is nothing to do */
   readonly fix: string;
+  /** `fix` as a list, if it is a procedure */
+  readonly steps?: readonly FixStep[];
 }
 
 export interface CheckReport {
@@ -70,6 +74,8 @@ export interface CheckReport {
   /** what else must be kept, such as an encryption key or a token */
   readonly keep: readonly string[];
   readonly backup: BackupSummary;
+  /** whose commands the findings have; absent if it is not known */
+  readonly platform?: DetectedPlatform;
   /** one for each rule that applies to this backup, the most severe first */
   readonly findings: readonly Finding[];
 }

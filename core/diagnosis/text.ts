@@ -100,7 +100,7 @@ function bullet(text: string): string[] {
 }
 
 /** Commands are not wrapped, so that they can be copied. */
-function stepLines({ text, command }: FixStep, prefix: string): string[] {
+export function stepLines({ text, command }: FixStep, prefix: string): string[] {
   const commands = command === "" ? [] : command.split("\n");
   return [...wrapped(prefix, text), ...commands.map((line) => `${" ".repeat(prefix.length + 2)}${markedLine(line)}`)];
 }

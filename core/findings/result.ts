@@ -4,7 +4,8 @@ import type { Finding, FindingStatus } from "../contract/backups.ts";
 
 const EVIDENCE_MAX = 10;
 
-export interface Result extends Pick<Finding, "status" | "message">, Partial<Pick<Finding, "threshold" | "fix">> {
+export interface Result
+  extends Pick<Finding, "status" | "message">, Partial<Pick<Finding, "threshold" | "fix" | "steps">> {
   /** the most important line first; the report has only the first few */
   readonly evidence?: readonly string[];
   /** for an error or a warning: continues the verdict's "Will restore, but ..." */
@@ -23,7 +24,7 @@ export function findingsOf(results: Iterable<readonly [string, Result]>): Findin
 }
 
 function findingOf(rule: string, result: Result): Finding {
-  const { status, message, evidence = [], threshold = "", fix = "" } = result;
+  const { status, message, evidence = [], threshold = "", fix = "", steps } = result;
   const more = evidence.length - EVIDENCE_MAX;
   return {
     rule,
@@ -32,6 +33,7 @@ function findingOf(rule: string, result: Result): Finding {
     evidence: more > 1 ? [...evidence.slice(0, EVIDENCE_MAX), `and ${formatCount(more)} more`] : evidence,
     threshold,
     fix,
+    ...(steps && { steps }),
   };
 }
 

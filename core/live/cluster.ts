@@ -1,4 +1,5 @@
 /** An observation as the rules use it: one answer for each member, names for IDs, and the count of working voters. */
+import type { Platform } from "../contract/platforms.ts";
 import { isUnavailable } from "../findings/unavailable.ts";
 import { isSameAddress } from "./addresses.ts";
 import type { Answer, ListedMember, Metrics, Observation } from "./observation.ts";
@@ -13,7 +14,10 @@ export class Cluster {
   /** the list of the member that has applied the most; empty if none gave one */
   readonly members: readonly ListedMember[];
 
-  constructor(readonly observation: Observation) {
+  constructor(
+    readonly observation: Observation,
+    readonly platform?: Platform,
+  ) {
     const identity = ({ status }: Answer): string => `${status.clusterId}/${status.memberId}`;
     this.answers = observation.answers.filter(
       (answer, at, all) => all.findIndex((other) => identity(other) === identity(answer)) === at,

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { CertificateAuthority, newPrivateKey } from "../base/tls/certificate-authority.ts";
 import type { Finding } from "../contract/backups.ts";
 import type { Answer, ListedMember, Metrics, Observation, Status } from "./observation.ts";
-import { reportOf, RULE_IDS } from "./report.ts";
+import { type LiveReport, reportOf, RULE_IDS } from "./report.ts";
 import { answer, failure, histogram, listed, memberList, metrics, NOW, observation } from "./testing/observations.ts";
 
 const [MIB, DAY_MS] = [2 ** 20, 86_400_000];
@@ -62,7 +62,7 @@ describe("a rule fires, with evidence, a threshold and a fix", () => {
   const unapplied = { appliedIndex: 94_999 };
   it.each<[string, Finding["status"], string, Observation]>([
     ["cluster-id", "error", "cluster c2: https://m3.test:2379", third({ clusterId: "c2" })],
-    ["alarms", "error", "etcdctl compact 90000", third({ alarms: [{ type: "NOSPACE", memberId: "a2" }] })],
+    ["alarms", "error", "compact 90000 --physical", third({ alarms: [{ type: "NOSPACE", memberId: "a2" }] })],
     ["alarms", "error", "CORRUPT on m2", third({ alarms: [{ type: "CORRUPT", memberId: "a2" }] })],
     [
       "alarms",
@@ -143,7 +143,7 @@ describe("a rule fires, with evidence, a threshold and a fix", () => {
     [
       "fragmentation",
       "warning",
-      "etcdctl defrag --command-timeout 10m --endpoints https://m3.test:2379",
+      "etcdctl defrag --command-timeout=10m --endpoints https://m3.test:2379",
       third(sized(200, 100)),
     ],
     ["version-skew", "info", "3.6.9: m3", third({ version: "3.6.9" })],
@@ -243,13 +243,15 @@ describe("without a quorum", () => {
   it("no fix has a command that needs one", () => {
     const members = [listed(1), listed(2, { name: "", clientUrls: [] })];
     const seen = observation([answer(1, { alarms: [{ type: "NOSPACE", memberId: "a1" }] }, { ...cutOff, members })]);
-    expect(fixes(seen)).not.toContain("etcdctl");
+    const [beforeReset, afterReset] = fixes(seen).split("Start the survivor.");
+    expect(beforeReset).not.toContain("etcdctl");
+    expect(afterReset).not.toMatch(/compact |alarm disarm|member remove/);
   });
 
   it("--force-new-cluster is for the member with the longest log", () => {
     const answers = [1, 2].map((n) => answer(n, at(n), { ...cutOff, members: memberList(5) }));
-    expect(fixes(observation(answers, { failures: [3, 4, 5].map((n) => failure(n)) }))).toContain(
-      "of m2, and start it once with --force-new-cluster",
+    expect(fixes(observation(answers, { failures: [3, 4, 5].map((n) => failure(n)) }))).toMatch(
+      /m2 has the longest log.*--force-new-cluster/,
     );
   });
 
@@ -257,6 +259,41 @@ describe("without a quorum", () => {
     ["members were not checked", observation([answer(1, {}, cutOff)], { failures: [failure(2)] })],
     ["a majority runs", observation(all({}, cutOff))],
   ])("--force-new-cluster is not advised if %s", (_, seen) => expect(fixes(seen)).not.toContain("force-new"));
+});
+
+describe("the platform", () => {
+  const full = third({ alarms: [{ type: "NOSPACE", memberId: "a2" }] });
+  const withCertificate = (source: string): Observation => ({
+    ...full,
+    certificates: [{ source, pem: expiring(100).certificates[0]!.pem }],
+  });
+  const alarmFix = ({ findings }: LiveReport): string => findings.find(({ rule }) => rule === "alarms")!.fix;
+
+  it.each([
+    ["/var/lib/rancher/k3s/server/tls/etcd/client.crt", "k3s"],
+    ["/etc/kubernetes/pki/etcd/healthcheck-client.crt", "kubeadm"],
+    ["/etc/kubernetes/pki/apiserver-etcd-client.crt", undefined],
+    ["client.crt", undefined],
+  ])("of %s is %s", (path, id) => expect(reportOf(withCertificate(path)).platform?.id).toBe(id));
+
+  it("decides the commands, and can be chosen", () => {
+    const seen = withCertificate("/var/lib/rancher/k3s/server/tls/etcd/client.crt");
+    expect(alarmFix(reportOf(seen))).toContain("`systemctl restart k3s`");
+    expect(alarmFix(reportOf(seen, "talos"))).toMatch(/^(?!.*etcdctl).*`talosctl --nodes=\S+ etcd alarm disarm`/);
+  });
+});
+
+it.each([
+  ["3.4.23", "etcdctl"],
+  ["3.5.21", "etcdutl"],
+])("a learner of etcd %s is defragmented with %s", (version, tool) => {
+  const members = [...memberList(3), listed(4, { isLearner: true })];
+  const status = { version, alarms: [{ type: "NOSPACE", memberId: "a1" }] };
+  const free = { isLearner: true, databaseBytes: 1e9, inUseBytes: 1e6 };
+  const learner = answer(4, { ...status, ...free }, { members: undefined, readError: undefined });
+  const seen = observation([...all(status, { members }), learner]);
+  for (const rule of ["alarms", "fragmentation"])
+    expect(finding(rule, seen).fix).toContain(`${tool} defrag --data-dir DIRECTORY`);
 });
 
 describe("the verdict", () => {

@@ -1,10 +1,12 @@
 /** Applies the rules to an observation, and words the verdict. */
 import { plural } from "../base/text/numbers.ts";
 import type { Finding } from "../contract/backups.ts";
+import type { DetectedPlatform, Platform } from "../contract/platforms.ts";
 import { findingsOf, notChecked, type Result } from "../findings/result.ts";
 import { isUnavailable } from "../findings/unavailable.ts";
 import { Cluster } from "./cluster.ts";
 import type { Observation, Status } from "./observation.ts";
+import { detectPlatform } from "./platform.ts";
 import { clusterId, endpoints, leader, quorum } from "./rules/availability.ts";
 import { certificates } from "./rules/certificates.ts";
 import { data } from "./rules/data.ts";
@@ -19,6 +21,8 @@ export interface LiveReport {
   /** whether a member served a linearizable read */
   readonly available: boolean;
   readonly verdict: string;
+  /** whose commands the fixes have; absent if it is not known */
+  readonly platform?: DetectedPlatform;
   /** each member that answered */
   readonly members: readonly (Omit<Status, "quotaBytes" | "downgradeTo"> & {
     readonly endpoint: string;
@@ -68,8 +72,9 @@ const RULES: Readonly<Record<string, Rule>> = {
 
 export const RULE_IDS: readonly string[] = Object.keys(RULES);
 
-export function reportOf(observation: Observation): LiveReport {
-  const cluster = new Cluster(observation);
+export function reportOf(observation: Observation, chosen?: Platform): LiveReport {
+  const platform = chosen === undefined ? detectPlatform(observation) : { id: chosen, from: "" };
+  const cluster = new Cluster(observation, platform?.id);
   const findings = findingsOf(
     Object.entries(RULES).flatMap(([id, rule]) => {
       const result = rule(cluster);
@@ -79,6 +84,7 @@ export function reportOf(observation: Observation): LiveReport {
   return {
     available: cluster.hasQuorum,
     verdict: verdictOf(cluster, findings),
+    ...(platform && { platform }),
     members: cluster.answers.map(({ endpoint, status: { quotaBytes: _, downgradeTo: __, ...status } }) => ({
       endpoint,
       name: cluster.nameOf(status.memberId),

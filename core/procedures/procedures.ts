@@ -37,6 +37,8 @@ export interface Procedures {
   readonly hasShell: boolean;
   /** the documentation of its recovery */
   readonly page: string;
+  /** in a few words, for an outline of a restore with etcd's own tool */
+  readonly howToStop?: string;
   /** on the member's host; undefined if it is not known */
   readonly dataDirectory: (member: MemberFacts) => string | undefined;
   readonly access: (situation: Situation, target: Target) => Access;

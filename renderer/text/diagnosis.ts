@@ -1,4 +1,5 @@
 /** Strings of the diagnosis in the Backups view. They load with the view. */
+import { type DetectedPlatform, platformText } from "../../core/contract/platforms.ts";
 import { plural } from "../../core/base/text/numbers.ts";
 import type { DirectoryReport, Evidence, LogReport, SalvageReport } from "../../core/contract/diagnosis.ts";
 import { count, size } from "../derive/format.ts";
@@ -41,6 +42,8 @@ export const diagnosisText = {
   risks: { yes: "Data is at risk.", no: "Data is not at risk.", unknown: "Data may be at risk." },
   affected: (members: readonly string[]) => `Affected: ${members.join(", ")}.`,
   moreCauses: (n: number) => `${plural(n, "more cause")} below.`,
+  nextStep: "Next",
+  platform: (platform: DetectedPlatform) => `Platform: ${platformText(platform)}`,
   noCauseHint: "If etcd still fails, add the other members' logs or the data directory.",
   evidence: "Evidence",
   moreEvidence: (n: number) => `${count(n)} more`,

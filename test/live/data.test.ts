@@ -1,5 +1,4 @@
 /** Whether `quorum-lab check` tells real members with different data from busy ones, and whether its fix repairs them. */
-import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { AlarmRequest_AlarmAction, AlarmType } from "../../core/base/proto/gen/etcdserverpb.ts";
@@ -50,13 +49,16 @@ async function diverged(release: Release, right: string[], wrong: string[]): Pro
 async function replace(release: Release, cluster: ClusterProcesses, fix: string): Promise<void> {
   const m3 = cluster.members[2]!;
   expect(fix).toContain("If the data of m1, m2 is right, replace m3");
-  const commands = commandsOf(fix);
-  for (const command of commands.slice(0, -1)) await paste(release, command);
-  await m3.stop();
-  rmSync(m3.dataDir, { recursive: true });
-  const settings = await paste(release, commands.at(-1)!);
+  const commands = commandsOf(fix).map((command) => command.replaceAll("DATA_DIR", m3.dataDir));
+  expect(await paste(release, commands[0]!)).toMatch(/"Revision" : \d+.*, m3, /s);
+  let settings = "";
+  for (const command of commands.slice(1, -1)) {
+    if (command.includes("member remove")) await m3.stop();
+    settings = await paste(release, command);
+  }
   await cluster.knows(m3);
   await m3.start(/ETCD_INITIAL_CLUSTER="(.*)"/.exec(settings)![1]!, "existing");
+  await paste(release, commands.at(-1)!);
 }
 
 const [v35, v36] = [newestOf("3.5"), newestOf("3.6")];

@@ -70,7 +70,7 @@ describe.skipIf(!isBuilt(release))(`real etcd (${needsRelease(release)})`, () =>
     await m1.call("cluster/member/add", { peerURLs: [m2.peerUrl] });
     await eventually(() => check(first, ["--command-timeout=1s"])).toMatchObject({
       available: false,
-      text: expect.stringMatching(/^(?!.*member remove).*of m1, and start it once with --force-new-cluster/s),
+      text: expect.stringMatching(/^(?!.*member remove).*m1 has the longest log.*--force-new-cluster/s),
     });
     await m1.stop();
     await m1.start("", "new", ["--force-new-cluster"]);

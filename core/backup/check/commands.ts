@@ -1,16 +1,29 @@
 /** Parts of the commands that findings print. test/backup/printed-commands.test.ts runs them with the real programs. */
 import { basename, join } from "node:path";
+import type { Vendor } from "../../contract/rehearsal.ts";
 import { argument } from "../../findings/format.ts";
+import type { Result } from "../../findings/result.ts";
+import * as etcdctl from "../../procedures/etcdctl.ts";
+import { asFix, proceduresFor } from "../../procedures/index.ts";
 import type { Backup } from "../backup.ts";
 
-/** The default of 5 seconds is too short for a large database. */
-const TIMEOUT = "--command-timeout=10m";
-export const DEFRAGMENT = `etcdctl defrag ${TIMEOUT}`;
+export const DEFRAGMENT = `etcdctl ${etcdctl.DEFRAGMENT}`;
 export const ALREADY_COMPACTED = 'the error "required revision has been compacted" is harmless';
 
-/** Without --physical, the defragmentation could begin before the compaction has freed anything. */
 export function compactAndDefragment(revision: number): string {
-  return `etcdctl compact ${revision} --physical ${TIMEOUT}; ${DEFRAGMENT} --cluster`;
+  return `etcdctl ${etcdctl.compact(revision)}; ${DEFRAGMENT} --cluster`;
+}
+
+/** A distribution has its own way to reach etcd. */
+export function noSpaceFix(revision: number, vendor: Vendor | undefined): Pick<Result, "fix" | "steps"> {
+  const when = "In the live cluster, and after a restore";
+  if (vendor === undefined)
+    return { fix: `${when} (${ALREADY_COMPACTED}): ${compactAndDefragment(revision)}; etcdctl alarm disarm` };
+  const situation = { platform: vendor };
+  return asFix([
+    { text: `${when}, free space as follows.`, command: "" },
+    ...proceduresFor(situation).freeSpace(situation),
+  ]);
 }
 
 /** The plain database as an argument; a placeholder if it must be unpacked first. */

@@ -1,5 +1,6 @@
 /** The input of every rule of `check`. */
 import type { BackupObjectName } from "../../contract/backups.ts";
+import type { DetectedPlatform } from "../../contract/platforms.ts";
 import type { Vendor } from "../../contract/rehearsal.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
@@ -14,6 +15,7 @@ export interface CheckContext {
   readonly backup: Backup;
   readonly objects: ObjectStore;
   readonly inventory: Inventory;
+  readonly platform: DetectedPlatform | undefined;
   /** the distribution, if it restores etcd with its own tool */
   readonly vendor: Vendor | undefined;
   /** 32 for Kubernetes 1.32; undefined if neither an API server's image nor a node shows it */

@@ -80,6 +80,7 @@ export async function checkBackup(backup: Backup, options: CheckOptions = {}): P
         : verdictOf(backup, [...results.values()], keep),
     keep,
     backup: backup.summary,
+    ...(context.platform && { platform: context.platform }),
     findings: findingsOf(results),
   };
 }

@@ -1,7 +1,9 @@
 /** Gathers the input of the rules from a backup and the options of `check`. */
+import type { Platform } from "../../contract/platforms.ts";
+import { VENDORS } from "../../contract/rehearsal.ts";
 import type { Backup } from "../backup.ts";
 import { readNodes } from "./nodes.ts";
-import { detectVendor } from "./vendor.ts";
+import { detectPlatform } from "./platform.ts";
 import type { Task } from "../../etcd-files/task.ts";
 import { readConfigFiles } from "./config/files.ts";
 import { mirrorPodSettings } from "./config/mirror-pods.ts";
@@ -11,6 +13,8 @@ import { takeInventory } from "./inventory.ts";
 export interface CheckOptions extends Task {
   /** files and directories: manifests, units, environment files, configuration files and certificates */
   readonly configPaths?: readonly string[] | undefined;
+  /** in place of the detected one */
+  readonly platform?: Platform | undefined;
   /** an older backup is an error */
   readonly maxAgeMs?: number | undefined;
   /** in ms; by default the current time */
@@ -27,12 +31,13 @@ export async function prepareContext(backup: Backup, task: CheckOptions): Promis
   const mirrored = await mirrorPodSettings({ objects, task });
   const settings = [...given, ...mirrored.filter(({ program }) => !given.some((one) => one.program === program))];
   const nodes = await readNodes(backup, task);
-  const vendor = detectVendor({ backup, nodes })?.vendor;
+  const platform = task.platform ? { id: task.platform, from: "" } : detectPlatform(backup, nodes, settings);
+  const vendor = VENDORS.find((one) => one === platform?.id);
   const kubernetesMinor = newestMinor([
     ...settings.filter(({ program }) => program !== "etcd").map(({ version }) => version),
     ...nodes.map(({ kubeletVersion }) => kubeletVersion),
   ]);
-  return { backup, objects, inventory, vendor, kubernetesMinor, config, settings, now, maxAgeMs, task };
+  return { backup, objects, inventory, platform, vendor, kubernetesMinor, config, settings, now, maxAgeMs, task };
 }
 
 function newestMinor(versions: readonly string[]): number | undefined {

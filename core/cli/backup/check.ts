@@ -3,6 +3,7 @@ import { BackupError } from "../../etcd-files/backup-error.ts";
 import { checkBackup, RULE_IDS, unreadableReport } from "../../backup/check/index.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import type { CheckReport, UnreadableReport } from "../../contract/backups.ts";
+import { PLATFORMS } from "../../contract/platforms.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { failureTest, findingsText } from "../findings.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
@@ -19,10 +20,11 @@ export const check: BackupCommand = {
 
 async function reportOf(call: BackupCall): Promise<CheckReport | UnreadableReport> {
   const { file, configPaths } = await fileAndConfigPaths(call.input);
+  const platform = call.input.choice("platform", PLATFORMS);
   const maxAgeMs = maxAgeOf(call.text("max-age"));
   try {
     const backup = await call.open(file, { quiet: true });
-    return await checkBackup(backup, { ...call.task, maxAgeMs, configPaths });
+    return await checkBackup(backup, { ...call.task, maxAgeMs, configPaths, platform });
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;
     await rejectMisplacedFile(call.input);

@@ -3,6 +3,7 @@ import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
 import type { ETCDCTL_OPTIONS } from "../syntax/commands/check.ts";
 import type { CommandInput } from "../syntax/input.ts";
 import type { Finding } from "../../contract/backups.ts";
+import { type Platform, PLATFORMS } from "../../contract/platforms.ts";
 import { endpointProblem, type LiveOptions, metricsUrlProblem, RULE_IDS } from "../../live/index.ts";
 import { parseDurationNs } from "../../programs/go/duration.ts";
 import { quote } from "../../userland/shell/quote.ts";
@@ -18,6 +19,7 @@ type Setting = (name: EtcdctlOption) => string;
 export interface CheckArguments extends Omit<LiveOptions, "signal" | "user"> {
   /** without a password if it must be asked for */
   readonly user: { readonly name: string; readonly password: string | undefined } | undefined;
+  readonly platform: Platform | undefined;
   readonly json: boolean;
   readonly fails: (finding: Finding) => boolean;
 }
@@ -50,6 +52,7 @@ export function readCheckArguments(input: CommandInput, env: NodeJS.ProcessEnv):
     user,
     dialTimeoutMs: timeoutOf(setting, "dial-timeout", "2s"),
     commandTimeoutMs: timeoutOf(setting, "command-timeout", "5s"),
+    platform: input.choice("platform", PLATFORMS),
     json: input.has("json"),
     fails: failureTest(input.text("fail-on"), input.list("ignore"), RULE_IDS),
   };

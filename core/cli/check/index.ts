@@ -16,7 +16,7 @@ export async function runCheck(input: CommandInput, signal: AbortSignal): Promis
     const args = readCheckArguments(input, process.env);
     for (const file of args.tls ? [args.tls.trustedCaFile, args.tls.certFile, args.tls.keyFile] : []) checkSize(file);
     const user = args.user && { name: args.user.name, password: args.user.password ?? (await askPassword(signal)) };
-    const report = reportOf(await observe({ ...args, user, signal }));
+    const report = reportOf(await observe({ ...args, user, signal }), args.platform);
     process.stdout.write(args.json ? `${JSON.stringify(report, null, 2)}\n` : findingsText(report));
     return report.available && !report.findings.some(args.fails) ? 0 : 1;
   } catch (error) {

@@ -1,9 +1,12 @@
 /** Rules on whether the cluster serves requests: endpoints, quorum, leader and cluster ID. */
 import { plural } from "../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../findings/result.ts";
+import { asFix, proceduresFor } from "../../procedures/index.ts";
+import { step } from "../../procedures/steps.ts";
 import type { Cluster, VoterState } from "../cluster.ts";
 import { failuresTolerated, linkBetween, type LinkState, pairsOf } from "../links.ts";
 import type { ListedMember } from "../observation.ts";
+import { situationOf } from "./fixes.ts";
 
 export function endpoints({ observation: { answers, failures } }: Cluster): Result {
   const all = plural(answers.length + failures.length, "endpoint");
@@ -50,7 +53,7 @@ export function quorum(cluster: Cluster): Result {
         unknown >= needed
           ? `The checked members have no quorum; the other ${unknown} may still have one.`
           : `No quorum: no member served a linearizable read, which needs ${needed} of ${voters.length}.`,
-      fix: lostQuorumFix(cluster, needed),
+      ...lostQuorumFix(cluster, needed),
     };
   const message = toleranceText(cluster, needed);
   if (working + unknown < voters.length)
@@ -70,7 +73,7 @@ export function quorum(cluster: Cluster): Result {
 }
 
 /** No change of the membership is possible without a quorum, so `member remove` is no way out. */
-function lostQuorumFix(cluster: Cluster, needed: number): string {
+function lostQuorumFix(cluster: Cluster, needed: number): Pick<Result, "fix" | "steps"> {
   const having = (state: VoterState): ListedMember[] => cluster.voters.filter((one) => cluster.stateOf(one) === state);
   const [unstarted, unknown] = [having("not started"), having("unknown")];
   const [survivor, ...others] = having("failing")
@@ -86,13 +89,14 @@ function lostQuorumFix(cluster: Cluster, needed: number): string {
       "If one does not start, run `quorum-lab diagnose` on its log and its data directory.",
     );
   // Beside a majority that runs, it would create a second cluster.
-  if (survivor !== undefined && unknown.length === 0 && others.length + 1 < needed)
-    steps.push(
-      `If a majority cannot run again: make sure that all members are stopped, copy the data directory of ` +
-        `${cluster.label(survivor)}, and start it once with --force-new-cluster. It keeps its data and becomes the ` +
-        "only member. Remove the flag, and add the others again with empty data directories.",
-    );
-  return steps.join(" ");
+  if (survivor === undefined || unknown.length > 0 || others.length + 1 >= needed) return { fix: steps.join(" ") };
+  return asFix([
+    step(steps.join(" ")),
+    step(
+      `Go on only if a majority cannot run again. Of the members that answered, ${cluster.label(survivor)} has the longest log.`,
+    ),
+    ...proceduresFor(cluster).lostQuorum(situationOf(cluster, survivor)),
+  ]);
 }
 
 /** For a cluster with a quorum: a read proves that a majority works, even if fewer members were checked. */

@@ -2,12 +2,14 @@
 import { plural } from "../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../findings/result.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
+import { asFix, quorumStep, replaceSteps } from "../../procedures/index.ts";
+import { sentences, step } from "../../procedures/steps.ts";
 import type { Cluster } from "../cluster.ts";
 import { areComparable } from "../hashes.ts";
 import { pairsOf } from "../links.ts";
 import type { Answer, KeyHash } from "../observation.ts";
 import { atOneIndex, revisionsMissing } from "../revisions.ts";
-import { etcdctl, replacement } from "./fixes.ts";
+import { command, situationOf } from "./fixes.ts";
 
 const SUBJECT = "Equal data";
 const threshold = "one revision at one applied index, and one hash at one revision (etcd's corruption check)";
@@ -40,7 +42,7 @@ export function data(cluster: Cluster): Result {
       ? "revisions at one applied index"
       : "hashes at one revision";
     const message = `The members' data differs: they have different ${proof}.`;
-    return { ...details, status: "error", message, fix: fixOf(cluster) };
+    return { ...details, status: "error", message, ...fixOf(cluster) };
   }
   const asked = answers.filter(({ hash }) => hash !== undefined);
   if (asked.length > 1) {
@@ -67,7 +69,7 @@ function hashText({ hash }: Answer): string {
 }
 
 /** A majority is not proof: two members may have been restored from the wrong backup. */
-function fixOf(cluster: Cluster): string {
+function fixOf(cluster: Cluster): Pick<Result, "fix" | "steps"> {
   const save = "Stop the clients, and save a snapshot of each voting member.";
   const restore = "restore all members from the one snapshot that has the right data.";
   const voters = cluster.withQuorum;
@@ -78,14 +80,23 @@ function fixOf(cluster: Cluster): string {
     const answer = cluster.answerOf(id);
     return answer !== undefined && majority?.some((one) => differ(one, answer));
   });
-  if (majority === undefined || odd.length === 0) return `${save} Then ${restore}`;
+  if (majority === undefined || odd.length === 0) return { fix: `${save} Then ${restore}` };
   const names = majority.map((answer) => cluster.label(answer)).join(", ");
   // A new member gets its data from the leader, which must not be one of those that differ.
   const leader = voters.find((one) => one.status.memberId === one.status.leaderId && !majority.includes(one));
-  const move = leader && `${etcdctl(cluster, `move-leader ${majority[0]!.status.memberId}`, [leader])}, `;
-  const others = odd.length > 1 ? ` Then run the check again for ${plural(odd.length - 1, "other member")}.` : "";
-  return (
-    `${save} If the data of ${names} is right, replace ${odd[0]!.name}: ${move ?? ""}` +
-    `${replacement(cluster, odd[0]!, majority[0]!)}${others} If it is not, ${restore}`
-  );
+  const move = leader && command(cluster, `move-leader ${majority[0]!.status.memberId}`, [leader]);
+  const situation = situationOf(cluster, cluster.answerOf(odd[0]!.id)!, majority);
+  return asFix([
+    step(save),
+    quorumStep(situation, "the right data"),
+    step(
+      sentences(
+        `If the data of ${names} is right, replace ${odd[0]!.name} with the next steps.`,
+        `If it is not, ${restore}`,
+      ),
+    ),
+    ...(move === undefined ? [] : [step(`Make ${cluster.label(majority[0]!)} the leader.`, move)]),
+    ...replaceSteps(situation, true),
+    ...(odd.length > 1 ? [step(`Run the check again for ${plural(odd.length - 1, "other member")}.`)] : []),
+  ]);
 }

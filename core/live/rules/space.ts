@@ -1,5 +1,6 @@
 /** Rules on the members' databases: alarms, quota and fragmentation. */
 import { formatBytes } from "../../base/text/numbers.ts";
+import type { FixStep } from "../../contract/diagnosis.ts";
 import { limitText, percent } from "../../findings/format.ts";
 import type { Result } from "../../findings/result.ts";
 import {
@@ -11,9 +12,11 @@ import {
   QUOTA_WARNING,
 } from "../../findings/thresholds.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
+import { DEFRAGMENT, defragmentOffline } from "../../procedures/etcdctl.ts";
+import { asFix, proceduresFor } from "../../procedures/index.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Answer } from "../observation.ts";
-import { etcdctl, LONG, onceQuorate } from "./fixes.ts";
+import { etcdctl, onceQuorate, QUORUM_FIRST, situationOf } from "./fixes.ts";
 
 export function alarms(cluster: Cluster): Result {
   const raised = cluster.answers.flatMap(({ status }) => status.alarms);
@@ -41,27 +44,21 @@ export function alarms(cluster: Cluster): Result {
   return {
     ...details,
     message: "A NOSPACE alarm is raised: a database has reached its quota, and the cluster refuses writes.",
-    fix: onceQuorate(cluster, () => noSpaceFix(cluster)),
+    ...(cluster.hasQuorum ? asFix(freeSpace(cluster)) : { fix: QUORUM_FIRST }),
   };
 }
 
-/** etcdctl defragments its endpoints one after the other. */
-function noSpaceFix(cluster: Cluster): string {
+function freeSpace(cluster: Cluster): FixStep[] {
   const voters = cluster.withQuorum;
-  const hasUnknown = cluster.voters.some((voter) => cluster.stateOf(voter) === "unknown");
-  // A member whose database stays full raises the alarm again.
   const offline = cluster.members.filter(
     (member) => member.name !== "" && (member.isLearner || cluster.stateOf(member) === "unreachable"),
   );
-  const names = offline.map(({ name }) => name).join(" and ");
-  return (
-    `${etcdctl(cluster, `compact ${voters[0]!.status.revision} --physical ${LONG}`)} ` +
-    `("has been compacted" is harmless), ` +
-    `${etcdctl(cluster, `defrag ${hasUnknown ? "--cluster " : ""}${LONG}`, voters)}, ` +
-    (names === "" ? "" : `etcdutl defrag --data-dir DIRECTORY on ${names} while etcd is stopped there, `) +
-    `then ${etcdctl(cluster, "alarm disarm")}. If a database is still as large as its quota, the alarm returns: ` +
-    "delete keys or raise --quota-backend-bytes, and run the check again."
-  );
+  return proceduresFor(cluster).freeSpace(situationOf(cluster, voters[0]!), {
+    revision: voters[0]!.status.revision,
+    endpoints: voters.map(({ endpoint }) => endpoint),
+    hasMore: cluster.voters.some((voter) => cluster.stateOf(voter) === "unknown"),
+    offline: offline.map(({ name }) => name),
+  });
 }
 
 /** Before 3.6, only the metrics have it. @returns undefined if it is unknown; negative if it is disabled */
@@ -118,8 +115,8 @@ export function fragmentation(cluster: Cluster): Result {
     evidence: fragmented.map(({ text }) => text),
     threshold,
     fix: worst.answer.status.isLearner
-      ? `A learner refuses the call. Stop ${cluster.label(worst.answer)}, and run: etcdutl defrag --data-dir DIRECTORY`
+      ? `A learner refuses the call. Stop ${cluster.label(worst.answer)}, and run: ${defragmentOffline(worst.answer.status.version)}`
       : "On one member at a time, because it blocks the member while it runs: " +
-        etcdctl(cluster, `defrag ${LONG}`, [worst.answer]),
+        etcdctl(cluster, DEFRAGMENT, [worst.answer]),
   };
 }

@@ -64,7 +64,7 @@ export const BITNAMI: Procedures = {
   },
   renewCertificates: () => [
     step(
-      "Issue it again from the same CA, with the same names. Update the Secret that auth.client.existingSecret or auth.peer.existingSecret names, and restart one pod at a time.",
+      "Issue each certificate again from the same CA, with the same names. Update the Secret that auth.client.existingSecret or auth.peer.existingSecret names, and restart one pod at a time.",
     ),
   ],
 };

@@ -3,6 +3,7 @@ import { ownClient } from "../etcdctl.ts";
 import { selfManaged } from "../self-managed/index.ts";
 import { diagnosed, ETCD_GUIDE, latencyFromCheck, step } from "../steps.ts";
 
+const STOP = "docker compose stop SERVICE";
 /** Unlike `start`, it applies changed settings. */
 const START = "docker compose up -d --no-deps SERVICE";
 
@@ -15,6 +16,7 @@ export const COMPOSE = selfManaged({
       note: `${service} is the service of ${target === "self" ? "this member" : "another member that runs"}.`,
     };
   }),
+  howToStop: STOP,
   tools: "Take etcdutl from the same release of etcd, at https://github.com/etcd-io/etcd/releases.",
   // A log has the path in the container.
   dataDirectory: () => undefined,
@@ -31,7 +33,7 @@ export const COMPOSE = selfManaged({
   stop: (who) =>
     step(
       `Stop the service of ${who}. SERVICE is its name in the Compose file. Do not use \`docker compose down -v\`, which deletes the volumes.`,
-      "docker compose stop SERVICE",
+      STOP,
     ),
   configure: (text) => step(`${text} Its settings are the command and the environment in the Compose file.`),
   start: (text) => step(text, START),

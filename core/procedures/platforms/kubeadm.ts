@@ -49,6 +49,7 @@ export const KUBEADM = selfManaged({
     program: inEtcdContainer(TLS),
     note: whereToRun(situation, target, "control-plane host"),
   })),
+  howToStop: `move kube-apiserver.yaml and then etcd.yaml out of ${MANIFESTS}, and wait until each has exited`,
   tools:
     "kubeadm does not install etcdutl: take it from the same release of etcd, at https://github.com/etcd-io/etcd/releases.",
   dataDirectory: ({ dataDirectory }) => dataDirectory || "/var/lib/etcd",

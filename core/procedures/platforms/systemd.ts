@@ -10,11 +10,13 @@ export const journalOf = (unit: string): string => `journalctl -u ${unit}`;
 export const startUnit = (unit: string): string =>
   `systemctl reset-failed ${unit} 2> /dev/null; systemctl start --no-block ${unit}`;
 
+const STOP = "systemctl stop etcd";
 const START = `systemctl daemon-reload; ${startUnit("etcd")}`;
 
 export const SYSTEMD = selfManaged({
   page: `${ETCD_GUIDE}/recovery/`,
   client: localClient,
+  howToStop: STOP,
   tools: "",
   dataDirectory: ({ dataDirectory }) => dataDirectory,
   log: (host) =>
@@ -22,11 +24,7 @@ export const SYSTEMD = selfManaged({
       ? step("Diagnose etcd's own log. Run this as root on the member's host.", diagnosed(journalOf("etcd")))
       : step(`Diagnose etcd's own log on ${host}.`, diagnosed(overSsh(host, journalOf("etcd")))),
   diskLatency: () => latencyFromCheck("CLIENT_URL"),
-  stop: (who) =>
-    step(
-      `On the host of ${who}, stop etcd. If its unit has another name, use that in all steps.`,
-      "systemctl stop etcd",
-    ),
+  stop: (who) => step(`On the host of ${who}, stop etcd. If its unit has another name, use that in all steps.`, STOP),
   configure: (text) =>
     step(
       `${text} Its settings are in the unit, or in the EnvironmentFile or --config-file that the unit names.`,

@@ -23,12 +23,13 @@ function prepareRestore(service: Service, situation: Situation): FixStep[] {
 }
 
 export function selfManaged(service: Service): Procedures {
-  const { page, dataDirectory, log, diskLatency, renewCertificates, client } = service;
+  const { page, dataDirectory, log, diskLatency, renewCertificates, howToStop, client } = service;
   return {
     hasShell: true,
     page,
     dataDirectory,
     log,
+    ...(howToStop && { howToStop }),
     ...(diskLatency && { diskLatency }),
     access: accessWith(client),
     start: (situation) => start(service, situation),
@@ -41,7 +42,9 @@ export function selfManaged(service: Service): Procedures {
     renewCertificates:
       renewCertificates ??
       (() => [
-        step("Issue it again from the same CA, with the same names. Restart what uses it, one member at a time."),
+        step(
+          "Issue each certificate again from the same CA, with the same names. Restart what uses it, one member at a time.",
+        ),
       ]),
     changeAddress: (situation) => changeAddress(service, situation),
   };

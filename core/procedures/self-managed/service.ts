@@ -13,7 +13,7 @@ export type Settings = Readonly<Record<string, string | undefined>>;
 /** `who` is a member's name, or words such as "every member". */
 export interface Service
   extends
-    Pick<Procedures, "page" | "dataDirectory" | "log" | "diskLatency">,
+    Pick<Procedures, "page" | "dataDirectory" | "log" | "diskLatency" | "howToStop">,
     Partial<Pick<Procedures, "renewCertificates">> {
   readonly client: Client;
   /** how to get etcdutl on a member's host; may be "" */

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Finding, FindingStatus } from "../../../core/contract/backups.ts";
   import { backupsText } from "../../text/backups.ts";
+  import Prose from "./Prose.svelte";
   import { splitCommand } from "./report-text.ts";
 
   const { findings }: { findings: readonly Finding[] } = $props();
@@ -31,7 +32,7 @@
             <dd>{threshold}</dd>{/if}
           {#if fix !== ""}<dt>{status === "info" ? t.next : t.fix}</dt>
             <dd class="plain">
-              {prose}{#if command !== ""}<code>
+              <Prose text={prose} />{#if command !== ""}<code>
                   {#each command.split(/(?<= )/) as word, index (index)}<span>{word}</span>{/each}
                 </code>{/if}
             </dd>{/if}

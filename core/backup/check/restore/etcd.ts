@@ -1,10 +1,19 @@
 /** How etcd's own tool restores a backup. */
 import { firstWithBump, restoreTool, REVISION_BUMP } from "../../../findings/restore.ts";
 import type { Result } from "../../../findings/result.ts";
+import { proceduresFor } from "../../../procedures/index.ts";
+import { restoreCommand } from "../../../procedures/restore-command.ts";
 import { databaseArgument } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
 
-export function restoreWithEtcd({ backup, settings }: CheckContext): Result {
+export function restoreWithEtcd({ backup, settings, platform }: CheckContext): Result {
+  const { howToStop, hasShell, page } = proceduresFor({ platform: platform?.id });
+  if (!hasShell)
+    return {
+      status: "info",
+      message: "To restore, follow the procedure of the platform that manages the members.",
+      fix: `See ${page}`,
+    };
   const { file, digest, etcdVersion, prefixes } = backup.summary;
   const hasKubernetes = prefixes.length > 0;
   // These have no release with --bump-revision, and their etcdctl defaults to the v2 API (CHANGELOG-3.4.md).
@@ -13,23 +22,24 @@ export function restoreWithEtcd({ backup, settings }: CheckContext): Result {
   const isTooOld = (version: string): boolean =>
     since !== undefined && version.startsWith("3.") && version.localeCompare(since, "en", { numeric: true }) < 0;
   const canBump = !isBefore34 && !settings.some(({ program, version }) => program === "etcd" && isTooOld(version));
-  // Not a rehearsal's `restoreCommand`: this is a one-line outline without a member's flags, which the check does not know.
-  const command = [
-    ...(isBefore34 ? ["ETCDCTL_API=3"] : []),
-    `${restoreTool(etcdVersion)} snapshot restore ${databaseArgument(backup)} --data-dir NEW_DIRECTORY`,
-    ...(digest === "none" ? ["--skip-hash-check"] : []),
-    // Without a higher revision, Kubernetes' watch caches keep serving what the restore has lost.
-    ...(hasKubernetes && canBump ? [`--bump-revision ${REVISION_BUMP} --mark-compacted`] : []),
-  ];
+  const command = restoreCommand({
+    tool: `${isBefore34 ? "ETCDCTL_API=3 " : ""}${restoreTool(etcdVersion)}`,
+    snapshot: databaseArgument(backup),
+    dataDir: "NEW_DIRECTORY",
+    hasDigest: digest !== "none",
+    bump: hasKubernetes && canBump ? REVISION_BUMP : undefined,
+  });
   const steps = `${file.containers.length > 0 ? "unpack it, " : ""}stop all ${hasKubernetes ? "API servers and " : ""}members`;
   const otherwise = canBump ? "" : "; without them, restart every controller and kubelet afterward";
   return {
     status: "info",
     message: `To restore, ${steps}, then run this on each member with its --name and --initial-* flags.`,
-    evidence:
-      hasKubernetes && since !== undefined
+    evidence: [
+      ...(hasKubernetes && since !== undefined
         ? [`--bump-revision and --mark-compacted need ${since} or later${otherwise}`]
-        : [],
-    fix: command.join(" "),
+        : []),
+      ...(howToStop === undefined ? [] : [`to stop a member: ${howToStop}`, `all steps: ${page}`]),
+    ],
+    fix: command,
   };
 }

@@ -4,7 +4,7 @@ import { gzipSync } from "node:zlib";
 import { afterAll, expect, it } from "vitest";
 import type { Write } from "../../testing/backups.ts";
 import { tar, zip } from "../../testing/containers.ts";
-import { bootstrapRecord, node, TestChecks } from "../testing/checks.ts";
+import { bootstrapRecord, node, stored, TestChecks } from "../testing/checks.ts";
 
 const checks = new TestChecks();
 afterAll(() => checks.close());
@@ -67,4 +67,23 @@ it("gives k0s, kOps and RKE1 their own archives, and warns of a bare snapshot wh
     [rke1, "info", /^rke .* --name=NAME$/],
   ] as const)
     expect(await restoreOf(checks.file(bytes))).toMatchObject({ status, fix: expect.stringMatching(command) });
+});
+
+it("prints the commands of the platform that was chosen", async () => {
+  const path = await checks.cluster([MARKS.K3s]);
+  const { platform, rules } = await checks.check(path, { platform: "rke2" });
+  expect([platform, rules["restore"]?.fix]).toEqual([{ id: "rke2", from: "" }, expect.stringMatching(/^rke2 server /)]);
+  expect((await checks.check(path, { platform: "bitnami" })).rules["restore"]?.fix).toMatch(/^See https:.*bitnami/);
+});
+
+it("detects kubeadm only from its ConfigMap together with a mirror pod of etcd", async () => {
+  const config = stored("configmaps/kube-system/kubeadm-config", "ConfigMap");
+  const pod = stored("pods/kube-system/etcd-n1", "Pod", {
+    metadata: { annotations: { "kubernetes.io/config.mirror": "a" } },
+    spec: { containers: [{ name: "etcd", command: ["etcd", "--name=n1"] }] },
+  });
+  for (const alone of [config, pod]) expect((await checks.checkCluster([alone])).platform).toBeUndefined();
+  const { platform, rules } = await checks.checkCluster([config, pod]);
+  expect(platform?.id).toBe("kubeadm");
+  expect(rules["restore"]?.evidence.join()).toContain("kube-apiserver.yaml and then etcd.yaml");
 });

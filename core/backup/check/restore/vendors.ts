@@ -4,6 +4,10 @@ import { quote } from "../../../base/text/shell-quote.ts";
 import { DISTRIBUTION_NAMES, type Vendor } from "../../../contract/rehearsal.ts";
 import { argument } from "../../../findings/format.ts";
 import type { Result } from "../../../findings/result.ts";
+import { clusterReset, type Program, restoreFlags } from "../../../procedures/platforms/k3s.ts";
+import { scriptPath } from "../../../procedures/platforms/openshift.ts";
+import { K0S, KOPS, RKE1 } from "../../../procedures/platforms/others.ts";
+import { bootstrapFrom, talosctl } from "../../../procedures/platforms/talos.ts";
 import type { Backup } from "../../backup.ts";
 import { databaseArgument, repairedName } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
@@ -33,13 +37,13 @@ function preparation({ input: { file }, summary }: Backup): string {
  * Its suffix decides whether it is unzipped (k3s-io/k3s, pkg/etcd/etcd.go), and some releases fail on every zip
  * (https://github.com/k3s-io/k3s/issues/14526), so it is always unpacked first.
  */
-function k3s({ backup, vendor }: CheckContext): Result {
+function k3s(vendor: Program, { backup }: CheckContext): Result {
   const { path, file } = backup.input;
   const isNamedZip = (path ?? file.name).endsWith(".zip");
   const first = preparation(backup) || (isNamedZip ? "remove .zip from its name, " : "");
   const placeholder = `/ABSOLUTE/PATH/${backup.summary.digest === "none" ? repairedName(backup) : "SNAPSHOT"}`;
   const snapshot = first === "" && path !== undefined ? quote(resolve(path)) : placeholder;
-  const name = DISTRIBUTION_NAMES[vendor!];
+  const name = DISTRIBUTION_NAMES[vendor];
   const isRefused = file.name !== "-" && file.containers.join() !== (isNamedZip ? "zip" : "");
   return {
     status: isRefused ? "warning" : "info",
@@ -47,7 +51,7 @@ function k3s({ backup, vendor }: CheckContext): Result {
     evidence: isRefused
       ? [`${name} unzips a file whose name ends in .zip, and takes any other for a plain snapshot`]
       : [],
-    fix: `${vendor} server --cluster-reset --cluster-reset-restore-path=${snapshot} --etcd-s3=false --token=TOKEN`,
+    fix: `${clusterReset(vendor)} ${restoreFlags(snapshot)} --token=TOKEN`,
     ...(isRefused && { caveat: `${name} refuses it in this form` }),
   };
 }
@@ -58,7 +62,7 @@ function openshift({ backup }: CheckContext): Result {
   const result: Result = {
     status: "info",
     message: `To restore, ${preparation(backup)}put only this backup's snapshot_*.db and static_kuberesources_*.tar.gz in a directory, and follow OpenShift's procedure.`,
-    fix: "/usr/local/bin/cluster-restore.sh BACKUP_DIRECTORY",
+    fix: `${scriptPath("cluster-restore")} BACKUP_DIRECTORY`,
   };
   // Nothing can be beside a pipe or an upload.
   if (staticResources === undefined ? path === undefined : staticResources.problem === "") return result;
@@ -78,11 +82,11 @@ function rke1({ backup }: CheckContext): Result {
   const { containers, entry } = backup.input.file;
   const isOwnForm = containers.join() === "zip" && backup.summary.digest !== "none";
   const name = isOwnForm ? /(?:^|\/)backup\/([^/]+)$/.exec(entry)?.[1] : undefined;
-  const copy = `copy it to /opt/rke/etcd-snapshots/${name === undefined ? "NAME" : `${name}.zip`} on every etcd node`;
+  const copy = `copy it to ${RKE1.snapshots}/${name === undefined ? "NAME" : `${name}.zip`} on every etcd node`;
   return {
     status: "info",
     message: `To restore, ${name === undefined ? preparation(backup) : ""}${copy}, and run this, which removes and rebuilds the whole cluster.`,
-    fix: `rke etcd snapshot-restore --config cluster.yml --name=${quote(name ?? "NAME")}`,
+    fix: RKE1.restore(quote(name ?? "NAME")),
   };
 }
 
@@ -92,7 +96,7 @@ function talos({ backup }: CheckContext): Result {
   return {
     status: "info",
     message: `To restore, ${file.containers.length > 0 ? "unpack it, " : ""}prepare the control plane nodes as in Talos' guide to disaster recovery, then run this for one.`,
-    fix: `talosctl -n NODE bootstrap --recover-from=${databaseArgument(backup)}${digest === "none" ? " --recover-skip-hash-check" : ""}`,
+    fix: talosctl("NODE", bootstrapFrom(databaseArgument(backup), digest !== "none")),
   };
 }
 
@@ -104,7 +108,7 @@ function k0s(context: CheckContext): Result {
   return {
     status: "info",
     message: "To restore, run this on a new controller, start it, and join the other controllers again.",
-    fix: `k0s restore ${argument(path ?? file.name)}`,
+    fix: K0S.restore(argument(path ?? file.name)),
   };
 }
 
@@ -116,7 +120,7 @@ function kops(context: CheckContext): Result {
   return {
     status: "info",
     message: "To restore, run this for main and for events, then restart etcd-manager on all control plane hosts.",
-    fix: "etcd-manager-ctl --backup-store=STATE_STORE/CLUSTER/backups/etcd/main restore-backup BACKUP_NAME",
+    fix: `${KOPS.manager("STATE_STORE/CLUSTER/backups/etcd/main")} restore-backup BACKUP_NAME`,
   };
 }
 
@@ -131,8 +135,8 @@ function withoutVendor(context: CheckContext, caveat: string): Result {
 }
 
 export const VENDOR_RESTORES: Readonly<Record<Vendor, (context: CheckContext) => Result>> = {
-  k3s,
-  rke2: k3s,
+  k3s: (context) => k3s("k3s", context),
+  rke2: (context) => k3s("rke2", context),
   openshift,
   rke1,
   talos,

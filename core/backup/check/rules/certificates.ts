@@ -8,6 +8,7 @@ import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/ob
 import { isEncrypted } from "../../../etcd-files/database/read-record.ts";
 import type { ObjectEntry } from "../../objects/object-store.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
+import { renewalFix } from "../../../procedures/index.ts";
 import { type CheckContext, readEach } from "../context.ts";
 import { newestTime } from "../write-time.ts";
 import { WEBHOOK_CONFIGURATIONS } from "./webhooks.ts";
@@ -83,15 +84,11 @@ export async function certificates(context: CheckContext): Promise<Result | unde
   };
 }
 
-export function configCertificates({ config, now }: CheckContext): Result | undefined {
+export function configCertificates({ config, now, platform }: CheckContext): Result | undefined {
   if (config === undefined) return undefined;
   const expiries = new Expiries();
   for (const { source, pem } of config.certificates) expiries.add(source, pem);
   if (expiries.all.length === 0) return notChecked("Control plane certificates", "--config with their directory");
-  const result = controlPlaneExpiry(
-    expiries,
-    now,
-    "Renew them and restart the control plane. With kubeadm, for all but the CAs: kubeadm certs renew all",
-  );
+  const result = controlPlaneExpiry(expiries, now, renewalFix(platform?.id));
   return result.status === "error" ? { ...result, caveat: "a certificate in --config has expired" } : result;
 }

@@ -4,10 +4,10 @@ import { notChecked, type Result } from "../../../findings/result.ts";
 import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../../findings/thresholds.ts";
 import type { StoredMember } from "../../../etcd-files/database/metadata.ts";
 import { peerOf, sharesUrl } from "../config/values.ts";
-import { ALREADY_COMPACTED, compactAndDefragment } from "../commands.ts";
+import { noSpaceFix } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
 
-export function alarms({ backup: { database } }: CheckContext): Result {
+export function alarms({ backup: { database }, vendor }: CheckContext): Result {
   const { alarms: stored, members: all } = database.metadata;
   if (stored.length === 0)
     return database.damage.some(({ kind }) => kind === "truncated" || kind === "page") && all.length === 0
@@ -31,9 +31,7 @@ export function alarms({ backup: { database } }: CheckContext): Result {
     status: "error",
     message: "A NOSPACE alarm is stored: the cluster had reached its quota, and the restored one will refuse writes.",
     evidence,
-    fix:
-      `In the live cluster, and after a restore (${ALREADY_COMPACTED}): ` +
-      `${compactAndDefragment(database.revision)}; etcdctl alarm disarm`,
+    ...noSpaceFix(database.revision, vendor),
     caveat: "etcd will refuse writes (NOSPACE alarm)",
   };
 }

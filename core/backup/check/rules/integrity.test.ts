@@ -46,7 +46,7 @@ describe("a healthy backup", () => {
     const { verdict, restores, rules } = await checks.check(checks.file(database, "it's a copy"));
     expect(verdict).toMatch(/^Will restore with etcd 3.6, using --skip-hash-check\./);
     expect([restores, rules["digest"]?.status]).toEqual([true, "info"]);
-    expect(rules["restore"]?.fix).toMatch(/it'\\''s a copy' --data-dir NEW_DIRECTORY --skip-hash-check/);
+    expect(rules["restore"]?.fix).toMatch(/it'\\''s a copy' --data-dir=NEW_DIRECTORY .*--skip-hash-check/);
   });
 
   it("is suspect if it is empty", async () => {

@@ -12,6 +12,7 @@
   import Directories from "./Directories.svelte";
   import EvidenceList from "./EvidenceList.svelte";
   import LogTimeline from "./LogTimeline.svelte";
+  import Steps from "./Steps.svelte";
   import { diagnosis } from "./store.svelte.ts";
 
   const { report }: { report: DiagnosisReport } = $props();
@@ -42,14 +43,20 @@
   {/if}
 {/snippet}
 
+{#snippet platform()}
+  {#if report.platform !== undefined}<span class="small muted">{t.platform(report.platform)}</span>{/if}
+{/snippet}
+
 <Columns>
   {#if causes[0] === undefined}
     <Verdict title={report.verdict} tone="muted" testid="diagnosis-verdict">
       <p class="muted">{t.noCauseHint}</p>
       {@render salvage()}
+      {@render platform()}
     </Verdict>
+    {#if report.next !== undefined}<Steps title={t.nextStep} steps={[report.next]} />{/if}
   {:else}
-    <CauseDetails cause={causes[0]} others={causes.length - 1}>{@render salvage()}</CauseDetails>
+    <CauseDetails cause={causes[0]} others={causes.length - 1}>{@render salvage()}{@render platform()}</CauseDetails>
   {/if}
   {#each causes.slice(1) as cause, at (at)}
     <details>
