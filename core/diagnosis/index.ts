@@ -6,6 +6,7 @@ import type { Platform } from "../contract/platforms.ts";
 import { diagnoseDirectories } from "./directories/index.ts";
 import { type DiagnosisInput, Inputs } from "./inputs.ts";
 import { diagnoseLogs } from "./logs/index.ts";
+import type { Observation } from "./logs/observation.ts";
 import { mergeCauses } from "./merge.ts";
 
 /** @throws BackupError if an input cannot be opened or none is of use; or the signal's reason */
@@ -25,28 +26,26 @@ export async function diagnose(
       causes,
       symptoms: logs.symptoms,
       ...(logs.platform && { platform: logs.platform }),
+      ...(causes.length === 0 && logs.next && { next: logs.next }),
       logs: logs.logs,
       directories: files.directories,
       ...(files.comparison === undefined ? {} : { comparison: files.comparison }),
-      notes: [
-        ...new Set([
-          ...notes,
-          ...logs.notes,
-          ...(causes.length === 0 ? logs.next : []),
-          ...files.notes,
-          ...inputs.notes,
-        ]),
-      ],
+      notes: [...new Set([...notes, ...logs.notes, ...files.notes, ...inputs.notes])],
     };
   } finally {
     inputs.close();
   }
 }
 
-function verdictOf(cause: Cause | undefined, observation: string, directories: readonly DirectoryReport[]): string {
+function verdictOf(
+  cause: Cause | undefined,
+  observation: Observation | undefined,
+  directories: readonly DirectoryReport[],
+): string {
   if (cause !== undefined) return cause.summary;
   const doubtful = directories.find(({ starts }) => starts !== "yes");
   const sound = `Nothing in the data ${directories.length === 1 ? "directory" : "directories"} keeps etcd from starting.`;
   const files = directories.length === 0 ? "" : doubtful === undefined ? sound : `${doubtful.path}: ${doubtful.reason}`;
-  return ["No cause found.", files, observation].filter((part) => part !== "").join(" ");
+  const { text = "", isSymptom = false } = observation ?? {};
+  return (isSymptom ? [text, files] : ["No cause found.", files, text]).filter((part) => part !== "").join(" ");
 }

@@ -57,7 +57,7 @@ describe.skipIf(!version.installed)("quorum-lab diagnose (needs real etcd)", () 
       1,
       /^The database is older.*\nEvidence\n.*\nData at risk: yes\n.*\nWhat not to do\n.*\nFix\n.*drill run power-loss/s,
     ],
-    ["good.log intact", 0, /^No cause found. Nothing in the data directory .* served clients/],
+    ["good.log intact", 0, /^etcd began a new, empty cluster .* first start.* Nothing in the data directory/s],
     ["bad.log intact", 1, /but intact does not/],
     ["", 2, /takes logs or data directories/],
     ["bad.log missing", 2, /missing: no such file/],

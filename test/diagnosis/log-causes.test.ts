@@ -90,10 +90,11 @@ for (const version of VERSIONS)
       await s.restart(`--initial-cluster=m3=${s.member.peerUrl}`);
       await s.member.healthy();
       await s.first.healthy();
-      const { fix } = await s.cause("cluster-id-mismatch");
-      expect((await s.cause("cluster-id-mismatch", s.first)).fix).toEqual(fix);
+      const { fix } = await s.cause("cluster-id-mismatch", s.first);
+      const emptied = await s.cause("member-data-lost");
+      const rejoin = emptied.fix.filter(({ when }) => when === "If the other members have the data and a quorum");
       expect(new Set((await s.follow(fix.slice(0, 1))).match(/"ClusterID" : \d+/g)).size).toBe(2);
-      await followFix(s.cluster, s.member, s.filled(fix, { MEMBER_ID }), s.flags);
+      await followFix(s.cluster, s.member, s.filled(rejoin, { MEMBER_ID }), s.flags);
       await s.recovered();
       await s.recovered(s.first);
 

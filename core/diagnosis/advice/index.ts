@@ -5,11 +5,16 @@ import type { Situation } from "../../procedures/index.ts";
 import type { History } from "../logs/history.ts";
 import type { Hit } from "../logs/member-log.ts";
 import type { ProblemId } from "../logs/problems.ts";
+import { RESTARTS } from "../logs/restarts.ts";
+import { JOINS_SINGLE_MEMBER } from "../logs/rules/etcd.ts";
+import type { Message } from "../logs/rules/message.ts";
 import { ALARM_ADVICE } from "./alarms.ts";
 import type { Adviser } from "./common.ts";
 import { CONFIGURATION_ADVICE } from "./configuration.ts";
 import { HOST_ADVICE } from "./host.ts";
 import { MEMBERSHIP_ADVICE } from "./membership.ts";
+import { OUTSIDE_ADVICE } from "./outside.ts";
+import { forcedAgainAdvice, joinsSingleMemberAdvice, restartedEmptyAdvice, splitAdvice } from "./restarts.ts";
 import { TLS_ADVICE } from "./tls.ts";
 
 const ADVISERS: Readonly<Record<ProblemId, Adviser>> = {
@@ -17,12 +22,23 @@ const ADVISERS: Readonly<Record<ProblemId, Adviser>> = {
   "database-corrupt": ({ situation }) => damagedFilesAdvice("database-corrupt", situation),
   "wal-corrupt": ({ situation }) => damagedFilesAdvice("wal-corrupt", situation),
   "wal-missing": ({ situation }) => damagedFilesAdvice("wal-missing", situation),
+  "cluster-forced": splitAdvice,
   ...ALARM_ADVICE,
   ...CONFIGURATION_ADVICE,
   ...HOST_ADVICE,
   ...MEMBERSHIP_ADVICE,
+  ...OUTSIDE_ADVICE,
   ...TLS_ADVICE,
 };
+
+/** For messages whose cause usually has another fix. */
+const SPECIAL_CASES = new Map<Message, Adviser>([
+  [RESTARTS.servesEmpty, restartedEmptyAdvice],
+  [RESTARTS.wasEmpty, restartedEmptyAdvice],
+  [RESTARTS.waitsEmpty, restartedEmptyAdvice],
+  [RESTARTS.forcedAgain, forcedAgainAdvice],
+  [JOINS_SINGLE_MEMBER, (observed) => joinsSingleMemberAdvice(observed, ADVISERS["member-not-added"](observed))],
+]);
 
 export function adviceFor(
   id: ProblemId,
@@ -31,7 +47,8 @@ export function adviceFor(
   platform: Platform | undefined,
 ): Advice {
   const errors = evidence.map(({ text }) => text).join("\n");
-  return ADVISERS[id]({ facts: history.facts, situation: situationOf(history, platform), errors });
+  const adviser = SPECIAL_CASES.get(evidence[0]!.message) ?? ADVISERS[id];
+  return adviser({ facts: history.facts, situation: situationOf(history, platform), errors });
 }
 
 /** On the other platforms, etcd may serve any program. */

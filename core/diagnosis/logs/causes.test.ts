@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import type { DiagnosisReport } from "../../contract/diagnosis.ts";
+import { evidenceStep } from "../../procedures/index.ts";
 import { diagnose } from "../index.ts";
 import { causesOf, failure, idsOf, PEER, ready, reportOf, start, zap } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";
@@ -64,7 +66,7 @@ it.each([
   [[ready(0), "Mar  5 10:00:09 cp1 systemd[1]: etcd.service: Main process exited, status=1"], "does not say why"],
   [[ready(0), "panic: something new"], "not recognized: panic: something new"],
   [[compaction(0)], "does not show that etcd is healthy"],
-  [[zap(0, "apply request took too long")], "has symptoms"],
+  [[zap(0, "apply request took too long")], "Requests were slow"],
   [["Dear diary"], "No line of the text is a known message"],
 ])("without a cause, says only what it saw: %#", async (lines, verdict) => {
   expect(await reportOf(...lines)).toMatchObject({ causes: [], verdict: expect.stringContaining(verdict) });
@@ -177,6 +179,16 @@ it("asks for the data directory first, and prints alternatives as lists of their
 
 it("says what to collect only if the log decides nothing", async () => {
   for (const line of ["-- No entries --", "web: cannot listen", election(0), start(0)])
-    expect((await reportOf(line)).notes.join()).toMatch(/Next, collect .*\/var\/log\/pods/);
-  for (const line of [ready(0), failure(0, CRC)]) expect((await reportOf(line)).notes).toEqual([]);
+    expect((await reportOf(line)).next).toEqual(evidenceStep("etcd-log", undefined));
+  for (const line of [ready(0), failure(0, CRC)]) expect(await reportOf(line)).not.toHaveProperty("next");
+});
+
+it("asks for the alarms of releases that do not log them", async () => {
+  const serving = (version: string): Promise<DiagnosisReport> =>
+    reportOf(start(0, "m1", { "etcd-version": version }), ready(1));
+  expect(await serving("3.6.17")).toMatchObject({
+    notes: [expect.stringContaining("etcdctl alarm list")],
+    next: evidenceStep("alarms", undefined),
+  });
+  expect((await serving("3.5.37")).notes).toEqual([]);
 });

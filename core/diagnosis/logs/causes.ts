@@ -2,6 +2,7 @@
 import type { History } from "./history.ts";
 import type { Hit } from "./member-log.ts";
 import { isFatal, type Meaning, type ProblemId, PROBLEMS } from "./problems.ts";
+import { emptyRestart, forcedRestart, type Restart, RESTARTS } from "./restarts.ts";
 
 const EVIDENCE_MAX = 4;
 const RANKING = Object.keys(PROBLEMS) as ProblemId[];
@@ -14,6 +15,9 @@ const REJECTIONS: readonly Meaning[] = [...CERTIFICATES, "certificate-rejected",
 /** These occur while etcd runs, and do not keep it from starting. */
 const OUTLASTS_EXIT: readonly Meaning[] = ["nospace", "data-inconsistent", "cluster-id-mismatch", ...REJECTIONS];
 
+/** What the members log once one of them has left the cluster's history. Their own fixes would join them to it. */
+const AFTER_RESTART: readonly Meaning[] = ["member-data-lost", "member-not-added", "member-removed", "join-failed"];
+
 export interface LogCause {
   readonly id: ProblemId;
   /** those that show it; one if the fix is specific to the member */
@@ -23,7 +27,20 @@ export interface LogCause {
 
 /** Most likely first. */
 export function findCauses(histories: readonly History[]): LogCause[] {
-  const members = histories.map((history) => ({ history, own: history.lasting }));
+  const restarts = [
+    ...restartCause(
+      "member-data-lost",
+      histories.map((history) => emptyRestart(history, histories)),
+    ),
+    ...histories.flatMap((history) => restartCause("cluster-forced", [forcedRestart(history, histories)])),
+  ];
+  // Advice for a problem of a running cluster assumes that it is one cluster, and has its data.
+  const isWrongCluster = restarts.some(({ evidence }) =>
+    [RESTARTS.servesEmpty, RESTARTS.split].includes(evidence[0]!.message),
+  );
+  const counts = ({ means }: Hit): boolean =>
+    isFatal(means) ? restarts.length === 0 || !AFTER_RESTART.includes(means) : !isWrongCluster;
+  const members = histories.map((history) => ({ history, own: history.lasting.filter(counts) }));
   const all = members.flatMap(({ own }) => own);
   const causes = RANKING.flatMap((id) => {
     const affected = members.filter(({ history, own }) => has(own, id) && !isExplained(id, history, own, all));
@@ -34,7 +51,13 @@ export function findCauses(histories: readonly History[]): LogCause[] {
       evidence: group.flatMap(({ history, own }) => evidenceOf(id, history, own)).slice(0, EVIDENCE_MAX),
     }));
   });
-  return causes.sort((a, b) => Number(isMinor(a)) - Number(isMinor(b)));
+  return [...restarts, ...causes.sort((a, b) => Number(isMinor(a)) - Number(isMinor(b)))];
+}
+
+function restartCause(id: ProblemId, candidates: readonly (Restart | undefined)[]): LogCause[] {
+  const found = candidates.filter((restart) => restart !== undefined);
+  const evidence = found.flatMap((restart) => restart.evidence).slice(0, EVIDENCE_MAX);
+  return found.length === 0 ? [] : [{ id, histories: found.map(({ history }) => history), evidence }];
 }
 
 /** The error with which etcd last exited, if no rule knows it. */
@@ -48,8 +71,8 @@ function has(hits: readonly Hit[], ...ids: Meaning[]): boolean {
   return hits.some(({ means }) => ids.includes(means));
 }
 
-function isBetweenPeers({ topic, text }: Hit): boolean {
-  return topic !== "" || /peer|cluster response|DNSNames/.test(text);
+function isBetweenPeers({ topic, text, outside }: Hit): boolean {
+  return !outside && (topic !== "" || /peer|cluster response|DNSNames/.test(text));
 }
 
 /** One client with a wrong certificate or scheme is common, and rarely why a cluster is down. */
@@ -65,6 +88,7 @@ function isExplained(id: ProblemId, history: History, own: readonly Hit[], all: 
   if (own.some(({ means }) => isFatal(means)) && !OUTLASTS_EXIT.includes(id)) return true;
   switch (id) {
     case "no-quorum":
+      if (!history.isMember && all.some(({ means }) => isFatal(means))) return true;
       return peersReject || (has(own, "slow-disk") && !has(own, "peer-unreachable"));
     case "peer-unreachable":
       return peersReject || has(own, "no-quorum") || all.some(({ means }) => isFatal(means));

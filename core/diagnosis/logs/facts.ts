@@ -5,6 +5,7 @@ export interface Facts {
   readonly name?: string;
   /** hexadecimal */
   readonly id?: string;
+  readonly clusterId?: string;
   readonly version?: string;
   readonly dataDirectory?: string;
   readonly walDirectory?: string;
@@ -22,7 +23,12 @@ const PATH = /^(?!-)(?!.*\.\.\.)[\p{L}\d_ ./@+:-]{2,512}$/u;
 /** For each fact: zap's field, its place in other records, and its valid values. */
 const SOURCES: Readonly<Record<keyof Facts, readonly [name: string, elsewhere: RegExp, valid: RegExp]>> = {
   name: ["name", /(?:^|: )name = (\S{1,253})$/, /^\w[\w.-]{0,252}$/],
-  id: ["local-member-id", /(?:starting member|member(?= \w{8,16} has already)) (\w{8,16}) /, /^[\da-f]{8,16}$/],
+  id: [
+    "local-member-id",
+    /(?:starting member|restart of member|member(?= \w{8,16} has already)) (\w{8,16}) /,
+    /^[\da-f]{8,16}$/,
+  ],
+  clusterId: ["cluster-id", / in cluster ([\da-f]{8,16})\b/, /^[\da-f]{8,16}$/],
   version: ["etcd-version", /etcd Version: (\S{5,32})/, /^\d\.\d{1,2}\.[\w.+-]{1,28}$/],
   // Unlike "data dir =", this line shows by its end that it was not cut off.
   dataDirectory: ["data-dir", /member dir = (.{1,512})\/member$/, PATH],

@@ -17,7 +17,15 @@ const STARTUP_NOISE: readonly Meaning[] = ["no-quorum", "peer-unreachable"];
 
 export class History {
   readonly facts: Facts;
-  /** its name, host or ID; "" if the logs show none */
+  /** False if only programs that use or watch etcd wrote the logs. */
+  readonly isMember: boolean;
+  /** the host or pod; "" if the logs do not show it */
+  readonly source: string;
+  /** the newest line that was recognized */
+  readonly end: Hit | undefined;
+  /** From 3.6, etcd does not log that an alarm was raised or disarmed. */
+  readonly logsAlarms: boolean;
+  /** its name, host or ID; "" if the logs show none, or are not a member's */
   readonly member: string;
   readonly tallies: readonly Tally[];
   /** the newest occurrence of each message that shows a problem at the end of the logs */
@@ -33,15 +41,19 @@ export class History {
     const ordered = logs.toSorted((a, b) => endOf(a) - endOf(b));
     this.files = new Map(ordered.map(({ file }, position) => [file, position]));
     this.facts = ordered.reduce<Facts>((facts, log) => ({ ...facts, ...log.facts }), {});
-    this.member = this.facts.name ?? (logs[0]!.source || (this.facts.id ?? ""));
     this.tallies = ordered.flatMap(({ tallies }) => tallies);
     this.hits = this.tallies.flatMap(({ hits }) => hits).sort((a, b) => this.compare(a, b));
+    this.end = this.hits.at(-1);
+    this.source = logs[0]!.source;
+    this.isMember = this.hits.some(({ outside }) => !outside);
+    this.member = this.isMember ? (this.facts.name ?? (this.source || (this.facts.id ?? ""))) : "";
+    this.logsAlarms = !/^3\.([6-9]|\d\d)\./.test(this.facts.version ?? "");
     for (const hit of this.hits) {
       this.newest.set(hit.means, hit).set(`${hit.means} ${hit.topic}`, hit);
       if (isFatal(hit.means) || hit.means === "fatal-error" || hit.means === "no-quorum")
         this.newest.set("failure", hit);
     }
-    const current = this.tallies.filter((tally) => this.lasts(tally)).map(({ hits }) => hits.at(-1)!);
+    const current = this.tallies.flatMap((tally) => this.lastingHit(tally) ?? []);
     const isolated = new Set<Meaning>(
       [...new Set(current.map(({ means }) => means))].filter(isProblem).filter((id) => this.isIsolated(id)),
     );
@@ -54,6 +66,15 @@ export class History {
 
   last(means: Meaning, topic?: string): Hit | undefined {
     return this.newest.get(topic === undefined ? means : `${means} ${topic}`);
+  }
+
+  lastBefore(means: Meaning, limit: Hit): Hit | undefined {
+    return this.all(means).findLast((hit) => this.isAfter(limit, hit));
+  }
+
+  /** The first and the last few occurrences of each of its messages, oldest first. */
+  all(means: Meaning): Hit[] {
+    return this.hits.filter((hit) => hit.means === means);
   }
 
   isAfter(hit: Hit | undefined, other: Hit | undefined): boolean {
@@ -71,6 +92,8 @@ export class History {
   /** Whether the logs go on to show that this problem or exit is in the past. */
   isOver(hit: Hit): boolean {
     const { means } = hit;
+    if (hit.message.endedBy?.some((context) => this.isAfter(this.last(context), hit)) === true) return true;
+    if (hit.outside && this.isOverForClient(hit)) return true;
     if (!isProblem(means) || isFatal(means))
       return (
         this.isAfter(this.last("ready"), hit) ||
@@ -82,7 +105,7 @@ export class History {
     // The initial corruption check raises no alarm: it runs again at each start.
     const survivesRestart = persistent === true && !/inconsistency with peers|different hash/.test(hit.text);
     if (!survivesRestart && this.isInLaterRun(this.last("ready"), hit)) return true;
-    return interval(hit, this.hits.at(-1)) > quietMs;
+    return interval(hit, this.end) > quietMs;
   }
 
   /** Whether a warning that recurs while its problem lasts did not, and the member went on serving. */
@@ -94,11 +117,20 @@ export class History {
     return (recent.length < REPEATS || isOneIncident) && this.servesAfter(recent.at(-1));
   }
 
+  /** A member that refuses connections is not running, so what it answered before is in the past. */
+  private isOverForClient(hit: Hit): boolean {
+    const isAnswer = hit.message.means === "no-leader";
+    return (
+      this.isAfter(this.last("client-served"), hit) || (isAnswer && this.isAfter(this.last("connection-refused"), hit))
+    );
+  }
+
   private servesAfter(hit: Hit | undefined): boolean {
     const [ready, elected] = [this.last("ready"), this.last("leader-elected")];
     const isSinceReady = (means: Meaning): boolean => this.isAfter(this.last(means), ready);
     const isUnresolved = (means: Meaning): boolean => isSinceReady(means) && this.isAfter(this.last(means), elected);
-    if (isSinceReady("process-started") || isSinceReady("process-exited")) return false;
+    if (isSinceReady("process-started") || isSinceReady("process-exited") || isSinceReady("server-exited"))
+      return false;
     if (isUnresolved("no-quorum") || isUnresolved("leader-lost")) return false;
     return ready !== undefined || this.isAfter(this.last("routine"), hit) || this.isAfter(elected, hit);
   }
@@ -107,8 +139,18 @@ export class History {
     return this.files.get(a.file)! - this.files.get(b.file)! || a.order - b.order;
   }
 
-  private lasts({ message: { means, repeated }, hits }: Tally): boolean {
-    if (!isProblem(means) || (means === "stopped-by-signal" && !this.isStoppedEarly(hits))) return false;
+  /** The newest occurrence, if it shows a problem at the end of the logs. */
+  private lastingHit(tally: Tally): Hit | undefined {
+    const [{ becomes }, last] = [tally.message, tally.hits.at(-1)!];
+    if (becomes === undefined) return this.lasts(tally) ? last : undefined;
+    const recent = tally.hits.filter((hit) => !this.isOver(hit) && interval(hit, last) < SHORT_RUN_MS);
+    const problem = { ...last, means: becomes.problem };
+    return interval(recent[0], last) >= becomes.afterMs && !this.isOver(problem) ? problem : undefined;
+  }
+
+  private lasts({ message: { means, repeated, outside }, hits }: Tally): boolean {
+    if (!isProblem(means)) return false;
+    if (means === "stopped-by-signal" && outside !== true && !this.isStoppedEarly(hits)) return false;
     const hit = hits.at(repeated === true ? -REPEATS : -1);
     return hit !== undefined && !this.isOver(hit);
   }
@@ -136,8 +178,8 @@ export class History {
       case "alarm-disarmed":
         return this.isAfter(this.last(context, id === "nospace" ? "NOSPACE" : "CORRUPT"), hit);
       case "defragmented":
-        // From 3.6, etcd does not log that an alarm was disarmed, so this is the last sign of the fix.
-        return /^3\.([6-9]|\d\d)\./.test(this.facts.version ?? "") && this.isAfter(this.last(context), hit);
+        // Without a line for the disarmed alarm, this is the last sign of the fix.
+        return !this.logsAlarms && this.isAfter(this.last(context), hit);
       default:
         return this.isAfter(this.last(context), hit);
     }
@@ -171,9 +213,22 @@ export function historiesOf(logs: readonly MemberLog[]): History[] {
 function isSameMember(a: MemberLog, b: MemberLog): boolean {
   if (a.source !== "" && b.source !== "" && a.source !== b.source) return false;
   const same = (fact: keyof Facts): boolean => a.facts[fact] !== undefined && a.facts[fact] === b.facts[fact];
-  if (same("id") || same("peerUrls") || (same("name") && a.facts.name !== "default")) return true;
+  if (isContinuation(a, b) || same("id") || same("peerUrls") || (same("name") && a.facts.name !== "default"))
+    return true;
   const isUnnamed = a.facts.name === undefined || b.facts.name === undefined;
   return isUnnamed && a.source !== "" && a.source === b.source && !a.source.startsWith("localhost");
+}
+
+/** A container's 0.log and 1.log, or a file and its rotated copies. Logs of different members overlap in time. */
+function isContinuation(a: MemberLog, b: MemberLog): boolean {
+  const seriesOf = ({ file }: MemberLog): string | undefined =>
+    /^(.*?)(?:(?<=^|\/)\d+)?\.log(?:[.-][\d-]+)?(?:\.gz)?$/.exec(file)?.[1];
+  if (a.file === b.file || seriesOf(a) === undefined || seriesOf(a) !== seriesOf(b)) return false;
+  const names = [a.facts.name, b.facts.name];
+  if (!names.includes(undefined)) return names[0] === names[1];
+  const startOf = ({ tallies }: MemberLog): number =>
+    Math.min(...tallies.map(({ hits }) => hits[0]!.time ?? hits[0]!.clock ?? Infinity));
+  return endOf(a) <= startOf(b) || endOf(b) <= startOf(a);
 }
 
 function canOrder(a: MemberLog, b: MemberLog): boolean {
@@ -187,7 +242,7 @@ function endOf({ tallies }: MemberLog): number {
 }
 
 /** In milliseconds. NaN, with which every comparison is false, if the times are unknown or not comparable. */
-function interval(from: Hit | undefined, to: Hit | undefined): number {
+export function interval(from: Hit | undefined, to: Hit | undefined): number {
   if (from === undefined || to === undefined) return NaN;
   const sameClock = (from.clock === from.time) === (to.clock === to.time);
   return sameClock ? (to.clock ?? NaN) - (from.clock ?? NaN) : (to.time ?? NaN) - (from.time ?? NaN);

@@ -1,22 +1,36 @@
 /** Turns the summaries of logs into their part of the report. */
 import type { Cause, DiagnosisReport, Evidence, LogEvent, LogReport, Symptom } from "../../contract/diagnosis.ts";
 import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
+import { evidenceStep } from "../../procedures/index.ts";
 import { adviceFor } from "../advice/index.ts";
 import { findCauses, type LogCause, unknownFailure } from "./causes.ts";
 import type { Facts } from "./facts.ts";
 import { historiesOf, type History } from "./history.ts";
 import type { Hit, MemberLog } from "./member-log.ts";
+import { endingOf, newClusterSummary, type Observation, observe } from "./observation.ts";
 import { detectPlatform } from "./platform.ts";
 import { isEvent, isProblem, isSymptom, type ProblemId, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
+import { newClusterOf } from "./restarts.ts";
 
 const SYMPTOM_EVIDENCE_MAX = 3;
+const CAN_END: readonly SymptomId[] = [
+  "fatal-error",
+  "process-exited",
+  "server-exited",
+  "no-leader",
+  "learner-behind",
+  "connection-refused",
+  "connection-timeout",
+  "waiting-to-join",
+];
 const IDS = [...Object.keys(PROBLEMS), ...Object.keys(SYMPTOMS)] as (ProblemId | SymptomId)[];
 
-export interface LogDiagnosis extends Pick<DiagnosisReport, "causes" | "symptoms" | "logs" | "notes" | "platform"> {
-  /** what the logs show, for the verdict if there is no cause; "" without logs */
-  readonly observation: string;
-  /** what to collect if there is no cause, a sentence each */
-  readonly next: readonly string[];
+export interface LogDiagnosis extends Pick<
+  DiagnosisReport,
+  "causes" | "symptoms" | "logs" | "notes" | "platform" | "next"
+> {
+  /** what the logs show, for the verdict if there is no cause; undefined without logs */
+  readonly observation: Observation | undefined;
   readonly members: readonly Facts[];
 }
 
@@ -33,16 +47,26 @@ export function diagnoseLogs(logs: readonly MemberLog[], chosen?: DetectedPlatfo
       histories.filter((history) => !isCause(id, history, found) && !isEvidence(history.last(id), found)),
     ),
   );
+  const observation = logs.length === 0 ? undefined : observe(histories);
   return {
     causes: found.map((cause) => causeOf(cause, platform?.id)),
-    symptoms,
+    symptoms: [...newClusters(histories, found), ...symptoms],
     logs: histories.flatMap((history) => history.logs.map((log) => logReport(log, history, found))),
     notes: [...new Set(histories.flatMap((history) => notesOf(history, found)))],
-    observation: logs.length === 0 ? "" : observationOf(histories, symptoms),
+    observation,
     members: histories.map(({ facts }) => facts),
-    next: whatToCollect(histories),
+    ...(observation?.need && { next: evidenceStep(observation.need, platform?.id, observation.host) }),
     ...(platform && { platform }),
   };
+}
+
+function newClusters(histories: readonly History[], causes: readonly LogCause[]): Symptom[] {
+  const starts = histories
+    .filter((history) => !isCause("member-data-lost", history, causes))
+    .flatMap((history) => newClusterOf(history) ?? []);
+  if (starts.length === 0) return [];
+  const evidence = starts.slice(0, SYMPTOM_EVIDENCE_MAX).map(evidenceOf);
+  return [{ id: "new-cluster", summary: newClusterSummary(starts[0]!), count: starts.length, evidence }];
 }
 
 function isCause(id: string, history: History, causes: readonly LogCause[]): boolean {
@@ -50,7 +74,10 @@ function isCause(id: string, history: History, causes: readonly LogCause[]): boo
 }
 
 function isEvidence(hit: Hit | undefined, causes: readonly LogCause[]): boolean {
-  return hit !== undefined && causes.some(({ evidence }) => evidence.includes(hit));
+  return (
+    hit !== undefined &&
+    causes.some(({ evidence }) => evidence.some(({ file, order }) => file === hit.file && order === hit.order))
+  );
 }
 
 function evidenceOf({ file, line, text }: Hit): Evidence {
@@ -64,7 +91,7 @@ function causeOf({ id, histories, evidence }: LogCause, platform: Platform | und
       : histories.map(({ member }) => member);
   return {
     id,
-    summary: PROBLEMS[id].summary,
+    summary: evidence[0]!.message.summary ?? PROBLEMS[id].summary,
     members: [...new Set(members)].filter((member) => member !== ""),
     evidence: evidence.map(evidenceOf),
     ...adviceFor(id, histories[0]!, evidence, platform),
@@ -72,9 +99,9 @@ function causeOf({ id, histories, evidence }: LogCause, platform: Platform | und
 }
 
 function symptomOf(id: ProblemId | SymptomId, histories: readonly History[]): Symptom[] {
-  const affected = histories.filter((history) => history.shows(id));
+  const affected = histories.filter((history) => history.shows(id) && history.last(id) !== undefined);
   if (affected.length === 0) return [];
-  const canEnd = isProblem(id) || id === "fatal-error" || id === "process-exited";
+  const canEnd = isProblem(id) || CAN_END.includes(id);
   const isOver =
     canEnd &&
     affected.every(
@@ -134,6 +161,10 @@ function notesOf(history: History, causes: readonly LogCause[]): string[] {
     );
   if (history.shows("nospace") && !isCause("nospace", history, causes) && history.last("alarm-disarmed") === undefined)
     notes.push("The log does not show whether the NOSPACE alarm was disarmed. Check with `etcdctl alarm list`.");
+  if (causes.length === 0 && !history.logsAlarms && endingOf(history) === "serving")
+    notes.push(
+      "etcd 3.6 and later can refuse writes with a NOSPACE alarm and log nothing. Check with `etcdctl alarm list`.",
+    );
   if (causes.length === 0 && endingOf(history) === "signal")
     notes.push(
       "If nobody stopped etcd on purpose, read the log of systemd or the kubelet. Failed probes stop it, and so does a cgroup driver of the kubelet that differs from containerd's (SystemdCgroup).",
@@ -154,55 +185,4 @@ function unknownPeers(history: History): string[] {
   return [...new Set(topics)].filter(
     (peer) => peer !== "" && history.isAfter(history.last("unknown-peer", peer), history.last("peer-connected", peer)),
   );
-}
-
-/** https://docs.k3s.io/faq says where K3s logs. */
-const WHERE_LOGS_ARE =
-  "With systemd, etcd's log is in `journalctl -u etcd`; run that as root on the member's host. With K3s, the unit is k3s. A static pod, as with kubeadm, has no unit: its log is in /var/log/pods/kube-system_etcd-*.";
-
-function whatToCollect(histories: readonly History[]): string[] {
-  const recognized = histories.filter(({ tallies }) => tallies.length > 0);
-  if (histories.length === 0 || recognized.some((history) => unknownFailure(history) !== undefined)) return [];
-  if (recognized.length > 0 && recognized.every((history) => ["serving", "signal"].includes(endingOf(history))))
-    return [];
-  return [
-    "Next, collect etcd's own log from every member, from its last start to the end, and diagnose them together. Add the data directory of any member that does not start.",
-    WHERE_LOGS_ARE,
-  ];
-}
-
-/** The first that applies to any member is reported. */
-const ENDINGS = {
-  exited:
-    "etcd exited or is unhealthy, but the log does not say why. Include etcd's own last lines, or its data directory.",
-  starting: "The log ends before etcd served clients. Include its later lines, or the data directory.",
-  signal: "etcd ran until another program stopped it with a signal.",
-  unknown: "The log has no known failure, but does not show that etcd is healthy either.",
-  serving: "etcd started and served clients, and no known failure lasts to the end of the log.",
-} as const;
-
-function endingOf(history: History): keyof typeof ENDINGS {
-  const [started, ready, signal] = [
-    history.last("process-started"),
-    history.last("ready"),
-    history.last("stopped-by-signal"),
-  ];
-  if (history.isAfter(signal, started) && history.isAfter(signal, ready)) return "signal";
-  if (history.isAfter(history.last("process-exited"), ready)) return "exited";
-  if (history.isAfter(started, ready)) return "starting";
-  return ready === undefined || history.isAfter(history.last("leader-lost"), history.last("leader-elected"))
-    ? "unknown"
-    : "serving";
-}
-
-function observationOf(histories: readonly History[], symptoms: readonly Symptom[]): string {
-  const recognized = histories.filter(({ tallies }) => tallies.length > 0);
-  if (recognized.length === 0) return "No line of the text is a known message of etcd.";
-  const failure = recognized.map(unknownFailure).find((hit) => hit !== undefined);
-  if (failure !== undefined) return `The log has a fatal error that is not recognized: ${failure.text}`;
-  const endings: string[] = recognized.map(endingOf);
-  const [ending, text] = Object.entries(ENDINGS).find(([name]) => endings.includes(name))!;
-  return ending === "unknown" && symptoms.length > 0
-    ? "The log has symptoms, but does not show what causes them."
-    : text;
 }

@@ -1,5 +1,7 @@
 /** Reduces one member's records in one file to a summary of bounded size. */
+import { attributeCrashes } from "./crashes.ts";
 import { type Facts, factsOf, topicOf } from "./facts.ts";
+import { isFromOutside } from "./match.ts";
 import type { Message } from "./messages.ts";
 import type { Sign } from "./platform.ts";
 import { isEvent, isFatal, type Meaning } from "./problems.ts";
@@ -17,6 +19,9 @@ const EVENTS_MAX = 60;
 /** One occurrence of a message. */
 export interface Hit {
   readonly means: Meaning;
+  readonly message: Message;
+  /** A program that uses or watches etcd wrote it. */
+  readonly outside: boolean;
   readonly file: string;
   readonly line: number;
   /** redacted */
@@ -94,7 +99,7 @@ export class MemberLogBuilder {
     // etcd can reject its flags before it logs anything else.
     if (message.means === "process-started" || message.means === "invalid-configuration") this.run++;
     const topics = this.tallies.get(message) ?? new Map<string, Ends<Occurrence>>();
-    const found = topicOf(record.text);
+    const found = message.topic === undefined ? topicOf(record.text) : (message.topic.exec(record.text)?.[1] ?? "");
     const topic = topics.size < TOPICS_MAX || topics.has(found) ? found : "";
     if (!topics.has(topic)) this.tallies.set(message, topics.set(topic, new Ends(REPEATS)));
     const occurrence = { message, record, dated: this.dated, topic, order, run: this.run };
@@ -116,11 +121,13 @@ export class MemberLogBuilder {
       lines: this.lines,
       facts: structuredClone(newestFacts(sorted(all.flatMap(({ items }) => items)))),
       signs,
-      tallies: all.map(({ count, items }) => ({
-        message: items[0]!.message,
-        count,
-        hits: sorted(items).map((item) => this.hitOf(item, direction)),
-      })),
+      tallies: attributeCrashes(
+        all.map(({ count, items }) => ({
+          message: items[0]!.message,
+          count,
+          hits: sorted(items).map((item) => this.hitOf(item, direction)),
+        })),
+      ),
       events: this.events.items.map(({ first, count }) => ({ hit: this.hitOf(first, direction), count })),
     };
   }
@@ -135,8 +142,7 @@ export class MemberLogBuilder {
 
   /** A clone, because a substring would keep its whole chunk of the file in memory. */
   private hitOf({ message, record, dated, topic, order, run }: Occurrence, direction: number): Hit {
-    return structuredClone({
-      means: message.means,
+    const copy = structuredClone({
       file: this.file,
       line: record.line,
       text: message.shownAs ?? evidenceText(record.text),
@@ -146,8 +152,17 @@ export class MemberLogBuilder {
       clock: dated && clockOf(dated),
       time: dated && timeOf(dated),
     });
+    return { ...copy, means: message.means, message, outside: isFromOutside(message, record) };
   }
 }
+
+const DESCRIPTIONS: readonly Meaning[] = [
+  "settings",
+  "process-started",
+  "started-empty",
+  "resumed",
+  "forced-new-cluster",
+];
 
 /** Records with requests are left out, because a user's key could imitate a setting. */
 function newestFacts(occurrences: readonly Occurrence[]): Facts {
@@ -157,7 +172,7 @@ function newestFacts(occurrences: readonly Occurrence[]): Facts {
     record: { text, program },
   } of occurrences) {
     if (program === "k3s" || program === "rke2") facts = { ...facts, distribution: program };
-    const describesMember = means === "settings" || means === "process-started" || isFatal(means);
+    const describesMember = DESCRIPTIONS.includes(means) || isFatal(means);
     if (describesMember || text.includes('"local-member-id"')) facts = { ...facts, ...factsOf(text) };
   }
   return facts;

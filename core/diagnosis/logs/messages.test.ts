@@ -9,7 +9,7 @@ import { isProblem, type ProblemId, PROBLEMS, type SymptomId } from "./problems.
 const root = join(import.meta.dirname, "../../..");
 
 /** A message, and after " | " its error. */
-const SAMPLES: Record<ProblemId | SymptomId, string[]> = {
+const SAMPLES: Partial<Record<ProblemId | SymptomId, string[]>> = {
   "database-behind-snapshot": [
     "failed to recover v3 backend from snapshot",
     "recovering backend from snapshot error",
@@ -19,6 +19,7 @@ const SAMPLES: Record<ProblemId | SymptomId, string[]> = {
     "freepages: failed to get all reachable pages",
     "Page expected to be: 7, but self identifies as 0",
     "page 12 already freed",
+    "invalid separator in bucket key: 'a'",
     "invalid freelist page: 3",
     "fatal error: fault",
     "failed to open database | invalid database",
@@ -95,7 +96,11 @@ const SAMPLES: Record<ProblemId | SymptomId, string[]> = {
   ],
   "stopped-by-signal": ["received signal; shutting down", "received terminated signal, shutting down..."],
   "v2-data": ["illegal v2store content"],
-  "version-mismatch": ["invalid downgrade; server version is lower than determined cluster version"],
+  "version-mismatch": [
+    "invalid downgrade; server version is lower than determined cluster version",
+    "invalid downgrade; (current version: 3.4.45 is lower than determined cluster version: 3.5).",
+    "invalid downgrade; server version is not allowed to join when downgrade is enabled",
+  ],
   "forced-new-cluster": ["forcing restart member"],
   "invalid-configuration": ["flag provided but not defined: -enable-v2"],
   "out-of-memory": ["fatal error: runtime: out of memory"],
@@ -121,7 +126,7 @@ it.each(Object.entries(SAMPLES))("recognizes %s in both formats", async (id, sam
 });
 
 it("finds every wording, however short", () => {
-  const unconditional = MESSAGES.filter((one) => (one.with ?? one.after ?? one.afterPanic) === undefined);
+  const unconditional = MESSAGES.filter((one) => (one.with ?? one.after ?? one.afterPanic ?? one.inside) === undefined);
   for (const { wordings, means } of unconditional)
     for (const wording of wordings) {
       const record = { text: `x ${wording}`, program: "etcd", source: "", stamp: "", line: 1, lines: 1 };

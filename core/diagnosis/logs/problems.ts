@@ -5,6 +5,16 @@ const MINUTE = 60_000;
 export type ContextId =
   | "process-started"
   | "settings"
+  | "started-empty"
+  | "resumed"
+  | "first-term"
+  | "restored"
+  | "pod-started"
+  | "client-served"
+  | "endpoint-healthy"
+  | "endpoint-answered"
+  | "etcd-frame"
+  | "other-frame"
   | "ready"
   | "leader-elected"
   | "peer-connected"
@@ -37,6 +47,7 @@ const connection = (summary: string, quietMs: number): Problem => ({
 
 /** The most likely cause comes first. */
 export const PROBLEMS = {
+  "cluster-forced": fatal("The member was forced into a new cluster."),
   "disk-full": fatal("The disk of etcd's data directory is full."),
   "disk-error": fatal("etcd cannot read or write its files: the disk fails, or is mounted read-only."),
   "permission-denied": fatal("etcd has no permission to use its data directory."),
@@ -59,6 +70,12 @@ export const PROBLEMS = {
   "initial-cluster-mismatch": fatal("The member's name or peer URL does not match its entry in --initial-cluster."),
   "invalid-configuration": fatal("etcd rejects one of its settings."),
   "out-of-memory": fatal("etcd ran out of memory."),
+  "image-unavailable": {
+    summary: "The kubelet cannot pull the image of etcd's container.",
+    endedBy: ["process-started", "ready"],
+    quietMs: 30 * MINUTE,
+  },
+  "pod-unschedulable": { summary: "Kubernetes cannot schedule etcd's pod on any node.", endedBy: ["pod-started"] },
   "data-inconsistent": {
     summary: "The members have different data at the same revision.",
     persistent: true,
@@ -78,6 +95,10 @@ export const PROBLEMS = {
     30 * MINUTE,
   ),
   "tls-mismatch": connection("One side of a connection uses TLS, and the other does not.", 30 * MINUTE),
+  "v2-api-disabled": {
+    summary: "The client uses etcd's v2 API, which is off by default since etcd 3.4 and was removed in 3.6.",
+    quietMs: 30 * MINUTE,
+  },
   "join-failed": fatal("The member has no data and tries to join a cluster, but reaches none of its members."),
   "no-quorum": {
     summary: "The member has no quorum: it is not in contact with a majority of the cluster.",
@@ -113,6 +134,34 @@ export const PROBLEMS = {
 export const SYMPTOMS = {
   "fatal-error": "etcd exited with an error.",
   "process-exited": "The service exited or failed its health check.",
+  "server-exited": "The program that runs etcd exited with an error.",
+  "new-cluster": "etcd began a new, empty cluster.",
+  "crash-loop": "The kubelet keeps restarting etcd, whose container exits (CrashLoopBackOff).",
+  "probe-failed": "etcd fails the kubelet's probes.",
+  "waiting-to-join":
+    "Talos has not started etcd: the node waits to join a cluster. Either the cluster was never bootstrapped, or the node does not reach it.",
+  "endpoint-unhealthy": "An endpoint failed etcdctl's check.",
+  "connection-refused": "etcd refused connections, so it was not listening at that address.",
+  "connection-timeout": "Connections to etcd timed out, or had no route.",
+  "no-leader": "A member had no leader. That is normal during an election; if it lasts, the member has no quorum.",
+  "learner-behind": "A new member is still a learner. That is normal for a few seconds after it joins.",
+  "member-exists":
+    "The cluster already lists a member with this peer URL, such as one from an earlier attempt to join.",
+  "member-unstarted": "A member was added to the cluster, but has never started.",
+  "join-timeout": "kubeadm added a member to etcd, but the cluster did not become available with it.",
+  "cluster-check-failed": "kubeadm's check of the etcd cluster failed.",
+  "authentication-refused": "etcd has authentication enabled, and refused a client's credentials or permissions.",
+  "api-not-found":
+    "The server at the client's URL does not serve etcd's v3 API over HTTP. Check the port, and etcd's enable-grpc-gateway.",
+  "request-too-large": "etcd refused a request that is larger than its --max-request-bytes.",
+  "api-server-without-etcd": "The API server cannot use etcd.",
+  "api-server-timeout": "Requests to the API server time out, as they do when etcd is slow or has no quorum.",
+  "members-down": "An alert reports that members are down. It also fires if only their metrics cannot be scraped.",
+  "database-large": "An alert reports that the database is near its quota, at which etcd refuses writes.",
+  "database-fragmented": "An alert reports that most of the database file is unused, which defragmentation frees.",
+  "frequent-elections": "An alert reports frequent leader changes. A slow disk, CPU or network can cause them.",
+  "etcdctl-conflict": "etcdctl did not run, because one of its flags is also set as a variable.",
+  "other-program-crashed": "A program crashed, but its stack shows that it is not etcd.",
   "large-response": "Requests with responses of a megabyte or more were slow. Look for a client that lists many keys.",
   "slow-request": "Requests were slow. The disk, the CPU, the network or expensive requests can cause that.",
   "slow-read-index": "Reads waited for a leader or a quorum that was slow or absent.",
@@ -134,6 +183,15 @@ export type Meaning = ProblemId | SymptomId | ContextId;
 
 export const isProblem = (meaning: string): meaning is ProblemId => Object.hasOwn(PROBLEMS, meaning);
 export const isSymptom = (meaning: string): meaning is SymptomId => Object.hasOwn(SYMPTOMS, meaning);
-export const isEvent = (meaning: Meaning): boolean => !["settings", "ignored", "routine"].includes(meaning);
+const UNEVENTFUL: readonly Meaning[] = [
+  "settings",
+  "ignored",
+  "routine",
+  "first-term",
+  "etcd-frame",
+  "other-frame",
+  "client-served",
+];
+export const isEvent = (meaning: Meaning): boolean => !UNEVENTFUL.includes(meaning);
 export const problemOf = (id: ProblemId): Problem => PROBLEMS[id];
 export const isFatal = (meaning: string): boolean => isProblem(meaning) && problemOf(meaning).fatal === true;

@@ -1,4 +1,6 @@
 /** Made-up records in etcd's formats. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import type { DiagnosisReport } from "../../contract/diagnosis.ts";
 import { diagnose } from "../index.ts";
 
@@ -15,6 +17,10 @@ export const start = (second: number, name = "m1", fields: object = {}): string 
 export const ready = (second: number): string => zap(second, "ready to serve client requests");
 export const failure = (second: number, error: string): string =>
   zap(second, "discovery failed", { level: "fatal", error });
+
+/** A file of `samples/`, which has made-up hosts. */
+export const sample = (name: string): string =>
+  readFileSync(join(import.meta.dirname, "samples", `${name}.txt`), "utf8");
 
 export const reportOf = (...lines: string[]): Promise<DiagnosisReport> =>
   diagnose([{ name: "log", text: lines.join("\n") }]);

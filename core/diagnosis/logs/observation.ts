@@ -1,0 +1,218 @@
+/** What the logs show if they show no cause: the most telling symptom, and the evidence that would decide. */
+import type { Need } from "../../procedures/index.ts";
+import { unknownFailure } from "./causes.ts";
+import { type History, interval } from "./history.ts";
+import { type Hit, REPEATS } from "./member-log.ts";
+import { type Meaning, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
+import { isRecent, newClusterOf } from "./restarts.ts";
+
+/** A symptom that lasts recurs sooner. The kubelet's longest back-off is five minutes. */
+const QUIET_MS = 10 * 60_000;
+const SERVERS: Readonly<Record<string, string>> = { k3s: "K3s", rke2: "RKE2" };
+const LISTED_MAX = 5;
+const PEER_IS_FINE: readonly Meaning[] = ["peer-connected", "peer-removed"];
+
+export interface Observation {
+  /** one or two sentences */
+  readonly text: string;
+  /** Otherwise the logs show nothing wrong. */
+  readonly isSymptom: boolean;
+  readonly need?: Need | undefined;
+  /** where the evidence is */
+  readonly host?: string | undefined;
+}
+
+type Finder = (history: History) => Observation | undefined;
+type Wording = (hits: readonly Hit[], history: History) => string;
+
+function symptom(text: string, need?: Need, host?: string): Observation {
+  return { text, isSymptom: true, need, host };
+}
+
+export function endingOf(history: History): "signal" | "exited" | "starting" | "unknown" | "serving" {
+  const [started, ready, signal] = [
+    history.last("process-started"),
+    history.last("ready"),
+    history.last("stopped-by-signal"),
+  ];
+  if (history.isAfter(signal, started) && history.isAfter(signal, ready)) return "signal";
+  if (history.isAfter(history.last("process-exited"), ready)) return "exited";
+  if (history.isAfter(started, ready)) return "starting";
+  return ready === undefined || history.isAfter(history.last("leader-lost"), history.last("leader-elected"))
+    ? "unknown"
+    : "serving";
+}
+
+/** The newest occurrence about each topic, if the symptom lasts to the end of the log. */
+function lastingHits(history: History, id: SymptomId): Hit[] {
+  const hits = history.tallies
+    .filter(({ message }) => message.means === id)
+    .map((tally) => tally.hits.at(-1)!)
+    .filter((hit) => !history.isOver(hit) && !(interval(hit, history.end) > QUIET_MS))
+    .filter(
+      (hit) => hit.topic === "" || !PEER_IS_FINE.some((means) => history.isAfter(history.last(means, hit.topic), hit)),
+    );
+  const count = history.all(id).filter((hit) => !(interval(hit, history.end) > QUIET_MS)).length;
+  return endingOf(history) === "serving" && count < REPEATS ? [] : hits;
+}
+
+function topicsOf(hits: readonly Hit[]): string[] {
+  return [...new Set(hits.map(({ topic }) => topic))].filter((topic) => topic !== "");
+}
+
+function listed(topics: readonly string[]): string {
+  const more = topics.length > LISTED_MAX ? [`${topics.length - LISTED_MAX} more`] : [];
+  return new Intl.ListFormat("en").format([...topics.slice(0, LISTED_MAX), ...more]);
+}
+
+/** A client that uses a loopback address runs on the member's host. */
+function hostOf(history: History, hits: readonly Hit[]): string | undefined {
+  const host = topicsOf(hits)
+    .map((topic) => /^(.+):\d+$/.exec(topic)?.[1])
+    .find((name) => name !== undefined && !/^(?:127\.|localhost$|\[::1\]|0\.0\.0\.0)/.test(name));
+  return host ?? (history.source || undefined);
+}
+
+function lasting(id: SymptomId, need: Need | undefined, wording: Wording = () => SYMPTOMS[id]): Finder {
+  return (history) => {
+    const hits = lastingHits(history, id);
+    return hits.length === 0 ? undefined : symptom(wording(hits, history), need, hostOf(history, hits));
+  };
+}
+
+function ending(name: ReturnType<typeof endingOf>, text: string, need?: Need): Finder {
+  return (history) => (endingOf(history) === name ? symptom(text, need, hostOf(history, [])) : undefined);
+}
+
+const at = (hits: readonly Hit[]): string => (topicsOf(hits).length === 0 ? "" : ` at ${listed(topicsOf(hits))}`);
+
+export function newClusterSummary({ time }: Hit): string {
+  const when = time === undefined ? "" : ` at ${new Date(time).toISOString().slice(0, 19).replace("T", " ")} UTC`;
+  return `etcd began a new, empty cluster${when}. Unless that was its first start, the member has lost its data.`;
+}
+
+const newCluster: Finder = (history) => {
+  const start = newClusterOf(history);
+  return start && isRecent(history, start) ? symptom(newClusterSummary(start), "members") : undefined;
+};
+
+const unknownError: Finder = (history) => {
+  const failure = unknownFailure(history);
+  return failure && symptom(`The log has a fatal error that is not recognized: ${failure.text}`);
+};
+
+/** It counts even if it is the only line after etcd became ready. */
+const serverExit: Finder = (history) => {
+  const exit = history.last("server-exited");
+  if (exit === undefined || history.isOver(exit)) return undefined;
+  const program = SERVERS[history.facts.distribution ?? ""] ?? "The program that runs etcd";
+  const reason = exit.text.replace(/^level=fatal |^.{0,48}level=fatal msg=/, "");
+  return endingOf(history) === "serving"
+    ? symptom(`etcd served clients. ${program} then exited with this error: ${reason}`)
+    : symptom(`${program} exited with this error: ${reason}`, "etcd-log", hostOf(history, []));
+};
+
+const crashLoop: Wording = (hits) => {
+  const [, name, namespace, uid] =
+    topicsOf(hits)
+      .map((topic) => /^(.+)_(.+)\((.+)\)$/.exec(topic))
+      .find(Boolean) ?? [];
+  if (name !== undefined)
+    return `${SYMPTOMS["crash-loop"]} Its log is in /var/log/pods/${namespace}_${name}_${uid}/etcd.`;
+  const pods = topicsOf(hits);
+  return SYMPTOMS["crash-loop"] + (pods.length === 0 ? "" : ` That affects ${listed(pods)}.`);
+};
+
+/** The endpoints with one of these results, unless a later check has one of the others. */
+function endpoints(history: History, results: readonly Meaning[], others: readonly Meaning[]): string[] {
+  const hits = results.flatMap((means) => history.all(means));
+  return topicsOf(hits.filter((hit) => others.every((other) => history.isAfter(hit, history.last(other, hit.topic)))));
+}
+
+const ANSWERS: readonly Meaning[] = ["endpoint-healthy", "endpoint-answered"];
+const hasHealthyEndpoint = (history: History): boolean =>
+  endpoints(history, ["endpoint-healthy"], ["endpoint-unhealthy"]).length > 0;
+
+const endpointCheck: Finder = (history) => {
+  const failed = endpoints(history, ["endpoint-unhealthy"], ANSWERS);
+  if (failed.length === 0) return undefined;
+  const total = failed.length + endpoints(history, ANSWERS, ["endpoint-unhealthy"]).length;
+  const subject = total === 1 ? "The endpoint" : `${failed.length} of ${total} endpoints`;
+  // A health check needs a quorum, but a status does not.
+  const quorum = hasHealthyEndpoint(history)
+    ? "The cluster has a quorum, because another endpoint is healthy."
+    : failed.length === total
+      ? "etcd is down or has no quorum, or etcdctl has a wrong URL or certificate."
+      : "The output does not show whether the others have a quorum.";
+  const host = hostOf(history, [history.last("endpoint-unhealthy", failed[0])!]);
+  return symptom(`${subject} failed etcdctl's check: ${listed(failed)}. ${quorum}`, "etcd-log", host);
+};
+
+/** The first that applies to any log is reported. */
+const FINDERS: readonly Finder[] = [
+  unknownError,
+  serverExit,
+  ending("signal", PROBLEMS["stopped-by-signal"].summary),
+  newCluster,
+  lasting(
+    "etcdctl-conflict",
+    undefined,
+    (hits) =>
+      `etcdctl did not run, because a flag conflicts with the variable ${listed(topicsOf(hits))}. Unset the variable, or leave the flag out.`,
+  ),
+  lasting("crash-loop", "etcd-log", crashLoop),
+  lasting("member-exists", "members"),
+  lasting("reconfiguration-refused", "members"),
+  lasting("learner-behind", "members"),
+  lasting("member-unstarted", "etcd-log"),
+  lasting("join-timeout", "etcd-log"),
+  lasting("authentication-refused", undefined),
+  lasting("api-not-found", undefined),
+  lasting("request-too-large", undefined),
+  endpointCheck,
+  lasting("waiting-to-join", "etcd-log"),
+  ending("exited", "etcd exited or is unhealthy, but the log does not say why.", "etcd-log"),
+  ending("starting", "The log ends before etcd served clients.", "etcd-log"),
+  lasting("connection-refused", "etcd-log", (hits) => `etcd does not listen${at(hits)}: connections are refused.`),
+  lasting(
+    "connection-timeout",
+    "etcd-log",
+    (hits) => `etcd cannot be reached${at(hits)}. Its host is down, or the network blocks the connections.`,
+  ),
+  lasting("no-leader", "members"),
+  lasting("cluster-check-failed", "members"),
+  lasting("members-down", "members"),
+  lasting("database-large", "alarms"),
+  lasting("frequent-elections", "disk-latency"),
+  lasting("unknown-peer", "members"),
+  lasting("large-response", undefined),
+  lasting("slow-request", "disk-latency"),
+  lasting("slow-read-index", "members"),
+  lasting("probe-failed", "etcd-log"),
+  lasting("api-server-without-etcd", "etcd-log"),
+  lasting("client-error", "etcd-log"),
+  lasting("api-server-timeout", "etcd-log"),
+  lasting("peer-disconnected", "members"),
+  lasting("database-fragmented", undefined),
+  lasting("connection-closed", "etcd-log"),
+  lasting("other-program-crashed", undefined),
+];
+
+export function observe(histories: readonly History[]): Observation {
+  const recognized = histories.filter(({ tallies }) => tallies.length > 0);
+  for (const find of FINDERS) {
+    const found = recognized.map(find).find((one) => one !== undefined);
+    if (found !== undefined) return found;
+  }
+  const nothing = (text: string, need?: Need): Observation => ({ text, isSymptom: false, need });
+  if (recognized.length === 0) return nothing("No line of the text is a known message of etcd.", "etcd-log");
+  const members = recognized.filter(({ isMember }) => isMember);
+  if (members.length > 0 && members.every((history) => endingOf(history) === "serving"))
+    return nothing(
+      "etcd started and served clients, and no known failure lasts to the end of the log.",
+      members.some(({ logsAlarms }) => !logsAlarms) ? "alarms" : undefined,
+    );
+  if (members.length === 0 && recognized.some(hasHealthyEndpoint))
+    return nothing("Every endpoint that etcdctl checked is healthy.", "alarms");
+  return nothing("The log has no known failure that lasts, but does not show that etcd is healthy either.", "etcd-log");
+}

@@ -1,0 +1,55 @@
+/** What clients of etcd print: etcdctl, Patroni, and the Go client inside kube-apiserver, K3s and others. */
+import { ENDPOINT, generic, report } from "./message.ts";
+
+const endpoint = { topic: ENDPOINT } as const;
+const row = (cells: string): RegExp =>
+  new RegExp(String.raw`^(?:\| {1,64})?\S{1,260}:\d{4,5} {0,64}[|,] {1,64}${cells}`);
+
+/** Checked with etcdctl 3.4 to 3.7. */
+export const ETCDCTL = [
+  report("endpoint-healthy", "is healthy: successfully committed proposal", endpoint),
+  report("endpoint-healthy", "| true |", { with: row("true "), ...endpoint }),
+  report("endpoint-unhealthy", ["is unhealthy: failed to", "Failed to get the status of endpoint"], endpoint),
+  report("endpoint-unhealthy", "| false |", { with: row("false "), ...endpoint }),
+  report("endpoint-answered", ["| false |", ", false,"], { with: row(String.raw`[\da-f]{8,16} ?[|,]`), ...endpoint }),
+  report("member-unstarted", ["| unstarted |", ", unstarted,"], { topic: /^(?:\| {1,8})?([\da-f]{8,16})\b/ }),
+];
+
+const FAILED_REQUESTS = ["Failed to get list of machines from", "Request to server * failed"];
+const failed = (...errors: string[]): string[] =>
+  FAILED_REQUESTS.flatMap((start) => errors.map((error) => `${start} * ${error}`));
+
+/** From the reports in https://github.com/patroni/patroni/issues: 1207, 1270, 1939, 2180, 2249 and 2558. */
+export const PATRONI = [
+  report("v2-api-disabled", failed("page not found"), { with: /\/v2: / }),
+  report("api-not-found", failed("page not found"), endpoint),
+  report("certificate-rejected", failed("alert bad certificate")),
+  report("connection-refused", failed("Connection refused"), endpoint),
+  report("connection-timeout", failed("ConnectTimeoutError"), endpoint),
+  report("client-error", [...FAILED_REQUESTS, "Error communicating with DCS", "INFO: waiting on etcd"], endpoint),
+  report("client-error", "DCS is not accessible"),
+  report("client-served", "no action. I am", { after: "client-error" }),
+  report("client-served", "no action. I am", { after: "connection-refused" }),
+  report("client-served", "no action. I am", { after: "connection-timeout" }),
+];
+
+/** The errors are in etcd's api/v3rpc/rpctypes/error.go. */
+export const CLIENTS = [
+  report("authentication-refused", [
+    "etcdserver: user name is empty",
+    "etcdserver: authentication failed",
+    "etcdserver: permission denied",
+  ]),
+  report("request-too-large", "etcdserver: request is too large"),
+  report("connection-refused", "connection refused", { with: /:2379/, ...endpoint }),
+  report("connection-refused", "connection refused", { inside: "etcd-connection", ...endpoint }),
+  report("connection-timeout", ["dial tcp * i/o timeout", "no route to host"], { with: /:2379/, ...endpoint }),
+  report("client-error", ["retrying of unary invoker failed", "failed to connect to the etcd server"], endpoint),
+  report("client-error", "transport: authentication handshake failed", { ...generic, ...endpoint }),
+  report("client-error", [
+    "etcdserver: request timed out",
+    "etcdserver: leader changed",
+    "etcdserver: too many requests",
+  ]),
+  report("client-error", "etcd cluster is unavailable or misconfigured"),
+];

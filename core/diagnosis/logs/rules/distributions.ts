@@ -1,0 +1,49 @@
+/** What the programs that run etcd say about it: K3s, RKE2, Talos, OpenShift, Bitnami's scripts and systemd. */
+import { LEARNER_BEHIND } from "./kubernetes.ts";
+import { message } from "./message.ts";
+
+/** A row of `talosctl services`. */
+const talosRow = (state: string): RegExp => new RegExp(String.raw`^\S{1,253} {2,64}etcd {2,64}${state}`);
+/** `talosctl service etcd` lists the newest event first, on the line of the heading. */
+const newestEvent = { inside: "talos-etcd-service", with: /^EVENTS / } as const;
+const AS_LEARNER = "Health check failed * rpc not supported for learner";
+
+export const DISTRIBUTIONS = [
+  message("address-changed", "this server is * not a member of the etcd cluster"),
+  message("member-data-lost", "join failed: duplicate node name found"),
+  // OpenShift's discover-etcd-initial-cluster
+  message("member-data-lost", "dataDir has been destroyed and must be removed"),
+  message("member-removed", "not found in member list but dataDir exists"),
+  message("member-removed", "etcdserver: member not found", { after: "rejoining" }),
+  message("rejoining", "Updating member in existing cluster"),
+  message("ignored", AS_LEARNER, { inside: "talos-etcd-service", with: /^\[[A-Z]/ }),
+  message("learner-stuck", AS_LEARNER, { summary: LEARNER_BEHIND }),
+];
+
+/** These say that etcd runs or fails, but not why. For Talos, see siderolabs/talos#5794, #7014, #11625 and #12214. */
+export const SUPERVISORS = [
+  message("client-error", ["Failed to test data store connection", "Failed to test etcd connection"]),
+  message("client-error", "Failed to check local etcd status"),
+  message("ready", ["etcd data store connection OK", "Connection to etcd is ready"]),
+  message("server-exited", ["level=fatal", "FATA["], { with: /etcd|starting kubernetes|leaderelection/ }),
+  message("process-started", "Starting etcd setup"),
+  message("process-exited", "ERROR ==> Unhealthy endpoint"),
+  message("process-exited", ["etcd.service: Main process exited", "etcd.service: main process exited"]),
+  message("process-exited", ["Failed to start etcd", "Failed to start Etcd"], { with: /^Failed to start/ }),
+  message("waiting-to-join", [
+    "etcd is waiting to join the cluster",
+    'service "etcd" not in expected state * Preparing',
+  ]),
+  message("waiting-to-join", "Running pre state", { with: talosRow("Preparing") }),
+  message("waiting-to-join", "Running pre state", newestEvent),
+  message("process-exited", [
+    "service[etcd] * Health check failed",
+    "service[etcd] * Error running",
+    "service[etcd](Failed)",
+  ]),
+  message("process-exited", ["Health check failed", "Error running", "etcd Failed"], { with: talosRow("") }),
+  message("process-exited", ["Health check failed", "Error running", "[Failed]"], newestEvent),
+  message("ready", "service[etcd] * Health check successful"),
+  message("ready", "Health check successful", { with: talosRow("") }),
+  message("ready", "Health check successful", newestEvent),
+];
