@@ -12,7 +12,7 @@ import { parseSegmentName, type SegmentName } from "../etcd/wal/segment-name.ts"
 import { WalError } from "../etcd/wal/wal-error.ts";
 import { checkpoint, type Task } from "../etcd-files/task.ts";
 import { type Boundary, nextBoundary } from "./wal-boundary.ts";
-import { type EntryRun, type LogPosition, RunBuilder } from "./wal-runs.ts";
+import { type EntryRun, type LogPosition, type Overwrite, RunBuilder } from "./wal-runs.ts";
 
 export interface WalDamage {
   /**
@@ -43,6 +43,8 @@ export interface WalScan {
   readonly snapshots: readonly Snapshot[];
   /** The entries, in the order of writing. Damage, or a snapshot from the leader, ends a run. */
   readonly runs: readonly EntryRun[];
+  /** in the order of writing */
+  readonly overwrites: readonly Overwrite[];
   /** of the last entry, or of a later snapshot */
   readonly last: LogPosition;
   /** in the order of the files */
@@ -65,7 +67,8 @@ export async function scanWal(
   const scanner = new Scanner(segments, task, onEntry);
   for (const at of segments.keys()) await scanner.scanSegment(at);
   const { metadata, hardState, snapshots, damage, entries } = scanner;
-  return { segments, metadata, hardState, snapshots, damage, runs: entries.runs, last: entries.last };
+  const { runs, overwrites, last } = entries;
+  return { segments, metadata, hardState, snapshots, damage, runs, overwrites, last };
 }
 
 type Problem = Pick<WalDamage, "kind" | "offset" | "text">;

@@ -27,11 +27,15 @@ export interface Member {
   /** `db`, and the newest database that it received from the leader but has not switched to */
   readonly databases: readonly MemberDatabase[];
   /**
-   * Beside a WAL that begins after a restore. before: a snapshot without that WAL's writes, whose index counts as 0.
-   * lost: its database has nothing but those writes.
+   * Beside a WAL that begins after a restore. before: a database without that WAL's writes, whose index counts as
+   * 0. lost: its database has nothing but those writes.
    */
   readonly restore?: "before" | "lost";
 }
+
+/** Whether a database from before a restore is in the restored member's own directory. */
+export const hasForeignDatabase = ({ restore, wal }: Member): boolean =>
+  restore === "before" && wal.scan.segments.length > 0;
 
 /** @param opened receives what the caller must close, also after a failure @throws BackupError */
 export async function readMember(files: MemberFiles, opened: { close(): void }[], task: Task): Promise<Member> {

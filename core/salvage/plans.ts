@@ -2,16 +2,17 @@
  * Where a replay can start. A database's index is not taken on trust: its last leaf may be stale, and the entries after
  * that index would then get the wrong revisions. So a replay starts at an entry that is seen to have written a record.
  */
-import type { KeyValue } from "../base/proto/gen/mvccpb.ts";
-import type { InternalRaftRequest } from "../base/proto/gen/internalpb.ts";
+import type { Entry } from "../base/proto/gen/raftpb.ts";
+import { termAt } from "../data-directory/wal-runs.ts";
 import type { Candidate } from "./candidates.ts";
 import { flawsOf } from "./database/audit.ts";
 import type { Anchor } from "./database/log-check.ts";
 import { recordsOf } from "./database/slices.ts";
 import { revisionOf } from "./database/tree.ts";
 import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
-import { changesAlarms, changesAuth, fingerprint, operationsOf, requestOf, spans } from "./log/requests.ts";
-import type { Member } from "./members.ts";
+import type { LogCut } from "./log/cuts.ts";
+import { canWrite, changesAlarms, changesAuth, requestOf } from "./log/requests.ts";
+import { hasForeignDatabase, type Member } from "./members.ts";
 import { only, type Ranges, union, within } from "./ranges.ts";
 
 /** Members that share a history, and all that they have. */
@@ -38,6 +39,8 @@ export interface Plan {
   readonly reach: number;
   /** the revisions for which the base cannot be trusted, and that are not replayed */
   readonly flaws: Ranges;
+  /** The base is beside a WAL that it does not continue, so it is not the data of that WAL's cluster. */
+  readonly isForeign?: boolean;
 }
 
 /** For each database, the plans that check more come first. */
@@ -60,7 +63,7 @@ export function plansOf(history: History): Plan[] {
 export function restorePlansOf(histories: readonly History[]): Plan[] {
   const snapshots = histories
     .flatMap(({ candidates }) => candidates)
-    .filter(({ member }) => member.restore === "before");
+    .filter(({ member }) => member.restore === "before" && !hasForeignDatabase(member));
   return histories.flatMap(({ members, log, candidates }) => {
     const own = candidates.filter((one) => !snapshots.includes(one));
     if (!log.wals.some(wasRestored) || log.reach(0) === 0 || own.some(({ isIntact }) => isIntact)) return [];
@@ -69,61 +72,95 @@ export function restorePlansOf(histories: readonly History[]): Plan[] {
       .filter(({ tree }) => revisionOf(tree) < firstWrite)
       .map((base): Plan => {
         const history = { log, members: [...new Set([...members, base.member])], candidates: [...own, base] };
-        return { ...plansFrom(history, base)[0]!, replay: "restore", reach: log.reach(0) };
+        return { ...planWithoutLog(history, base), replay: "restore", reach: log.reach(0) };
       });
   });
 }
 
+/** The plans for one database, in the order in which to try them. A later plan runs only if the earlier ones mismatch. */
 function plansFrom(history: History, base: Candidate): Plan[] {
-  const { log } = history;
-  const { index, anchors, compacted, metadata } = base.tree;
-  const [revision, flaws] = [revisionOf(base.tree), union([...flawsOf(base.tree), ...base.searched])];
-  const end = { index: index ?? metadata.appliedIndex, revision };
-  const alone: Plan = { history, base, replay: "none", start: end, reach: end.index, flaws };
-  // The database belongs to another log.
-  if (base.member.restore === "before") return [alone];
-  if (metadata.appliedTerm > 0 && (log.entry(end.index)?.term ?? metadata.appliedTerm) !== metadata.appliedTerm)
-    return [alone];
-  const needed = Math.max(end.index, anchors.at(-1)?.index ?? 0);
-  const usable = anchors.filter((anchor) => anchor.revision >= compacted && log.reach(anchor.index) >= needed);
-  const firstFlaw = flaws.find(({ to }) => to > (usable[0]?.revision ?? 0))?.from ?? Infinity;
-  const starts = new Set([usable.findLast((anchor) => anchor.revision < firstFlaw) ?? usable[0], usable.at(-1)]);
-  const plans = [...starts].flatMap((start): Plan[] =>
-    start === undefined
-      ? []
-      : [
-          {
-            ...alone,
-            replay: "anchor",
-            start,
-            reach: log.reach(start.index),
-            flaws: within(flaws, [{ from: 0, to: start.revision }]),
-          },
-        ],
-  );
-  if (index !== undefined) {
-    const start = { revision, index: flaws.at(-1)?.to === Infinity ? index : lastPossibleWriter(base, log, end) };
-    plans.push({ ...alone, replay: "index", start, reach: log.reach(index) });
-  }
-  return [...plans, alone];
+  const alone = planWithoutLog(history, base);
+  const { appliedTerm: term } = base.tree.metadata;
+  if (base.member.restore === "before" || history.log.contradicts({ index: alone.start.index, term })) return [alone];
+  return [...plansFromAnchors(alone, base), ...plansFromIndex(alone, base), alone];
+}
+
+/** The last resort: the database as it is. The other plans are variations of this one. */
+function planWithoutLog(history: History, base: Candidate): Plan {
+  const { tree, member, searched, isIntact } = base;
+  const start = { index: tree.index ?? tree.metadata.appliedIndex, revision: revisionOf(tree) };
+  const flaws = union([...flawsOf(tree), ...searched]);
+  // If the member's own WAL has the entry that the database applied last, this plan runs only after a mismatch.
+  const hasLastEntry = member.wal.scan.runs.some((run) => termAt(run, start.index) !== undefined);
+  const isForeign = hasForeignDatabase(member) || (hasLastEntry && isIntact && tree.anchors.length === 0);
+  return { history, base, replay: "none", start, reach: start.index, flaws, isForeign };
+}
+
+/** One plan repairs as many flaws as the log allows. The other replays as little as possible, in case that fails. */
+function plansFromAnchors(alone: Plan, base: Candidate): Plan[] {
+  const { log } = alone.history;
+  const usable = usableAnchors(base, log, alone.start.index);
+  const [earliest, latest] = [usable[0], usable.at(-1)];
+  if (earliest === undefined || latest === undefined) return [];
+  const firstRepairable = alone.flaws.find(({ to }) => to > earliest.revision)?.from ?? Infinity;
+  const repairing = usable.findLast(({ revision }) => revision < firstRepairable) ?? earliest;
+  return [...new Set([repairing, latest])].map((start) => ({
+    ...alone,
+    replay: "anchor",
+    isForeign: false,
+    start,
+    reach: log.reach(start.index),
+    flaws: within(alone.flaws, [{ from: 0, to: start.revision }]),
+  }));
+}
+
+/**
+ * A replay first deletes the records after its anchor. So the state at the anchor must not be compacted, and the log
+ * must lead from there to the database's end without a gap.
+ */
+function usableAnchors({ tree }: Candidate, log: ClusterLog, lastIndex: number): Anchor[] {
+  const end = Math.max(lastIndex, tree.anchors.at(-1)?.index ?? 0);
+  return tree.anchors.filter(({ index, revision }) => revision >= tree.compacted && log.reach(index) >= end);
+}
+
+/** Keeps all records, and tests the database's index: the entries since its last write must change no key. */
+function plansFromIndex(alone: Plan, base: Candidate): Plan[] {
+  const { log } = alone.history;
+  const { index, metadata } = base.tree;
+  if (index === undefined) return [];
+  // At such an index, the database may have a dropped entry or its replacement, and the member may have applied more.
+  const isInsideCut = (cut: LogCut): boolean =>
+    cut.isForced(metadata.members.length) && cut.index <= index && index <= cut.lastIndex && !isPastCut(base, cut);
+  if (log.cuts.some(isInsideCut)) return [];
+  // Without the last record, nothing shows which entry wrote it.
+  const isEndLost = alone.flaws.at(-1)?.to === Infinity;
+  const start = { ...alone.start, index: isEndLost ? index : lastPossibleWriter(base, log, alone.start) };
+  return [{ ...alone, replay: "index", start, reach: log.reach(index), isForeign: false }];
+}
+
+/** Whether a database has all the dropped writes that the forced member had applied, and no others. */
+export function isPastCut({ member, tree }: Candidate, cut: LogCut): boolean {
+  if (tree.index === undefined) return false;
+  if (tree.index >= cut.index && tree.metadata.appliedTerm > cut.lastTerm) return true;
+  // Another member may have applied more or less of the old log.
+  if (member.wal !== cut.wal) return false;
+  const removed = tree.buckets.entries.get("members_removed");
+  if (cut.removedMember !== undefined && removed?.has(cut.removedMember.toString(16)) === true) return true;
+  return !cut.isHidden && tree.index >= (cut.droppedWrites().at(-1)?.index ?? cut.lastIndex);
 }
 
 /** Goes back from the database's index over the entries that cannot have written its last revision. */
 function lastPossibleWriter({ tree }: Candidate, log: ClusterLog, end: Anchor): number {
   const record = recordsOf(within(tree.slices, [only(end.revision)])).next().value?.[0];
-  let { index } = end;
-  for (let entry = log.entry(index); entry !== undefined; entry = log.entry(--index)) {
+  const endsSearch = (entry: Entry): boolean => {
     const request = requestOf(entry);
-    if (request === undefined) continue;
+    if (request === undefined) return false;
     // Earlier entries were applied under other rules.
-    if (changesAuth(request) || changesAlarms(request)) break;
-    if (record === undefined ? request.compaction !== undefined : canWrite(request, record.pair, record.deleted)) break;
-  }
+    if (changesAuth(request) || changesAlarms(request)) return true;
+    return record === undefined ? request.compaction !== undefined : canWrite(request, record.pair, record.deleted);
+  };
+  let { index } = end;
+  for (let entry = log.entry(index); entry !== undefined && !endsSearch(entry); entry = log.entry(--index))
+    if (log.cuts.some((cut) => cut.index === index && (cut.isHidden || cut.droppedWrites().some(endsSearch)))) break;
   return index;
-}
-
-function canWrite(request: InternalRaftRequest, pair: KeyValue, deleted: boolean): boolean {
-  const { puts, deletes } = operationsOf(request);
-  if (deleted) return request.leaseRevoke !== undefined || deletes.some((deletion) => spans(deletion, pair.key));
-  return puts.some((put) => (put.ignoreValue ? put.key.equals(pair.key) : fingerprint(put) === fingerprint(pair)));
 }

@@ -3,12 +3,12 @@
  * members. Each change increments the auth revision and is written through to the backend. Queries are served from
  * memory.
  */
-import type { Backend } from "../backend/backend.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { Permission, Permission_Type, type Role, UserAddOptions, type User } from "../../base/proto/gen/authpb.ts";
 import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { isValidRange, KeyRanges, rangeOf } from "./key-ranges.ts";
 import {
+  type AuthBackend,
   deleteRole,
   deleteUser,
   readEnabled,
@@ -27,8 +27,10 @@ const anyKey = Permission.create({ permType: Permission_Type.READWRITE, rangeEnd
 const none = Buffer.alloc(0);
 
 export interface AuthStoreOptions {
-  readonly backend: Backend;
+  readonly backend: AuthBackend;
   readonly tokens: Tokens;
+  /** Whether to grant an empty key or an inverted range, as etcd did before 3.4.25 and 3.5.8. For replaying its log. */
+  readonly acceptsAnyRange?: () => boolean;
   readonly log: (
     level: "debug" | "info" | "warn" | "error",
     message: string,
@@ -44,7 +46,7 @@ interface Permissions {
 }
 
 export class AuthStore {
-  private backend: Backend;
+  private backend: AuthBackend;
   private users!: Map<string, User>;
   private roles!: Map<string, Role>;
   private merged = new Map<string, Permissions>();
@@ -63,7 +65,7 @@ export class AuthStore {
   /**
    * Reloads the state after the backend was replaced. Tokens are kept: they come from the Raft log, not the database.
    */
-  recover(backend: Backend): void {
+  recover(backend: AuthBackend): void {
     this.backend = backend;
     this.load();
   }
@@ -222,7 +224,8 @@ export class AuthStore {
   roleGrantPermission(request: pb.AuthRoleGrantPermissionRequest): void {
     const { perm } = request;
     if (perm === undefined) throw new EtcdError("PermissionNotGiven");
-    if (!isValidRange(perm.key, perm.rangeEnd)) throw new EtcdError("InvalidAuthManagement");
+    if (!isValidRange(perm.key, perm.rangeEnd) && this.options.acceptsAnyRange?.() !== true)
+      throw new EtcdError("InvalidAuthManagement");
     const role = this.role(request.name);
     const held = role.keyPermission;
     // As in etcd, only the first permission for this key is considered.

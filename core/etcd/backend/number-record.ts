@@ -14,7 +14,7 @@ export class RecordError extends Error {
 }
 
 /** @returns undefined if there is no such record. @throws RecordError */
-export function readNumber64(backend: BackendReader, bucket: BucketName, key: Buffer): number | undefined {
+export function readNumber64(backend: Pick<BackendReader, "get">, bucket: BucketName, key: Buffer): number | undefined {
   const value = backend.get(bucket, key);
   if (value === undefined) return undefined;
   if (value.length !== 8) throw new RecordError(bucket, key, `${value.length} bytes, expected 8`);

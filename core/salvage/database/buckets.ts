@@ -27,7 +27,7 @@ const VERSION = /^\d+\.\d+\.\d+/;
 /** A bucket's root page may be a stale page of another bucket, so each entry must look like one of its own. */
 const VALIDATORS = new Map<BucketName, Validator>([
   ["alarm", (key) => AlarmMember.decode(keyBytes(key)).alarm > 0],
-  ["auth", (key, value) => value.length === (key === "authEnabled" ? 1 : 8)],
+  ["auth", isAuthEntry],
   ["authRoles", (key, value) => Role.decode(value).name.equals(keyBytes(key))],
   ["authUsers", (key, value) => User.decode(value).name.equals(keyBytes(key))],
   ["cluster", (key, value) => (key === "downgrade" ? isJson(value) : VERSION.test(value.toString()))],
@@ -37,8 +37,12 @@ const VALIDATORS = new Map<BucketName, Validator>([
   ["meta", isMetaEntry],
 ]);
 
+/** Every release creates these when it starts, so a missing one has a damaged name. */
+const ALWAYS_CREATED: readonly BucketName[] = ["auth", "authRoles", "authUsers", "lease"];
+
 export const OTHER_BUCKETS: ReadonlySet<BucketName> = new Set(VALIDATORS.keys());
-export const NO_BUCKETS: Buckets = { entries: new Map(), damaged: new Set(), paged: new Set() };
+/** For a database whose list of buckets is lost. */
+export const NO_BUCKETS: Buckets = { entries: new Map(), damaged: OTHER_BUCKETS, paged: new Set() };
 
 export function readBuckets(walk: TreeWalk, roots: ReadonlyMap<string, TreeRoot>): Buckets {
   const [entries, damaged, paged] = [
@@ -50,7 +54,7 @@ export function readBuckets(walk: TreeWalk, roots: ReadonlyMap<string, TreeRoot>
   for (const [name, validator] of VALIDATORS) {
     const root = roots.get(name);
     if (root === undefined) {
-      if (isListDamaged) damaged.add(name);
+      if (isListDamaged || ALWAYS_CREATED.includes(name)) damaged.add(name);
       continue;
     }
     const gaps = walk.gaps.length;
@@ -71,11 +75,18 @@ function accepts(validator: Validator, key: string, value: Buffer): boolean {
   }
 }
 
+function isAuthEntry(key: string, value: Buffer): boolean {
+  return key === "authEnabled" ? value.length === 1 && value[0]! <= 1 : key === "authRevision" && isNumber(value);
+}
+
+const isNumber = (value: Buffer): boolean =>
+  value.length === 8 && Number.isSafeInteger(Number(value.readBigUInt64BE()));
+
 function isMetaEntry(key: string, value: Buffer): boolean {
   if (key.endsWith("CompactRev")) return isRevision(value);
   if (key === "confState") return isJson(value);
   if (key === "storageVersion") return VERSION.test(value.toString());
-  return /^\w+$/.test(key) && value.length === 8 && Number.isSafeInteger(Number(value.readBigUInt64BE()));
+  return /^\w+$/.test(key) && isNumber(value);
 }
 
 /** @throws SyntaxError */

@@ -3,6 +3,7 @@ import type { Entry } from "../../base/proto/gen/raftpb.ts";
 import { type EntryRun, lastIndexOf, type LogPosition, termAt } from "../../data-directory/wal-runs.ts";
 import { restorePoint } from "../../data-directory/wal-scan.ts";
 import { type Ranges, union } from "../ranges.ts";
+import { LogCut } from "./cuts.ts";
 import type { WalReader } from "./wal-reader.ts";
 
 interface Source {
@@ -17,6 +18,8 @@ interface Source {
 export class ClusterLog {
   /** the indexes of the entries that it has, committed or not */
   readonly indexes: Ranges;
+  /** where a WAL has dropped entries that its member may have applied */
+  readonly cuts: readonly LogCut[];
   /** the most up-to-date first */
   private readonly sources: readonly Source[];
   /** by term, the highest index that is known to be committed */
@@ -27,6 +30,8 @@ export class ClusterLog {
     readonly wals: readonly WalReader[],
     applied: readonly LogPosition[],
   ) {
+    const cuts = wals.flatMap((wal) => wal.scan.overwrites.map((overwrite) => new LogCut(wal, overwrite)));
+    this.cuts = cuts.sort((a, b) => a.index - b.index);
     this.sources = wals
       .flatMap((wal) => wal.scan.runs.map((run) => ({ wal, run, committed: 0, last: lastIndexOf(run) })))
       .sort((a, b) => b.run.terms.at(-1)! - a.run.terms.at(-1)! || b.last - a.last);
@@ -60,6 +65,20 @@ export class ClusterLog {
   *entries(first = 1, last = Infinity): Generator<Entry> {
     for (const { from, to } of this.indexes)
       for (let index = Math.max(from, first); index <= Math.min(to, last); index++) yield this.entry(index)!;
+  }
+
+  /** Also those that a member may have applied before they were dropped, which come first. */
+  *entriesWithDropped(first: number, last: number): Generator<Entry> {
+    for (const cut of this.cuts)
+      if (cut.index >= first && cut.removedMember !== undefined)
+        yield* cut.droppedWrites().filter(({ index }) => index <= last);
+    yield* this.entries(first, last);
+  }
+
+  /** Whether a database that has applied this entry belongs to another log. The term 0 stands for any. */
+  contradicts({ index, term }: LogPosition): boolean {
+    if (term === 0 || (this.entry(index)?.term ?? term) === term) return false;
+    return !this.cuts.some((cut) => cut.hasDropped(index, term));
   }
 
   walOf(index: number): WalReader | undefined {

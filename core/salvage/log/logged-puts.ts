@@ -23,6 +23,11 @@ export class LoggedPuts {
       const pause = checkpoint(task, "decoding", entry.index - first, last - first);
       if (pause !== undefined) await pause;
     }
+    // A database may have applied these, but a replay cannot start at an entry that is no longer in the log.
+    for (const entry of log.cuts.flatMap((cut) => cut.droppedWrites()))
+      for (const put of operationsOf(requestOf(entry)).puts)
+        if (put.ignoreValue) puts.keptValues.add(keyString(put.key));
+        else puts.indexes.set(fingerprint(put), SEVERAL_ENTRIES);
     return puts;
   }
 

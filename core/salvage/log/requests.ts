@@ -2,6 +2,7 @@
 import { crc32 } from "node:zlib";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
 import { decodeRequest } from "../../etcd/apply/decode-request.ts";
 import { isOpenEnd } from "../../etcd/mvcc/key-range.ts";
@@ -55,6 +56,10 @@ export const changesAuth = (request: InternalRaftRequest): boolean =>
 export const changesAlarms = ({ alarm }: InternalRaftRequest): boolean =>
   alarm !== undefined && alarm.action !== pb.AlarmRequest_AlarmAction.GET;
 
+/** The lease that it grants or revokes. */
+export const leaseIdOf = ({ leaseGrant, leaseRevoke }: InternalRaftRequest): bigint | undefined =>
+  (leaseGrant ?? leaseRevoke)?.ID;
+
 /** A request of a later etcd decodes to only its header. */
 export const isUnknown = (request: InternalRaftRequest): boolean =>
   !Object.values(request).some((part) => typeof part === "object" && part !== request.header);
@@ -62,11 +67,7 @@ export const isUnknown = (request: InternalRaftRequest): boolean =>
 /** Whether it can change keys, leases, users or roles. */
 export function isWrite(request: InternalRaftRequest): boolean {
   const { puts, deletes } = operationsOf(request);
-  return (
-    puts.length + deletes.length > 0 ||
-    (request.leaseGrant ?? request.leaseRevoke) !== undefined ||
-    changesAuth(request)
-  );
+  return puts.length + deletes.length > 0 || leaseIdOf(request) !== undefined || changesAuth(request);
 }
 
 /** Kubernetes writes a key only if it still has the revision that was read, which is 0 for a new key. */
@@ -86,4 +87,11 @@ export function spans({ key: start, rangeEnd }: KeySpan, key: Buffer): boolean {
 export function fingerprint({ key, value }: { readonly key: Buffer; readonly value: Buffer }): number {
   const ofKey = crc32(key);
   return (ofKey >>> 11) * 2 ** 32 + (value.length === 0 ? ofKey : crc32(value, ofKey));
+}
+
+/** Whether a request can have written a record. */
+export function canWrite(request: InternalRaftRequest, pair: KeyValue, deleted: boolean): boolean {
+  const { puts, deletes } = operationsOf(request);
+  if (deleted) return request.leaseRevoke !== undefined || deletes.some((deletion) => spans(deletion, pair.key));
+  return puts.some((put) => (put.ignoreValue ? put.key.equals(pair.key) : fingerprint(put) === fingerprint(pair)));
 }

@@ -8,6 +8,7 @@ import type { MvccStore } from "../../etcd/mvcc/store.ts";
 import { expectedRevision, type KeySpan, type Operations, spans } from "../log/requests.ts";
 import type { Plan } from "../plans.ts";
 import { overlaps, type Ranges, within } from "../ranges.ts";
+import { Guesses } from "./guesses.ts";
 
 export type Doubt = DoubtfulKey["doubt"];
 
@@ -18,8 +19,11 @@ export class Doubts {
   readonly keys = new Map<string, Doubt>();
   /** the revisions of which records may be missing */
   readonly lost: Ranges;
-  /** The result of an entry after this revision was guessed, so the later revisions may have other numbers. */
-  guessedAfter: number | undefined;
+  readonly guesses = new Guesses();
+  /** those of `keys` that are in doubt only because of the open guesses */
+  private readonly guessedKeys = new Set<string>();
+  /** those of `guessedKeys` whose writes are certain, and only their revisions are not */
+  private readonly renumbered = new Set<string>();
   private readonly compacted: number;
   /** by key, the revision that its last transaction expected */
   private readonly expected = new Map<string, number>();
@@ -30,13 +34,24 @@ export class Doubts {
   ) {
     this.lost = within(base?.tree.lost ?? [], flaws);
     this.compacted = base?.tree.finished ?? 0;
-    if (this.lost.at(-1)?.to === Infinity) this.guessedAfter = start.revision;
+    if (this.lost.at(-1)?.to === Infinity)
+      this.guesses.add({
+        after: start.revision,
+        reason: "the last records of the database are lost",
+        shift: Infinity,
+        isCountable: false,
+      });
     for (const [records, doubt] of [
       [base?.tree.obsolete, "back-from-deletion"],
       [base?.tree.altered, "altered"],
     ] as const)
       for (const { key, revision } of records ?? [])
         if (this.pairOf(keyBytes(key))?.modRevision === revision) this.keys.set(key, doubt);
+  }
+
+  /** The result of an entry after this revision was guessed, so the later revisions may have other numbers. */
+  get guessedAfter(): number | undefined {
+    return this.guesses.first?.after;
   }
 
   get isEmpty(): boolean {
@@ -47,7 +62,8 @@ export class Doubts {
   affect({ compares, deletes, puts }: Operations): boolean {
     if (this.isEmpty) return false;
     return (
-      [...compares, ...deletes].some((span) => this.isSpanUncertain(span)) ||
+      compares.some((span) => this.isSpanUncertain(span)) ||
+      deletes.some((span) => this.isSpanUncertain(span) && !this.isOnlyRenumbered(span)) ||
       puts.some(({ key, ignoreValue, ignoreLease }) => (ignoreValue || ignoreLease) && this.isUncertain(key))
     );
   }
@@ -82,8 +98,51 @@ export class Doubts {
     return [...puts, ...deleted].map(({ key }) => key);
   }
 
+  /** Notes a key that an entry has or may have changed while a guess is open. */
+  addAfterGuess(key: Buffer, isWriteCertain: boolean): void {
+    const name = keyString(key);
+    const wasCertain = !this.keys.has(name) && this.lost.length === 0;
+    if (wasCertain) this.guessedKeys.add(name);
+    if (!isWriteCertain) this.renumbered.delete(name);
+    else if (wasCertain) this.renumbered.add(name);
+    this.add(key);
+  }
+
+  /**
+   * Whether a client has read a key at the revision that the replay gave it after a guess. A transaction that fails
+   * shows nothing, because a client may expect any revision.
+   */
+  isNumberingSeenBy(request: InternalRaftRequest): boolean {
+    const wanted = this.guessedAfter === undefined ? undefined : expectedRevision(request);
+    if (wanted === undefined || !this.guesses.areCountable) return false;
+    const key = keyString(wanted.key);
+    return this.renumbered.has(key) && this.guesses.identifiesWrite(key, wanted.revision);
+  }
+
+  /** The replay is seen to have the cluster's revision. */
+  confirmNumbering(): void {
+    if (this.guessedAfter === undefined) return;
+    if (this.guesses.areCountable) for (const key of this.guessedKeys) this.keys.delete(key);
+    this.guessedKeys.clear();
+    this.renumbered.clear();
+    this.guesses.clear();
+  }
+
+  /**
+   * Call it last. The report names the revisions after a guess, which covers the keys that are only renumbered. It does
+   * not cover the last writes, which a shift moves beyond the snapshot's revision.
+   */
+  omitRenumbered(): void {
+    const last = this.store.revision() - this.guesses.shift;
+    for (const key of this.renumbered) if (this.guesses.lastWriteOf(key) <= last) this.keys.delete(key);
+  }
+
   add(key: Buffer): void {
     this.keys.set(keyString(key), this.pairOf(key) === undefined ? "missing" : "outdated");
+  }
+
+  private isOnlyRenumbered({ key, rangeEnd }: KeySpan): boolean {
+    return rangeEnd.length === 0 && this.renumbered.has(keyString(key));
   }
 
   private isSpanUncertain(span: KeySpan): boolean {

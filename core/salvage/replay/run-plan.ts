@@ -12,9 +12,11 @@ import type { Plan } from "../plans.ts";
 import type { Ranges } from "../ranges.ts";
 import { BumpError } from "./assumed-base.ts";
 import { writeBase } from "./base-file.ts";
+import { type BucketChecks, repairBuckets } from "./buckets/index.ts";
 import { type Doubt, Doubts } from "./doubts.ts";
+import { ForcedClusters } from "./forced-cluster.ts";
 import { Leases } from "./leases.ts";
-import { Replay } from "./replay.ts";
+import { MismatchError, Replay } from "./replay.ts";
 import { StateMachine } from "./state-machine.ts";
 
 export interface ReplayOptions extends Task {
@@ -23,7 +25,14 @@ export interface ReplayOptions extends Task {
 }
 
 /** What is in doubt, apart from single keys and revisions. */
-export type Concern = "leases" | "auth" | "auth-disabled" | "corrupt-alarm" | "loose-pages" | "restore-lost";
+export type Concern =
+  | "leases"
+  | "auth"
+  | "auth-disabled"
+  | "corrupt-alarm"
+  | "loose-pages"
+  | "restore-lost"
+  | "foreign-database";
 
 interface Progress {
   /** of the last entry in the database */
@@ -44,6 +53,11 @@ export interface Outcome extends Progress {
   readonly keys: ReadonlyMap<string, Doubt>;
   readonly lost: Ranges;
   readonly guessedAfter: number | undefined;
+  /** which request was guessed first and why, as a clause */
+  readonly guessReason: string | undefined;
+  /** as in `Replay` */
+  readonly guessedGrants: readonly number[];
+  readonly buckets: BucketChecks;
   readonly voters: readonly bigint[];
   readonly concerns: readonly Concern[];
   readonly clearedAlarms: readonly AlarmMember[];
@@ -51,24 +65,26 @@ export interface Outcome extends Progress {
 
 /** @throws MismatchError */
 export async function runPlan(plan: Plan, path: string, options: ReplayOptions): Promise<Outcome> {
-  try {
-    return await runOnce(plan, path, options);
-  } catch (error) {
-    if (!(error instanceof BumpError)) throw error;
-    await rm(path);
-    return runOnce({ ...plan, bump: error.bump }, path, options);
-  }
+  const forced = new ForcedClusters(plan);
+  for (let attempt = plan; ; await rm(path))
+    try {
+      return await runOnce(attempt, forced, path, options);
+    } catch (error) {
+      if (error instanceof BumpError) attempt = { ...plan, bump: error.bump };
+      else if (!(error instanceof MismatchError && forced.keepMore())) throw error;
+    }
 }
 
-async function runOnce(plan: Plan, path: string, options: ReplayOptions): Promise<Outcome> {
+async function runOnce(plan: Plan, forced: ForcedClusters, path: string, options: ReplayOptions): Promise<Outcome> {
   const backend = await writeBase(plan, path, options);
   let machine: StateMachine | undefined;
   try {
+    const buckets = await repairBuckets(plan, backend, options);
     const orphans = new Map<string, bigint>();
     machine = await StateMachine.open(backend, { onUnknownLease: (id, key) => orphans.set(key, id) });
-    const leases = new Leases(plan, machine);
-    await leases.prepare(orphans, options);
-    const outcome = await replayOn(machine, leases, plan, options);
+    const leases = new Leases(plan, machine, buckets.leases.state === "damaged");
+    leases.prepare(orphans);
+    const outcome = await replayOn(machine, { leases, forced, buckets }, plan, options);
     savePosition(machine, plan, outcome.index);
     await backend.commit();
     return outcome;
@@ -78,21 +94,28 @@ async function runOnce(plan: Plan, path: string, options: ReplayOptions): Promis
   }
 }
 
-async function replayOn(machine: StateMachine, leases: Leases, plan: Plan, options: ReplayOptions): Promise<Outcome> {
+async function replayOn(
+  machine: StateMachine,
+  { leases, forced, buckets }: { leases: Leases; forced: ForcedClusters; buckets: BucketChecks },
+  plan: Plan,
+  options: ReplayOptions,
+): Promise<Outcome> {
   // The anchor's put succeeded, so no alarm was raised then.
   if (plan.replay === "anchor") machine.clearAlarms();
   const doubts = new Doubts(plan, machine.store);
-  const replay = new Replay(plan, machine, doubts, leases);
+  const replay = new Replay(plan, machine, doubts, leases, forced, buckets.auth.state === "damaged");
   const isLockedOut = machine.auth.enabled && replay.isAuthDamaged && !machine.auth.hasRole("root", "root");
   if (isLockedOut) {
     saveEnabled(machine.backend, false);
     machine.auth.recover(machine.backend);
   }
   const progress = await applyEntries(replay, machine, plan, options);
+  doubts.omitRenumbered();
   replay.assumedBase?.doubtFailed();
   const clearedAlarms = machine.clearAlarms();
   const found: Record<Concern, boolean> = {
     "restore-lost": plan.base?.member.restore === "lost",
+    "foreign-database": plan.isForeign === true,
     leases: leases.areDamaged,
     auth: replay.isAuthDamaged,
     "auth-disabled": isLockedOut && !machine.auth.enabled,
@@ -116,6 +139,9 @@ async function replayOn(machine: StateMachine, leases: Leases, plan: Plan, optio
     keys,
     lost,
     guessedAfter,
+    guessReason: doubts.guesses.first?.reason,
+    guessedGrants: replay.guessedGrants,
+    buckets,
     concerns,
     clearedAlarms,
   };
@@ -156,8 +182,8 @@ function accusesBase({ alarm, memberID }: AlarmMember, { base }: Plan): boolean 
 }
 
 /** Writes the `meta` bucket as the cluster's version does, which recognizes its schema by these keys. */
-function savePosition({ backend, cluster }: StateMachine, { history }: Plan, index: number): void {
-  const minor = Number(cluster.version()?.split(".")[1] ?? 0);
+function savePosition(machine: StateMachine, { history }: Plan, index: number): void {
+  const [{ backend, cluster }, minor] = [machine, machine.minorVersion()];
   const position = new ConsistentIndex(backend);
   const term = minor >= 5 ? (history.log.entry(index)?.term ?? position.term) : position.term;
   position.advance(Math.max(index, position.index), term);

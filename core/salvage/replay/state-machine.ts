@@ -22,7 +22,7 @@ import { type MvccStore, openStore } from "../../etcd/mvcc/store.ts";
 import { requestOf } from "../log/requests.ts";
 
 /** etcd's minimum with the default election timeout. */
-const LEASE_SECONDS_MIN = 2;
+export const LEASE_SECONDS_MIN = 2;
 /** Writes wait in memory until they are committed. */
 export const BATCH_BYTES = 8 * 1024 * 1024;
 
@@ -39,7 +39,14 @@ export class StateMachine {
     readonly store: MvccStore,
   ) {
     const alarms = (this.alarms = new AlarmStore(backend));
-    const auth = (this.auth = new AuthStore({ backend, tokens: new NoTokens(), log: () => undefined }));
+    // The log does not have the patch release, so this is a guess for 3.4 and 3.5. A salvage reports it.
+    const acceptsAnyRange = (): boolean => this.minorVersion() === 4;
+    const auth = (this.auth = new AuthStore({
+      backend,
+      tokens: new NoTokens(),
+      log: () => undefined,
+      acceptsAnyRange,
+    }));
     // The quota and `since37` change only responses. Writes are refused by the alarm, which is in the log.
     this.applier = createApplier({
       since37: false,
@@ -89,6 +96,11 @@ export class StateMachine {
     return undefined;
   }
 
+  /** of the cluster, such as 6; 0 if it is not known */
+  minorVersion(): number {
+    return Number(this.cluster.version()?.split(".")[1] ?? 0);
+  }
+
   /** Alarms name members that a restored cluster does not have. @returns those that were raised */
   clearAlarms(): AlarmMember[] {
     const raised = this.alarms.list(AlarmType.NONE);
@@ -105,11 +117,7 @@ export class StateMachine {
 
   private async applyRequest({ index, term }: Entry, request: InternalRaftRequest): Promise<StatusError | undefined> {
     const plain = passwordIn(request);
-    if (plain !== undefined) {
-      // Go writes the prefix "$2a$" and bcryptjs "$2b$"; they are equivalent.
-      const hash = (await bcrypt.hash(plain.password, bcryptCost.default)).replace("$2b$", "$2a$");
-      plain.hashedPassword = Buffer.from(hash).toString("base64");
-    }
+    if (plain !== undefined) plain.hashedPassword = (await hashPassword(plain.password)).toString("base64");
     const result = this.applier.apply(request, index, term, true);
     await result?.compacted;
     return result?.error;
@@ -119,4 +127,9 @@ export class StateMachine {
     this.cluster.validate(change);
     this.cluster.apply(change, true);
   }
+}
+
+export async function hashPassword(password: string): Promise<Buffer> {
+  // Go writes the prefix "$2a$" and bcryptjs "$2b$"; they are equivalent.
+  return Buffer.from((await bcrypt.hash(password, bcryptCost.default)).replace("$2b$", "$2a$"));
 }

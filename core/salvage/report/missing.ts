@@ -24,7 +24,7 @@ export async function missingAfter(recovery: Recovery, nameOf: (key: string) => 
   if (newest > revision) missing.push(`A damaged database shows that the cluster reached revision ${newest}.`);
   missing.push(...(await unappliedWrites(recovery, nameOf, task)));
   const ends = members
-    .filter(({ restore }) => restore !== "before" || log.indexes.length === 0)
+    .filter(({ restore, wal }) => restore !== "before" || wal.scan.segments.length > 0 || log.indexes.length === 0)
     .map((member) => ({ member, problem: endProblem(member, index) }));
   const whole = new Set(
     ends.flatMap(({ member, problem }) => (problem === "" ? member.wal.scan.metadata?.memberId : [])),
@@ -70,7 +70,7 @@ export async function unappliedWrites(
 ): Promise<string[]> {
   const keys = new Set<string>();
   let writes = 0;
-  for (const entry of recovery.plan.history.log.entries(recovery.index + 1)) {
+  for (const entry of recovery.plan.history.log.entries(recovery.plan.isForeign === true ? 1 : recovery.index + 1)) {
     await checkpoint(task, "decoding", 0, 0);
     const request = requestOf(entry);
     if (request === undefined || !isWrite(request)) continue;
@@ -86,6 +86,6 @@ export async function unappliedWrites(
 function stopReason({ stop, index, mismatch, plan }: Recovery): string {
   if (stop === "uncommitted") return `no given member shows that entry ${index + 1} was committed`;
   if (stop === "unknown-request") return `entry ${index + 1} has a request of an unknown type`;
-  if (plan.history.log.reach(index) === index) return `entry ${index + 1} is missing`;
+  if (plan.isForeign !== true && plan.history.log.reach(index) === index) return `entry ${index + 1} is missing`;
   return `the WAL does not continue the database${mismatch && `: ${mismatch}`}`;
 }

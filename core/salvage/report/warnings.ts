@@ -1,15 +1,18 @@
 /** The doubts of a salvage that cannot be tied to a key. */
+import { hasForeignDatabase } from "../members.ts";
 import type { Plan } from "../plans.ts";
 import { within } from "../ranges.ts";
 import type { Recovery } from "../recover.ts";
 import { ASSUMED_TTL_SECONDS } from "../replay/leases.ts";
 import type { Concern } from "../replay/run-plan.ts";
-import { revisionsText } from "./lists.ts";
+import { revisionsText, shortList } from "./lists.ts";
 
 const CONCERNS: Readonly<Record<Concern, string>> = {
   "restore-lost":
     "The WAL begins after the restore of a snapshot, but the database's history begins with that WAL's writes, as when etcd starts without its database. Unless that snapshot was empty, its keys are missing and the revisions differ. Salvage again, and add the snapshot that was restored.",
-  leases: `Leases may be missing, or back after their revocation. One that only a key still names has a TTL of ${ASSUMED_TTL_SECONDS} seconds.`,
+  "foreign-database":
+    "The database does not continue the WAL beside it. It is probably from before a restore, or from another cluster. The snapshot has the data of that database, and none of the WAL's writes. To get the data of the WAL's cluster, salvage again, and add another member's data directory or the snapshot that was restored.",
+  leases: `Leases may be missing, have another TTL, or be back after their revocation. One that only a key still names has a TTL of ${ASSUMED_TTL_SECONDS} seconds.`,
   auth: "Users, roles and whether auth is enabled may be outdated or lost. Check them before clients connect.",
   "auth-disabled": "Auth is disabled in the snapshot, because the user root is lost. Add it and enable auth again.",
   "corrupt-alarm":
@@ -27,7 +30,29 @@ function assumptionsOf({ base, bump }: Plan): string[] {
   ];
 }
 
-export function warningsOf({ plan, lost, guessedAfter, concerns, members, revision }: Recovery): string[] {
+/** The concerns cover the buckets that are damaged. */
+function bucketWarnings({ buckets, concerns, guessedGrants }: Recovery): string[] {
+  const warnings: string[] = [];
+  for (const [kind, subject] of [
+    ["auth", "users and roles"],
+    ["leases", "leases"],
+  ] as const) {
+    const { state, repairedFrom } = buckets[kind];
+    if (repairedFrom !== undefined) warnings.push(`Repaired the ${subject} from ${repairedFrom}.`);
+    if (state === "unverified" && !concerns.includes(kind))
+      warnings.push(
+        `The ${subject} are not fully verified: no WAL has all their changes, and no other database confirms them. Changed bytes or a stale page there can go unnoticed.`,
+      );
+  }
+  if (guessedGrants.length > 0)
+    warnings.push(
+      `The result of a request had to be guessed (entry ${shortList(guessedGrants.map(String))}): it grants a permission with an empty key or an inverted range, which etcd refuses since 3.4.25 and 3.5.8. The snapshot has such permissions if the cluster ran 3.4, and lacks them if it ran 3.5.`,
+    );
+  return warnings;
+}
+
+export function warningsOf(recovery: Recovery): string[] {
+  const { plan, lost, guessedAfter, guessReason, concerns, members, revision } = recovery;
   const compacted = plan.base?.tree.finished ?? 0;
   const [old, recent] = [
     within(lost, [{ from: 0, to: compacted }]),
@@ -41,13 +66,15 @@ export function warningsOf({ plan, lost, guessedAfter, concerns, members, revisi
     );
   if (guessedAfter !== undefined && (guessedAfter < revision || lost.length === 0))
     warnings.push(
-      `The result of a write after revision ${guessedAfter} had to be guessed, so later revisions may hold other writes than in the cluster.`,
+      `The result of a write after revision ${guessedAfter} had to be guessed: ${guessReason}. Later revisions may hold other writes than in the cluster.`,
     );
+  for (const { name } of members.filter((member) => hasForeignDatabase(member) && member.databases.length === 0))
+    warnings.push(`Not used, because it is probably from before the restore: the database of ${name}.`);
   const used = plan.history.members;
   const unused = members.filter((member) => !used.includes(member)).map(({ name }) => name);
   if (unused.length > 0)
     warnings.push(
       `Not used, because nothing shows the same history as in ${used[0]!.name}: ${unused.join(", ")}. Salvage each alone to see what it has.`,
     );
-  return [...warnings, ...concerns.map((concern) => CONCERNS[concern])];
+  return [...warnings, ...concerns.map((concern) => CONCERNS[concern]), ...bucketWarnings(recovery)];
 }

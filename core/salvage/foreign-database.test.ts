@@ -1,0 +1,33 @@
+import { afterAll, expect, test } from "vitest";
+import { type DirectoryPlan, extended, logOf, put } from "./testing/directories.ts";
+import { Workspace } from "./testing/workspace.ts";
+
+const workspace = new Workspace();
+afterAll(() => workspace.close());
+
+const writes = (prefix: string, count: number): ReturnType<typeof put>[] =>
+  Array.from({ length: count }, (_, at) => put(`${prefix}${at}`));
+const old = logOf(writes("old", 6));
+const restored = { segments: [logOf(writes("new", 2))], restored: true };
+
+test.each<[string, DirectoryPlan]>([
+  ["lacks the member", { ...restored, member: 7, commits: [logOf([put("old0")])] }],
+  ["is ahead of the WAL", { ...restored, commits: [old] }],
+  ["has another term", { ...restored, commits: [extended(logOf([]), 3, [put("old0")])] }],
+  ["has other writes at its index", { restored: true, segments: [logOf(writes("new", 9))], commits: [old] }],
+])("a database from before a restore is not exact beside the restored WAL: it %s", async (_, plan) => {
+  const { text, values } = await workspace.salvage(plan);
+  expect(text).toMatch(/^Partial[^]*Affected: new0, new1[^]*probably from before a restore/);
+  expect(["old0" in values, "new0" in values]).toEqual([true, false]);
+});
+
+test("such a database gives way to the restored snapshot", async () => {
+  const { text, values } = await workspace.salvage({ ...restored, commits: [old] }, { commits: [old.slice(0, 5)] });
+  expect(Object.keys(values)).toEqual(["old0", "old1", "old2", "new0", "new1"]);
+  expect(text).toContain("Not used, because it is probably from before the restore");
+});
+
+test("the database that the restore wrote is continued by the WAL", async () => {
+  const commits = [old.map((entry) => ({ ...entry, term: 1, index: 1 }))];
+  expect(await workspace.salvage({ ...restored, commits })).toMatchObject({ exact: true, keys: 8 });
+});
