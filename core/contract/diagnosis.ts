@@ -148,5 +148,7 @@ export interface SalvageReport {
   readonly lostRevisions: readonly { readonly from: number; readonly to?: number }[];
   /** doubts that cannot be tied to a key, a sentence each */
   readonly warnings: readonly string[];
+  /** files and directories beside the data that were not read, such as `member.bak` */
+  readonly unusedFiles: readonly string[];
   readonly next: readonly FixStep[];
 }

@@ -8,6 +8,7 @@ import type { InputOptions } from "../etcd-files/input/index.ts";
 import { removeAbandonedCopies, TemporaryFiles } from "../etcd-files/input/temporary-files.ts";
 import { openInputs } from "./inputs.ts";
 import { checkOutput, type NamedPath, outputError, publish } from "./output.ts";
+import { markFor } from "./partial.ts";
 import { recover } from "./recover.ts";
 import { sealSnapshot } from "./replay/seal.ts";
 import { reportOf } from "./report/index.ts";
@@ -21,14 +22,15 @@ export async function salvage(
   const opened: { close(): void }[] = [];
   try {
     const directory = checkOutput(output, inputs);
-    const { members, problems } = await openInputs(inputs, opened, options);
+    const given = await openInputs(inputs, opened, options);
+    const { members } = given;
     checkOutput(output, members.flatMap(directoriesOf));
     removeAbandonedCopies(directory);
     const scratch = new TemporaryFiles(directory);
     opened.push(scratch);
     return await recover(members, makeDirectory(scratch, output), options, async (recovery) => {
-      const report = await reportOf(recovery, output.name ?? output.path, problems, options);
-      await sealSnapshot(recovery.path, options);
+      const report = await reportOf(recovery, output.name ?? output.path, given, options);
+      await sealSnapshot(recovery.path, options, markFor(recovery, report));
       options.signal?.throwIfAborted();
       await publish(recovery.path, output);
       return report;

@@ -5,6 +5,7 @@ import { BackupError } from "../etcd-files/backup-error.ts";
 import { joinWalDirectories, type MemberFiles } from "../etcd-files/member-files.ts";
 import { openDataDirectories } from "../data-directory/open.ts";
 import { type InputOptions, openInput } from "../etcd-files/input/index.ts";
+import { withBrokenSegments } from "./broken-segments.ts";
 import type { NamedPath } from "./output.ts";
 
 /** Each is compared with every other. */
@@ -14,6 +15,8 @@ export interface Inputs {
   readonly members: readonly MemberFiles[];
   /** such as an archive that is cut off */
   readonly problems: readonly string[];
+  /** the `.wal.broken` files that stand in for missing segments */
+  readonly brokenSegments: readonly string[];
 }
 
 /** @param opened receives what the caller must close, also after a failure @throws BackupError */
@@ -42,7 +45,8 @@ export async function openInputs(
   }
   if (members.length > MEMBERS_MAX)
     throw new BackupError("too-large", `${members.length} data directories were found; the limit is ${MEMBERS_MAX}`);
-  return { members: joinWalDirectories(members), problems };
+  const joined = await Promise.all(joinWalDirectories(members).map((files) => withBrokenSegments(files, options)));
+  return { members: joined.map(({ files }) => files), problems, brokenSegments: joined.flatMap(({ read }) => read) };
 }
 
 /** A member's `snap/db` stands for its directory if that has a WAL, which has the last writes. */

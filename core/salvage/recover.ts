@@ -1,5 +1,5 @@
 /** Makes the best database that some members' files allow: the newest, and among equally new ones, an exact one. */
-import { rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { BackupError } from "../etcd-files/backup-error.ts";
 import type { MemberFiles } from "../etcd-files/member-files.ts";
@@ -10,6 +10,8 @@ import { revisionOf } from "./database/tree.ts";
 import { groupByHistory } from "./histories.ts";
 import { ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import { type Member, readMember } from "./members.ts";
+import { type Contribution, mergeInputs } from "./merge/index.ts";
+import { markOf, withEarlierDoubts } from "./partial.ts";
 import { type History, type Plan, plansOf, restorePlansOf } from "./plans.ts";
 import { MismatchError } from "./replay/replay.ts";
 import { type Outcome, type ReplayOptions, runPlan } from "./replay/run-plan.ts";
@@ -19,6 +21,7 @@ export interface Recovery extends Outcome {
   readonly members: readonly Member[];
   /** why the log does not continue a database; "" if nothing showed that */
   readonly mismatch: string;
+  readonly contributions: readonly Contribution[];
 }
 
 /**
@@ -36,17 +39,41 @@ export async function recover<T>(
   try {
     const read: Member[] = [];
     for (const one of files) read.push(await readMember(one, opened, options));
-    const members = await relateToRestore(read, options);
-    const histories: History[] = [];
-    for (const group of await groupByHistory(members, options)) histories.push(await historyOf(group, options));
-    const { best, mismatch } = await runHistories(histories, directory, options).finally(() => {
+    const recovery = await recoverAll(read, directory, options).finally(() => {
       if (read.some(({ databases }) => databases.some(({ file }) => file.hasChanged()))) throw changedError();
     });
-    if (best === undefined) throw nothingLeft(members, mismatch);
-    return await use({ ...best, members, mismatch });
+    return await use(recovery);
   } finally {
     for (const one of opened) one.close();
   }
+}
+
+async function recoverAll(read: readonly Member[], directory: string, options: ReplayOptions): Promise<Recovery> {
+  const { best, members, mismatch } = await runMembers(read, directory, options);
+  if (best === undefined) throw nothingLeft(members, mismatch);
+  if (best.exact || members.length === 1) return { ...best, members, mismatch, contributions: [] };
+  const alone = async (member: Member): Promise<Outcome | undefined> =>
+    (await runMembers([read[members.indexOf(member)]!], await mkdtemp(join(directory, "alone-")), options)).best;
+  const { outcome, contributions } = await mergeInputs(best, members, alone, options);
+  return { ...outcome, members, mismatch, contributions };
+}
+
+async function runMembers(
+  read: readonly Member[],
+  directory: string,
+  options: ReplayOptions,
+): Promise<{ best: Outcome | undefined; mismatch: string; members: readonly Member[] }> {
+  const members = await relateToRestore(read, options);
+  // A partial snapshot may have guessed records, so it must neither confirm nor contradict the other inputs.
+  const partial = members.filter((member) => markOf(member) !== undefined);
+  const groups = await groupByHistory(
+    members.filter((member) => !partial.includes(member)),
+    options,
+  );
+  const histories: History[] = [];
+  for (const group of [...groups, ...partial.map((member) => [member])])
+    histories.push(await historyOf(group, options));
+  return { ...(await runHistories(histories, directory, options)), members };
 }
 
 async function historyOf(members: readonly Member[], task: Task): Promise<History> {
@@ -91,7 +118,7 @@ async function runBest(
     const path = join(directory, `${plan.replay}-${at}.db`);
     let discarded: string | undefined = path;
     try {
-      const outcome = await runPlan(plan, path, options);
+      const outcome = withEarlierDoubts(await runPlan(plan, path, options));
       done.add(plan.base);
       if (best === undefined || isBetter(outcome, best)) [best, discarded] = [outcome, best?.path];
     } catch (error) {

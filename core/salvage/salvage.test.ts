@@ -184,7 +184,9 @@ describe("a WAL that begins after a restore", () => {
   });
 
   test("is exact with its database or a later snapshot, and lacks no entry from before the restore", async () => {
-    const { file } = await salvaged(restored, old);
+    const assumed = await backups.open((await salvaged(restored, old)).file);
+    // A snapshot of the running cluster has only the database's pages, and so no mark of a partial salvage.
+    const file = backups.file(readFileSync(assumed.input.databasePath).subarray(0, assumed.database.bytes));
     const path = await directory(restored);
     writeFileSync(databaseOf(path), readFileSync(file));
     for (const inputs of [

@@ -13,12 +13,13 @@ const HEADINGS: Readonly<Record<DoubtfulKey["doubt"], string>> = {
 };
 
 export function salvageText(report: SalvageReport): string {
-  const { verdict, file, etcdVersion, revision, sources, missing, warnings, doubtfulKeys, next } = report;
+  const { verdict, file, etcdVersion, revision, sources, missing, warnings, doubtfulKeys, unusedFiles, next } = report;
   const lines = [
     verdict,
     ...section(`Wrote ${file}${etcdVersion && `, a snapshot of etcd ${etcdVersion}`}`, sources),
     ...section(`After revision ${revision}`, missing),
     ...section("Warnings", warnings),
+    ...section("Not read", unusedFiles),
     ...Object.entries(HEADINGS).flatMap(([kind, heading]) =>
       section(heading, keyLines(doubtfulKeys.filter(({ doubt }) => doubt === kind))),
     ),

@@ -4,6 +4,7 @@ import { BackupError } from "../backup-error.ts";
 import type { Task } from "../task.ts";
 import { type Digest, type DigestCheck, type DigestOptions, startDigestCheck } from "./digest.ts";
 import { PageFile } from "./page-file.ts";
+import { type PartialMark, readPartialMark } from "./partial-mark.ts";
 import type { StoredRecord } from "./record-index.ts";
 import { type Scan, scanDatabase } from "./scan.ts";
 
@@ -11,6 +12,8 @@ const PROGRESS_MS = 100;
 
 export interface BackupDatabase extends Scan {
   readonly digest: Digest;
+  /** of a snapshot that `salvage` could not make exact */
+  readonly partial: PartialMark | undefined;
   readonly pageSize: number;
   /** what etcd reports as the database's size, and compares with the quota */
   readonly bytes: number;
@@ -41,6 +44,7 @@ export async function openDatabase(path: string, task: Task & DigestOptions = {}
     return {
       ...scan,
       digest,
+      partial: readPartialMark(file),
       pageSize: file.pageSize,
       bytes:
         file.meta === undefined

@@ -9,19 +9,16 @@ import { openDatabase } from "../../etcd-files/database/index.ts";
 import { keyText } from "../../etcd-files/database/read-record.ts";
 import { ClusterKeys } from "../../etcd-files/cluster-keys.ts";
 import type { Task } from "../../etcd-files/task.ts";
-import { union } from "../ranges.ts";
+import type { Inputs } from "../inputs.ts";
+import { markOf, uncertainRevisions } from "../partial.ts";
 import type { Recovery } from "../recover.ts";
 import { missingAfter } from "./missing.ts";
 import { sourcesOf } from "./sources.ts";
+import { unusedFiles, unusedSteps } from "./unused.ts";
 import { warningsOf } from "./warnings.ts";
 
-/** @param problems of the inputs @throws BackupError if the database is not valid */
-export async function reportOf(
-  recovery: Recovery,
-  file: string,
-  problems: readonly string[],
-  task: Task,
-): Promise<SalvageReport> {
+/** @throws BackupError if the database is not valid */
+export async function reportOf(recovery: Recovery, file: string, inputs: Inputs, task: Task): Promise<SalvageReport> {
   const database = await openDatabase(recovery.path, { ...task, verifyDigest: false });
   database.close();
   const { damage, liveKeys: keys, revision, metadata, records } = database;
@@ -33,35 +30,50 @@ export async function reportOf(
     return { key, object: resource && `${resource} ${namespace && `${namespace}/`}${name}` };
   };
   const missing = await missingAfter(recovery, (key) => describe(key).object || describe(key).key, task);
+  const unused = unusedFiles(inputs.members, recovery.members);
+  // An input that was merged has been used, although it is outside the plan's history.
+  const members = recovery.members.filter(
+    (member) =>
+      recovery.plan.history.members.includes(member) ||
+      !recovery.contributions.some(({ name }) => name === member.name),
+  );
   return {
-    verdict: verdictOf(recovery, keys, missing.length > 0),
+    verdict: verdictOf(recovery, keys, missing.length > 0, unused),
     exact: recovery.exact,
     revision,
     keys,
     etcdVersion: /^\d+\.\d+/.exec(metadata.clusterVersion)?.[0] ?? "",
     file,
-    sources: sourcesOf(recovery),
+    sources: [...sourcesOf(recovery), ...inputs.brokenSegments.map((path) => `Read ${path} as a part of the WAL.`)],
     missing,
     doubtfulKeys: [...recovery.keys.keys()].sort().map((key) => ({ ...describe(key), doubt: recovery.keys.get(key)! })),
-    lostRevisions: lostRevisionsOf(recovery),
-    warnings: [...warningsOf(recovery), ...problems],
-    next: nextSteps(file, layout.prefixes.length > 0),
+    lostRevisions: uncertainRevisions(recovery).map(({ from, to }) => (to === Infinity ? { from } : { from, to })),
+    warnings: [...new Set([...earlierWarnings(recovery), ...warningsOf({ ...recovery, members }), ...inputs.problems])],
+    unusedFiles: unused,
+    next: [...unusedSteps(unused, inputs.members, file), ...nextSteps(file, layout.prefixes.length > 0)],
   };
 }
 
-/** A wrong guess adds a revision, so the cluster's own writes with these numbers may come after the last entry. */
-function lostRevisionsOf({ lost, revision, guessedAfter = revision }: Recovery): SalvageReport["lostRevisions"] {
-  const ranges = union([...lost, { from: guessedAfter + 1, to: revision }]);
-  return ranges.map(({ from, to }) => (to === Infinity ? { from } : { from, to }));
+function earlierWarnings({ plan: { base } }: Recovery): string[] {
+  const mark = markOf(base?.member);
+  if (mark === undefined) return [];
+  return [
+    `${base!.member.name} is the partial result of an earlier salvage, and its doubts still apply.`,
+    ...mark.warnings,
+  ];
 }
 
 function verdictOf(
   { exact, revision, keys: doubtful, lost, plan, concerns }: Recovery,
   keys: number,
   lacksLater: boolean,
+  unused: readonly string[],
 ): string {
+  const unread = unused.length > 0 ? ["Files beside the data were not read, and may have other writes."] : [];
   if (exact) {
-    const later = lacksLater ? "Later writes may be missing." : "The files show no later write.";
+    const later =
+      [...(lacksLater ? ["Later writes may be missing."] : []), ...unread].join(" ") ||
+      "The files show no later write.";
     return `Exact up to revision ${revision}: ${plural(keys, "key")}. ${later}`;
   }
   const doubts = [
@@ -74,7 +86,11 @@ function verdictOf(
     ...(doubtful.size > 0 ? [`${plural(doubtful.size, "key")} may differ from the cluster's.`] : []),
     ...(lost.length > 0 ? ["Some records are lost, and their keys are not known."] : []),
   ];
-  return `Partial: ${plural(keys, "key")} at revision ${revision}. ${doubts.join(" ") || "See the warnings."}`;
+  return [
+    `Partial: ${plural(keys, "key")} at revision ${revision}.`,
+    doubts.join(" ") || "See the warnings.",
+    ...unread,
+  ].join(" ");
 }
 
 function nextSteps(file: string, isKubernetes: boolean): FixStep[] {

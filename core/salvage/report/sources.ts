@@ -6,7 +6,14 @@ import { within } from "../ranges.ts";
 import type { Recovery } from "../recover.ts";
 import { revisionsText } from "./lists.ts";
 
-export function sourcesOf({ plan: { base, start }, index, wals, members, clearedAlarms }: Recovery): string[] {
+export function sourcesOf({
+  plan: { base, start },
+  index,
+  wals,
+  members,
+  clearedAlarms,
+  contributions,
+}: Recovery): string[] {
   const sources =
     base === undefined
       ? ["Started from an empty database, because the WAL begins with the cluster's first entry."]
@@ -14,6 +21,12 @@ export function sourcesOf({ plan: { base, start }, index, wals, members, cleared
   const names = members.flatMap(({ name, wal }) => (wals.has(wal) ? name : []));
   if (names.length > 0)
     sources.push(`Replayed entries ${start.index + 1} to ${index} from the WAL of ${names.join(" and ")}.`);
+  for (const { name, taken, removed } of contributions) {
+    if (taken > 0)
+      sources.push(`Took the last known state of ${plural(taken, "key")} from ${name}, and listed each as doubtful.`);
+    if (removed > 0)
+      sources.push(`Left out ${plural(removed, "doubtful key")} that ${name} shows to be deleted or changed since.`);
+  }
   for (const type of new Set(clearedAlarms.map(({ alarm }) => alarm)))
     sources.push(`Cleared the ${type === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE"} alarm.`);
   if (base !== undefined && base.tree.unverified > 0)
