@@ -119,6 +119,10 @@ export class Backup {
       warnings.push(
         `${name} is damaged: ${first ?? "its SHA-256 does not match"}. Objects may be missing, outdated or altered.`,
       );
+    if (database.partial !== undefined)
+      warnings.push(
+        `${name} is the partial result of a salvage. Objects may be missing, outdated or back from deletion.`,
+      );
     if (database.salvaged > 0)
       warnings.push(
         `${plural(database.salvaged, "record")} were recovered from pages outside the tree, and may include objects that had been deleted.`,

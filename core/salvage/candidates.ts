@@ -3,14 +3,14 @@ import { decodeMetaPage, isBadMeta } from "../etcd/bbolt/meta.ts";
 import type { PageFile } from "../etcd-files/database/page-file.ts";
 import type { Task } from "../etcd-files/task.ts";
 import { audit, type AuditContext, type AuditedTree, flawsOf, withStaleGaps } from "./database/audit.ts";
-import { offeredBy, withLoosePages, withRecordsOf } from "./database/fill.ts";
+import { offeredBy, withHistoryOf, withLoosePages, withRecordsOf } from "./database/fill.ts";
 import { type LoosePages, readLoosePages } from "./database/loose-pages.ts";
 import { recordsOf } from "./database/slices.ts";
 import { isStalePage, lastRecordOf, readTree, type Tree, withoutIndex } from "./database/tree.ts";
 import type { ClusterLog } from "./log/cluster-log.ts";
 import { LoggedPuts } from "./log/logged-puts.ts";
 import type { Member, MemberDatabase } from "./members.ts";
-import { ALL_REVISIONS, complement, only, type Ranges, within } from "./ranges.ts";
+import { ALL_REVISIONS, complement, FIRST_WRITE, only, overlaps, type Ranges, within } from "./ranges.ts";
 
 export interface Candidate {
   readonly member: Member;
@@ -76,6 +76,13 @@ class Finder {
       tree = withRecordsOf(donor.tree, tree, revisions);
       wanted = within(wanted, complement(revisions));
       filled.push({ donor: nameOfTree(donor), revisions });
+    }
+    for (const donor of all) {
+      const completed = overlaps(wanted, 0, tree.compacted) ? withHistoryOf(donor.tree, tree) : undefined;
+      if (completed === undefined) continue;
+      filled.push({ donor: nameOfTree(donor), revisions: [{ from: FIRST_WRITE, to: tree.compacted }] });
+      tree = completed;
+      break;
     }
     const searched = tree.lost;
     if (searched.length > 0) tree = withLoosePages(tree, await this.loosePages(candidate.database.file));

@@ -7,6 +7,7 @@ import { type CheckOptions, prepareContext } from "./prepare.ts";
 import { age } from "./rules/age.ts";
 import { alarms, authentication, members } from "./rules/cluster.ts";
 import { certificates, configCertificates } from "./rules/certificates.ts";
+import { partial, systemNamespace } from "./rules/completeness.ts";
 import { configFiles, flags } from "./rules/flags.ts";
 import { decoding } from "./rules/decoding.ts";
 import { encryptionKeys } from "./rules/encryption-keys.ts";
@@ -33,7 +34,9 @@ const RULES: Readonly<Record<string, Rule>> = {
   digest,
   wal,
   "v2-keys": v2Keys,
+  partial,
   contents,
+  "system-namespace": systemNamespace,
   decoding,
   alarms,
   age,

@@ -1,4 +1,5 @@
 /** Fills a tree's gaps: exactly from other trees, and as far as possible from loose pages. */
+import { encodeRevision } from "../../etcd/mvcc/revision.ts";
 import { complement, type Ranges, within } from "../ranges.ts";
 import { type AuditedTree, flawsOf } from "./audit.ts";
 import type { LoosePages } from "./loose-pages.ts";
@@ -13,6 +14,22 @@ export function offeredBy(donor: AuditedTree, tree: Tree, wanted: Ranges): Range
   const to = Math.min(lastRecordOf(donor), isAhead ? lastRecordOf(tree) : Infinity);
   const isLevel = donor.index !== undefined && donor.index === tree.index && to >= lastRecordOf(tree);
   return within(within(wanted, [{ from, to: isLevel ? Infinity : to }]), complement(flawsOf(donor)));
+}
+
+/**
+ * Takes the whole compacted history from a donor that has it, but was compacted less. etcd then finishes the tree's
+ * compaction on those records. @returns undefined if the donor cannot do that
+ */
+export function withHistoryOf(donor: AuditedTree, tree: Tree): Tree | undefined {
+  const history = [{ from: 0, to: tree.compacted }];
+  const meta = new Map(tree.buckets.entries.get("meta"));
+  if (donor.compacted >= tree.compacted || lastRecordOf(donor) < tree.compacted) return undefined;
+  if (within(flawsOf(donor), history).length > 0 || tree.buckets.damaged.has("meta")) return undefined;
+  meta.set("scheduledCompactRev", encodeRevision(tree.compacted, 0));
+  if (donor.finished > 0) meta.set("finishedCompactRev", encodeRevision(donor.finished, 0));
+  else meta.delete("finishedCompactRev");
+  const buckets = { ...tree.buckets, entries: new Map(tree.buckets.entries).set("meta", meta) };
+  return { ...withRecordsOf(donor, tree, history), buckets, finished: donor.finished };
 }
 
 export function withRecordsOf(donor: Tree, tree: Tree, revisions: Ranges): Tree {

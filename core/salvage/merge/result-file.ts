@@ -63,9 +63,11 @@ export async function knowledgeOf(outcome: Outcome, task: Task): Promise<Knowled
  * Whether a result has all records of that revision, but neither this one nor a later one of the key. A compaction has
  * then removed it, because the key was changed or deleted; or it is a wrong guess.
  */
-export function rulesOut(known: Knowledge, key: string, { revision }: Version): boolean {
+export function rulesOut(known: Knowledge, key: string, { revision, deleted }: Version): boolean {
   if (revision > known.revision || overlaps(known.uncertain, revision) || known.doubts.has(key)) return false;
-  return (known.versions.get(key)?.revision ?? 0) < revision;
+  const last = known.versions.get(key);
+  // A key without any record agrees with its deletion.
+  return last === undefined ? !deleted : last.revision < revision;
 }
 
 export function hasLaterDeletion({ versions, doubts }: Knowledge, key: string, { revision }: Version): boolean {
