@@ -1,9 +1,10 @@
-import { symlinkSync } from "node:fs";
+import { linkSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, expect, test } from "vitest";
 import { tar, zip } from "../backup/testing/containers.ts";
 import { TestInputs } from "../backup/testing/inputs.ts";
+import { FILES_MAX } from "../etcd-files/input/members.ts";
 import { openDataDirectories } from "./open.ts";
 
 const inputs = new TestInputs();
@@ -91,4 +92,13 @@ test("an archive's copies are listed with their own member, unless they are read
     await tar({ ...withCopies, ...member("etcd/member.bak"), ...member("m2/member") }),
   );
   expect(await unusedOf(archive, "in")).toEqual([[], SET_ASIDE.map((file) => `in/etcd/member/${file}`), []]);
+});
+
+test("after too many files, an archive's members are still found, and a directory says that it was not searched", async () => {
+  const header = (await tar({ empty: "" })).subarray(0, 512);
+  const archive = Buffer.concat([...Array<Buffer>(FILES_MAX + 1).fill(header), await tar(member("z/member"))]);
+  expect(await found(archive)).toEqual(["in/z 1 1 1"]);
+  const root = inputs.directory({ ...member("a/member"), "many/file": "", ...member("z/member") });
+  for (let at = 0; at < FILES_MAX; at++) linkSync(join(root, "many/file"), join(root, `many/${at}`));
+  expect(await found(root)).toEqual(["in/a 1 1 1", expect.stringMatching(/^in: not all of it .* 20,000 files/)]);
 });

@@ -228,6 +228,6 @@ describe("files beside the data", () => {
 
 test("an archive of other files is refused as such", async () => {
   await expect(salvaged(backups.file(await tar({ "sos/a.txt": "a" })))).rejects.toThrow(
-    "the archive has no data directory of etcd",
+    "has no data directory of etcd (member/snap/db or member/wal), and no snapshot",
   );
 });

@@ -31,14 +31,10 @@ export async function openInputs(
     const found = await openDataDirectories(path, { ...options, name });
     opened.push(found);
     problems.push(...found.problems);
-    if (found.isOtherArchive)
-      throw new BackupError(
-        "not-found",
-        [
-          ...found.problems,
-          `${name}: the archive has no data directory of etcd (member/snap/db or member/wal), and no snapshot was found in it.`,
-        ].join("; "),
-      );
+    if (found.members.length === 0 && (found.isOtherArchive || path === "-" || !(await stat(path)).isFile())) {
+      const none = `${name}: it has no data directory of etcd (member/snap/db or member/wal)${found.isOtherArchive ? ", and no snapshot was found in it" : ""}.`;
+      throw new BackupError("not-found", [none, ...found.problems].join(" "));
+    }
     members.push(
       ...(found.members.length > 0 ? found.members : [await openDatabaseFile(path, opened, { ...options, name })]),
     );
@@ -64,11 +60,6 @@ async function openDatabaseFile(
   options: InputOptions & { name: string },
 ): Promise<MemberFiles> {
   const files = { name: options.name, database: path, segments: new Map(), snapshots: new Map(), unused: [] };
-  if (path === "-" || !(await stat(path)).isFile())
-    throw new BackupError(
-      "not-found",
-      `${options.name}: it has no data directory of etcd (member/snap/db or member/wal).`,
-    );
   try {
     const input = await openInput(path, options);
     opened.push(input);

@@ -12,6 +12,7 @@ import { brokenSegment, copyOf, oldDirectoriesBeside } from "./set-aside.ts";
 /** Enough for a copy of /var/lib/rancher from each of several hosts. */
 const DEPTH_MAX = 8;
 export const FILES_MAX = 20_000;
+const TOO_MANY_FILES = `it has more than ${formatCount(FILES_MAX)} files. Name only the data directory, or the log of etcd.`;
 const SNAP_FILE = /(^|\/)snap\/(db|[0-9a-f]{16}-[0-9a-f]{16}\.snap|[0-9a-f]{16}\.snap\.db)$/;
 
 const isSegment = (entry: string): boolean => parseSegmentName(posix.basename(entry)) !== undefined;
@@ -23,11 +24,7 @@ export function isMemberFile(entry: string): boolean {
 
 /** @throws BackupError */
 export function checkFileCount(count: number): void {
-  if (count > FILES_MAX)
-    throw new BackupError(
-      "invalid",
-      `it has more than ${formatCount(FILES_MAX)} files. Name only the data directory, or the log of etcd.`,
-    );
+  if (count > FILES_MAX) throw new BackupError("invalid", TOO_MANY_FILES);
 }
 
 /**
@@ -96,11 +93,11 @@ export async function membersInDirectory(
   const base = isPart ? real : root;
   const files = new Map<string, string>();
   const copies = new Set<string>();
-  let examined = 0;
+  let [examined, isCutShort] = [0, false];
 
   async function visit(directory: string, depth: number): Promise<void> {
     const all = await readdir(join(base, directory), { withFileTypes: true });
-    checkFileCount((examined += all.length));
+    examined += all.length;
     // Beside `member`, people keep old copies of it, which etcd ignores.
     const hasMember = all.some((child) => child.name === "member" && !child.isFile());
     if (hasMember)
@@ -119,6 +116,11 @@ export async function membersInDirectory(
       const copy = kind.isFile() ? copyOf(entry) : undefined;
       if (copy !== undefined) copies.add(copy);
       if (!kind.isDirectory() || depth === DEPTH_MAX) continue;
+      // A member that was begun is read to its end, so that none of its files is reported as missing.
+      if (examined > FILES_MAX && !isOwn) {
+        isCutShort = true;
+        continue;
+      }
       await visit(entry, depth + 1).catch((error: NodeJS.ErrnoException) => {
         // A part of a member that cannot be read must not be reported as missing.
         if (isOwn || error.syscall === undefined) throw error;
@@ -129,6 +131,7 @@ export async function membersInDirectory(
   }
 
   await visit(isPart ? ".." : "", 0);
+  if (isCutShort) problems.push(`not all of it was searched for data directories, because ${TOO_MANY_FILES}`);
   // The copies of `member` and of the data directory are outside the input if it is one of these.
   const top = isPart ? ".." : ".";
   for (const level of basename(join(real, top)) === "member" ? [top, `${top}/..`] : [top]) {
