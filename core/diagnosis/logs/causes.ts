@@ -83,6 +83,7 @@ function isMinor({ id, evidence }: LogCause): boolean {
 /** @param own the lasting problems of this member @param all those of all members */
 function isExplained(id: ProblemId, history: History, own: readonly Hit[], all: readonly Hit[]): boolean {
   const peersReject = has(own, "cluster-id-mismatch") || has(own.filter(isBetweenPeers), ...REJECTIONS);
+  if (id === "initial-cluster-mismatch" || id === "member-not-added") return has(own, "join-failed");
   if (isFatal(id)) return id === "join-failed" && peersReject;
   if (unknownFailure(history) !== undefined) return true;
   if (own.some(({ means }) => isFatal(means)) && !OUTLASTS_EXIT.includes(id)) return true;

@@ -15,6 +15,7 @@ export interface Facts {
   readonly voters?: string;
   readonly peerCertificate?: string;
   readonly serverCertificate?: string;
+  /** "k3s" or "rke2", if one of them runs this member. Advice uses the platform of the whole input instead. */
   readonly distribution?: string;
 }
 

@@ -69,11 +69,12 @@ export class Matcher {
   }
 
   private applies(candidate: Message, record: LogRecord): boolean {
-    const { afterPanic, after, inside, generic } = candidate;
+    const { afterPanic, after, inside, notInside, generic } = candidate;
     if (candidate.with?.test(record.text) === false || afterPanic?.test(this.surroundings.panic) === false)
       return false;
     if (after !== undefined && !this.seen.has(after)) return false;
     if (inside !== undefined && !this.surroundings.isInside(inside)) return false;
+    if (notInside !== undefined && this.surroundings.isInside(notInside)) return false;
     return generic !== true || this.isEtcd(record);
   }
 

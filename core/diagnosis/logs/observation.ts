@@ -129,7 +129,7 @@ function endpoints(history: History, results: readonly Meaning[], others: readon
   return topicsOf(hits.filter((hit) => others.every((other) => history.isAfter(hit, history.last(other, hit.topic)))));
 }
 
-const ANSWERS: readonly Meaning[] = ["endpoint-healthy", "endpoint-answered"];
+const ANSWERS: readonly Meaning[] = ["endpoint-healthy", "endpoint-answered", "endpoint-leads"];
 const hasHealthyEndpoint = (history: History): boolean =>
   endpoints(history, ["endpoint-healthy"], ["endpoint-unhealthy"]).length > 0;
 
@@ -148,6 +148,12 @@ const endpointCheck: Finder = (history) => {
   return symptom(`${subject} failed etcdctl's check: ${listed(failed)}. ${quorum}`, "etcd-log", host);
 };
 
+const severalLeaders: Finder = (history) => {
+  const leaders = endpoints(history, ["endpoint-leads"], ["endpoint-answered", "endpoint-unhealthy"]);
+  const text = `Several endpoints report that they are the leader: ${listed(leaders)}. Unless they are addresses of one member, they belong to separate clusters.`;
+  return leaders.length > 1 ? symptom(text, "members") : undefined;
+};
+
 /** The first that applies to any log is reported. */
 const FINDERS: readonly Finder[] = [
   unknownError,
@@ -161,17 +167,20 @@ const FINDERS: readonly Finder[] = [
       `etcdctl did not run, because a flag conflicts with the variable ${listed(topicsOf(hits))}. Unset the variable, or leave the flag out.`,
   ),
   lasting("crash-loop", "etcd-log", crashLoop),
+  lasting("data-directory-not-empty", undefined),
   lasting("member-exists", "members"),
   lasting("reconfiguration-refused", "members"),
-  lasting("learner-behind", "members"),
   lasting("member-unstarted", "etcd-log"),
   lasting("join-timeout", "etcd-log"),
   lasting("authentication-refused", undefined),
   lasting("api-not-found", undefined),
   lasting("request-too-large", undefined),
+  severalLeaders,
   endpointCheck,
+  lasting("cluster-not-responding", "members"),
   lasting("waiting-to-join", "etcd-log"),
   ending("exited", "etcd exited or is unhealthy, but the log does not say why.", "etcd-log"),
+  lasting("learner-behind", "members"),
   ending("starting", "The log ends before etcd served clients.", "etcd-log"),
   lasting("connection-refused", "etcd-log", (hits) => `etcd does not listen${at(hits)}: connections are refused.`),
   lasting(

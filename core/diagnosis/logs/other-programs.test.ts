@@ -68,7 +68,7 @@ const describePod = (name: string, container: string, ...lines: string[]): strin
   `  ${container}:`,
   ...lines,
 ];
-const event = (text: string): string[] => describePod("etcd-cp1", "etcd", "Events:", `  Warning  ${text}`);
+const event = (text: string): string[] => describePod("etcd-cp1", "etcd", "Events:", `  ${text}`);
 const patroni = (text: string): string => `2026-03-05 10:00:00,100 ${text}`;
 const unlisted = (url: string, error: string): string =>
   patroni(`ERROR: Failed to get list of machines from ${url}: ${error}`);
@@ -91,15 +91,31 @@ it.each<[string[], string[]]>([
   [describePod("web-0", "web", "    Reason:  OOMKilled"), []],
   [describePod("etcd-0", "etcd", "  metrics:", "    Reason:  OOMKilled"), []],
   [describePod("etcd-0", "etcd", "    Reason:  ImagePullBackOff"), ["image-unavailable"]],
+  [describePod("web-0", "web", "Events:", "  Warning  FailedScheduling  4m"), []],
+  [["  Warning  FailedScheduling  4m  default-scheduler  0/3 nodes are available"], ["pod-unschedulable"]],
+  [["\t[ERROR Port-2379]: Port 2379 is in use"], ["address-in-use"]],
+  [["\t[ERROR Port-6443]: Port 6443 is in use"], []],
+  [
+    [
+      "[talos] retrying error: etcdserver: too many learner members in cluster",
+      "[talos] service[etcd](Running): Started task etcd (PID 8)",
+    ],
+    [],
+  ],
+  [
+    ["pkg/netutil: could not resolve host kv-0.kv:2380", "--initial-cluster must include kv-0=http://kv-0.kv:2380"],
+    ["join-failed"],
+  ],
+  [["etcd cluster is unavailable or misconfigured; error #0: client: etcd member http://kv:2379 has no leader"], []],
   [["kv-etcd-1   0/1   OOMKilled   4   9m"], ["out-of-memory"]],
   [["etcd-operator-77b   0/1   OOMKilled   4   9m"], []],
-  [event("FailedScheduling  4m  default-scheduler  0/3 nodes are available"), ["pod-unschedulable"]],
-  [[...event("FailedScheduling  4m"), "  Normal  Started  1m  kubelet  Started container etcd"], []],
+  [event("Warning  FailedScheduling  4m  default-scheduler  0/3 nodes are available"), ["pod-unschedulable"]],
+  [[...event("Warning  FailedScheduling  4m"), "  Normal  Started  1m  kubelet  Started container etcd"], []],
   [
-    event("SandboxChanged  1m (x18 over 2h)  kubelet  Pod sandbox changed, it will be killed and re-created."),
+    event("Normal  SandboxChanged  1m (x18 over 2h)  kubelet  Pod sandbox changed, it will be killed and re-created."),
     ["stopped-by-signal"],
   ],
-  [event("SandboxChanged  1m  kubelet  Pod sandbox changed, it will be killed and re-created."), []],
+  [event("Normal  SandboxChanged  1m  kubelet  Pod sandbox changed, it will be killed and re-created."), []],
   [["ID       etcd", `EVENTS   ${AS_LEARNER}`], ["learner-stuck"]],
   [["ID       etcd", "EVENTS   [Running]: Health check successful (1m ago)", `         ${AS_LEARNER}`], []],
   [["NODE        MEMBER             ALARM", "192.0.2.2   a1a1a1a1a1a1a1a1   NOSPACE"], ["nospace"]],
@@ -150,11 +166,33 @@ it.each<[string[], RegExp]>([
   ],
   [[client(0, "etcdserver: Peer URLs already exists")], /^The cluster already lists a member/],
   [[client(0, "etcdserver: user name is empty")], /^etcd has authentication enabled/],
+  [["\t[ERROR DirAvailable--var-lib-etcd]: /var/lib/etcd is not empty"], /^kubeadm refuses .* Keep a copy/],
+  [["==> Cluster not responding!!"], /^Bitnami's start script/],
+  [
+    ["192.0.2.1   b2b2b2b2b2b2b2b2   cp3   https://192.0.2.3:2380   https://192.0.2.3:2379   true"],
+    /^A new member is still a learner/,
+  ],
+  [
+    ["[talos] service[etcd](Waiting): Runner Containerd(etcd) exited without error, going to restart it"],
+    /^etcd exited/,
+  ],
+  [
+    [1, 2].map(
+      (n) => `| https://192.0.2.${n}:2379 | a1a1a1a1a1a1a1a${n} | 3.4.13 | 6.4 MB | true | false | 4 | 180 | 180 | |`,
+    ),
+    /^Several endpoints .* leader/,
+  ],
+  [
+    ["true", "false"].map(
+      (leads, n) => `192.0.2.${n}:2379, a1a1a1a1a1a1a1a${n}, 3.4.13, 6.4 MB, ${leads}, false, 4, 180, 180,`,
+    ),
+    /^No cause found/,
+  ],
   [["[+]ping ok", "[-]etcd failed: reason withheld"], /^The API server cannot use etcd/],
   [["192.0.2.2   etcd   Preparing   ?   14m ago   Running pre state"], /^Talos has not started etcd/],
   [['etcd cluster "kube-etcd": insufficient members (0).'], /^An alert .* only their metrics/],
   [
-    event("Unhealthy  5s  kubelet  Startup probe failed: HTTP probe failed with statuscode: 503"),
+    event("Warning  Unhealthy  5s  kubelet  Startup probe failed: HTTP probe failed with statuscode: 503"),
     /^etcd fails the kubelet's probes/,
   ],
   [[start(0), ready(1), zap(2, "apply request took too long")], /^No cause found/],

@@ -31,6 +31,7 @@ const SIGNS: readonly Sign[] = [
   sign("kops", /etcd-manager-(?:main|events)/, "the name etcd-manager"),
   path("talos", "/system/secrets/etcd"),
   sign("talos", /\[talos\] /, "the log of Talos"),
+  sign("talos", /^EVENTS {3}\[[A-Z]/, "the output of talosctl"),
   sign(
     "talos",
     /^(?:\S{0,80}[$#>❯] )?talosctl |^NODE {2,64}(?:SERVICE {2,64}STATE|MEMBER {2,64}[A-Z]|ID {2,64}HOSTNAME)/,
@@ -56,7 +57,11 @@ const SIGNS: readonly Sign[] = [
     "the unit etcd.service",
   ),
   path("kubeadm", "/etc/kubernetes/pki/etcd"),
-  sign("kubeadm", /^\[check-etcd\] |error execution phase [a-z]/, "the output of kubeadm"),
+  sign(
+    "kubeadm",
+    /^\[check-etcd\] |\[ERROR (?:Port|DirAvailable)-|error execution phase [a-z]/,
+    "the output of kubeadm",
+  ),
   sign("kubeadm", /kube-system[_/]etcd-|\betcd-[\w.-]{1,253}_kube-system[_(]/, "the static pod kube-system/etcd-*"),
   sign("other", /\/var\/lib\/minikube\/|\/var\/snap\/|\/etc\/ssl\/etcd\/ssl\/|k3s-io\/etcd/, ""),
 ];

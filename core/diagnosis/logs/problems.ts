@@ -13,6 +13,7 @@ export type ContextId =
   | "client-served"
   | "endpoint-healthy"
   | "endpoint-answered"
+  | "endpoint-leads"
   | "etcd-frame"
   | "other-frame"
   | "ready"
@@ -111,7 +112,7 @@ export const PROBLEMS = {
   ),
   "learner-stuck": {
     summary: "No member can join, because an earlier learner was never promoted.",
-    endedBy: ["promoted", "peer-removed", "ready"],
+    endedBy: ["promoted", "peer-removed", "process-started", "ready"],
     quietMs: 30 * MINUTE,
   },
   "slow-disk": {
@@ -150,6 +151,9 @@ export const SYMPTOMS = {
   "member-unstarted": "A member was added to the cluster, but has never started.",
   "join-timeout": "kubeadm added a member to etcd, but the cluster did not become available with it.",
   "cluster-check-failed": "kubeadm's check of the etcd cluster failed.",
+  "data-directory-not-empty":
+    "kubeadm refuses to set up etcd, because its data directory is not empty. Keep a copy: it may have a cluster's data.",
+  "cluster-not-responding": "Bitnami's start script found no healthy member of the cluster.",
   "authentication-refused": "etcd has authentication enabled, and refused a client's credentials or permissions.",
   "api-not-found":
     "The server at the client's URL does not serve etcd's v3 API over HTTP. Check the port, and etcd's enable-grpc-gateway.",

@@ -8,12 +8,12 @@ const VENDORED_FILE = /^\/?[^ ]{1,256}?\/vendor\//;
 const SERVER = /etcd(?!\.io\/bbolt|-io\/bbolt|\.io\/etcd\/(?:client|api))|\.io\/raft/;
 /** etcd's server uses these, so they do not show whose stack it is. */
 const LIBRARY = /bbolt|boltdb|\.org\/|github\.com\/(?:google|gogo|golang|prometheus|soheilhy|grpc-ecosystem)\//;
-const POD_NAME = new RegExp(`^Name: {1,64}${ETCD_POD}$`);
-const ETCD_CONTAINER = /^(?:(?:[\w-]{1,58}-)?etcd:$|Image: {1,64}\S{0,200}\betcd[:@])/;
+const OTHER_POD = new RegExp(`^Name: {1,64}(?!${ETCD_POD}$)\\S`);
+const ETCD_CONTAINER = /^(?:(?!wait)(?:[\w-]{1,58}-)?etcd:$|Image: {1,64}\S{0,200}\betcd[:@])/;
 
 /** Each place, with the record that begins it and the record after its end. */
 const PLACES: readonly (readonly [Place, RegExp, RegExp])[] = [
-  ["etcd-pod", POD_NAME, /^Name: /],
+  ["other-pod", OTHER_POD, /^Name: /],
   ["etcd-container", ETCD_CONTAINER, /^(?:[a-z][a-z\d-]{0,62}|Conditions|Events):$|^Name: /],
   ["talos-etcd-service", /^ID {2,16}etcd$/, /^ID {2}/],
   // A resolved alert, or the definition of a rule.

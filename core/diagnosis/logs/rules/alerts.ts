@@ -7,16 +7,21 @@ import type { Meaning } from "../problems.ts";
 import { type Conditions, type Message, report } from "./message.ts";
 
 const alert = (means: Meaning, wordings: readonly string[], conditions: Conditions = {}): Message =>
-  report(means, wordings, { with: /etcd/i, topic: /instance[ =:"]{1,3}([\w.-]{1,253}:\d{4,5})/, ...conditions });
+  report(means, wordings, {
+    with: /etcd/i,
+    notInside: "inactive-alert",
+    topic: /instance[ =:"]{1,3}([\w.-]{1,253}:\d{4,5})/,
+    ...conditions,
+  });
 
-const FIRING = [
+export const ALERTS = [
   alert("slow-disk", ["HighFsyncDurations", "percentile fsync durations"], {
     summary: "The disk is too slow for etcd: an alert reports slow fsyncs of the WAL.",
   }),
   alert("slow-disk", ["HighCommitDurations", "percentile commit durations"], {
     summary: "The disk is too slow for etcd: an alert reports slow commits of the database.",
   }),
-  alert("no-quorum", ["tcdNoLeader", "cluster * has no leader"], {
+  alert("no-quorum", ["tcdNoLeader", "etcd cluster * member * has no leader", "etcd cluster has no leader"], {
     summary: "A member has no quorum: an alert reports that it has had no leader for a minute or more.",
   }),
   // These also fire when only the scrape fails, so they are no cause.
@@ -30,13 +35,4 @@ const FIRING = [
   alert("peer-disconnected", ["MemberCommunicationSlow", "member communication with", "communication is slow"]),
   alert("client-error", ["HighNumberOfFailedGRPCRequests", "of requests for * failed on etcd instance"]),
   alert("client-error", ["HighNumberOfFailedProposals", "proposal failures"]),
-];
-
-export const ALERTS = [
-  report(
-    "ignored",
-    FIRING.flatMap(({ wordings }) => wordings),
-    { inside: "inactive-alert" },
-  ),
-  ...FIRING,
 ];

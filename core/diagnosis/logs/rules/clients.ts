@@ -2,16 +2,21 @@
 import { ENDPOINT, generic, report } from "./message.ts";
 
 const endpoint = { topic: ENDPOINT } as const;
+const checked = { topic: /(?:^| |\/\/)([\w.:[\]-]{1,260}) is (?:un)?healthy: / } as const;
+/** the second cell of `endpoint status`; a later one is IS LEADER, followed by IS LEARNER */
+const MEMBER_ID = String.raw`[\da-f]{8,16} ?[|,]`;
 const row = (cells: string): RegExp =>
   new RegExp(String.raw`^(?:\| {1,64})?\S{1,260}:\d{4,5} {0,64}[|,] {1,64}${cells}`);
 
 /** Checked with etcdctl 3.4 to 3.7. */
 export const ETCDCTL = [
-  report("endpoint-healthy", "is healthy: successfully committed proposal", endpoint),
+  report("endpoint-healthy", "is healthy: successfully committed proposal", checked),
   report("endpoint-healthy", "| true |", { with: row("true "), ...endpoint }),
-  report("endpoint-unhealthy", ["is unhealthy: failed to", "Failed to get the status of endpoint"], endpoint),
+  report("endpoint-unhealthy", "is unhealthy: failed to", checked),
+  report("endpoint-unhealthy", "Failed to get the status of endpoint", endpoint),
   report("endpoint-unhealthy", "| false |", { with: row("false "), ...endpoint }),
-  report("endpoint-answered", ["| false |", ", false,"], { with: row(String.raw`[\da-f]{8,16} ?[|,]`), ...endpoint }),
+  report("endpoint-leads", ["| true | false |", ", true, false,"], { with: row(MEMBER_ID), ...endpoint }),
+  report("endpoint-answered", ["| false |", ", false,"], { with: row(MEMBER_ID), ...endpoint }),
   report("member-unstarted", ["| unstarted |", ", unstarted,"], { topic: /^(?:\| {1,8})?([\da-f]{8,16})\b/ }),
 ];
 

@@ -1,6 +1,6 @@
 /** What the programs that run etcd say about it: K3s, RKE2, Talos, OpenShift, Bitnami's scripts and systemd. */
 import { LEARNER_BEHIND } from "./kubernetes.ts";
-import { message } from "./message.ts";
+import { message, report } from "./message.ts";
 
 /** A row of `talosctl services`. */
 const talosRow = (state: string): RegExp => new RegExp(String.raw`^\S{1,253} {2,64}etcd {2,64}${state}`);
@@ -20,26 +20,31 @@ export const DISTRIBUTIONS = [
   message("learner-stuck", AS_LEARNER, { summary: LEARNER_BEHIND }),
 ];
 
-/** These say that etcd runs or fails, but not why. For Talos, see siderolabs/talos#5794, #7014, #11625 and #12214. */
+/** These say that etcd runs or fails, but not why. For Talos, see siderolabs/talos#5350, #7014, #7903 and #12214. */
 export const SUPERVISORS = [
   message("client-error", ["Failed to test data store connection", "Failed to test etcd connection"]),
   message("client-error", "Failed to check local etcd status"),
   message("ready", ["etcd data store connection OK", "Connection to etcd is ready"]),
   message("server-exited", ["level=fatal", "FATA["], { with: /etcd|starting kubernetes|leaderelection/ }),
-  message("process-started", "Starting etcd setup"),
+  message("process-started", ["Starting etcd setup", "service[etcd] * Started task etcd"]),
+  message("cluster-not-responding", "==> Cluster not responding!"),
+  // talosctl etcd members
+  report("learner-behind", ":2380 http", { with: /^\S{1,253} {2,64}[\da-f]{8,16} {2}.{1,1024} {2}true$/ }),
   message("process-exited", "ERROR ==> Unhealthy endpoint"),
   message("process-exited", ["etcd.service: Main process exited", "etcd.service: main process exited"]),
   message("process-exited", ["Failed to start etcd", "Failed to start Etcd"], { with: /^Failed to start/ }),
-  message("waiting-to-join", [
-    "etcd is waiting to join the cluster",
-    'service "etcd" not in expected state * Preparing',
-  ]),
+  message(
+    "waiting-to-join",
+    ["etcd is waiting to join the cluster", 'service "etcd" not in expected state * Preparing'],
+    { endedBy: ["process-started"] },
+  ),
   message("waiting-to-join", "Running pre state", { with: talosRow("Preparing") }),
   message("waiting-to-join", "Running pre state", newestEvent),
   message("process-exited", [
     "service[etcd] * Health check failed",
     "service[etcd] * Error running",
     "service[etcd](Failed)",
+    "service[etcd] * exited without error",
   ]),
   message("process-exited", ["Health check failed", "Error running", "etcd Failed"], { with: talosRow("") }),
   message("process-exited", ["Health check failed", "Error running", "[Failed]"], newestEvent),

@@ -1,6 +1,7 @@
 /** The messages of etcd itself. Its clients quote many of them. */
 import { generic, message, repeated, report } from "./message.ts";
 
+const UNRESOLVED = "The DNS name in a member's peer URL does not resolve.";
 const CERTIFICATE_FILES = [".crt", ".key", ".pem"];
 const SLOW_REQUEST = ["apply request took too long", "took too long * to execute", "apply entries took too long"];
 
@@ -81,6 +82,16 @@ const MEMBERSHIP = [
   message("member-data-lost", "has already been bootstrapped", { with: /member|^\S{0,16} ?has/ }),
   message("member-data-lost", ["tocommit(1) is out of range", "Was the raft log corrupted, truncated, or lost"]),
   message("member-removed", ["permanently removed from the cluster", "data-dir used by this member must be removed"]),
+  // etcd gives up, and then reports that its URLs do not match.
+  message(
+    "join-failed",
+    [
+      "netutil: could not resolve host",
+      "failed to resolve URL Host; returning",
+      "to match --initial-cluster * (failed to resolve",
+    ],
+    { summary: UNRESOLVED },
+  ),
   JOINS_SINGLE_MEMBER,
   message("member-not-added", ["error validating peerURLs", "member count is unequal", "while checking PeerURLs"]),
   message("initial-cluster-mismatch", "couldn't find local name"),
@@ -171,15 +182,14 @@ export const AVAILABILITY = [
   message("no-quorum", "is starting a new election", repeated),
   message("no-quorum", ["/health * no leader", "no leader at term"], repeated),
   // Each election ends all watches of a client at once, so the number of lines says nothing.
-  report("no-leader", "etcdserver: no leader", {
+  report("no-leader", ["etcdserver: no leader", "client: etcd member * has no leader"], {
     becomes: { problem: "no-quorum", afterMs: 30_000 },
     endedBy: ["leader-elected"],
   }),
   message("peer-unreachable", ["failed resolving host", "failed to resolve URL Host"], {
-    ...repeated,
     endedBy: ["ready", "started-empty", "resumed"],
     topic: /lookup ([\w.-]{1,253})/,
-    summary: "The DNS name in a member's peer URL does not resolve.",
+    summary: UNRESOLVED,
   }),
   message("peer-unreachable", ["prober detected unhealthy status", "health check for peer * could not connect"]),
   message("peer-unreachable", ["failed to reach the peer URL"], repeated),

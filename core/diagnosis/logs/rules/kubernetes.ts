@@ -4,7 +4,7 @@ import { type Conditions, ENDPOINT, type Message, report } from "./message.ts";
 
 export const LEARNER_BEHIND = "A new member is still a learner, because it has not caught up with the leader.";
 
-/** See cmd/kubeadm/app/util/etcd/etcd.go, and https://github.com/kubernetes/kubeadm/issues: 1712, 2036 and 3171. */
+/** See cmd/kubeadm/app/util/etcd/etcd.go, and https://github.com/kubernetes/kubeadm/issues: 1642, 1712 and 2036. */
 export const KUBEADM = [
   report("peer-unreachable", "etcd cluster is not healthy: failed to dial endpoint", {
     topic: ENDPOINT,
@@ -19,9 +19,15 @@ export const KUBEADM = [
     summary: LEARNER_BEHIND,
   }),
   report("promoted", "learner was promoted as a voting member"),
+  report("address-in-use", "]: Port 2379 is in use", { with: /ERROR Port-23(?:79|80)\]/ }),
+  report("data-directory-not-empty", "[ERROR DirAvailable * etcd is not empty"),
   report("member-exists", "etcdserver: Peer URLs already exists"),
   report("join-timeout", "timeout waiting for etcd cluster to be available"),
-  report("cluster-check-failed", "etcd cluster is not healthy"),
+  report("cluster-check-failed", [
+    "etcd cluster is not healthy",
+    "execution phase check-etcd",
+    "[ERROR ExternalEtcdVersion]",
+  ]),
 ];
 
 /** Pods such as etcd-operator-... have etcd in their names too. */
@@ -37,7 +43,8 @@ function podStatus(means: Meaning, states: readonly string[], conditions: Condit
   ];
 }
 
-const inPod = { inside: "etcd-pod" } as const;
+/** An event in `kubectl describe pod`, also if the paste lacks the pod's name, or a row of `kubectl get events`. */
+const event = { notInside: "other-pod", with: new RegExp(String.raw`^(?:Normal|Warning) | pod/${ETCD_POD} `) } as const;
 
 /** From a kubelet 1.34, and the reports kubernetes/kubernetes#110177 and apache/apisix-helm-chart#346. */
 export const PODS = [
@@ -48,20 +55,20 @@ export const PODS = [
   report("image-unavailable", ["Failed to pull image", "Back-off pulling image"], {
     with: /image \\{0,3}"[\w./:-]{0,200}\betcd[:@]/,
   }),
-  report("pod-unschedulable", "FailedScheduling", inPod),
-  report("pod-started", ["Successfully assigned", "Started container"], inPod),
+  report("pod-unschedulable", "FailedScheduling", event),
+  report("pod-started", ["Successfully assigned", "Started container"], event),
   report("stopped-by-signal", "Pod sandbox changed, it will be killed", {
-    ...inPod,
-    with: /\(x\d{1,9} over /,
+    notInside: "other-pod",
+    with: /^Normal {1,16}SandboxChanged .{1,16}\(x\d{1,9} over /,
     summary: "etcd did not crash: the kubelet keeps stopping it, because the pod's sandbox changes.",
   }),
   report("crash-loop", ["restarting failed container=etcd pod=", "restarting failed container etcd in pod"], {
     topic: /pod[= ]([a-z\d.-]{1,253}_[a-z\d-]{1,63}\([\da-f-]{32,36}\))/,
   }),
-  report("crash-loop", "Back-off restarting failed container", inPod),
+  report("crash-loop", "Back-off restarting failed container", event),
   ...podStatus("crash-loop", ["CrashLoopBackOff"]),
   report("probe-failed", ["Container etcd failed * probe", 'Probe failed * containerName="etcd"']),
-  report("probe-failed", " probe failed:", inPod),
+  report("probe-failed", " probe failed:", event),
 ];
 
 /** See the reports kubernetes/kubernetes#71287 and #104786, and k3s-io/k3s#8672. */

@@ -2,7 +2,7 @@
 import type { ContextId, Meaning, ProblemId } from "../problems.ts";
 
 /** A part of a program's output that earlier lines began. See `surroundings.ts`. */
-export type Place = "etcd-pod" | "etcd-container" | "talos-etcd-service" | "inactive-alert" | "etcd-connection";
+export type Place = "other-pod" | "etcd-container" | "talos-etcd-service" | "inactive-alert" | "etcd-connection";
 
 export interface Message {
   readonly means: Meaning;
@@ -19,6 +19,7 @@ export interface Message {
   /** It counts only in a log that has such a message before it. */
   readonly after?: Meaning;
   readonly inside?: Place;
+  readonly notInside?: Place;
   /** Healthy clusters log it too, so it shows a problem only if it repeats. */
   readonly repeated?: true;
   /** A symptom that shows a problem if it goes on for this long. */
