@@ -286,6 +286,12 @@ describe("a database", () => {
     expect(await salvaged({ commits, segments: [log.slice(9)] })).toMatchObject({ exact: true, keys: 40 });
   });
 
+  test("whose records are ahead of its index does not get those writes a second time", async () => {
+    const all = extended(log.slice(0, 20), 2, [{ authRoleAdd: { name: "a" } }, put("x"), put("y"), put("z")]);
+    const commits = [[...all.slice(0, 23), { ...all[20]!, data: undefined }]];
+    expect(await salvaged({ commits, segments: [all.slice(9)] })).toMatchObject({ exact: true, revision: 22 });
+  });
+
   test("falls back to its older meta page", async () => {
     const path = await directory({ commits: [log.slice(0, 30), log.slice(30)] });
     overwrite(databaseOf(path), "<33>", zeroPage);

@@ -80,7 +80,8 @@ class Checks {
 
   result(): AuditedTree {
     const { tree, history, log, obsolete, unverified } = this;
-    const lost = union([...history.lost(), ...this.peers.flatMap(({ missing }) => missing)]);
+    const beyondIndex = { from: log.beyondIndex ?? Infinity, to: Infinity };
+    const lost = union([...history.lost(), beyondIndex, ...this.peers.flatMap(({ missing }) => missing)]);
     const isBroken = within(lost, complement(tree.lost)).length > 0 && !tree.slices.some(({ loose }) => loose);
     const hasStalePages = tree.hasStalePages || isBroken;
     const altered = [...this.altered, ...log.unloggedRecords(), ...(hasStalePages ? this.large : [])];

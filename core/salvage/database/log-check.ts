@@ -19,6 +19,8 @@ export interface RecordName {
 export class LogCheck {
   /** in order */
   readonly anchors: Anchor[] = [];
+  /** the first revision that an entry after the database's index has written, which shows that the index is stale */
+  beyondIndex: number | undefined;
   private readonly unlogged: RecordName[] = [];
   /** the last record that exactly one entry can have written, and the records since that none can have */
   private last: Anchor | undefined;
@@ -42,7 +44,10 @@ export class LogCheck {
     if (index === undefined) {
       if (this.isLastConfirmed) this.pending.push({ key: keyString(pair.key), revision });
       else this.last = undefined;
-    } else if (index !== SEVERAL_ENTRIES && index <= (this.applied ?? Infinity)) this.match({ index, revision });
+    } else if (index > (this.applied ?? Infinity)) {
+      // Only without a gap in the log can no earlier entry have written the same value.
+      if (this.isLastConfirmed && this.log.reach(this.last!.index) >= index) this.beyondIndex ??= revision;
+    } else if (index !== SEVERAL_ENTRIES) this.match({ index, revision });
     return index !== undefined;
   }
 
