@@ -12,6 +12,8 @@ import { type BackupDatabase, openDatabase } from "../etcd-files/database/index.
 import { ClusterKeys } from "../etcd-files/cluster-keys.ts";
 import type { Task } from "../etcd-files/task.ts";
 import type { MemberFiles } from "../etcd-files/member-files.ts";
+import { type Foreign, foreignDatabase } from "./foreign-database.ts";
+import { type Lineage, lineageOf } from "./lineage.ts";
 import { mayChangeMembership, Membership } from "./membership.ts";
 import { type LogPosition, termAt } from "./wal-runs.ts";
 import { scanWal, type WalScan } from "./wal-scan.ts";
@@ -44,6 +46,9 @@ export interface ObservedMember {
   /** why files could not be examined, a clause each */
   readonly unread: readonly string[];
   readonly membership: Membership;
+  readonly lineage: Lineage;
+  /** if the database belongs to another history than the WAL */
+  readonly foreign: Foreign | undefined;
   /** These three are "" if they are unknown. The version is the cluster's, such as "3.6". */
   readonly id: string;
   readonly clusterId: string;
@@ -71,10 +76,12 @@ export class Observer {
     const sent = [...files.snapshots].find(([name]) => databaseIndex(name) === index);
     const isBehind = (content?.metadata.appliedIndex ?? 0) < index;
     const snapFiles = await readSnapFiles(files, unread);
-    const membership = baseMembership(snapFiles[0], content, wal);
+    const id = wal.metadata === undefined ? "" : idHex(wal.metadata.memberId);
+    const logged = withChanges(baseMembership(snapFiles[0], undefined, wal), changes, wal.hardState.commit);
+    const foreign = content && unread.length === 0 ? foreignDatabase(content, wal, logged, id) : undefined;
     // The commit index reaches the WAL only with the next entry, so the database can be ahead of it.
     const committed = Math.max(wal.hardState.commit, content?.metadata.appliedIndex ?? 0);
-    for (const entry of changes) if (entry.index <= committed) membership.apply(entry);
+    const membership = foreign ? logged : withChanges(baseMembership(snapFiles[0], content, wal), changes, committed);
     return {
       files,
       wal,
@@ -83,7 +90,9 @@ export class Observer {
       snapFiles,
       unread,
       membership,
-      id: wal.metadata === undefined ? "" : idHex(wal.metadata.memberId),
+      lineage: lineageOf(wal, changes),
+      foreign,
+      id,
       clusterId: wal.metadata === undefined ? "" : idHex(wal.metadata.clusterId),
       etcdVersion: /^\d+\.\d+/.exec(membership.version || (content?.metadata.clusterVersion ?? ""))?.[0] ?? "",
       kubernetes: hasObjects || (content && isOfKubernetes(content)),
@@ -170,6 +179,11 @@ function baseMembership(
   return leadsUp || (snapFile !== undefined && appliedIndex <= base.index)
     ? base
     : Membership.ofDatabase(database.metadata);
+}
+
+function withChanges(membership: Membership, changes: readonly Entry[], upTo: number): Membership {
+  for (const entry of changes) if (entry.index <= upTo) membership.apply(entry);
+  return membership;
 }
 
 /** @throws the error, unless it is one of the operating system */

@@ -9,7 +9,13 @@ import { restorePoint, type WalDamage } from "./wal-scan.ts";
 
 const EVIDENCE_MAX = 5;
 
-export type DamageId = "database-behind-snapshot" | "database-corrupt" | "wal-corrupt" | "wal-missing";
+export type DamageId =
+  | "database-behind-snapshot"
+  | "database-corrupt"
+  | "wal-corrupt"
+  | "wal-missing"
+  | "foreign-database"
+  | "member-data-lost";
 
 export interface Fault {
   readonly id: DamageId;
@@ -130,7 +136,19 @@ function logFaults(member: ObservedMember, reading: WalReading, version: string)
   const start = snapshot?.index ?? 0;
   const behind = behindSnapshot(member, start) ?? lostRestoredKeys(member);
   if (reading.refused !== undefined) return [refusedWal(member, reading.refused), behind];
-  return [behind, missingEntries(member, reading, start) ?? lostEnd(member, reading)];
+  const foreign = foreignFault(member, version);
+  return [foreign, behind, missingEntries(member, reading, start) ?? (foreign ? undefined : lostEnd(member, reading))];
+}
+
+/** From 3.6, etcd takes its members from the database, and exits when it publishes the name of one that is not there. */
+function foreignFault(member: ObservedMember, version: string): Fault | undefined {
+  if (member.foreign === undefined) return undefined;
+  return {
+    id: "foreign-database",
+    text: "its database belongs to another history than its WAL, as when an old file is copied back after a restore",
+    evidence: [{ file: inSnap(member, "db"), text: member.foreign.text }],
+    fatal: member.foreign.lacksMember && version >= "3.6",
+  };
 }
 
 function refusedWal(member: ObservedMember, { kind }: WalDamage): Fault {

@@ -2,12 +2,14 @@
 import { BackupError } from "../etcd-files/backup-error.ts";
 import type { InputOptions } from "../etcd-files/input/index.ts";
 import type { Cause, DiagnosisReport, DirectoryReport } from "../contract/diagnosis.ts";
-import type { Platform } from "../contract/platforms.ts";
+import type { DetectedPlatform, Platform } from "../contract/platforms.ts";
 import { diagnoseDirectories } from "./directories/index.ts";
 import { type DiagnosisInput, Inputs } from "./inputs.ts";
 import { diagnoseLogs } from "./logs/index.ts";
 import type { Observation } from "./logs/observation.ts";
+import { detectPlatform, type Sign } from "./logs/platform.ts";
 import { mergeCauses } from "./merge.ts";
+import { concludeRisks } from "./risk.ts";
 
 /** @throws BackupError if an input cannot be opened or none is of use; or the signal's reason */
 export async function diagnose(
@@ -18,9 +20,11 @@ export async function diagnose(
   try {
     for (const input of given) await inputs.add(input);
     if (inputs.logs.length + inputs.members.length === 0) throw new BackupError("unsupported", inputs.notes.join(" "));
-    const logs = diagnoseLogs(inputs.logs, options.platform && { id: options.platform, from: "" });
-    const files = await diagnoseDirectories(inputs.members, options, logs.members);
-    const { causes, notes } = mergeCauses(files.causes, logs.causes, files.directories);
+    const logs = diagnoseLogs(inputs.logs, platformOf(inputs, options.platform));
+    const hosts = { logged: logs.members, platform: logs.platform?.id };
+    const files = await diagnoseDirectories(inputs.members, options, hosts);
+    const { causes: merged, notes } = mergeCauses(files.causes, logs.causes, files.directories);
+    const causes = concludeRisks(merged, files.intact);
     return {
       verdict: verdictOf(causes[0], logs.observation, files.directories),
       causes,
@@ -35,6 +39,12 @@ export async function diagnose(
   } finally {
     inputs.close();
   }
+}
+
+/** The path of a data directory is a sign too. */
+function platformOf({ logs, members }: Inputs, chosen: Platform | undefined): DetectedPlatform | undefined {
+  if (chosen !== undefined) return { id: chosen, from: "" };
+  return detectPlatform([...logs, ...members.map(({ name }) => ({ file: name, facts: {}, signs: new Set<Sign>() }))]);
 }
 
 function verdictOf(

@@ -1,6 +1,7 @@
 /** Combines what logs and data directories show. The files are the present state, so their advice comes first. */
 import type { Cause, DirectoryReport, FixStep } from "../contract/diagnosis.ts";
 import { isFatal, isProblem } from "./logs/problems.ts";
+import { breaksHistory } from "./risk.ts";
 
 const DAMAGE = new Set(["database-behind-snapshot", "database-corrupt", "wal-corrupt", "wal-missing"]);
 const CHECK_FILES: FixStep = {
@@ -24,8 +25,11 @@ export function mergeCauses(
       cause.members.some((one) => one === member || one === memberId),
     );
     const at = ofFiles.findIndex((other) => isSame(cause, other, own, directories));
-    if (at >= 0) causes[at] = { ...causes[at]!, evidence: [...causes[at]!.evidence, ...cause.evidence] };
-    else if (DAMAGE.has(cause.id) && directories.length === 0)
+    if (at >= 0) {
+      // The files of one member do not show that it had another history before.
+      const leading = breaksHistory(cause) && !breaksHistory(causes[at]!) ? cause : causes[at]!;
+      causes[at] = { ...leading, evidence: [...causes[at]!.evidence, ...cause.evidence] };
+    } else if (DAMAGE.has(cause.id) && directories.length === 0)
       causes.push({ ...cause, fix: [CHECK_FILES, ...cause.fix] });
     else causes.push(cause);
     if (at < 0 && DAMAGE.has(cause.id))
@@ -34,8 +38,8 @@ export function mergeCauses(
           `The log shows ${cause.id}, but ${path} does not. Before you act, check that both are from the same time.`,
         );
   }
-  const stopsEtcd = ({ id }: Cause): number => Number(!isProblem(id) || isFatal(id));
-  return { causes: causes.sort((a, b) => stopsEtcd(b) - stopsEtcd(a)), notes };
+  const rank = (cause: Cause): number => (breaksHistory(cause) ? 2 : Number(!isProblem(cause.id) || isFatal(cause.id)));
+  return { causes: causes.sort((a, b) => rank(b) - rank(a)), notes };
 }
 
 function isLeftByFailedStart(

@@ -1,54 +1,14 @@
 /** The data directories of three real members: how they compare, and whether the fix replaces or salvages. */
-import { readFileSync, renameSync, rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import type { Cause, DiagnosisReport } from "../../core/contract/diagnosis.ts";
-import { diagnose } from "../../core/diagnosis/index.ts";
+import type { Cause } from "../../core/contract/diagnosis.ts";
 import { leaveToNightly } from "../nightly.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
-import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { badRecord, overwrite, pairs } from "./directory-states.ts";
-import { ALL_FIXES, followFix, inBash, keyCount } from "./follow-fix.ts";
-import { databasePath, REAL_VERSIONS, type RealVersion, startCluster, tryStart } from "./real-members.ts";
-
-/** With the default election timeout, which a busy computer rarely exceeds. */
-const FLAGS = ["--snapshot-count=20"];
-
-type Three = [MemberProcess, MemberProcess, MemberProcess];
-
-const diagnoseMembers = (...members: MemberProcess[]): Promise<DiagnosisReport> =>
-  diagnose(
-    members.map(({ dataDir }) => ({ path: dataDir })),
-    {},
-  );
-const commandsOf = ({ fix }: Cause): string => fix.map(({ command }) => command).join("\n");
-
-/** Each has applied everything before it stops. */
-async function stop(...members: MemberProcess[]): Promise<void> {
-  await Promise.all(members.map((member) => expect.poll(() => keyCount(member)).toBeGreaterThan(0)));
-  for (const member of members) await member.stop("SIGTERM");
-}
-
-/** The test gets 40 keys, of which the stopped m3 has 30, and must leave all three members with all keys. */
-function withCluster(
-  version: RealVersion,
-  test: (cluster: ClusterProcesses, members: Three) => Promise<void>,
-): () => Promise<void> {
-  return async () => {
-    const cluster = await startCluster(version, 3, FLAGS);
-    const members = cluster.members as Three;
-    try {
-      await members[0].puts(pairs(0, 30));
-      await stop(members[2]);
-      await members[0].healthy();
-      await members[0].puts(pairs(30, 40));
-      await test(cluster, members);
-      for (const member of members) await expect.poll(() => keyCount(member)).toBe(40);
-    } finally {
-      await cluster.end();
-    }
-  };
-}
+import { ALL_FIXES, followFix, inBash } from "./follow-fix.ts";
+import { copyDirectory, databasePath, REAL_VERSIONS, tryStart } from "./real-members.ts";
+import { commandsOf, diagnoseMembers, FLAGS, stop, withCluster } from "./three-members.ts";
 
 async function replaceThird(cluster: ClusterProcesses, { fix }: Cause): Promise<void> {
   await Promise.all(cluster.members.slice(0, 2).map((member) => tryStart(cluster, member, FLAGS)));
@@ -58,7 +18,7 @@ async function replaceThird(cluster: ClusterProcesses, { fix }: Cause): Promise<
 if (!ALL_FIXES) leaveToNightly("fixes", "three members of each real etcd other than 3.6");
 
 for (const version of REAL_VERSIONS.filter(({ minor }) => minor === "3.6" || ALL_FIXES))
-  describe.skipIf(!version.installed)(`three members of real etcd ${version.minor}`, () => {
+  describe.skipIf(!version.installed).concurrent(`three members of real etcd ${version.minor}`, () => {
     it(
       "one that is damaged is replaced, and two are salvaged",
       withCluster(version, async (cluster, [m1, m2, m3]) => {
@@ -87,6 +47,25 @@ for (const version of REAL_VERSIONS.filter(({ minor }) => minor === "3.6" || ALL
     );
 
     it(
+      "a quorum of older copies does not have the data of a damaged member",
+      withCluster(version, async (cluster, [m1, m2, m3]) => {
+        await m1.puts(pairs(0, 1));
+        await stop(m2);
+        await copyDirectory(m2.dataDir, `${m2.dataDir}.copy`);
+        await tryStart(cluster, m2, FLAGS);
+        await m1.puts(pairs(0, 3));
+        await stop(m1, m2);
+        await copyDirectory(`${m2.dataDir}.copy`, m2.dataDir);
+        rmSync(databasePath(m1.dataDir));
+        const { causes } = await diagnoseMembers(m1, m2, m3);
+        expect(causes).toMatchObject([{ members: ["m1"], dataAtRisk: "yes" }]);
+        expect(commandsOf(causes[0]!)).not.toContain("member remove");
+        await followFix(cluster, m1, causes[0]!.fix, FLAGS);
+        expect(await m2.ctl("get", "k3", "-w", "fields")).toContain('"Version" : 2');
+      }),
+    );
+
+    it(
       "with one directory, the fix asks the others first",
       withCluster(version, async (cluster, [, , m3]) => {
         rmSync(databasePath(m3.dataDir));
@@ -106,26 +85,6 @@ for (const version of REAL_VERSIONS.filter(({ minor }) => minor === "3.6" || ALL
         await stop(m1, m2);
         const { causes, directories } = await diagnoseMembers(m1, m2, m3);
         expect([causes[0]!.id, directories[2]!.starts]).toEqual(["member-removed", "no"]);
-        await replaceThird(cluster, causes[0]!);
-      }),
-    );
-
-    it(
-      "one that began its own cluster is replaced",
-      withCluster(version, async (cluster, [m1, m2, m3]) => {
-        await stop(m1, m2);
-        const old = `${m3.dataDir}.old`;
-        renameSync(m3.dataDir, old);
-        await m3.start(`m3=${m3.peerUrl}`, "new");
-        await m3.healthy();
-        await m3.stop("SIGTERM");
-        const { causes, comparison } = await diagnoseMembers(m1, m2, m3);
-        expect(comparison).toMatchObject({ sameCluster: "no", newest: [] });
-        expect(causes).toMatchObject([{ id: "cluster-id-mismatch", members: ["m3"] }]);
-        const undecided = await diagnoseMembers(m1, m3);
-        expect(undecided.causes).toMatchObject([{ id: "cluster-id-mismatch", members: ["m1", "m3"] }]);
-        const copies = await diagnose([{ path: old }, { path: m3.dataDir }]);
-        expect(copies.causes).toEqual([]);
         await replaceThird(cluster, causes[0]!);
       }),
     );

@@ -103,7 +103,7 @@ export class Workload {
     if (choice < 75) return client.put({ key, ignoreValue: true });
     if (choice < 86) return client.put({ key, value, lease });
     if (choice < 97) {
-      const { ID } = await this.added(await client.leaseGrant({ TTL: LEASE_SECONDS }), (granted) =>
+      const { ID } = this.added(await client.leaseGrant({ TTL: LEASE_SECONDS }), (granted) =>
         leaseLine(granted.ID, granted.TTL),
       );
       return leases.push(ID);

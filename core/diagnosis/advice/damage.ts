@@ -2,6 +2,7 @@
 import type { Cause, FixStep } from "../../contract/diagnosis.ts";
 import type { DamageId } from "../../data-directory/startup.ts";
 import { quorumStep, replaceSteps, salvageSteps, type Situation } from "../../procedures/index.ts";
+import type { Risk } from "../risk.ts";
 
 export type Advice = Pick<Cause, "dataAtRisk" | "risk" | "avoid" | "fix" | "drill">;
 
@@ -15,26 +16,43 @@ const AVOID: Readonly<Record<DamageId, readonly string[]>> = {
   "wal-missing": [
     "Do not start etcd without its WAL. It starts as a new member, and etcd 3.6 and 3.7 then hang: reads and writes time out.",
   ],
+  "foreign-database": [
+    "Do not start etcd on these files. It would serve the database's old data. etcd 3.6 and 3.7 exit or hang instead.",
+  ],
+  "member-data-lost": ["Do not let it vote: it has forgotten the writes that it acknowledged."],
 };
 
 const KEEP_FILES =
   "Do not delete the data directory or any WAL file: they may hold the only copy of the newest writes.";
 const NO_FORCE = "Do not use --force-new-cluster: it repairs no file, and it splits a cluster whose other members run.";
 const NO_RESTORE =
-  "Do not restore a snapshot while the other members have a quorum: that discards their newer writes, or splits the cluster.";
+  "Do not restore a snapshot while the other members have a quorum and the data: that discards their newer writes, or splits the cluster.";
 const NO_WIPE =
   "Do not start it on an empty directory without `member remove` and `member add`: the cluster expects it to have its log.";
-const SAFE = "The other members have a quorum, so they have every acknowledged write.";
-const UNKNOWN = "No data is lost if the other members have a quorum, which the input does not show.";
+const UNKNOWN =
+  "No data is lost if the other members have a quorum and this member's data, which the input does not show.";
+const ONLY_HERE = "This member's WAL has committed writes that the files of the other members lack.";
 
-/** Replaces the member if the others have a quorum, salvages if they have none, and otherwise finds out first. */
+function riskOfReplacing({ othersHaveData }: Situation): Risk {
+  if (othersHaveData === undefined) return { dataAtRisk: "unknown", risk: UNKNOWN };
+  return othersHaveData
+    ? {
+        dataAtRisk: "no",
+        risk: "The files of a quorum of other members are intact, and have this member's last write.",
+      }
+    : { dataAtRisk: "yes", risk: ONLY_HERE };
+}
+
+/** Replaces the member if a quorum has its data, salvages if none has, and otherwise finds out first. */
 export function damagedFilesAdvice(id: DamageId, situation: Situation): Advice {
   const hasQuorum = othersHaveQuorum(situation);
-  if (hasQuorum === true) return replaceMemberAdvice(situation);
+  if (hasQuorum === true && situation.othersHaveData !== false) return replaceMemberAdvice(situation);
   const avoid = [KEEP_FILES, ...AVOID[id], NO_FORCE];
-  if (hasQuorum === false) {
+  if (hasQuorum !== undefined) {
     const why = situation.others?.length === 0 ? "This is the only member" : "The other members cannot form a quorum";
-    const risk = `${why}, so without a backup the damaged files may be the only copy of some writes.`;
+    const risk = hasQuorum
+      ? ONLY_HERE
+      : `${why}, so without a backup the damaged files may be the only copy of some writes.`;
     return { dataAtRisk: "yes", risk, avoid, fix: salvageSteps(situation), drill: "power-loss" };
   }
   const { text, command } = quorumStep(situation);
@@ -56,13 +74,11 @@ export function damagedFilesAdvice(id: DamageId, situation: Situation): Advice {
  * @param isListed false if the member was removed or never added, so that there is nothing to remove
  */
 export function replaceMemberAdvice(situation: Situation, isListed = true): Advice {
-  const isSafe = situation.othersHaveQuorum === true;
   const { text, command } = quorumStep(situation);
   const otherwise =
-    "If none is, stop here, and run `quorum-lab diagnose` on the logs and data directories of all members.";
+    "Otherwise stop here, and run `quorum-lab diagnose` on the logs and data directories of all members.";
   return {
-    dataAtRisk: isSafe ? "no" : "unknown",
-    risk: isSafe ? SAFE : UNKNOWN,
+    ...riskOfReplacing(situation),
     avoid: [...(isListed ? [NO_WIPE] : []), NO_RESTORE, NO_FORCE],
     fix: [{ text: `${text} ${otherwise}`, command }, ...replaceSteps(situation, isListed)],
     drill: "member-does-not-start",

@@ -1,7 +1,6 @@
 /** Whether two members of one cluster have the same data, as far as both of them go. */
 import { createHash } from "node:crypto";
 import type { Directory } from "../../data-directory/startup.ts";
-import { termAt } from "../../data-directory/wal-runs.ts";
 import type { BackupDatabase } from "../../etcd-files/database/index.ts";
 import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { DirectoryComparison } from "../../contract/diagnosis.ts";
@@ -33,12 +32,13 @@ export async function comparePairs(directories: readonly Directory[], task: Task
 }
 
 async function compare(one: Directory, other: Directory, hash: Hasher): Promise<[Agreement["agree"], string]> {
-  const conflict = conflictingEntry(one, other);
-  if (conflict !== undefined) return ["no", `have committed different entries at Raft index ${conflict}`];
   const [a, b] = [one, other].map(({ database: { content }, faults, unread }) =>
-    unread.length > 0 || faults.some(({ id }) => id === "database-corrupt") ? undefined : content,
+    unread.length > 0 || faults.some(({ id }) => id === "database-corrupt" || id === "foreign-database")
+      ? undefined
+      : content,
   );
-  if (a === undefined || b === undefined) return ["not-checked", "were not compared: a database is not fully readable"];
+  if (a === undefined || b === undefined)
+    return ["not-checked", "were not compared: a database is damaged or does not belong to its WAL"];
   const index = a.metadata.appliedIndex;
   if (index === b.metadata.appliedIndex && a.revision !== b.revision)
     return ["no", `have both applied Raft index ${index}, but are at the revisions ${a.revision} and ${b.revision}`];
@@ -48,16 +48,6 @@ async function compare(one: Directory, other: Directory, hash: Hasher): Promise<
   return (await hash(a, revision)) === (await hash(b, revision))
     ? ["yes", `have the same keys and values at revision ${revision}`]
     : ["no", `have different keys or values at revision ${revision}`];
-}
-
-/** Logs that have the same term at an index are the same up to it, so the last common index decides. */
-function conflictingEntry(a: Directory, b: Directory): number | undefined {
-  for (const one of a.wal.runs)
-    for (const other of b.wal.runs) {
-      const index = Math.min(one.committed, other.committed);
-      if (index >= Math.max(one.first, other.first) && termAt(one, index) !== termAt(other, index)) return index;
-    }
-  return undefined;
 }
 
 async function hashAt(database: BackupDatabase, revision: number, task: Task): Promise<string> {

@@ -2,13 +2,12 @@
 import { type Advice, damagedFilesAdvice, replaceMemberAdvice } from "../advice/damage.ts";
 import { byNewest, type ClusterDirectories, isIntact } from "./cluster.ts";
 import type { Directory, Fault } from "../../data-directory/startup.ts";
-import type { StoredMember } from "../../etcd-files/database/metadata.ts";
-import type { Cause, Evidence, FixStep } from "../../contract/diagnosis.ts";
+import type { Cause, FixStep } from "../../contract/diagnosis.ts";
 import { argument } from "../../findings/format.ts";
 import { ALARM_ADVICE } from "../advice/alarms.ts";
-import { twoClustersAdvice } from "../advice/membership.ts";
 import { PROBLEMS } from "../logs/problems.ts";
 import type { Agreement } from "./agreement.ts";
+import { isBlank } from "./histories.ts";
 
 /** A member that is replaced for having other data may have acknowledged writes of its own. */
 const OWN_WRITES: Pick<Advice, "dataAtRisk" | "risk"> = {
@@ -26,7 +25,7 @@ export function damageCauses(
     const label = cluster.labelOf(directory);
     const situation = cluster.situationOf(directory);
     const advice = damagedFilesAdvice(fault.id, situation);
-    const scope = situation.othersHaveQuorum === false ? cluster : directory;
+    const scope = situation.othersHaveQuorum === false || situation.othersHaveData === false ? cluster : directory;
     const earlier = fixed.get(scope);
     const fix =
       earlier === undefined ? advice.fix : [{ text: `The fix for ${earlier} repairs this too.`, command: "" }];
@@ -42,12 +41,19 @@ export function damageCauses(
   });
 }
 
-/** A first step, if the files of a healthy member can look the same. */
+/** A first step, if something simpler than the fix may do. */
 function harmlessCase({ files, wal }: Directory, { id, mayBeCopy }: Fault): FixStep[] {
   if (mayBeCopy === true)
     return [
       {
         text: "If the files were copied while etcd ran, only the copy is affected: leave that member as it is.",
+        command: "",
+      },
+    ];
+  if (id === "foreign-database")
+    return [
+      {
+        text: "If you replaced member/snap/db and still have the member's own file, put that back while etcd is stopped, and diagnose again. To return to the older data, restore it on every member instead of copying it.",
         command: "",
       },
     ];
@@ -60,78 +66,35 @@ function summaryOf(label: string, { fatal, text }: Fault): string {
   return `etcd ${fatal ? "does not start" : "is not safe to start"} on ${label}: ${text}.`;
 }
 
+/** A member that the others have seen running, but whose files are those of a first start. */
+export function withLostData(directory: Directory, all: readonly Directory[]): Directory {
+  const hasRun = ({ clusterId, membership }: Directory): boolean =>
+    clusterId === directory.clusterId && (membership.members.get(directory.id)?.clientUrls.length ?? 0) > 0;
+  const witness = isBlank(directory) ? all.find(hasRun) : undefined;
+  if (witness === undefined) return directory;
+  const evidence = [
+    { file: directory.files.name, text: "its WAL has only the entries that a first start writes" },
+    { file: witness.files.name, text: `it records that member ${directory.id} has served clients` },
+  ];
+  const fault: Fault = { id: "member-data-lost", text: "it has restarted without its data", evidence, fatal: false };
+  return { ...directory, faults: [fault, ...directory.faults] };
+}
+
 /** A member often stops before it has stored its own removal, so the other directories count too. */
 export function removalCause(cluster: ClusterDirectories, directory: Directory): Cause | undefined {
   const witness = cluster.directories.find(({ membership }) => membership.removed.has(directory.id));
   if (witness === undefined) return undefined;
   const label = cluster.labelOf(directory);
+  const how = witness.lineage.forcedOut.has(directory.id)
+    ? ` by --force-new-cluster on ${cluster.labelOf(witness)}`
+    : "";
   return {
     id: "member-removed",
-    summary: `The member ${label} was removed from the cluster, and cannot rejoin it with its old data.`,
+    summary: `The member ${label} was removed from the cluster${how}, and cannot rejoin it with its old data.`,
     members: [label],
     evidence: [{ file: witness.files.name, text: `it records the removal of member ${directory.id}` }],
     ...replaceMemberAdvice(cluster.situationOf(directory), false),
   };
-}
-
-/** Directories of unrelated clusters are no fault. It is one if a cluster with a quorum expects a member at this URL. */
-export function strayCause(
-  own: ClusterDirectories,
-  directory: Directory,
-  other: ClusterDirectories,
-): Cause | undefined {
-  const expected = expectedBy(other, own.memberOf(directory));
-  if (directory.clusterId === "" || expected === undefined) return undefined;
-  const situation = other.situationOf(directory, expected);
-  if (other.directories.some(({ id }) => id === expected.id) || situation.othersHaveQuorum !== true) return undefined;
-  const label = own.labelOf(directory);
-  return {
-    id: "cluster-id-mismatch",
-    summary: `The data of ${label} belongs to another cluster than that of its peers.`,
-    members: [label],
-    evidence: [directory, ...other.directories].map(clusterIdEvidence),
-    ...replaceMemberAdvice(situation),
-    ...OWN_WRITES,
-  };
-}
-
-/** The member that `cluster` has at a peer URL of `member`. */
-function expectedBy(cluster: ClusterDirectories, member: StoredMember | undefined): StoredMember | undefined {
-  return cluster.members.find(({ peerUrls }) => peerUrls.some((url) => member?.peerUrls.includes(url)));
-}
-
-function clusterIdEvidence({ files, clusterId }: Directory): Evidence {
-  return { file: files.name, text: `its cluster ID is ${clusterId || "unreadable"}` };
-}
-
-/** Peers with different cluster IDs and no quorum that decides, as after a restore on only some of them. */
-export function splitCauses(clusters: readonly ClusterDirectories[]): Cause[] {
-  const split = clusters.filter((a) => clusters.some((b) => a !== b && (isSplit(a, b) || isSplit(b, a))));
-  if (split.length === 0) return [];
-  return [
-    {
-      id: "cluster-id-mismatch",
-      summary: "Members that should be peers belong to different clusters, as after a restore on only some of them.",
-      members: [...new Set(split.flatMap((cluster) => cluster.directories.map((one) => cluster.labelOf(one))))],
-      evidence: split.flatMap(({ directories }) => directories.map(clusterIdEvidence)),
-      ...twoClustersAdvice(),
-    },
-  ];
-}
-
-/** Whether `b` expects a member of `a`, and `strayCause` does not say which of them is wrong. */
-function isSplit(a: ClusterDirectories, b: ClusterDirectories): boolean {
-  const [onlyA, onlyB] = [onlyIn(a, b), onlyIn(b, a)];
-  if (onlyA.some((one) => strayCause(a, one, b)) || onlyB.some((one) => strayCause(b, one, a))) return false;
-  return onlyB.length > 0 && onlyA.some((one) => expectedBy(b, a.memberOf(one)));
-}
-
-/** Two directories with one peer URL are not peers, but copies from different times. */
-function onlyIn(own: ClusterDirectories, other: ClusterDirectories): Directory[] {
-  return own.directories.filter((one) => {
-    const expected = expectedBy(other, own.memberOf(one));
-    return one.clusterId !== "" && !other.directories.some(({ id }) => id === expected?.id);
-  });
 }
 
 /** Only those of the newest directory, because they may have been disarmed since the others were written. */
@@ -146,7 +109,7 @@ export function alarmCauses(cluster: ClusterDirectories): Cause[] {
       summary: PROBLEMS[id].summary,
       members: named.flatMap(({ member }) => cluster.membership.members.get(member)?.name || []),
       evidence: [{ file: newest!.files.name, text: `its database stores a ${alarm} alarm` }],
-      ...ALARM_ADVICE[id](),
+      ...ALARM_ADVICE[id]({ situation: cluster.situationOf(newest!) }),
     };
   });
 }

@@ -1,11 +1,13 @@
-/** What the data directories of one cluster say together: who its members are, and whether they can form a quorum. */
+/** What the data directories of one history say together: who its members are, and whether they can form a quorum. */
 import { posix } from "node:path";
+import type { Platform } from "../../contract/platforms.ts";
 import type { StoredMember } from "../../etcd-files/database/metadata.ts";
 import type { MemberFacts, Situation } from "../../procedures/index.ts";
 import { layoutOf } from "../../etcd-files/member-files.ts";
 import type { Membership } from "../../data-directory/membership.ts";
 import type { Directory } from "../../data-directory/startup.ts";
 import { restorePoint } from "../../data-directory/wal-scan.ts";
+import { contains } from "./containment.ts";
 
 /** Where a member's log says that its files are. */
 export type LoggedPlace = Pick<MemberFacts, "id" | "name" | "dataDirectory" | "walDirectory">;
@@ -17,23 +19,15 @@ export function byNewest({ wal: a }: Directory, { wal: b }: Directory): number {
 
 export const isIntact = ({ starts, faults }: Directory): boolean => starts === "yes" && faults.length === 0;
 
-/** Only the WAL has the cluster's ID. A directory without one belongs to the cluster whose members it lists. */
-export function groupByCluster(
-  directories: readonly Directory[],
-  logged: readonly LoggedPlace[],
-): ClusterDirectories[] {
-  const groups: Directory[][] = [];
-  for (const directory of directories.toSorted((a, b) => Number(a.clusterId === "") - Number(b.clusterId === ""))) {
-    const { clusterId, membership } = directory;
-    const matches = (other: Directory): boolean =>
-      clusterId === ""
-        ? [...membership.members.keys()].some((id) => other.membership.members.has(id))
-        : clusterId === other.clusterId;
-    const group = groups.find((one) => one.some(matches));
-    if (group === undefined) groups.push([directory]);
-    else group.push(directory);
-  }
-  return groups.map((group) => new ClusterDirectories(group, logged));
+/** The readable pages of a corrupt database do not show how far it had come. */
+export function revisionOf({ database, faults }: Directory): number | undefined {
+  return faults.some(({ id }) => id === "database-corrupt") ? undefined : database.content?.revision;
+}
+
+/** What the logs and the user say about the hosts. */
+export interface Hosts {
+  readonly logged: readonly LoggedPlace[];
+  readonly platform: Platform | undefined;
 }
 
 export class ClusterDirectories {
@@ -44,12 +38,27 @@ export class ClusterDirectories {
 
   constructor(
     readonly directories: readonly Directory[],
-    private readonly logged: readonly LoggedPlace[],
+    private readonly hosts: Hosts,
+    /** has the directories of members that have left this history */
+    private readonly strays?: ClusterDirectories,
   ) {
     const newest = directories.toSorted(byNewest).find(({ membership }) => membership.members.size > 0);
     this.membership = (newest ?? directories[0]!).membership;
     this.members = [...this.membership.members.values()].sort((a, b) => a.name.localeCompare(b.name));
     this.voters = this.members.filter(({ isLearner }) => !isLearner).map(({ id }) => id);
+  }
+
+  get clusterId(): string {
+    return this.directories.find(({ clusterId }) => clusterId !== "")?.clusterId ?? "";
+  }
+
+  get labels(): string[] {
+    return [...new Set(this.directories.map((one) => this.labelOf(one)))];
+  }
+
+  /** the highest of its databases; undefined if none is readable */
+  get revision(): number | undefined {
+    return Math.max(0, ...this.directories.map((one) => revisionOf(one) ?? 0)) || undefined;
   }
 
   /** Without a WAL, it is the only member that no other directory belongs to. @returns "" if it is unknown */
@@ -74,10 +83,28 @@ export class ClusterDirectories {
     return this.voters.filter((id) => ids.includes(id)).length > this.voters.length / 2;
   }
 
-  /** @param member the one that the directory should belong to, if it is not of this cluster */
+  /** The members that this history has at the peer URLs of the other history's directories. */
+  expected(other: ClusterDirectories): StoredMember[] {
+    return other.directories.flatMap((one) => this.memberAt(other.memberOf(one)) ?? []);
+  }
+
+  withPlacesOf(strays: ClusterDirectories): ClusterDirectories {
+    return new ClusterDirectories(this.directories, this.hosts, strays);
+  }
+
+  /** For a directory of another history, on a host that is to join this one. */
+  situationOfStray(directory: Directory, own: ClusterDirectories): Situation {
+    const member = own.memberOf(directory);
+    const listed = this.memberAt(member);
+    // A member that has not run in this history has no name in it.
+    return this.situationOf(directory, listed?.name ? listed : member && { ...member, id: listed?.id ?? "" });
+  }
+
+  /** @param member the one that the directory should belong to, if it is not of this history */
   situationOf(directory: Directory, member = this.memberOf(directory)): Situation {
     const id = member?.id ?? this.idOf(directory);
-    const intact = this.directories.filter((other) => isIntact(other) && other.id !== id).map((other) => other.id);
+    const remaining = this.directories.filter((other) => isIntact(other) && other.id !== id);
+    const intact = remaining.map((other) => other.id);
     const damaged = this.directories.filter(({ faults }) => faults.length > 0).map((other) => this.idOf(other));
     const possible = this.voters.filter((one) => intact.includes(one) || (one !== id && !damaged.includes(one)));
     const isLost = this.voters.length > 0 && !this.isQuorum(possible);
@@ -90,10 +117,13 @@ export class ClusterDirectories {
       ...this.loggedPlaceOf(directory.id || id, member?.name),
       id,
       etcdVersion: directory.etcdVersion || this.membership.version,
-      clusterId: this.directories[0]!.clusterId,
+      platform: this.hosts.platform,
+      clusterId: this.clusterId,
+      revision: revisionOf(directory),
       kubernetes: this.directories.some(({ kubernetes }) => kubernetes) || directory.kubernetes,
       others: knowsOthers ? others.map((other) => this.factsOf(other)) : undefined,
       othersHaveQuorum,
+      othersHaveData: othersHaveQuorum === true ? this.isKeptBy(remaining, directory) : undefined,
       lacksRestoredKeys:
         restorePoint(directory.wal) !== undefined &&
         this.directories.every(({ database }) => database.content === undefined),
@@ -101,16 +131,31 @@ export class ClusterDirectories {
     };
   }
 
+  /** The voter with the newest log becomes the leader, so what the others have counts only if it has that too. */
+  private isKeptBy(remaining: readonly Directory[], directory: Directory): boolean | undefined {
+    const [leader, ...followers] = remaining.filter(({ id }) => this.voters.includes(id)).sort(byNewest);
+    return (
+      contains(leader!, directory) ??
+      (followers.some((one) => contains(one, directory) && contains(leader!, one)) || undefined)
+    );
+  }
+
+  private memberAt(member: StoredMember | undefined): StoredMember | undefined {
+    return this.members.find(({ peerUrls }) => peerUrls.some((url) => member?.peerUrls.includes(url)));
+  }
+
   private factsOf(member: StoredMember): MemberFacts {
-    const directory = this.directories.find((one) => this.idOf(one) === member.id);
+    const directory =
+      this.directories.find((one) => this.idOf(one) === member.id) ??
+      this.strays?.directories.find((one) => this.memberAt(this.strays!.memberOf(one)) === member);
     return { ...member, ...(directory && placeOf(directory)), ...this.loggedPlaceOf(member.id, member.name) };
   }
 
   /** The given directory may be a copy. A relative path is of no use without etcd's working directory. */
   private loggedPlaceOf(id: string, name: string | undefined): MemberFacts {
-    const byId = this.logged.filter((log) => log.id === id);
+    const byId = this.hosts.logged.filter((log) => log.id === id);
     // A member gets a new ID when it is restored or added again.
-    const own = byId.length > 0 ? byId : this.logged.filter((log) => Boolean(name) && log.name === name);
+    const own = byId.length > 0 ? byId : this.hosts.logged.filter((log) => Boolean(name) && log.name === name);
     const only = (fact: keyof LoggedPlace): MemberFacts => {
       const [path = "", ...others] = new Set(own.flatMap((log) => log[fact] ?? []));
       return posix.isAbsolute(path) && others.length === 0 ? { [fact]: path } : {};

@@ -3,6 +3,7 @@ import { byNewest, type ClusterDirectories } from "./cluster.ts";
 import type { Directory } from "../../data-directory/startup.ts";
 import type { DirectoryComparison } from "../../contract/diagnosis.ts";
 import type { Agreement } from "./agreement.ts";
+import { divergence } from "./histories.ts";
 
 const pathsOf = (directories: readonly Directory[]): string[] => directories.map(({ files }) => files.name);
 
@@ -17,7 +18,13 @@ export function comparisonOf(
     return `The cluster ID is ${id || "unreadable"} in ${paths}.`;
   });
   const sameCluster = ids.filter(Boolean).length > 1 ? "no" : ids.includes("") ? "not-checked" : "yes";
-  const differ = pairs.some(({ agree }) => agree === "no");
+  const divergences = directories.flatMap((a, at) =>
+    directories.slice(at + 1).flatMap((b) => {
+      const clause = a.clusterId === b.clusterId ? divergence(a, b) : "";
+      return clause === "" ? [] : `${a.files.name} and ${b.files.name} ${clause}.`;
+    }),
+  );
+  const differ = divergences.length > 0 || pairs.some(({ agree }) => agree === "no");
   const allAgree = clusters.length === 1 && pairs.every(({ agree }) => agree === "yes");
   const [newest, ranking] =
     clusters.length > 1 || differ
@@ -27,7 +34,7 @@ export function comparisonOf(
     sameCluster,
     agree: differ ? "no" : allAgree ? "yes" : "not-checked",
     newest,
-    details: [...details, ...pairSentences(pairs), ranking],
+    details: [...details, ...divergences, ...pairSentences(pairs), ranking],
   };
 }
 

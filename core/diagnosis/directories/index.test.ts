@@ -28,14 +28,9 @@ test("another version, or a file that cannot be read, is not judged", async () =
 test("files that change while they are read are not judged", async () => {
   const files = await withoutWal();
   let time = 0;
-  const changing = {
-    ...files,
-    get database(): string {
-      utimesSync(files.database!, ++time, time);
-      return files.database!;
-    },
-  };
-  await expectNotChecked(changing, /changed while/);
+  const segments = new Map<string, string>();
+  segments.values = () => (utimesSync(files.database!, ++time, time), new Map().values());
+  await expectNotChecked({ ...files, segments }, /changed while/);
 });
 
 test("too many directories are refused", async () => {

@@ -1,0 +1,50 @@
+/** Sorts data directories by the history that they belong to, which their IDs alone do not show. */
+import { hasEntry, requestsOf } from "../../data-directory/lineage.ts";
+import type { Directory } from "../../data-directory/startup.ts";
+
+/** Only the WAL shows the history. A directory without one joins the first history whose members it lists. */
+export function groupByHistory(directories: readonly Directory[]): Directory[][] {
+  const groups: Directory[][] = [];
+  // A directory that lags can fit two histories, so those that have come furthest are placed first.
+  for (const directory of directories.toSorted((a, b) => b.wal.last.index - a.wal.last.index)) {
+    const isRelated = (other: Directory): boolean =>
+      directory.clusterId === "" || other.clusterId === ""
+        ? [...directory.membership.members.keys()].some((id) => other.membership.members.has(id))
+        : directory.clusterId === other.clusterId;
+    const group = groups.find(
+      (one) => one.some(isRelated) && one.every((other) => divergence(directory, other) === ""),
+    );
+    if (group === undefined) groups.push([directory]);
+    else group.push(directory);
+  }
+  const position = (directory: Directory): number => directories.indexOf(directory);
+  for (const group of groups) group.sort((a, b) => position(a) - position(b));
+  return groups.sort((a, b) => position(a[0]!) - position(b[0]!));
+}
+
+/** @returns a clause about both directories; "" if nothing shows that their histories differ */
+export function divergence(a: Directory, b: Directory): string {
+  if (a.clusterId !== "" && b.clusterId !== "" && a.clusterId !== b.clusterId) return "have different cluster IDs";
+  if (a.lineage.forcedOut.has(b.id) || b.lineage.forcedOut.has(a.id)) return "were separated by --force-new-cluster";
+  if (isBlank(a) || isBlank(b)) return "";
+  if (new Set([a.lineage.origin, b.lineage.origin].filter(Boolean)).size === 2)
+    return "have different beginnings: only one of them was restored from a snapshot";
+  const committed = Math.min(...[a, b].map(({ wal }) => wal.runs.findLast((run) => run.committed > 0)?.committed ?? 0));
+  // Logs that share a request are the same up to it, so the last one that both have committed decides.
+  const [entry] = requestsOf(a.wal, "newest", committed);
+  const isShared = entry && hasEntry(b.wal, entry);
+  if (isShared !== undefined) return isShared ? "" : `have committed different entries at Raft index ${entry!.index}`;
+  return beganAfter(a, b) || beganAfter(b, a)
+    ? "have different beginnings: one began after the other had been running"
+    : "";
+}
+
+/** A member that was started without data, and has not heard from a leader. */
+export function isBlank({ lineage, wal, database }: Directory): boolean {
+  return lineage.origin === "empty" && wal.last.term === 1 && (database.content?.revision ?? 1) <= 1;
+}
+
+/** For logs that do not overlap: no entry of a history is older than its first ones. */
+function beganAfter({ lineage: own }: Directory, { lineage: other }: Directory): boolean {
+  return own.origin !== undefined && other.origin === undefined && other.since < own.since;
+}
