@@ -77,11 +77,9 @@ for (const version of VERSIONS)
       );
       await s.restart(EXISTING);
       const { fix } = await s.cause("member-not-added");
-      const [, printed] = /ETCD_INITIAL_CLUSTER="(.*)"/.exec(await s.follow(fix.slice(0, -1)))!;
-      await s.cluster.knows(s.member);
-      await s.restart(EXISTING, `--initial-cluster=${printed}`);
+      expect(await s.follow(fix)).toMatch(/"Revision" : 3\n.*, m1, /s);
+      await followFix(s.cluster, s.member, s.filled(fix), s.flags);
       await s.recovered();
-      await s.follow(fix.slice(-1));
     });
 
     scenario("a member that formed a cluster of its own, and a new address", 3, async (s) => {
@@ -122,7 +120,8 @@ for (const version of VERSIONS)
 
       for (const member of s.cluster.members) await member.stop();
       await s.restart();
-      await s.restart(/--force-new-cluster/.exec((await s.cause("no-quorum")).fix.at(-1)!.text)![0]);
+      const reset = (await s.cause("no-quorum")).fix.find(({ text }) => text.startsWith("Give the survivor"))!;
+      await s.restart(/--force-new-cluster/.exec(reset.text)![0]);
       await s.recovered();
     });
 
@@ -211,9 +210,9 @@ for (const version of VERSIONS)
 
       const add = (url: string): Promise<string> =>
         s.member.ctl("member", "add", "x", "--learner", `--peer-urls=${url}`);
-      const LEARNER_ID = /Member +(\w+)/.exec(await add(second.peerUrl))![1]!;
+      const MEMBER_ID = /Member +(\w+)/.exec(await add(second.peerUrl))![1]!;
       second.output = await add(second.clientUrl).catch(String);
-      await s.follow((await s.cause("learner-stuck", second)).fix, { LEARNER_ID });
+      await s.follow((await s.cause("learner-stuck", second)).fix, { MEMBER_ID });
       await add(second.clientUrl);
     });
 

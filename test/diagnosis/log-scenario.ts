@@ -85,10 +85,12 @@ export class LogScenario {
     }));
   }
 
-  /** Runs the commands of the steps, which must succeed. @returns their output */
+  /** Runs the commands of the steps that have no condition, which must succeed. @returns their output */
   async follow(steps: readonly FixStep[], values?: Values): Promise<string> {
     let output = "";
-    for (const { command } of this.filled(steps, values).filter((step) => step.command !== "")) {
+    for (const { command } of this.filled(steps, values).filter(
+      (step) => step.command !== "" && step.when === undefined,
+    )) {
       const { code, stdout, stderr } = await inBash(this.cluster, command);
       expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
       output += stdout;

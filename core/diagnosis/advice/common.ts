@@ -1,6 +1,6 @@
 /** What the advice for all causes shares. Commands have a placeholder in capitals for what the log does not show. */
 import type { Advice } from "./damage.ts";
-import { proceduresFor, type Situation } from "../../procedures/index.ts";
+import { directoriesOf, proceduresFor, type Situation } from "../../procedures/index.ts";
 import { step } from "../../procedures/steps.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
 import type { Facts } from "../logs/facts.ts";
@@ -26,6 +26,13 @@ export const startAndCheck = (situation: Situation): FixStep => proceduresFor(si
 /** A step with a command for the member's host, if that has a shell. */
 export function onHost(situation: Situation, text: string, command: string): FixStep {
   return step(text, proceduresFor(situation).hasShell ? command : "");
+}
+
+/** For a fix that has not looked at the files. A start without them can create a second, empty cluster. */
+export function checkFilesAndStart(situation: Situation): FixStep[] {
+  const text =
+    "If this member has run before, check that its data directory on the host still has `member`. Without that, it starts as a new member.";
+  return [onHost(situation, text, `ls -l ${directoriesOf(situation)[0]!}`), startAndCheck(situation)];
 }
 
 /** For steps about another member of the same cluster, which must not have the name, ID or paths of this one. */

@@ -1,5 +1,5 @@
 /** Advice for settings and releases that etcd refuses. Upgrades follow https://etcd.io/docs/latest/upgrades/upgrade_3_6/. */
-import { type Adviser, harmless, startAndCheck, step } from "./common.ts";
+import { type Adviser, checkFilesAndStart, harmless, step } from "./common.ts";
 
 const BACK_TO_3_5 = "Copy the data directory, and start this member with etcd 3.5 again.";
 const STOP_UPGRADE =
@@ -11,17 +11,15 @@ export const CONFIGURATION_ADVICE = {
       step(
         "Correct the setting that the error names. It can come from a flag, an ETCD_ variable or --config-file. After an upgrade, the flag may no longer exist.",
       ),
-      startAndCheck(situation),
+      ...checkFilesAndStart(situation),
     ]),
   "initial-cluster-mismatch": ({ situation }) =>
     harmless("bad-member", [
       step(
         "Give --initial-cluster an entry NAME=URL that has exactly this member's --name and --initial-advertise-peer-urls. Host names in it must resolve.",
       ),
-      step(
-        "etcd compares them only when it finds no WAL. If this member has run before, first check that --data-dir is right and mounted.",
-      ),
-      startAndCheck(situation),
+      step("etcd compares them only when it finds no WAL, so --data-dir may be wrong or not mounted."),
+      ...checkFilesAndStart(situation),
     ]),
   "version-mismatch": ({ situation }) =>
     harmless(
@@ -30,7 +28,7 @@ export const CONFIGURATION_ADVICE = {
         step(
           "Install the release that this member ran before, or that the other members run. Upgrade by one minor version at a time, and go back only with etcd's downgrade procedure.",
         ),
-        startAndCheck(situation),
+        ...checkFilesAndStart(situation),
       ],
       STOP_UPGRADE,
     ),

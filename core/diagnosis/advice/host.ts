@@ -9,7 +9,7 @@ import {
 } from "../../procedures/index.ts";
 import { onlyIf } from "../../procedures/steps.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
-import { type Adviser, harmless, KEEP_DATA, onHost, startAndCheck, step } from "./common.ts";
+import { type Adviser, checkFilesAndStart, harmless, KEEP_DATA, onHost, startAndCheck, step } from "./common.ts";
 
 const directories = (situation: Situation): string => directoriesOf(situation).join(" ");
 
@@ -102,7 +102,7 @@ export const HOST_ADVICE = {
       step(
         "If it happens again, count keys and watchers: millions of keys and thousands of watchers need 16 to 64 GB.",
       ),
-      startAndCheck(situation),
+      ...checkFilesAndStart(situation),
     ]),
   "slow-disk": ({ situation }) => harmless("slow-disk", diskSteps(situation), KEEP_FSYNC),
   "leader-overloaded": ({ situation }) =>

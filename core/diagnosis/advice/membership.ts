@@ -10,7 +10,7 @@ import {
   type Situation,
 } from "../../procedures/index.ts";
 import { onlyIf } from "../../procedures/steps.ts";
-import { type Adviser, anotherMember, harmless, type Observed, onHost, startAndCheck, step } from "./common.ts";
+import { type Adviser, anotherMember, checkFilesAndStart, harmless, type Observed, onHost, step } from "./common.ts";
 
 const NOT_NEW = "Do not set --initial-cluster-state=new to get past the error: that can start a second, empty cluster.";
 
@@ -148,11 +148,9 @@ export const MEMBERSHIP_ADVICE = {
     risk: "This member has no data, and the log does not show the state of the others.",
     avoid: [`${NOT_NEW} It is right only if the cluster has never run.`],
     fix: [
-      step(
-        "If this member has run before, check that --data-dir is right and mounted. Check the URLs in --initial-cluster too.",
-      ),
+      step("Check the URLs in --initial-cluster, and that --data-dir is right and mounted."),
       reachPeers(observed),
-      startAndCheck(observed.situation),
+      ...checkFilesAndStart(observed.situation),
     ],
     drill: "replace-lost-member",
   }),

@@ -3,7 +3,7 @@ import { argument } from "../../findings/format.ts";
 import type { Facts } from "../logs/facts.ts";
 import { proceduresFor, requestStep, type Situation } from "../../procedures/index.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
-import { type Adviser, harmless, onHost, startAndCheck, step } from "./common.ts";
+import { type Adviser, checkFilesAndStart, harmless, onHost, step } from "./common.ts";
 
 const KEEP_TLS =
   "Do not turn off TLS or client certificates: anyone who reaches the port could then read and change all keys.";
@@ -102,7 +102,7 @@ export const TLS_ADVICE = {
         step(
           "Check that the files of etcd's TLS flags exist, also inside its container, that its user can read them, and that each key belongs to its certificate.",
         ),
-        startAndCheck(situation),
+        ...checkFilesAndStart(situation),
       ],
       KEEP_TLS,
     ),

@@ -317,3 +317,23 @@ export const plainPods: Layout = {
     }
   },
 };
+
+/** kubeadm's paths and static pods, without its programs. The control plane's processes do nothing. */
+export const kubeadmPods: Layout = {
+  etcd: newestOf("3.6").directory,
+  members: membersOf(3, (index) => ({ name: `cp${index + 1}`, host: `cp${index + 1}`, tls: KUBEADM_TLS })),
+  settingsFile: `${MANIFESTS}/etcd.yaml`,
+  config: [],
+  async install(cluster) {
+    const certificates = new files.Certificates();
+    for (const [index, member] of this.members.entries()) {
+      certificates.write(cluster.hosts, member.host, index, KUBEADM_TLS);
+      const listen = { "listen-client-urls": `https://127.0.0.1:2379,${member.clientUrl}` };
+      const flags = { ...flagsOf(member, this.members), ...files.tlsFlags(KUBEADM_TLS), ...listen };
+      cluster.hosts.write(member.host, this.settingsFile, files.manifest("etcd", ["etcd", ...asArguments(flags)]));
+      for (const name of COMPONENTS)
+        cluster.hosts.write(member.host, `${MANIFESTS}/${name}.yaml`, files.manifest(name, files.idle(name)));
+      await cluster.startKubelet(member.host);
+    }
+  },
+};

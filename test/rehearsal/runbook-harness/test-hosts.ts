@@ -86,6 +86,12 @@ case $1 in
   reset-failed) ;;
   *) exec node "$ROOT/stand-ins.cjs" systemctl "$@" ;;
 esac`,
+  // For etcd's container only. Its ID is the process ID, and it does not get the caller's variables.
+  crictl: `case $1 in
+  ps) pgrep -x etcd ;;
+  exec) [ -n "$2" ] && [ -d "/proc/$2" ] && shift 2 && exec env -i "PATH=$PATH" "$@" ;;
+  *) exit 2 ;;
+esac`,
   kubelet: `exec node "$ROOT/stand-ins.cjs" kubelet`,
 };
 
