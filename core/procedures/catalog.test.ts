@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { PLATFORMS } from "../contract/platforms.ts";
-import { asFix, evidenceStep, quorumStep, restoreSteps, salvageSteps } from "./index.ts";
+import { asFix, evidenceStep, quorumStep, replaceSteps, restoreSteps, salvageSteps } from "./index.ts";
 
 describe("the step that fetches evidence", () => {
   it.each([
@@ -43,4 +43,9 @@ it("bumps the revision on kubeadm, even if nothing else shows Kubernetes", () =>
 it("puts each command of a finding's fix on one line", () => {
   const command = "a \\\n  b &&\nfor x in y; do\n  c\ndone\nd |\n  e";
   expect(asFix([{ text: "Run `it`.", command }]).fix).toBe("Run it. `a b && for x in y; do c; done; d | e`");
+});
+
+it("deletes the node of a K3s member, whose name has a suffix", () => {
+  const commands = replaceSteps({ platform: "k3s", name: "srv-1-5be0a1c7" }, true).map(({ command }) => command);
+  expect(commands).toContain("kubectl delete node srv-1");
 });

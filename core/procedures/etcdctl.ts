@@ -72,7 +72,8 @@ export function onLocalhost(port: number, { ca, cert, key }: TlsFiles): string {
 /** The etcdctl of etcd's own container, which needs no API server, and does not see the shell's variables. */
 export function inEtcdContainer({ ca, cert, key }: TlsFiles, crictl = "crictl"): string {
   return continued(
-    `${crictl} exec "$(${crictl} ps -q --name '^etcd$')" etcdctl`,
+    `${crictl} exec`,
+    `"$(${crictl} ps -q --name '^etcd$')" etcdctl`,
     `--cacert=${quote(ca)}`,
     `--cert=${quote(cert)}`,
     `--key=${quote(key)}`,

@@ -29,7 +29,7 @@ export async function followFix(
   steps: readonly FixStep[],
   flags = FLAGS,
 ): Promise<void> {
-  const skipped = ["If etcd runs with --wal-dir", "Only if", "If the data is lost"];
+  const skipped = ["If etcd runs with --wal-dir", "Only if"];
   let printedCluster = "";
   for (const { text, command, when } of steps) {
     if (skipped.some((start) => start === when || text.startsWith(start))) continue;

@@ -28,7 +28,7 @@ echo "with the directory: $(jq -r '.id + " " + .drill' cause.json)"
 cp -a /var/lib/etcd /root/etcd-damaged
 address=$(hostname -i) config=/etc/etcd/etcd.conf.yml
 id=$(test $(hostname) = m1 || etcdctl --endpoints=m1:2379 member list | grep ", $(hostname)," | cut -d, -f1)
-jq -r '.fix[] | select(.when // "" | test("^Without|data is lost") | not) | select(.text | startswith("Only if") | not) | .text, (.command | @base64)' cause.json > steps
+jq -r '.fix[] | select(.when // "" | test("^Without") | not) | select(.text | startswith("Only if") | not) | .text, (.command | @base64)' cause.json > steps
 while read -r text && read -r encoded; do
   case "$text" in
     *--initial-cluster-state=existing*) sed -i 's/state: new/state: existing/' $config ;;

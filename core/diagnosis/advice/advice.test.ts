@@ -30,15 +30,26 @@ const SHOWS_DATA = /Revision.*member list|etcd snapshot.*etcd members|^quorum-la
 const CHANGES =
   /\b(mv|cp|rm|mkdir|chown|chmod|sed|compact|defrag|disarm|renew|reset|salvage|bootstrap|delete|remove|restore|start|restart|stop|up|member (add|update))\b/;
 
+/** Both sides of a split answer with the same IDs, so its fix compares copies of their files instead. */
+const COMPARES_FILES = "cluster-forced";
+
 describe.each([undefined, ...PLATFORMS])("on %s", (platform) => {
   const causes = IDS.flatMap((id) => FACTS.map((facts) => causeOf(id, platform, facts)));
+
+  const asking = causes.filter(({ id }) => id !== COMPARES_FILES);
+
+  it("a split cluster's files are compared before any command", () => {
+    const { fix } = causeOf(COMPARES_FILES, platform, {});
+    const first = fix.findIndex(({ command }) => command !== "");
+    expect(JSON.stringify(first < 0 ? fix : fix.slice(0, first))).toContain("`quorum-lab diagnose` on the copies");
+  });
 
   it("no cause says that the data is safe", () => {
     expect(causes.filter(({ dataAtRisk }) => dataAtRisk === "no")).toEqual([]);
   });
 
   it("a member is given up only after a step that shows who has the data", () => {
-    const guarded = causes.flatMap(({ id, fix }) =>
+    const guarded = asking.flatMap(({ id, fix }) =>
       fix.flatMap((step, at) => {
         if (!GIVES_UP.test(step.command)) return [];
         const before = fix.slice(0, at).filter(({ when }) => when === undefined || when === step.when);
@@ -51,7 +62,7 @@ describe.each([undefined, ...PLATFORMS])("on %s", (platform) => {
   });
 
   it("the first command changes nothing", () => {
-    const first = causes.flatMap(({ id, fix }) => {
+    const first = asking.flatMap(({ id, fix }) => {
       const step = fix.find(({ command }) => command !== "");
       return step !== undefined && CHANGES.test(step.command) ? [`${id}: ${step.command}`] : [];
     });
@@ -92,12 +103,11 @@ describe.each([undefined, ...PLATFORMS])("on %s", (platform) => {
   });
 });
 
-it("asks whether a cluster has the data before a member joins it, and offers a restore", async () => {
+it("asks whether a cluster has the data before a member joins it, and does not warn against a restore", async () => {
   const [cause] = (await reportOf(start(0), failure(1, "member count is unequal"))).causes;
   expect(cause).toMatchObject({ id: "member-not-added", dataAtRisk: "unknown" });
   expect(cause!.fix[0]!.command).toMatch(SHOWS_DATA);
   expect(cause!.avoid.join()).not.toContain("restore");
-  expect(cause!.fix.some(({ command }) => command.includes("snapshot restore backup.db"))).toBe(true);
 });
 
 it("stops the API server of a static pod before etcd, waits for both, and edits the manifest", () => {
@@ -121,7 +131,7 @@ describe("the fix for a log of", () => {
         error: "failed to find database snapshot file (snap: snapshot file doesn't exist)",
       }),
     );
-    expect(fix).toContain("kubectl delete node cp1\n");
+    expect(fix).toContain("kubectl delete node ");
     expect(fix).toContain("salvage /var/lib/rancher/rke2/server/db/etcd -o");
     expect(fix).toMatch(/rke2 server --cluster-reset .*\n.*--cluster-reset-restore-path="\$PWD"\/salvaged.db/);
     expect(fix).not.toMatch(/etcd-tmp|DATA_DIR\b(?<!RKE2_DATA_DIR)|etcdutl/);

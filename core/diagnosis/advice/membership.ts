@@ -1,14 +1,7 @@
 /** Advice for members that do not fit or reach their cluster. See https://etcd.io/docs/v3.5/op-guide/runtime-configuration/. */
 import { type Advice, replaceMemberAdvice } from "./damage.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
-import {
-  proceduresFor,
-  quorumStep,
-  replaceSteps,
-  requestStep,
-  restoreSteps,
-  type Situation,
-} from "../../procedures/index.ts";
+import { proceduresFor, quorumStep, replaceSteps, requestStep, type Situation } from "../../procedures/index.ts";
 import { onlyIf } from "../../procedures/steps.ts";
 import { type Adviser, anotherMember, checkFilesAndStart, harmless, type Observed, onHost, step } from "./common.ts";
 
@@ -62,18 +55,13 @@ function notAddedAdvice({ situation }: Observed): Advice {
       NOT_NEW,
     ],
     fix: [
-      step(`${text} Then follow only one of the two lists below.`, command),
-      ...onlyIf("If they have the data", [
-        step('If this member is listed as "unstarted", it has been added already: skip the step that adds it.'),
-        ...removeIf('this member is listed as "started", or for a member that no longer exists', unlisted),
-        ...replaceSteps(unlisted, false),
-      ]),
-      ...onlyIf("If the data is lost", [
-        step(
-          "If any host still has its old files, run `quorum-lab diagnose` on them first: they may be newer than a backup.",
-        ),
-        ...restoreSteps({ ...unlisted, others: undefined }),
-      ]),
+      step(
+        `${text} Otherwise stop here: diagnose the logs and data directories of all members, and restore a backup if none has the data.`,
+        command,
+      ),
+      step('If this member is listed as "unstarted", it has been added already: skip the step that adds it.'),
+      ...removeIf('this member is listed as "started", or for a member that no longer exists', unlisted),
+      ...replaceSteps(unlisted, false),
     ],
     drill: "member-does-not-start",
   };

@@ -49,9 +49,7 @@ export const BITNAMI: Procedures = {
   replace(situation) {
     const { pod = "POD", kubectl } = podOf(situation);
     return [
-      step(
-        "If your version of the chart has the value initialClusterState, make sure that it is `existing`. With `new`, an empty pod does not join.",
-      ),
+      step("If your version of the chart has the value initialClusterState, make sure that it is `existing`."),
       step(
         `Delete the volume claim and the pod of ${pod}. That can delete its files, so take a snapshot of the volume first if you may need them. If the new pod stays Pending, delete it again.`,
         chain(`${kubectl} delete pvc ${quote(`data-${pod}`)} --wait=false`, `${kubectl} delete pod ${argument(pod)}`),

@@ -74,7 +74,7 @@ function proceduresOf(program: Program): Procedures {
     step(`${text} ${needsServer}`, chain(keepAsOld(db(situation)), `systemctl start ${unit}`));
   const remove = (situation: Situation): FixStep[] => [
     step(
-      "From a server that works, delete the node, which also removes its member.",
+      "From a server that works, delete the member's node, which also removes the member.",
       `kubectl delete node ${argument(nodeOf(situation) ?? "NODE")}`,
     ),
   ];
