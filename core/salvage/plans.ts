@@ -11,6 +11,7 @@ import { recordsOf } from "./database/slices.ts";
 import { revisionOf } from "./database/tree.ts";
 import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import type { LogCut } from "./log/cuts.ts";
+import { contradictsOwnWal } from "./log/foreign-database.ts";
 import { canWrite, changesAlarms, changesAuth, requestOf } from "./log/requests.ts";
 import { hasForeignDatabase, type Member } from "./members.ts";
 import { only, type Ranges, union, within } from "./ranges.ts";
@@ -80,6 +81,7 @@ export function restorePlansOf(histories: readonly History[]): Plan[] {
 /** The plans for one database, in the order in which to try them. A later plan runs only if the earlier ones mismatch. */
 function plansFrom(history: History, base: Candidate): Plan[] {
   const alone = planWithoutLog(history, base);
+  if (contradictsOwnWal(base)) return [{ ...alone, isForeign: true }];
   const { appliedTerm: term } = base.tree.metadata;
   if (base.member.restore === "before" || history.log.contradicts({ index: alone.start.index, term })) return [alone];
   return [...plansFromAnchors(alone, base), ...plansFromIndex(alone, base), alone];

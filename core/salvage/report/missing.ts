@@ -70,7 +70,7 @@ export async function unappliedWrites(
 ): Promise<string[]> {
   const keys = new Set<string>();
   let writes = 0;
-  for (const entry of recovery.plan.history.log.entries(recovery.plan.isForeign === true ? 1 : recovery.index + 1)) {
+  for (const entry of recovery.plan.history.log.entries(firstUnapplied(recovery))) {
     await checkpoint(task, "decoding", 0, 0);
     const request = requestOf(entry);
     if (request === undefined || !isWrite(request)) continue;
@@ -81,6 +81,11 @@ export async function unappliedWrites(
   if (writes === 0 && recovery.stop !== "unknown-request") return [];
   const names = keys.size === 0 ? "" : ` Affected: ${shortList([...keys].map(nameOf))}.`;
   return [`Left out ${plural(writes, "later write")} in the WAL, because ${stopReason(recovery)}.${names}`];
+}
+
+/** A database from another history has the log's entries only up to the last one that wrote one of its records. */
+function firstUnapplied({ plan, index }: Recovery): number {
+  return 1 + (plan.isForeign === true ? (plan.base!.tree.anchors.at(-1)?.index ?? 0) : index);
 }
 
 function stopReason({ stop, index, mismatch, plan }: Recovery): string {

@@ -11,7 +11,7 @@ const CONCERNS: Readonly<Record<Concern, string>> = {
   "restore-lost":
     "The WAL begins after the restore of a snapshot, but the database's history begins with that WAL's writes, as when etcd starts without its database. Unless that snapshot was empty, its keys are missing and the revisions differ. Salvage again, and add the snapshot that was restored.",
   "foreign-database":
-    "The database does not continue the WAL beside it. It is probably from before a restore, or from another cluster. The snapshot has the data of that database, and none of the WAL's writes. To get the data of the WAL's cluster, salvage again, and add another member's data directory or the snapshot that was restored.",
+    "The database does not continue the WAL beside it. It is probably from before a restore, a forced new cluster or a start with an empty directory. The snapshot has the data of that database, and not that of the WAL's cluster. For that cluster's data, salvage again, and add another member's data directory or the snapshot that was restored.",
   leases: `Leases may be missing, have another TTL, or be back after their revocation. One that only a key still names has a TTL of ${ASSUMED_TTL_SECONDS} seconds.`,
   auth: "Users, roles and whether auth is enabled may be outdated or lost. Check them before clients connect.",
   "auth-disabled": "Auth is disabled in the snapshot, because the user root is lost. Add it and enable auth again.",
