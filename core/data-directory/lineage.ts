@@ -2,13 +2,13 @@
  * Which history a WAL belongs to. Cluster and member IDs do not show that: etcd computes them from the flags, so they
  * stay the same when a member restarts empty, is forced into a new cluster, or is restored with the same token.
  */
-import { ConfChange, ConfChangeType, type Entry, EntryType } from "../base/proto/gen/raftpb.ts";
+import { type Entry, EntryType } from "../base/proto/gen/raftpb.ts";
 import { Request } from "../base/proto/gen/v2pb.ts";
 import { idHex } from "../base/proto/id-hex.ts";
 import { WireError } from "../base/proto/wire.ts";
 import { decodeRequest } from "../etcd/apply/decode-request.ts";
 import { WalReader } from "../salvage/log/wal-reader.ts";
-import { lastIndexOf, termAt } from "./wal-runs.ts";
+import { forcedRemovalOf, lastIndexOf, termAt } from "./wal-runs.ts";
 import { restorePoint, type WalScan } from "./wal-scan.ts";
 
 /** Enough to include a request from each member of a new cluster. */
@@ -37,7 +37,7 @@ export function lineageOf(wal: WalScan, changes: readonly Entry[]): Lineage {
   return {
     origin: restorePoint(wal) === undefined ? (isEmpty ? "empty" : undefined) : "restore",
     since,
-    forcedOut: new Set(changes.flatMap(forcedRemoval)),
+    forcedOut: new Set(changes.flatMap((entry) => forcedRemovalOf(entry) ?? []).map(idHex)),
   };
 }
 
@@ -85,17 +85,6 @@ function proposerStart({ type, data }: Entry): number {
     return id === 0n ? Infinity : Number(BigInt.asUintN(40, id >> 8n));
   } catch (error) {
     if (error instanceof WireError) return Infinity;
-    throw error;
-  }
-}
-
-/** `member remove` is a request with an ID. --force-new-cluster writes its removals straight into the WAL, without one. */
-function forcedRemoval({ type, data }: Entry): string[] {
-  try {
-    const change = type === EntryType.EntryConfChange ? ConfChange.decode(data!) : undefined;
-    return change?.type === ConfChangeType.ConfChangeRemoveNode && change.id === 0n ? [idHex(change.nodeId)] : [];
-  } catch (error) {
-    if (error instanceof WireError) return [];
     throw error;
   }
 }

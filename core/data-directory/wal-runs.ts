@@ -99,7 +99,7 @@ export class RunBuilder {
 }
 
 /** A member gives each membership change that it proposes an ID. Those of --force-new-cluster have none. */
-function forcedRemovalOf({ type, data }: Entry): bigint | undefined {
+export function forcedRemovalOf({ type, data }: Entry): bigint | undefined {
   if (type !== EntryType.EntryConfChange || data === undefined) return undefined;
   const change = ConfChange.decode(data);
   return change.id === 0n && change.type === ConfChangeType.ConfChangeRemoveNode ? change.nodeId : undefined;

@@ -127,7 +127,8 @@ export function drawIncident({ moments }: Recording, actions: readonly Action[],
       histories.push(old.history);
       note("db: copied back");
     }
-    const older = (): Files => (acted ?? earlier()).files;
+    // A lost write brings back a page of the same file, so never a page of another history.
+    const older = (): Files => (acted === undefined || histories.length > 1 ? earlier() : acted).files;
     const damaged = done < spared ? [] : damageFiles(files, older, random, note);
     const isWalWhole = !damaged.some((path) => path.endsWith(".wal"));
     if (done >= spared && isWalWhole && action === undefined && now < PURGED_FROM && random.below(2) === 0)
