@@ -248,6 +248,9 @@ for (const version of VERSIONS)
         usages: ["server", "client"] as const,
         ...validity(now, 1),
       };
+      // With TLS, the members form a new cluster in other directories, which in one log would be a loss of data.
+      for (const member of s.cluster.members) await member.stop();
+      s.member.output = "";
       write("ca.crt", ca!.certificate);
       write("peer.key", key.pem);
       const startWith = async (certificate: string): Promise<void> => {

@@ -111,7 +111,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt || realVersion ===
       await press("Paste a log...");
       await page.keyboard.insertText("panic: walpb: crc mismatch");
       await press("Diagnose");
-      await card("With a quorum").getByText("Remove it from the cluster").waitFor();
+      await card("With a quorum").getByText("Remove the member from the cluster").waitFor();
       await card("Without a quorum").getByText("Keep every member").waitFor();
       await close();
     });
