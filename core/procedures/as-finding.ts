@@ -2,6 +2,7 @@
 import type { FixStep } from "../contract/diagnosis.ts";
 import type { Platform } from "../contract/platforms.ts";
 import { proceduresFor } from "./catalog.ts";
+import { RENEW_ALL } from "./platforms/kubeadm.ts";
 
 /** For bash, it is the same command. */
 const onOneLine = (command: string): string =>
@@ -16,8 +17,9 @@ export function asFix(steps: readonly FixStep[]): { fix: string; steps: readonly
   return { fix: fix.join(" "), steps };
 }
 
-/** The first step of a renewal. Restarting static pods takes more commands than fit in a sentence. */
+/** It has only the first command, because restarting static pods takes more commands than fit in a paragraph. */
 export function renewalFix(platform: Platform | undefined): string {
   const [first, ...rest] = proceduresFor({ platform }).renewCertificates({ platform });
-  return asFix([first!, ...rest.map(({ text }) => ({ text, command: "" }))]).fix;
+  const { fix } = asFix([first!, ...rest.map(({ text }) => ({ text, command: "" }))]);
+  return platform === undefined ? `${fix} With kubeadm, for all but the CAs: ${RENEW_ALL}` : fix;
 }

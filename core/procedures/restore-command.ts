@@ -2,7 +2,7 @@
 import { continued } from "./steps.ts";
 
 /** Each string is a shell word. */
-export interface RestoreOptions {
+interface RestoreOptions {
   readonly tool: string;
   readonly snapshot: string;
   readonly dataDir: string;

@@ -77,7 +77,7 @@ for (const version of VERSIONS)
       );
       await s.restart(EXISTING);
       const { fix } = await s.cause("member-not-added");
-      expect(await s.follow(fix)).toMatch(/"Revision" : 3\n.*, m1, /s);
+      expect(await s.follow(fix.slice(0, 1))).toMatch(/"Revision" : 3\n.*, m1, /s);
       await followFix(s.cluster, s.member, s.filled(fix), s.flags);
       await s.recovered();
     });

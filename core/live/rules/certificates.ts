@@ -8,6 +8,6 @@ export function certificates({ observation, platform }: Cluster): Result | undef
   if (observation.certificates.length === 0) return undefined;
   const expiries = new Expiries();
   for (const { source, pem } of observation.certificates) expiries.add(source, pem);
-  const fix = `${renewalFix(platform)} Check the peer certificates too.`;
+  const fix = `Check the peer certificates too. ${renewalFix(platform)}`;
   return controlPlaneExpiry(expiries, observation.atMs, fix);
 }
