@@ -222,6 +222,9 @@ describe("files beside the data", () => {
       const { keys, unusedFiles, next } = await salvaged(path);
       expect([keys, unusedFiles]).toEqual([19, [broken]]);
       expect(next[0]!.text).toContain("To use an unread WAL file");
+      if (at > 0) continue;
+      renameSync(broken, broken.replace(/\.broken$/, ""));
+      expect(await salvaged(path)).toMatchObject({ exact: true, keys: 18, unusedFiles: [] });
     }
   });
 });

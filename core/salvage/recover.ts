@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { BackupError } from "../etcd-files/backup-error.ts";
 import type { MemberFiles } from "../etcd-files/member-files.ts";
 import type { Task } from "../etcd-files/task.ts";
+import { isBetter } from "./better.ts";
 import { findCandidates } from "./candidates.ts";
 import { changedError } from "./database/slices.ts";
 import { revisionOf } from "./database/tree.ts";
@@ -120,7 +121,8 @@ async function runBest(
     try {
       const outcome = withEarlierDoubts(await runPlan(plan, path, options));
       done.add(plan.base);
-      if (best === undefined || isBetter(outcome, best)) [best, discarded] = [outcome, best?.path];
+      if (best === undefined || isBetter(outcome, best, plan.history === best.plan.history))
+        [best, discarded] = [outcome, best?.path];
     } catch (error) {
       if (!(error instanceof MismatchError)) throw error;
       mismatch ||= error.message;
@@ -136,21 +138,15 @@ function damageOf({ flaws, base, start }: Plan): number {
   return revisions + (base?.tree.buckets.damaged.size ?? 0);
 }
 
-function canImprove({ base, reach }: Plan, damage: number, best: Outcome): boolean {
+function canImprove({ base, reach, start }: Plan, damage: number, best: Outcome): boolean {
   // The older meta page lacks only the last commit, which is not worth a partial result.
   const isLastCommit = best.plan.base?.meta === "older" && best.plan.base.database === base?.database;
   if (best.exact && damage > 0 && isLastCommit && reach <= Math.max(best.plan.reach, base.tree.metadata.appliedIndex))
     return false;
   if (reach > best.plan.reach || (base !== undefined && revisionOf(base.tree) > best.revision)) return true;
+  if (start.revision > (best.guessedAfter ?? Infinity) && reach >= best.index) return true;
   // The best plan has stopped at an entry before a database's index, or has turned out not to be exact.
   return (base?.tree.index ?? 0) > best.index || (damage === 0 && !best.exact && reach >= best.index);
-}
-
-function isBetter(outcome: Outcome, best: Outcome): boolean {
-  if (outcome.exact && !best.exact && outcome.index >= best.index) return true;
-  return (
-    (outcome.revision - best.revision || Number(outcome.exact) - Number(best.exact) || outcome.index - best.index) > 0
-  );
 }
 
 function nothingLeft(members: readonly Member[], mismatch: string): BackupError {

@@ -50,6 +50,13 @@ async function damage({ dataDir }: MemberProcess, change: (bytes: Buffer) => Buf
   writeFileSync(databasePath(dataDir), change(readFileSync(databasePath(dataDir)).subarray(0, backup.database.bytes)));
 }
 
+/** In a cluster that has run on after a defragmentation, the pages above the records are near the end of the file. */
+function onlyRecords(bytes: Buffer): Buffer {
+  for (let at = 2 * PAGE; at + PAGE <= bytes.length; at += PAGE)
+    if (!bytes.subarray(at, at + PAGE).includes(">...")) bytes.fill(0, at, at + PAGE);
+  return bytes;
+}
+
 async function isMarked(path: string): Promise<boolean> {
   const backup = await Backup.open(path);
   backup.close();
@@ -73,7 +80,7 @@ test.skipIf(!newest.installed)(
     for (const member of cluster.members) await stateOf(member).then(() => member.ctl("defrag"));
     await m1.ctl("snapshot", "save", path("truth.db"));
     for (const member of cluster.members) await member.stop();
-    await damage(m1, (bytes) => bytes.subarray(0, bytes.length / 4));
+    await damage(m1, (bytes) => onlyRecords(bytes.subarray(0, bytes.length / 4)));
     await damage(m2, (bytes) => bytes.fill(0xa5, 2 * PAGE, bytes.length / 2));
     await damage(m3, (bytes) => bytes.fill(0, 0, 40 * PAGE));
 

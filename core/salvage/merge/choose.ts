@@ -12,10 +12,16 @@ function trustIn({ doubt }: Claim): number {
   return doubt === "outdated" || doubt === "missing" ? 1 : 2;
 }
 
-export function isBetterClaim(offered: Claim, own: Claim | undefined): boolean {
+/** @param others the checksums of the key's record in the earlier results */
+export function isBetterClaim(offered: Claim, own: Claim | undefined, others: readonly number[]): boolean {
   if (own === undefined) return true;
   if (offered.revision !== own.revision) return offered.revision > own.revision;
   if (offered.checksum === own.checksum) return false;
+  if (trustIn(offered) !== trustIn(own)) return trustIn(offered) > trustIn(own);
   // A replay that lacked the key has counted its versions from 1.
-  return (trustIn(offered) - trustIn(own) || (trustIn(own) === 1 ? offered.version - own.version : 0)) > 0;
+  if (trustIn(own) === 1) return offered.version > own.version;
+  // Two members do not have the same damage. The result's own record comes from one of the inputs too.
+  const votesFor = ({ checksum }: Claim): number => others.filter((other) => other === checksum).length;
+  // A lost sector reads as zeros.
+  return (1 + votesFor(offered) - Math.max(1, votesFor(own)) || own.zeros - offered.zeros) > 0;
 }

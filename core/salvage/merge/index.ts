@@ -1,6 +1,7 @@
 /** Makes sure that more input never gives less: a partial result gets what each input gives when it is salvaged alone. */
 import { rm } from "node:fs/promises";
 import type { Task } from "../../etcd-files/task.ts";
+import { isBetter } from "../better.ts";
 import type { Member } from "../members.ts";
 import type { Outcome } from "../replay/run-plan.ts";
 import { Merger } from "./merger.ts";
@@ -31,7 +32,12 @@ export async function mergeInputs(
     let other = await salvageAlone(member);
     if (other === undefined) continue;
     let { name } = member;
-    if (isRelated(member) && other.revision > outcome.revision && combined.plan.replay !== "restore") {
+    if (
+      isRelated(member) &&
+      other.revision > outcome.revision &&
+      isBetter(other, outcome, true) &&
+      combined.plan.replay !== "restore"
+    ) {
       name = outcome.plan.base?.member.name ?? name;
       [outcome, other] = [{ ...other, plan: { ...other.plan, history } }, outcome];
     }

@@ -26,7 +26,7 @@ export class Merger {
 
   /**
    * Changes the file of `result`.
-   * @param other of no later revision @param isRelated whether it is known to have the same history
+   * @param isRelated whether it is known to have the same history
    * @returns undefined if their records do not show a common history either
    */
   async merge(result: Outcome, other: Outcome, isRelated: boolean): Promise<Merged | undefined> {
@@ -35,7 +35,8 @@ export class Merger {
     const editor = await ResultEditor.open(result.path);
     try {
       if (!isRelated && !(await this.sharesHistory(editor, own, other, offered))) return undefined;
-      const isWitness = isRelated && !other.concerns.includes("corrupt-alarm");
+      // A later result may have compacted records that are still current in this one.
+      const isWitness = isRelated && other.revision <= result.revision && !other.concerns.includes("corrupt-alarm");
       // The last revision must keep its records, or the result would have an earlier one.
       const obsolete = new Set(
         [...own.doubts.keys()].filter((key) => {
@@ -77,8 +78,9 @@ export class Merger {
     for (const [key, version] of offered.versions) {
       const claim = { ...version, doubt: offered.doubts.get(key) };
       const current = obsolete.has(key) ? undefined : own.versions.get(key);
-      if (claim.revision > own.revision || !isBetterClaim(claim, current && { ...current, doubt: own.doubts.get(key) }))
-        continue;
+      const others = this.witnesses.flatMap(({ versions }) => versions.get(key)?.checksum ?? []);
+      if (claim.revision > own.revision) continue;
+      if (!isBetterClaim(claim, current && { ...current, doubt: own.doubts.get(key) }, others)) continue;
       if ([own, ...this.witnesses].some((known) => rulesOut(known, key, claim))) continue;
       if (!claim.deleted) {
         if (this.witnesses.some((known) => hasLaterDeletion(known, key, claim))) continue;

@@ -20,6 +20,8 @@ export interface Version {
   readonly lease: bigint;
   /** of the whole record */
   readonly checksum: number;
+  /** the zero bytes in its value; counted only if that may be damaged */
+  readonly zeros: number;
 }
 
 /** What a result says about the keys. It outlasts the result's file. */
@@ -54,7 +56,17 @@ export async function knowledgeOf(outcome: Outcome, task: Task): Promise<Knowled
   const versions = new Map<string, Version>();
   await forEachRecord(outcome, task, (key, { revision, sub, deleted, pair, page, at }) => {
     const { version, createRevision, lease } = pair;
-    versions.set(key, { revision, sub, deleted, version, createRevision, lease, checksum: crc32(page.valueAt(at)) });
+    const zeros = outcome.keys.get(key) === "altered" ? pair.value.filter((byte) => byte === 0).length : 0;
+    versions.set(key, {
+      zeros,
+      revision,
+      sub,
+      deleted,
+      version,
+      createRevision,
+      lease,
+      checksum: crc32(page.valueAt(at)),
+    });
   });
   return { revision: outcome.revision, versions, doubts: outcome.keys, uncertain: uncertainRevisions(outcome) };
 }

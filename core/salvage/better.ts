@@ -1,0 +1,20 @@
+/** Which of two results is the better: the newer, and among equally new ones, an exact one. */
+import type { Outcome } from "./replay/run-plan.ts";
+
+type Result = Pick<Outcome, "exact" | "index" | "revision" | "guessedAfter" | "lost">;
+
+/** @param isSameLog whether their indexes can be compared */
+export function isBetter(outcome: Result, best: Result, isSameLog: boolean): boolean {
+  if (outcome.exact && !best.exact && outcome.index >= best.index) return true;
+  if (isSameLog && guessesLess(outcome, best)) return true;
+  if (isSameLog && guessesLess(best, outcome)) return false;
+  return (
+    (outcome.revision - best.revision || Number(outcome.exact) - Number(best.exact) || outcome.index - best.index) > 0
+  );
+}
+
+/** A wrong guess can add a revision, so a result with the same entries and a later first guess is no older. */
+function guessesLess(one: Result, other: Result): boolean {
+  const hasItsEnd = one.lost.at(-1)?.to !== Infinity;
+  return hasItsEnd && one.index >= other.index && (one.guessedAfter ?? one.revision) > (other.guessedAfter ?? Infinity);
+}
