@@ -36,6 +36,7 @@ describe("OpenShift", () => {
       stored(`secrets/openshift-config-managed/encryption-config-openshift-${server}`, "Secret", { data }),
     );
     const snapshot = await checks.snapshot([
+      under("/kubernetes.io", stored("namespaces/kube-system", "Namespace")),
       ...[secret("a"), ...secrets].map((one) => encrypted(under("/kubernetes.io", one))),
       encrypted(
         under("/openshift.io", stored("routes/default/web", "Route", {}, "route.openshift.io/v1")),
