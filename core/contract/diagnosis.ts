@@ -132,7 +132,7 @@ export interface DoubtfulKey {
 export interface SalvageReport {
   /** one line, which begins with "Exact up to revision N" or "Partial" */
   readonly verdict: string;
-  /** Keys, values and revisions are those of the cluster at `revision`. */
+  /** Keys, values, revisions, users, roles and leases are those of the cluster at `revision`. */
   readonly exact: boolean;
   readonly revision: number;
   readonly keys: number;

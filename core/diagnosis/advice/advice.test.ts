@@ -7,22 +7,24 @@ import { diagnose } from "../index.ts";
 import type { Facts } from "../logs/facts.ts";
 import { History } from "../logs/history.ts";
 import type { Hit } from "../logs/member-log.ts";
+import type { Message } from "../logs/rules/message.ts";
 import { type ProblemId, PROBLEMS } from "../logs/problems.ts";
 import { failure, reportOf, start, zap } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";
-import { adviceFor } from "./index.ts";
+import { adviceFor, SPECIAL_CASES } from "./index.ts";
 
 const ODD = "it's $(touch x)";
 const FACTS: readonly Facts[] = [{}, { name: ODD, id: "a1", dataDirectory: `/${ODD}`, peerUrls: `http://${ODD}` }];
 
-function causeOf(id: ProblemId, platform: Platform | undefined, facts: Facts): Cause {
+function causeOf(id: ProblemId, platform: Platform | undefined, facts: Facts, message?: Message): Cause {
   const log = { file: "log", source: "", lines: 1, facts, signs: new Set<never>(), tallies: [], events: [] };
   const evidence = [1, 2, 3, 4].map((line) => ({ file: "log", line, text: "long ".repeat(60) }));
-  const advice = adviceFor(id, new History([log]), [{ text: "" } as Hit], platform);
+  const advice = adviceFor(id, new History([log]), [{ text: "", message } as Hit], platform);
   return { id, summary: PROBLEMS[id].summary, members: ["m1"], evidence, ...advice };
 }
 
 const IDS = Object.keys(PROBLEMS) as ProblemId[];
+const SPECIAL = [...SPECIAL_CASES.keys()];
 const GIVES_UP =
   /member remove|remove-member|delete (node|pvc)|--cluster-reset| reset --|force-new-cluster|\bmv [^\n]*(\/member|\/db)/;
 /** Before a restore, it is the snapshot that must have the data. */
@@ -30,26 +32,18 @@ const SHOWS_DATA = /Revision.*member list|etcd snapshot.*etcd members|^quorum-la
 const CHANGES =
   /\b(mv|cp|rm|mkdir|chown|chmod|sed|compact|defrag|disarm|renew|reset|salvage|bootstrap|delete|remove|restore|start|restart|stop|up|member (add|update))\b/;
 
-/** Both sides of a split answer with the same IDs, so its fix compares copies of their files instead. */
-const COMPARES_FILES = "cluster-forced";
-
 describe.each([undefined, ...PLATFORMS])("on %s", (platform) => {
-  const causes = IDS.flatMap((id) => FACTS.map((facts) => causeOf(id, platform, facts)));
-
-  const asking = causes.filter(({ id }) => id !== COMPARES_FILES);
-
-  it("a split cluster's files are compared before any command", () => {
-    const { fix } = causeOf(COMPARES_FILES, platform, {});
-    const first = fix.findIndex(({ command }) => command !== "");
-    expect(JSON.stringify(first < 0 ? fix : fix.slice(0, first))).toContain("`quorum-lab diagnose` on the copies");
-  });
+  const causes = FACTS.flatMap((facts) => [
+    ...IDS.map((id) => causeOf(id, platform, facts)),
+    ...SPECIAL.map((message) => causeOf(message.means as ProblemId, platform, facts, message)),
+  ]);
 
   it("no cause says that the data is safe", () => {
     expect(causes.filter(({ dataAtRisk }) => dataAtRisk === "no")).toEqual([]);
   });
 
   it("a member is given up only after a step that shows who has the data", () => {
-    const guarded = asking.flatMap(({ id, fix }) =>
+    const guarded = causes.flatMap(({ id, fix }) =>
       fix.flatMap((step, at) => {
         if (!GIVES_UP.test(step.command)) return [];
         const before = fix.slice(0, at).filter(({ when }) => when === undefined || when === step.when);
@@ -62,7 +56,7 @@ describe.each([undefined, ...PLATFORMS])("on %s", (platform) => {
   });
 
   it("the first command changes nothing", () => {
-    const first = asking.flatMap(({ id, fix }) => {
+    const first = causes.flatMap(({ id, fix }) => {
       const step = fix.find(({ command }) => command !== "");
       return step !== undefined && CHANGES.test(step.command) ? [`${id}: ${step.command}`] : [];
     });

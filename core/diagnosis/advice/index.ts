@@ -32,7 +32,7 @@ const ADVISERS: Readonly<Record<ProblemId, Adviser>> = {
 };
 
 /** For messages whose cause usually has another fix. */
-const SPECIAL_CASES = new Map<Message, Adviser>([
+export const SPECIAL_CASES = new Map<Message, Adviser>([
   [RESTARTS.servesEmpty, restartedEmptyAdvice],
   [RESTARTS.wasEmpty, restartedEmptyAdvice],
   [RESTARTS.waitsEmpty, restartedEmptyAdvice],

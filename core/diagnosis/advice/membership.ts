@@ -195,7 +195,7 @@ export const MEMBERSHIP_ADVICE = {
 } satisfies Record<string, Adviser>;
 
 /** For when nothing shows which of the clusters is the right one. */
-export function twoClustersAdvice(situation: Situation = {}): Advice {
+function twoClustersAdvice(situation: Situation): Advice {
   const member = anotherMember(situation);
   return {
     dataAtRisk: "unknown",

@@ -1,6 +1,6 @@
 /** Advice for a member that started outside its cluster's history, and for one that would join such a member. */
 import type { FixStep } from "../../contract/diagnosis.ts";
-import { evidenceStep, replaceSteps, restoreSteps, type Situation } from "../../procedures/index.ts";
+import { evidenceStep, quorumStep, replaceSteps, restoreSteps, type Situation } from "../../procedures/index.ts";
 import { anotherMember, type Observed, step } from "./common.ts";
 import type { Advice } from "./damage.ts";
 
@@ -15,6 +15,12 @@ const onlyIf = (when: string, steps: readonly FixStep[]): FixStep[] => steps.map
 /** The member is alone in its log, which says nothing about the cluster that it has left. */
 const inOldCluster = (situation: Situation): Situation => ({ ...situation, id: undefined, others: undefined });
 
+/** @param whose whose data the members that stay must have */
+const checkAndReplace = (situation: Situation, isListed: boolean, whose: string): FixStep[] => [
+  quorumStep(situation, whose),
+  ...replaceSteps(situation, isListed),
+];
+
 export function restartedEmptyAdvice({ situation }: Observed): Advice {
   return {
     dataAtRisk: "yes",
@@ -25,7 +31,10 @@ export function restartedEmptyAdvice({ situation }: Observed): Advice {
         "Unless you meant to start again without data, stop this member and pause scheduled backups. If its --data-dir is wrong or its volume is not mounted, correct that and start it: nothing else is needed.",
       ),
       COMPARE,
-      ...onlyIf("If the other members have the data and a quorum", replaceSteps(inOldCluster(situation), true)),
+      ...onlyIf(
+        "If the other members have the data and a quorum",
+        checkAndReplace(inOldCluster(situation), true, "the earlier data"),
+      ),
       ...onlyIf("If some members have the data, but no quorum", [
         step("Follow the fix that `quorum-lab diagnose` gives for their data directories."),
       ]),
@@ -53,13 +62,13 @@ export function splitAdvice({ situation }: Observed): Advice {
       step("Run `quorum-lab diagnose` on the copies, and decide which side has the data that you need."),
       ...onlyIf("To keep the other members' data", [
         step("Stop the forced member first, because it makes the others exit. Then start the others."),
-        ...replaceSteps(inOldCluster(situation), true),
+        ...checkAndReplace(inOldCluster(situation), true, "the data that you keep"),
       ]),
       ...onlyIf("To keep the forced member's data", [
         step(
           "Stop all other members. Do the next steps for each of them in turn; OTHER_CLIENT_URLS is the client URL of the forced member.",
         ),
-        ...replaceSteps(anotherMember(situation), false),
+        ...checkAndReplace(anotherMember(situation), false, "the data that you keep"),
       ]),
     ],
     drill: "split-brain",

@@ -9,7 +9,9 @@ const newestEvent = { inside: "talos-etcd-service", with: /^EVENTS / } as const;
 const AS_LEARNER = "Health check failed * rpc not supported for learner";
 
 export const DISTRIBUTIONS = [
-  message("address-changed", "this server is * not a member of the etcd cluster"),
+  message("address-changed", "this server is * not a member of the etcd cluster", {
+    summary: "The server uses another IP address or name than the cluster lists for it.",
+  }),
   message("member-data-lost", "join failed: duplicate node name found"),
   // OpenShift's discover-etcd-initial-cluster
   message("member-data-lost", "dataDir has been destroyed and must be removed"),
