@@ -5,6 +5,7 @@ import {
   UPLOAD_ENTRIES_MAX,
   type UploadEntry,
 } from "./diagnosis-commands.ts";
+import { PLATFORMS } from "./platforms.ts";
 import { anyText, integer, list, oneOf, orNull, record } from "./validators.ts";
 
 const path = anyText(4096);
@@ -24,6 +25,7 @@ export const diagnosisChecks: { readonly [K in keyof DiagnosisCommands]: (args: 
   "backups.diagnosis.announce": record({ entries: list(entry, UPLOAD_ENTRIES_MAX) }),
   "backups.diagnosis.remove": record({ name: path }),
   "backups.diagnosis.run": none,
+  "backups.diagnosis.platform": record({ platform: orNull(oneOf(...PLATFORMS)) }),
   "backups.diagnosis.salvage": none,
   "backups.diagnosis.cancel": record({ job: oneOf("diagnosis", "salvage") }),
   "backups.diagnosis.reports": none,

@@ -4,6 +4,7 @@
  */
 import type { BackupProgress } from "./backups.ts";
 import type { DiagnosisReport, SalvageReport } from "./diagnosis.ts";
+import type { Platform } from "./platforms.ts";
 
 /** As JSON. A pasted log has to fit in one command. */
 export const PASTED_BYTES_MAX = 4_000_000;
@@ -25,6 +26,8 @@ export interface JobStatus {
 export interface DiagnosisStatus {
   /** the names under which the reports show them, which are unique */
   readonly inputs: readonly string[];
+  /** chosen by the user; null if it is detected */
+  readonly platform: Platform | null;
   /** null if it has not been run on these inputs */
   readonly diagnosis: JobStatus | null;
   readonly salvage: JobStatus | null;
@@ -55,6 +58,8 @@ export interface DiagnosisCommands {
   "backups.diagnosis.remove": { args: { name: string }; reply: null };
   /** Starts the diagnosis of all inputs. */
   "backups.diagnosis.run": { args: None; reply: null };
+  /** Repeats the diagnosis with the commands of this platform; null detects it. */
+  "backups.diagnosis.platform": { args: { platform: Platform | null }; reply: null };
   /** Starts to salvage the data directories that the diagnosis found. It replaces an earlier result. */
   "backups.diagnosis.salvage": { args: None; reply: null };
   "backups.diagnosis.cancel": { args: { job: "diagnosis" | "salvage" }; reply: null };

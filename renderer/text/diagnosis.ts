@@ -44,6 +44,8 @@ export const diagnosisText = {
   moreCauses: (n: number) => `${plural(n, "more cause")} below.`,
   nextStep: "Next",
   platform: (platform: DetectedPlatform) => `Platform: ${platformText(platform)}`,
+  platformLabel: "Platform",
+  detectPlatform: "Detect the platform",
   noCauseHint: "If etcd still fails, add the other members' logs or the data directory.",
   evidence: "Evidence",
   moreEvidence: (n: number) => `${count(n)} more`,
@@ -100,7 +102,7 @@ export const diagnosisText = {
     save: { snapshot: "Save the snapshot", report: "Save the report" },
     copying: "Copying...",
     saved: "Saved.",
-    sections: { missing: "Known to be missing", warnings: "Warnings", sources: "Made from" },
+    sections: { missing: "Known to be missing", warnings: "Warnings", unused: "Not read", sources: "Made from" },
     doubtful: (n: number) => `${plural(n, "key")} in doubt`,
     doubts: {
       missing: "may be missing",

@@ -105,7 +105,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt || realVersion ===
       await close();
     });
 
-    test("the alternatives of a fix have their own headings", async () => {
+    test("the alternatives of a fix have their own headings, and the commands of the chosen platform", async () => {
       await page.keyboard.press("F1");
       await page.keyboard.type("diagnose your own\n");
       await press("Paste a log...");
@@ -113,6 +113,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt || realVersion ===
       await press("Diagnose");
       await card("With a quorum").getByText("Remove the member from the cluster").waitFor();
       await card("Without a quorum").getByText("Keep every member").waitFor();
+      const platform = page.getByRole("combobox", { name: "Platform" });
+      await platform.press("ArrowDown");
+      await card("With a quorum").getByText("manifests.stopped").first().waitFor();
+      expect(await platform.evaluate((list) => list === document.activeElement)).toBe(true);
       await close();
     });
 

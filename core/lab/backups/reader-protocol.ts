@@ -4,6 +4,7 @@ import type { BackupCommands } from "../../contract/backup-commands.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 import type { DiagnosisCommands, SalvageSummary } from "../../contract/diagnosis-commands.ts";
 import type { DiagnosisReport } from "../../contract/diagnosis.ts";
+import type { Platform } from "../../contract/platforms.ts";
 
 /** The user sees only its name. */
 export interface NamedPath {
@@ -18,7 +19,10 @@ export interface NamedText {
 
 /** `directory` is for temporary files, and receives the salvaged ones. */
 export interface JobCommands {
-  diagnose: { args: { inputs: readonly (NamedPath | NamedText)[]; directory: string }; reply: DiagnosisReport };
+  diagnose: {
+    args: { inputs: readonly (NamedPath | NamedText)[]; directory: string; platform: Platform | null };
+    reply: DiagnosisReport;
+  };
   salvage: { args: { inputs: readonly NamedPath[]; directory: string }; reply: SalvageSummary };
 }
 

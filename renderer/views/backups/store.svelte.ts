@@ -45,7 +45,7 @@ class BackupsStore {
   /** The last list that arrived, which stays on screen while the backend is unreachable. */
   all = $state.raw<readonly OpenBackup[] | null>(null);
   /** It arrives with the list. */
-  diagnosis = $state.raw<DiagnosisStatus>({ inputs: [], diagnosis: null, salvage: null });
+  diagnosis = $state.raw<DiagnosisStatus>({ inputs: [], platform: null, diagnosis: null, salvage: null });
   /** The diagnosis is shown instead of a backup. */
   diagnosing = $state(false);
   /** What this window opened, by the backup's ID, so that it can be diagnosed too. */

@@ -13,6 +13,7 @@ import {
 } from "../../../contract/diagnosis-commands.ts";
 import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
+import type { Platform } from "../../../contract/platforms.ts";
 import { bad } from "../../../contract/validators.ts";
 import { checkCopy } from "../copy-limit.ts";
 import type { LabLibrary } from "../create-lab.ts";
@@ -33,6 +34,7 @@ export class DiagnosisService {
   private readonly announced = new Tickets<readonly UploadEntry[]>();
   private readonly downloads = new Tickets<NamedPath>();
   private readonly jobs: { diagnosis?: Job<DiagnosisReport>; salvage?: Job<SalvageSummary> } = {};
+  private platform: Platform | null = null;
   /** resolves when all discarded jobs have exited, and their files are removed */
   private discarded: Promise<unknown> = Promise.resolve();
 
@@ -53,6 +55,10 @@ export class DiagnosisService {
       return this.inputs.remove(name, Promise.all([this.discarded, this.jobs.salvage?.cancel()]));
     },
     "backups.diagnosis.run": () => this.diagnose(),
+    "backups.diagnosis.platform": ({ platform }) => {
+      this.platform = platform;
+      this.diagnose();
+    },
     "backups.diagnosis.salvage": () => this.salvage(),
     "backups.diagnosis.cancel": ({ job }) => this.jobs[job]?.cancel(),
     "backups.diagnosis.reports": () => ({
@@ -74,7 +80,7 @@ export class DiagnosisService {
   get status(): DiagnosisStatus {
     const { diagnosis, salvage } = this.jobs;
     const inputs = this.inputs.all.map(({ name }) => name);
-    return { inputs, diagnosis: diagnosis?.status ?? null, salvage: salvage?.status ?? null };
+    return { inputs, platform: this.platform, diagnosis: diagnosis?.status ?? null, salvage: salvage?.status ?? null };
   }
 
   /** The reports name it by its path, so that their commands work on this computer. @throws CommandError */
@@ -99,6 +105,7 @@ export class DiagnosisService {
   /** Resolves when its processes have exited and its temporary files are removed. It can be used again. */
   async close(): Promise<void> {
     await this.inputs.cancelUploads();
+    this.platform = null;
     this.discard("diagnosis");
     this.discard("salvage");
     await Promise.all([this.discarded, ...this.inputs.all.map(({ name }) => this.inputs.remove(name, this.discarded))]);
@@ -106,10 +113,10 @@ export class DiagnosisService {
 
   private diagnose(): void {
     this.discard("diagnosis");
-    const inputs = this.inputs.all;
+    const [inputs, { platform }] = [this.inputs.all, this];
     if (inputs.length === 0) return;
     this.jobs.diagnosis = new Job(this.library, (reader, directory, task) =>
-      reader.call("diagnose", { inputs, directory }, task),
+      reader.call("diagnose", { inputs, directory, platform }, task),
     );
   }
 

@@ -12,7 +12,8 @@ import type { JobCommands } from "../reader-protocol.ts";
 const DOUBTFUL_KEYS_MAX = 200;
 
 export const jobHandlers: Handlers<JobCommands, [task: Task]> = {
-  diagnose: ({ inputs, directory }, task) => diagnose(inputs, { ...task, temporaryDirectory: directory }),
+  diagnose: ({ inputs, directory, platform }, task) =>
+    diagnose(inputs, { ...task, platform: platform ?? undefined, temporaryDirectory: directory }),
   salvage: async ({ inputs, directory }, task) => {
     const output = { path: join(directory, SALVAGED_NAMES.snapshot), name: SALVAGED_NAMES.snapshot };
     const report = await salvage(inputs, output, { ...task, temporaryDirectory: directory });

@@ -1,5 +1,6 @@
 <!-- The inputs of the diagnosis, and the switch between its reports. -->
 <script lang="ts">
+  import { PLATFORM_NAMES, PLATFORMS } from "../../../../core/contract/platforms.ts";
   import Icon from "../../../parts/Icon.svelte";
   import Segments from "../../../parts/Segments.svelte";
   import { lab } from "../../../state/app.ts";
@@ -30,6 +31,15 @@
       </li>
     {/each}
   </ul>
+  <select
+    class="field"
+    aria-label={t.platformLabel}
+    disabled={!lab.online}
+    bind:value={() => backups.diagnosis.platform, (platform) => void diagnosis.choosePlatform(platform)}
+  >
+    <option value={null}>{t.detectPlatform}</option>
+    {#each PLATFORMS as id (id)}<option value={id}>{PLATFORM_NAMES[id]}</option>{/each}
+  </select>
   <AddButtons />
 </div>
 

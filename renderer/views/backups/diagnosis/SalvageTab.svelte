@@ -46,6 +46,7 @@
   </Verdict>
   <Card title={t.sections.missing} tone="warn" sentences={report.missing} />
   <Card title={t.sections.warnings} tone="warn" sentences={report.warnings} />
+  <Card title={t.sections.unused} tone="warn" sentences={report.unusedFiles} />
   <Steps title={t.next} steps={report.next} />
   {#snippet side()}
     <Card title={t.sections.sources} sentences={report.sources} />

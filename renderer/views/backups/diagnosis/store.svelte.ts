@@ -1,5 +1,6 @@
 /** The user's actions on the diagnosis. The backend holds its inputs and reports, so they outlast a reload and a drill. */
 import { PASTED_BYTES_MAX } from "../../../../core/contract/diagnosis-commands.ts";
+import type { Platform } from "../../../../core/contract/platforms.ts";
 import { focusView } from "../../../frame/pane-focus.ts";
 import { chooseDirectory, chooseFiles } from "../../../parts/choose-file.ts";
 import { lab, screen } from "../../../state/app.ts";
@@ -57,6 +58,16 @@ class DiagnosisStore {
       await change?.();
       await lab.call("backups.diagnosis.run", {});
     });
+  }
+
+  /** The focus stays in the list, because each arrow key chooses. */
+  async choosePlatform(platform: Platform | null): Promise<void> {
+    this.tab = "cause";
+    this.problems = [];
+    await lab
+      .call("backups.diagnosis.platform", { platform })
+      .catch((error: Error) => this.problems.push(capitalized(error.message)));
+    await backups.refresh();
   }
 
   async salvage(): Promise<void> {
