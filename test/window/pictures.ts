@@ -6,7 +6,7 @@
  * - diagnosis.png shows why a real cluster does not start after a power loss. It needs real etcd.
  */
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
@@ -78,6 +78,9 @@ async function backupSize(page: Page): Promise<void> {
 
 async function diagnosis(page: Page): Promise<void> {
   await powerLoss(directory, 3);
+  // The fix would show the temporary directories of this computer.
+  for (const log of ["m1", "m2", "m3"].map((member) => join(directory, `${member}.log`)))
+    writeFileSync(log, readFileSync(log, "utf8").replace(/\/[\w./-]*\/m\d\.etcd/g, "/var/lib/etcd"));
   await page.emulateMedia({ colorScheme: "light" });
   await page.getByTestId("view-backups").click();
   for (const tab of await page.getByRole("button", { name: /^Close etcd-/ }).all()) await tab.click();
