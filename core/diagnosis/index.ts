@@ -7,7 +7,7 @@ import { diagnoseDirectories } from "./directories/index.ts";
 import { type DiagnosisInput, Inputs } from "./inputs.ts";
 import { diagnoseLogs } from "./logs/index.ts";
 import type { Observation } from "./logs/observation.ts";
-import { detectPlatform, type Sign } from "./logs/platform.ts";
+import { detectPlatform, platformQuestion, type Sign } from "./logs/platform.ts";
 import { mergeCauses } from "./merge.ts";
 import { concludeRisks } from "./risk.ts";
 
@@ -24,7 +24,10 @@ export async function diagnose(
     const hosts = { logged: logs.members, platform: logs.platform?.id };
     const files = await diagnoseDirectories(inputs.members, options, hosts);
     const { causes: merged, notes } = mergeCauses(files.causes, logs.causes, files.directories);
-    const causes = concludeRisks(merged, files.intact);
+    const question = logs.platform === undefined ? platformQuestion(inputs.logs) : undefined;
+    const causes = concludeRisks(merged, files.intact).map((cause) =>
+      question === undefined ? cause : { ...cause, fix: [{ text: question, command: "" }, ...cause.fix] },
+    );
     return {
       verdict: verdictOf(causes[0], logs.observation, files.directories),
       causes,

@@ -12,7 +12,7 @@ import { isBlank } from "./histories.ts";
 /** A member that is replaced for having other data may have acknowledged writes of its own. */
 const OWN_WRITES: Pick<Advice, "dataAtRisk" | "risk"> = {
   dataAtRisk: "yes",
-  risk: "Clients may have written data that only this member has. `quorum-lab backup diff` compares two directories.",
+  risk: "Clients may have written data that only this member has.",
 };
 
 /** @param fixed the members and clusters that earlier causes have a fix for, which must not be followed twice */
@@ -144,12 +144,21 @@ export function disagreementCauses(cluster: ClusterDirectories, pairs: readonly 
         undecided(involved[0]!, partners(involved[0]!, "no")[0]!),
       ),
     ];
-  return outvoted.map((one) =>
-    causeOf([one], `The data of ${cluster.labelOf(one)} differs from that of the majority.`, {
-      ...replaceMemberAdvice(cluster.situationOf(one)),
+  return outvoted.map((one) => {
+    const advice = replaceMemberAdvice(cluster.situationOf(one));
+    const text =
+      "See which keys differ. If only this member has data that you need, do not replace it, but salvage it alone.";
+    const fix = [{ text, command: diffCommand(one, partners(one, "no").find(isIntact)!) }, ...advice.fix];
+    return causeOf([one], `The data of ${cluster.labelOf(one)} differs from that of the majority.`, {
+      ...advice,
       ...OWN_WRITES,
-    }),
-  );
+      fix,
+    });
+  });
+}
+
+export function diffCommand(a: Directory, b: Directory): string {
+  return `quorum-lab backup diff ${argument(a.files.name)} ${argument(b.files.name)}`;
 }
 
 function undecided(one: Directory, other: Directory): Advice {
@@ -160,7 +169,7 @@ function undecided(one: Directory, other: Directory): Advice {
     fix: [
       {
         text: "See which keys differ.",
-        command: `quorum-lab backup diff ${argument(one.files.name)} ${argument(other.files.name)}`,
+        command: diffCommand(one, other),
       },
       { text: "Run `quorum-lab diagnose` on the data directories of all members, to find a majority.", command: "" },
     ],

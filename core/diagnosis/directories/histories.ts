@@ -30,10 +30,21 @@ export function divergence(a: Directory, b: Directory): string {
   if (new Set([a.lineage.origin, b.lineage.origin].filter(Boolean)).size === 2)
     return "have different beginnings: only one of them was restored from a snapshot";
   const committed = Math.min(...[a, b].map(({ wal }) => wal.runs.findLast((run) => run.committed > 0)?.committed ?? 0));
-  // Logs that share a request are the same up to it, so the last one that both have committed decides.
-  const [entry] = requestsOf(a.wal, "newest", committed);
-  const isShared = entry && hasEntry(b.wal, entry);
-  if (isShared !== undefined) return isShared ? "" : `have committed different entries at Raft index ${entry!.index}`;
+  // The last common request would decide, but Raft compares only terms: a member of an old history takes the entries of a
+  // new one that has reached the same index in the same term. So the first common request must be the same too.
+  const [[first], [otherFirst], [last]] = [
+    requestsOf(a.wal, "oldest", committed),
+    requestsOf(b.wal, "oldest", committed),
+    requestsOf(a.wal, "newest", committed),
+  ];
+  const probes = [
+    { entry: first, isShared: first && hasEntry(b.wal, first) },
+    { entry: otherFirst, isShared: otherFirst && hasEntry(a.wal, otherFirst) },
+    { entry: last, isShared: last && hasEntry(b.wal, last) },
+  ];
+  const different = probes.find(({ isShared }) => isShared === false)?.entry;
+  if (different !== undefined) return `have committed different entries at Raft index ${different.index}`;
+  if (probes.some(({ isShared }) => isShared)) return "";
   return beganAfter(a, b) || beganAfter(b, a)
     ? "have different beginnings: one began after the other had been running"
     : "";

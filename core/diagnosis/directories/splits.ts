@@ -2,8 +2,8 @@
 import { plural } from "../../base/text/numbers.ts";
 import type { Cause, Evidence, FixStep } from "../../contract/diagnosis.ts";
 import type { Directory } from "../../data-directory/startup.ts";
-import { argument } from "../../findings/format.ts";
 import { quorumStep, replaceSteps, salvageSteps } from "../../procedures/index.ts";
+import { diffCommand } from "./causes.ts";
 import { byNewest, type ClusterDirectories } from "./cluster.ts";
 import { divergence } from "./histories.ts";
 
@@ -79,7 +79,7 @@ export function splitCause(split: Split): Cause {
     fix: [
       {
         text: "See which keys differ, and decide which data to keep. Then follow only one of the two lists below.",
-        command: `quorum-lab backup diff ${argument(second.files.name)} ${argument(first.files.name)}`,
+        command: diffCommand(second, first),
       },
       ...keepSteps(older, newer),
       ...keepSteps(newer, older),

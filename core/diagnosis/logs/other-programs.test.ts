@@ -222,3 +222,10 @@ it("names the member that does not answer, but not the host of a client", async 
     'Mar  5 10:00:00 worker1 kubelet[7]: E0305 10:00:00.1 7 a.go:1] "Failed" err="etcdserver: mvcc: database space exceeded"';
   expect(await reportOf(line)).toMatchObject({ causes: [{ id: "nospace", members: [] }], logs: [{ member: "" }] });
 });
+
+it.each([
+  ["dial tcp 192.0.2.11:2383: connect: connection refused", "connection-refused"],
+  ["error syncing endpoints with etc", "cluster-check-failed"],
+])("recognizes %s", async (line, id) => {
+  expect((await reportOf(line)).symptoms).toMatchObject([{ id }]);
+});

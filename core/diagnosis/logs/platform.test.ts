@@ -46,3 +46,13 @@ it("prefers the user's choice", async () => {
   const report = await diagnose([{ name: "log", text: KUBEADM }], { platform: "talos" });
   expect(report.platform).toEqual({ id: "talos", from: "" });
 });
+
+it.each([
+  ["etcd cluster join failed: duplicate node name found, please use a unique name for this node", "--platform rke2"],
+  [`${directory("/bitnami/etcd/data")}\npanic: walpb: crc mismatch`, "--platform bitnami"],
+])("asks for the platform first if the log only narrows it down: %#", async (text, flag) => {
+  const firstStep = async (platform?: Platform): Promise<string> =>
+    (await diagnose([{ name: "log", text }], { platform })).causes[0]!.fix[0]!.text;
+  expect(await firstStep()).toContain(flag);
+  expect(await firstStep("k3s")).not.toContain("--platform");
+});

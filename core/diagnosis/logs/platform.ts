@@ -1,10 +1,11 @@
 /** Which platform runs etcd, as far as logs and their paths show it. No platform is better than a wrong one. */
-import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
+import { type DetectedPlatform, type Platform, PLATFORMS } from "../../contract/platforms.ts";
 import type { Facts } from "./facts.ts";
 import { withoutPayload } from "./redaction.ts";
 
 /** Bitnami's chart needs both of its signs. "other" is a product for which no platform's commands are right. */
-type Subject = Platform | "bitnami-image" | "headless-service" | "other";
+type Subject = Platform | Hint;
+type Hint = "bitnami-image" | "headless-service" | "k3s-or-rke2" | "other";
 
 export interface Sign {
   readonly of: Subject;
@@ -24,6 +25,7 @@ const SIGNS: readonly Sign[] = [
   service("k3s", "k3s", "k3s"),
   path("rke2", "/var/lib/rancher/rke2"),
   service("rke2", "rke2", "rke2-server"),
+  sign("k3s-or-rke2", /reconcile with temporary etcd|etcd cluster join failed|not a member of the etcd cluster/, ""),
   path("k0s", "/var/lib/k0s"),
   service("k0s", "k0s", "k0scontroller"),
   path("rke1", "/var/lib/rancher/etcd"),
@@ -59,7 +61,7 @@ const SIGNS: readonly Sign[] = [
   path("kubeadm", "/etc/kubernetes/pki/etcd"),
   sign(
     "kubeadm",
-    /^\[check-etcd\] |\[ERROR (?:Port|DirAvailable)-|error execution phase [a-z]/,
+    /^\[check-etcd\] |\[ERROR (?:Port|DirAvailable)-|error execution phase [a-z]|^k8s\.io\/kubernetes\/cmd\/kubeadm\//,
     "the output of kubeadm",
   ),
   sign("kubeadm", /kube-system[_/]etcd-|\betcd-[\w.-]{1,253}_kube-system[_(]/, "the static pod kube-system/etcd-*"),
@@ -101,15 +103,25 @@ export function detectPlatform(logs: readonly Source[]): DetectedPlatform | unde
   const candidates = new Map<Platform, string>();
   if (has("bitnami-image") && has("headless-service"))
     candidates.set("bitnami", "Bitnami's image and a headless service");
-  for (const { of, from } of found)
-    if (of !== "bitnami-image" && of !== "headless-service" && of !== "other" && !candidates.has(of))
-      candidates.set(of, from);
+  for (const { of, from } of found) if (isPlatform(of) && !candidates.has(of)) candidates.set(of, from);
   // Others have such a static pod too, and an external etcd under systemd has kubeadm's certificates.
-  if ((candidates.size > 1 && !candidates.has("bitnami")) || has("other") || has("bitnami-image"))
+  if ((candidates.size > 1 && !candidates.has("bitnami")) || has("other") || has("bitnami-image") || has("k3s-or-rke2"))
     candidates.delete("kubeadm");
   const [only] = candidates;
   return only === undefined || candidates.size > 1 ? undefined : { id: only[0], from: only[1] };
 }
+
+/** For logs without a platform: the sentence that asks for one, if etcd's own tools are probably the wrong ones. */
+export function platformQuestion(logs: readonly Source[]): string | undefined {
+  const has = (subject: Subject): boolean => logs.flatMap(signsOf).some(({ of }) => of === subject);
+  if (has("k3s-or-rke2"))
+    return "This comes from K3s or RKE2, which manage etcd themselves. Diagnose it again with --platform k3s or --platform rke2, and follow those steps instead.";
+  return has("bitnami-image")
+    ? "This comes from Bitnami's image. If its Helm chart runs it, diagnose it again with --platform bitnami, and follow those steps instead."
+    : undefined;
+}
+
+const isPlatform = (subject: Subject): subject is Platform => PLATFORMS.some((one) => one === subject);
 
 function signsOf({ file, facts, signs }: Source): Sign[] {
   const { dataDirectory, serverCertificate, peerCertificate, peerUrls, distribution } = facts;

@@ -17,7 +17,7 @@ export const COMPOSE = selfManaged({
     };
   }),
   howToStop: STOP,
-  tools: "Take etcdutl from the same release of etcd, at https://github.com/etcd-io/etcd/releases.",
+  hasTools: false,
   // A log has the path in the container.
   dataDirectory: () => undefined,
   findData: step(

@@ -50,8 +50,7 @@ export const KUBEADM = selfManaged({
     note: whereToRun(situation, target, "control-plane host"),
   })),
   howToStop: `move kube-apiserver.yaml and then etcd.yaml out of ${MANIFESTS}, and wait until each has exited`,
-  tools:
-    "kubeadm does not install etcdutl: take it from the same release of etcd, at https://github.com/etcd-io/etcd/releases.",
+  hasTools: false,
   dataDirectory: ({ dataDirectory }) => dataDirectory || "/var/lib/etcd",
   log: (host) =>
     step(

@@ -17,7 +17,7 @@ export const SYSTEMD = selfManaged({
   page: `${ETCD_GUIDE}/recovery/`,
   client: localClient,
   howToStop: STOP,
-  tools: "",
+  hasTools: true,
   dataDirectory: ({ dataDirectory }) => dataDirectory,
   log: (host) =>
     host === undefined

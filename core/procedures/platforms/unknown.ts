@@ -7,7 +7,7 @@ import { journalOf } from "./systemd.ts";
 export const UNKNOWN = selfManaged({
   page: `${ETCD_GUIDE}/recovery/`,
   client: localClient,
-  tools: "",
+  hasTools: true,
   dataDirectory: ({ dataDirectory }) => dataDirectory,
   log: () =>
     step(

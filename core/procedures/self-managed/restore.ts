@@ -91,7 +91,10 @@ function restoreStep(
     ...walPath(member).map((wal) => `mv ${path("restored/member/wal")} ${wal}`),
     `mv ${path("restored/member")} ${path("member")} && rmdir ${path("restored")}`,
   );
-  const notes = member === members[0] ? [service.tools, ...restoreNotes(minor, situation.kubernetes)] : [];
+  const notes =
+    member === members[0]
+      ? [service.hasTools ? "" : download(minor), ...restoreNotes(minor, situation.kubernetes)]
+      : [];
   if (member === members[0] && members.length > 1)
     notes.push(
       `Copy the new ${file} to every host first, over any earlier one.`,
@@ -100,6 +103,9 @@ function restoreStep(
   const text = `On the host of ${subject(member)}, restore ${file} and move the old files aside.`;
   return step(sentences(text, whichDirectory(service, member), ...notes), commands);
 }
+
+const download = (minor: string): string =>
+  `If the host lacks ${restoreTool(minor)}, take it from the same release of etcd, at https://github.com/etcd-io/etcd/releases.`;
 
 function restoreNotes(minor: string, kubernetes: boolean | undefined): string[] {
   const since = firstWithBump(minor);

@@ -16,8 +16,8 @@ export interface Service
     Pick<Procedures, "page" | "dataDirectory" | "log" | "diskLatency" | "howToStop">,
     Partial<Pick<Procedures, "renewCertificates">> {
   readonly client: Client;
-  /** how to get etcdutl on a member's host; may be "" */
-  readonly tools: string;
+  /** whether etcd's tools are on the host */
+  readonly hasTools: boolean;
   /** how to find the data directory, where its path on the host is not etcd's --data-dir */
   readonly findData?: FixStep;
   readonly stop: (who: string) => FixStep;

@@ -103,7 +103,10 @@ function writeWal(directory: string, { segments = [], state, member = 1, cluster
     ];
     if (restored === true)
       frames.push(frame(recordTypes.snapshot, Snapshot.encode(Snapshot.create({ term: 1, index: 1 }))));
-    writeFileSync(join(directory, segmentName(sequence, entries[0]!.index).name), Buffer.concat(frames));
+    writeFileSync(
+      join(directory, segmentName(sequence, entries[0]!.index === 1 ? 0 : entries[0]!.index).name),
+      Buffer.concat(frames),
+    );
   }
 }
 

@@ -38,6 +38,9 @@ export const PATRONI = [
   report("client-served", "no action. I am", { after: "connection-timeout" }),
 ];
 
+/** 2380 and 2381 are for peers and metrics. The others are common for a second etcd, as for events. */
+const CLIENT_PORT = /:(?:2379|238[2-9]|400[12])(?!\d)/;
+
 /** The errors are in etcd's api/v3rpc/rpctypes/error.go. */
 export const CLIENTS = [
   report("authentication-refused", [
@@ -46,9 +49,9 @@ export const CLIENTS = [
     "etcdserver: permission denied",
   ]),
   report("request-too-large", "etcdserver: request is too large"),
-  report("connection-refused", "connection refused", { with: /:2379/, ...endpoint }),
+  report("connection-refused", "connection refused", { with: CLIENT_PORT, ...endpoint }),
   report("connection-refused", "connection refused", { inside: "etcd-connection", ...endpoint }),
-  report("connection-timeout", ["dial tcp * i/o timeout", "no route to host"], { with: /:2379/, ...endpoint }),
+  report("connection-timeout", ["dial tcp * i/o timeout", "no route to host"], { with: CLIENT_PORT, ...endpoint }),
   report("client-error", ["retrying of unary invoker failed", "failed to connect to the etcd server"], endpoint),
   report("client-error", "transport: authentication handshake failed", { ...generic, ...endpoint }),
   report("client-error", [

@@ -26,6 +26,7 @@ export const KUBEADM = [
   report("cluster-check-failed", [
     "etcd cluster is not healthy",
     "execution phase check-etcd",
+    "error syncing endpoints with etc",
     "[ERROR ExternalEtcdVersion]",
   ]),
 ];
