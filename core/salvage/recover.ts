@@ -138,13 +138,14 @@ function damageOf({ flaws, base, start }: Plan): number {
   return revisions + (base?.tree.buckets.damaged.size ?? 0);
 }
 
-function canImprove({ base, reach, start }: Plan, damage: number, best: Outcome): boolean {
+function canImprove({ base, reach }: Plan, damage: number, best: Outcome): boolean {
   // The older meta page lacks only the last commit, which is not worth a partial result.
   const isLastCommit = best.plan.base?.meta === "older" && best.plan.base.database === base?.database;
   if (best.exact && damage > 0 && isLastCommit && reach <= Math.max(best.plan.reach, base.tree.metadata.appliedIndex))
     return false;
   if (reach > best.plan.reach || (base !== undefined && revisionOf(base.tree) > best.revision)) return true;
-  if (start.revision > (best.guessedAfter ?? Infinity) && reach >= best.index) return true;
+  // Another database may have the key about which the best plan had to guess.
+  if (best.guessedAfter !== undefined && reach >= best.index) return true;
   // The best plan has stopped at an entry before a database's index, or has turned out not to be exact.
   return (base?.tree.index ?? 0) > best.index || (damage === 0 && !best.exact && reach >= best.index);
 }
