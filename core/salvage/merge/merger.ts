@@ -41,8 +41,10 @@ export class Merger {
       const obsolete = new Set(
         [...own.doubts.keys()].filter((key) => {
           const version = own.versions.get(key);
+          // Any other input may only replace a record, because it can have deleted the key in a history of its own.
+          const mayDecide = isWitness || offered.versions.get(key)?.deleted === false;
           return (
-            isWitness && version !== undefined && version.revision < own.revision && rulesOut(offered, key, version)
+            mayDecide && version !== undefined && version.revision < own.revision && rulesOut(offered, key, version)
           );
         }),
       );
