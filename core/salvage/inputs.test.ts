@@ -128,6 +128,12 @@ describe("the lost revisions of a compacted database", () => {
     expect(text).not.toContain("Not used");
   });
 
+  test("are not taken for a key that the database has, from a snapshot that may have gone another way", async () => {
+    const forked = extended(log.slice(0, 10), 2, [put("k0", "from another history")]);
+    const { doubtfulKeys, text } = await salvaged(member([]), directory({ commits: [forked] }));
+    expect([doubtfulKeys, text.includes("Not used")]).toEqual([[], false]);
+  });
+
   test("are not taken from a snapshot with nothing in common", async () => {
     const other = logOf([...Array<Request>(10).fill(put("other")), compact(11)]);
     const { keys, text } = await salvaged(member([]), directory({ commits: [other] }));

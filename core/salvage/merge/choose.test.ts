@@ -9,6 +9,7 @@ const OWN: Claim = {
   createRevision: 5,
   lease: 0n,
   checksum: 1,
+  valueChecksum: 1,
   zeros: 5,
   doubt: undefined,
 };

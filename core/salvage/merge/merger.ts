@@ -34,21 +34,23 @@ export class Merger {
     const [own, offered] = [await knowledgeOf(result, task), await knowledgeOf(other, task)];
     const editor = await ResultEditor.open(result.path);
     try {
-      if (!isRelated && !(await this.sharesHistory(editor, own, other, offered))) return undefined;
+      const shared = isRelated ? Infinity : await this.lastSharedRevision(editor, own, other, offered);
+      if (shared === 0) return undefined;
       // A later result may have compacted records that are still current in this one.
       const isWitness = isRelated && other.revision <= result.revision && !other.concerns.includes("corrupt-alarm");
       // The last revision must keep its records, or the result would have an earlier one.
       const obsolete = new Set(
         [...own.doubts.keys()].filter((key) => {
           const version = own.versions.get(key);
-          // Any other input may only replace a record, because it can have deleted the key in a history of its own.
-          const mayDecide = isWitness || offered.versions.get(key)?.deleted === false;
+          // Any other input may only replace a guess, because it can have gone on with a history of its own.
+          const mayDecide =
+            isWitness || (own.doubts.get(key) === "outdated" && offered.versions.get(key)?.deleted === false);
           return (
             mayDecide && version !== undefined && version.revision < own.revision && rulesOut(offered, key, version)
           );
         }),
       );
-      const taken = await this.choose(result, editor, own, offered, obsolete);
+      const taken = await this.choose(result, editor, own, offered, obsolete, shared);
       await editor.removeKeys(new Set([...obsolete, ...taken.keys()]));
       await forEachRecord(other, task, (key, record) => {
         const claim = taken.get(key);
@@ -74,6 +76,7 @@ export class Merger {
     own: Knowledge,
     offered: Knowledge,
     obsolete: ReadonlySet<string>,
+    shared: number,
   ): Promise<Map<string, Claim>> {
     const deletions = await LoggedDeletions.of(result, this.task);
     const taken = new Map<string, Claim>();
@@ -82,6 +85,12 @@ export class Merger {
       const current = obsolete.has(key) ? undefined : own.versions.get(key);
       const others = this.witnesses.flatMap(({ versions }) => versions.get(key)?.checksum ?? []);
       if (claim.revision > own.revision) continue;
+      // After the last common record, it may have another history, so it only supplies keys that are missing.
+      if (claim.revision > shared && current !== undefined) continue;
+      // A replay that guessed can have the same write at a later revision.
+      const isGuessed = claim.doubt === "outdated" && overlaps(offered.uncertain, claim.revision);
+      const isStored = own.doubts.get(key) !== "outdated";
+      if (isGuessed && isStored && current?.valueChecksum === claim.valueChecksum) continue;
       if (!isBetterClaim(claim, current && { ...current, doubt: own.doubts.get(key) }, others)) continue;
       if ([own, ...this.witnesses].some((known) => rulesOut(known, key, claim))) continue;
       if (!claim.deleted) {
@@ -95,26 +104,27 @@ export class Merger {
     return taken;
   }
 
-  /** Whether they have a record in common, or a key that was created at the same revision, and no contradiction. */
-  private async sharesHistory(
+  /** The last revision at which they have the same record, or created the same key; 0 if they contradict each other. */
+  private async lastSharedRevision(
     editor: ResultEditor,
     own: Knowledge,
     other: Outcome,
     offered: Knowledge,
-  ): Promise<boolean> {
-    let [isShared, differences] = [false, 0];
+  ): Promise<number> {
+    let [shared, differences] = [0, 0];
     await forEachRecord(other, this.task, (key, record) => {
       const { revision, deleted, pair, page, at } = record;
       const [stored, last] = [editor.recordAt(record), own.versions.get(key)];
-      if (stored === undefined)
-        isShared ||= !deleted && last?.createRevision === pair.createRevision && last.version > pair.version;
-      else if (stored.equals(page.valueAt(at))) isShared = true;
+      if (stored === undefined) {
+        if (!deleted && last?.createRevision === pair.createRevision && last.version > pair.version)
+          shared = Math.max(shared, pair.createRevision);
+      } else if (stored.equals(page.valueAt(at))) shared = revision;
       else {
         const isCertain = ![own, offered].some(({ uncertain }) => overlaps(uncertain, revision));
         if (isCertain && !(own.doubts.has(key) || offered.doubts.has(key))) differences++;
       }
     });
     // A single difference may be damage.
-    return isShared && differences <= 1;
+    return differences <= 1 ? shared : 0;
   }
 }

@@ -20,6 +20,7 @@ export interface Version {
   readonly lease: bigint;
   /** of the whole record */
   readonly checksum: number;
+  readonly valueChecksum: number;
   /** the zero bytes in its value; counted only if that may be damaged */
   readonly zeros: number;
 }
@@ -66,6 +67,7 @@ export async function knowledgeOf(outcome: Outcome, task: Task): Promise<Knowled
       createRevision,
       lease,
       checksum: crc32(page.valueAt(at)),
+      valueChecksum: crc32(pair.value),
     });
   });
   return { revision: outcome.revision, versions, doubts: outcome.keys, uncertain: uncertainRevisions(outcome) };
@@ -76,7 +78,10 @@ export async function knowledgeOf(outcome: Outcome, task: Task): Promise<Knowled
  * then removed it, because the key was changed or deleted; or it is a wrong guess.
  */
 export function rulesOut(known: Knowledge, key: string, { revision, deleted }: Version): boolean {
-  if (revision > known.revision || overlaps(known.uncertain, revision) || known.doubts.has(key)) return false;
+  if (revision > known.revision || overlaps(known.uncertain, revision)) return false;
+  // A doubtful record that was stored, and not replayed, hides at most a deletion.
+  const doubt = known.doubts.get(key);
+  if (doubt === "outdated" || doubt === "missing" || (doubt !== undefined && deleted)) return false;
   const last = known.versions.get(key);
   // A key without any record agrees with its deletion.
   return last === undefined ? !deleted : last.revision < revision;
