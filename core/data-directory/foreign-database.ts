@@ -1,7 +1,7 @@
 /** Recognizes a database that does not belong to the WAL beside it, as when an old file is copied back after a restore. */
 import type { BackupDatabase } from "../etcd-files/database/index.ts";
 import { keyText } from "../etcd-files/database/read-record.ts";
-import { operationsOf, requestOf } from "../salvage/log/requests.ts";
+import { operationsOf, requestOf } from "./requests.ts";
 import { requestsOf } from "./lineage.ts";
 import type { Membership } from "./membership.ts";
 import { termAt } from "./wal-runs.ts";

@@ -7,7 +7,7 @@ import { Request } from "../base/proto/gen/v2pb.ts";
 import { idHex } from "../base/proto/id-hex.ts";
 import { WireError } from "../base/proto/wire.ts";
 import { decodeRequest } from "../etcd/apply/decode-request.ts";
-import { WalReader } from "../salvage/log/wal-reader.ts";
+import { WalReader } from "./wal-reader.ts";
 import { forcedRemovalOf, lastIndexOf, termAt } from "./wal-runs.ts";
 import { restorePoint, type WalScan } from "./wal-scan.ts";
 

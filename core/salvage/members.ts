@@ -6,7 +6,7 @@ import { scanWal } from "../data-directory/wal-scan.ts";
 import { PageFile } from "../etcd-files/database/page-file.ts";
 import type { Task } from "../etcd-files/task.ts";
 import { readTree, type Tree } from "./database/tree.ts";
-import { WalReader } from "./log/wal-reader.ts";
+import { WalReader } from "../data-directory/wal-reader.ts";
 
 export interface MemberDatabase {
   /** such as "the database of m1" */

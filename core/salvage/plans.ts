@@ -12,7 +12,7 @@ import { revisionOf } from "./database/tree.ts";
 import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import type { LogCut } from "./log/cuts.ts";
 import { contradictsOwnWal } from "./log/foreign-database.ts";
-import { canWrite, changesAlarms, changesAuth, requestOf } from "./log/requests.ts";
+import { canWrite, changesAlarms, changesAuth, requestOf } from "../data-directory/requests.ts";
 import { hasForeignDatabase, type Member } from "./members.ts";
 import { only, type Ranges, union, within } from "./ranges.ts";
 

@@ -9,7 +9,7 @@ import { revisionOf, type Tree, withoutIndex } from "./database/tree.ts";
 import { endsInLog } from "./histories.ts";
 import { ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import { LoggedPuts } from "./log/logged-puts.ts";
-import { isWrite, requestOf } from "./log/requests.ts";
+import { isWrite, requestOf } from "../data-directory/requests.ts";
 import { hasForeignDatabase, type Member } from "./members.ts";
 
 /** Restored records are the oldest. Several are compared, because a client may have written some of them again. */

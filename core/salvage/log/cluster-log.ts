@@ -4,7 +4,7 @@ import { type EntryRun, lastIndexOf, type LogPosition, termAt } from "../../data
 import { restorePoint } from "../../data-directory/wal-scan.ts";
 import { type Ranges, union } from "../ranges.ts";
 import { LogCut } from "./cuts.ts";
-import type { WalReader } from "./wal-reader.ts";
+import type { WalReader } from "../../data-directory/wal-reader.ts";
 
 interface Source {
   readonly wal: WalReader;

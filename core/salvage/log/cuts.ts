@@ -5,8 +5,8 @@
  */
 import type { Entry } from "../../base/proto/gen/raftpb.ts";
 import type { Overwrite } from "../../data-directory/wal-runs.ts";
-import { changesAlarms, isWrite, requestOf } from "./requests.ts";
-import type { WalReader } from "./wal-reader.ts";
+import { changesAlarms, isWrite, requestOf } from "../../data-directory/requests.ts";
+import type { WalReader } from "../../data-directory/wal-reader.ts";
 
 export class LogCut {
   /** of the first dropped entry, and of the entry that replaced it */

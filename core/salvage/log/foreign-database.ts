@@ -3,7 +3,7 @@ import { termAt } from "../../data-directory/wal-runs.ts";
 import type { Candidate } from "../candidates.ts";
 import { recordsOf } from "../database/slices.ts";
 import { ClusterLog, wasBootstrapped } from "./cluster-log.ts";
-import { canWrite, changesAlarms, requestOf } from "./requests.ts";
+import { canWrite, changesAlarms, requestOf } from "../../data-directory/requests.ts";
 
 export function contradictsOwnWal(base: Candidate): boolean {
   return hasEarlierTerm(base) || beginsDifferently(base);

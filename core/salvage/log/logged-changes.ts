@@ -2,7 +2,7 @@
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { ClusterLog } from "./cluster-log.ts";
-import { changesAlarms, changesAuth, leaseIdOf, requestOf } from "./requests.ts";
+import { changesAlarms, changesAuth, leaseIdOf, requestOf } from "../../data-directory/requests.ts";
 
 export interface LoggedChange {
   readonly index: number;

@@ -3,7 +3,7 @@ import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { keyString } from "../../etcd/mvcc/key-range.ts";
 import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { ClusterLog } from "./cluster-log.ts";
-import { fingerprint, operationsOf, requestOf } from "./requests.ts";
+import { fingerprint, operationsOf, requestOf } from "../../data-directory/requests.ts";
 
 export const SEVERAL_ENTRIES = -1;
 

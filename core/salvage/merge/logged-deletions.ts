@@ -3,7 +3,14 @@ import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { keyBytes, keyString } from "../../etcd/mvcc/key-range.ts";
 import { checkpoint, type Task } from "../../etcd-files/task.ts";
-import { changesAuth, expectedRevision, type KeySpan, operationsOf, requestOf, spans } from "../log/requests.ts";
+import {
+  changesAuth,
+  expectedRevision,
+  type KeySpan,
+  operationsOf,
+  requestOf,
+  spans,
+} from "../../data-directory/requests.ts";
 import type { Outcome } from "../replay/run-plan.ts";
 
 export class LoggedDeletions {

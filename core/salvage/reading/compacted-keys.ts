@@ -11,8 +11,8 @@ import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { allLeaves } from "../database/loose-pages.ts";
 import { validRecords } from "../database/slices.ts";
 import { ClusterLog } from "../log/cluster-log.ts";
-import { expectedRevision, type KeySpan, operationsOf, requestOf, spans } from "../log/requests.ts";
-import { WalReader } from "../log/wal-reader.ts";
+import { expectedRevision, type KeySpan, operationsOf, requestOf, spans } from "../../data-directory/requests.ts";
+import { WalReader } from "../../data-directory/wal-reader.ts";
 
 /** The values are kept in memory, because a running member reuses free pages. */
 const BYTES_MAX = 256 * 1024 * 1024;

@@ -6,7 +6,14 @@ import { keyBytes, keyString } from "../../etcd/mvcc/key-range.ts";
 import { encodingOf } from "../../etcd-files/database/read-record.ts";
 import { revisionOf } from "../database/tree.ts";
 import { changesData } from "../log/cuts.ts";
-import { changesAuth, expectedRevision, leaseIdOf, type Operations, operationsOf, requestOf } from "../log/requests.ts";
+import {
+  changesAuth,
+  expectedRevision,
+  leaseIdOf,
+  type Operations,
+  operationsOf,
+  requestOf,
+} from "../../data-directory/requests.ts";
 import { isPastCut, type Plan } from "../plans.ts";
 import { AssumedBase } from "./assumed-base.ts";
 import type { Doubts } from "./doubts.ts";

@@ -3,7 +3,7 @@ import { plural } from "../../base/text/numbers.ts";
 import { keyString } from "../../etcd/mvcc/key-range.ts";
 import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { revisionOf } from "../database/tree.ts";
-import { isWrite, operationsOf, requestOf } from "../log/requests.ts";
+import { isWrite, operationsOf, requestOf } from "../../data-directory/requests.ts";
 import type { Member } from "../members.ts";
 import { complement, within } from "../ranges.ts";
 import type { Recovery } from "../recover.ts";

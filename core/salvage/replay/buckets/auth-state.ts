@@ -14,7 +14,7 @@ import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
 import type { BucketEntries } from "../../../etcd-files/database/metadata.ts";
 import { checkpoint, type Task } from "../../../etcd-files/task.ts";
 import type { LoggedChange } from "../../log/logged-changes.ts";
-import { changesAuth } from "../../log/requests.ts";
+import { changesAuth } from "../../../data-directory/requests.ts";
 import { hashPassword } from "../state-machine.ts";
 
 export const AUTH_BUCKETS = ["auth", "authRoles", "authUsers"] as const;

@@ -2,7 +2,7 @@
 import { ROOT_NAME } from "../../../etcd/auth/auth-store.ts";
 import { saveEnabled } from "../../../etcd/auth/records.ts";
 import type { Task } from "../../../etcd-files/task.ts";
-import { changesAuth, requestOf } from "../../log/requests.ts";
+import { changesAuth, requestOf } from "../../../data-directory/requests.ts";
 import { grantsInvalidRange } from "../refusals.ts";
 import { firstContradicted } from "./auth-facts.ts";
 import { AUTH_BUCKETS, AuthState } from "./auth-state.ts";

@@ -6,7 +6,7 @@ import type { Task } from "../../../etcd-files/task.ts";
 import type { Candidate } from "../../candidates.ts";
 import type { ClusterLog } from "../../log/cluster-log.ts";
 import { concernsBuckets, type LoggedChange, type LoggedChanges, loggedChanges } from "../../log/logged-changes.ts";
-import { requestOf } from "../../log/requests.ts";
+import { requestOf } from "../../../data-directory/requests.ts";
 import type { Plan } from "../../plans.ts";
 
 export interface Change extends LoggedChange {

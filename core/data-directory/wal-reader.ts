@@ -1,11 +1,11 @@
 /** Reads the entries that a scan of a WAL has found and verified. */
 import { closeSync, openSync, readSync } from "node:fs";
-import { Entry } from "../../base/proto/gen/raftpb.ts";
-import { Record } from "../../base/proto/gen/walpb.ts";
-import { EMPTY } from "../../base/proto/wire.ts";
-import { FRAME_WORD_BYTES, readFrameWord } from "../../etcd/wal/record.ts";
-import type { EntryRun } from "../../data-directory/wal-runs.ts";
-import type { WalScan } from "../../data-directory/wal-scan.ts";
+import { Entry } from "../base/proto/gen/raftpb.ts";
+import { Record } from "../base/proto/gen/walpb.ts";
+import { EMPTY } from "../base/proto/wire.ts";
+import { FRAME_WORD_BYTES, readFrameWord } from "../etcd/wal/record.ts";
+import type { EntryRun } from "./wal-runs.ts";
+import type { WalScan } from "./wal-scan.ts";
 
 const CHUNK_BYTES = 64 * 1024;
 

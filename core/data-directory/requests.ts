@@ -1,11 +1,11 @@
 /** What a Raft entry may write, whichever branch of a transaction is taken. */
 import { crc32 } from "node:zlib";
-import * as pb from "../../base/proto/gen/etcdserverpb.ts";
-import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
-import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
-import { decodeRequest } from "../../etcd/apply/decode-request.ts";
-import { isOpenEnd } from "../../etcd/mvcc/key-range.ts";
+import * as pb from "../base/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../base/proto/gen/internalpb.ts";
+import type { KeyValue } from "../base/proto/gen/mvccpb.ts";
+import { type Entry, EntryType } from "../base/proto/gen/raftpb.ts";
+import { decodeRequest } from "../etcd/apply/decode-request.ts";
+import { isOpenEnd } from "../etcd/mvcc/key-range.ts";
 
 export interface Operations {
   readonly puts: pb.PutRequest[];
