@@ -60,3 +60,14 @@ it("asks for the log itself if an archive has too many files", async () => {
   const root = directoryOf({ "bundle.tar": Buffer.concat(Array<Buffer>(FILES_MAX + 1).fill(header)) });
   await expect(diagnose([{ path: join(root, "bundle.tar") }])).rejects.toThrow(/20,000 files.* the log of etcd/);
 });
+
+it("diagnoses a log that comes before too many other files, with a note", async () => {
+  const [log, header] = [
+    (await tar({ "etcd.log": CORRUPT })).subarray(0, -1024),
+    (await tar({ empty: "" })).subarray(0, 512),
+  ];
+  const root = directoryOf({ "bundle.tar": Buffer.concat([log, ...Array<Buffer>(FILES_MAX + 1).fill(header)]) });
+  const report = await diagnose([{ path: join(root, "bundle.tar") }]);
+  expect(idsOf(report)).toEqual(["wal-corrupt"]);
+  expect(report.notes.filter((note) => note.includes("first 20,000 files"))).toHaveLength(1);
+});

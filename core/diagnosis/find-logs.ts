@@ -12,13 +12,14 @@ import {
 import { explain, type Obstacle } from "../etcd-files/input/explanations.ts";
 import { type Format, formatOf, HEAD_BYTES } from "../etcd-files/input/formats.ts";
 import { inflate } from "../etcd-files/input/inflate.ts";
-import { checkFileCount, isMemberFile } from "../etcd-files/input/members.ts";
+import { checkFileCount, FILES_MAX, isMemberFile } from "../etcd-files/input/members.ts";
 import type { SearchOptions } from "../etcd-files/input/search.ts";
 import { tarEntries } from "../etcd-files/input/tar.ts";
 import type { TemporaryFiles } from "../etcd-files/input/temporary-files.ts";
 import { zipEntries } from "../etcd-files/input/zip.ts";
 import { decompressZstd } from "../etcd-files/input/zstd.ts";
 import { goError } from "../base/platform/errno-text.ts";
+import { formatCount } from "../base/text/numbers.ts";
 import type { BackupContainer } from "../contract/backups.ts";
 import type { MemberLog } from "./logs/member-log.ts";
 import { readLog } from "./logs/read-log.ts";
@@ -92,7 +93,7 @@ export class LogSearch {
   async directory(path: string, name: string, depth = 0): Promise<void> {
     this.isCollection = true;
     for (const child of await readdir(path, { withFileTypes: true })) {
-      this.countFile();
+      if (!this.mayReadNext()) return;
       const [childPath, childName] = [join(path, child.name), posix.join(name, child.name)];
       try {
         if (!child.isDirectory()) await this.directoryEntry(childPath, childName);
@@ -179,7 +180,7 @@ export class LogSearch {
   private async entries(entries: AsyncIterable<ArchiveEntry>, archive: string, depth: number): Promise<void> {
     this.isCollection = true;
     for await (const { name: entry, content } of entries) {
-      this.countFile();
+      if (!this.mayReadNext()) return;
       const name = `${archive}/${entry.slice(0, NAME_LENGTH_MAX).replace(/^(\.?\/)+/, "")}`;
       if (this.belongsToMember(name)) continue;
       if (typeof content === "string") this.skip(content, name);
@@ -196,9 +197,16 @@ export class LogSearch {
     this.skipped.push(own === undefined ? explain(obstacle, name).message : `${name} ${own}`);
   }
 
-  private countFile(): void {
+  /** Beyond the limit, a log of etcd that was already read is worth more than a refusal. */
+  private mayReadNext(): boolean {
     this.options.signal?.throwIfAborted();
-    checkFileCount(++this.files);
+    if (++this.files <= FILES_MAX) return true;
+    if (this.recognized === 0) checkFileCount(this.files);
+    if (this.files === FILES_MAX + 1)
+      this.notes.push(
+        `Only the first ${formatCount(FILES_MAX)} files were read. If there are more logs or data directories of etcd, name them.`,
+      );
+    return false;
   }
 
   private async *counted(chunks: Chunks): Chunks {

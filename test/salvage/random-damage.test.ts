@@ -1,5 +1,5 @@
 /** Salvages and diagnoses real data directories after random incidents, and holds the reports to the cluster's history. */
-import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, type ExpectStatic, test, vi } from "vitest";
@@ -20,6 +20,7 @@ import { readSettings } from "./settings.ts";
 import { currentWrites, hadSettings, unreportedDifferences, writeOf, writesIn } from "./truth.ts";
 import { ALL_KEYS, type History } from "./workload.ts";
 
+const RESULTS = join(import.meta.dirname, "../results");
 const FROM = Number(process.env["SALVAGE_FROM"] ?? 60);
 const COUNT = Number(process.env["SALVAGE_SEEDS"] ?? 30);
 /** Consecutive seeds share a cluster, so that a short run starts only a few. More can go wrong with three members. */
@@ -67,7 +68,12 @@ for (let seed = FROM; seed < FROM + COUNT; seed++) {
           );
         const recording = await recordings.get(cluster)!;
         const directory = mkdtempSync(join(tmpdir(), "salvage-"));
-        onTestFinished(() => rmSync(directory, { recursive: true }));
+        onTestFinished(({ task }) => {
+          // The same seed gives other pages in the next run.
+          if (task.result?.state === "fail")
+            cpSync(directory, join(RESULTS, `salvage-seed-${seed}`), { recursive: true });
+          rmSync(directory, { recursive: true });
+        });
         const incident = drawIncident(recording, seed % 2 === 0 ? [] : recording.actions, seededRandom(seed));
         const trial = new Trial(recording, incident, directory, expect);
         const alone = await trial.salvageEach();
