@@ -23,7 +23,7 @@ export const DEFRAGMENT = `defrag ${LONG}`;
 /** Without --physical, a defragmentation could begin before the compaction has freed anything. */
 export const compact = (revision: number | string): string => `compact ${revision} --physical ${LONG}`;
 
-export const ARGUMENTS: Readonly<Record<Request, string>> = {
+const ARGUMENTS: Readonly<Record<Request, string>> = {
   revision: `endpoint status -w fields | grep -E '^"(ClusterID|Revision|Endpoint)"'`,
   members: "member list",
   health: "endpoint health",
