@@ -41,6 +41,11 @@ export function lineageOf(wal: WalScan, changes: readonly Entry[]): Lineage {
   };
 }
 
+/** For logs that do not overlap: no entry of a history is older than its first ones. */
+export function beganAfter(own: Lineage, other: Lineage): boolean {
+  return own.origin !== undefined && other.origin === undefined && other.since < own.since;
+}
+
 /**
  * The entries that someone proposed. The ID in each makes it unique among all histories.
  * @param committedUpTo if given, only the committed entries up to this index

@@ -15,6 +15,12 @@ export function isBetter(outcome: Result, best: Result, isSameLog: boolean): boo
 
 /** A wrong guess can add a revision, so a result with the same entries and a later first guess is no older. */
 function guessesLess(one: Result, other: Result): boolean {
-  const hasItsEnd = one.lost.at(-1)?.to !== Infinity;
-  return hasItsEnd && one.index >= other.index && (one.guessedAfter ?? one.revision) > (other.guessedAfter ?? Infinity);
+  if (lostEnd(one) !== Infinity || one.index < other.index || other.guessedAfter === undefined) return false;
+  // Without its last records, a replay may apply writes again that its start has already.
+  return (one.guessedAfter ?? one.revision) > Math.min(other.guessedAfter, lostEnd(other) - 1);
+}
+
+/** The revision from which all records may be lost. */
+function lostEnd({ lost }: Result): number {
+  return lost.at(-1)?.to === Infinity ? lost.at(-1)!.from : Infinity;
 }

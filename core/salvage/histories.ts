@@ -5,6 +5,7 @@
 import { idHex } from "../base/proto/id-hex.ts";
 import { EMPTY } from "../base/proto/wire.ts";
 import { BackupError } from "../etcd-files/backup-error.ts";
+import { beganAfter, lineageOf } from "../data-directory/lineage.ts";
 import { type EntryRun, lastIndexOf, termAt } from "../data-directory/wal-runs.ts";
 import { checkpoint, type Task } from "../etcd-files/task.ts";
 import { looksDamaged } from "./database/damaged-values.ts";
@@ -44,6 +45,9 @@ async function areRelated(a: Member, b: Member, task: Task): Promise<boolean> {
   if (shareEntries) return true;
   // A restored member has the records of the old cluster too, but another log.
   if ([a.wal, b.wal].some(wasRestored) && [a, b].every(({ wal }) => wal.scan.runs.length > 0)) return false;
+  // So does a member that restarted empty, once its old database has been copied back.
+  const [own, theirs] = [lineageOf(a.wal.scan, []), lineageOf(b.wal.scan, [])];
+  if (Number.isFinite(own.since + theirs.since) && (beganAfter(own, theirs) || beganAfter(theirs, own))) return false;
   return shareRecords || (await endsInLog(a, b, task)) || endsInLog(b, a, task);
 }
 

@@ -12,7 +12,7 @@ import { revisionOf } from "./database/tree.ts";
 import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import type { LogCut } from "./log/cuts.ts";
 import { contradictsOwnWal } from "./log/foreign-database.ts";
-import { canWrite, changesAlarms, changesAuth, requestOf } from "../data-directory/requests.ts";
+import { canWrite, changesAlarms, changesAuth, isWrite, requestOf } from "../data-directory/requests.ts";
 import { hasForeignDatabase, type Member } from "./members.ts";
 import { only, type Ranges, union, within } from "./ranges.ts";
 
@@ -154,11 +154,17 @@ export function isPastCut({ member, tree }: Candidate, cut: LogCut): boolean {
 /** Goes back from the database's index over the entries that cannot have written its last revision. */
 function lastPossibleWriter({ tree }: Candidate, log: ClusterLog, end: Anchor): number {
   const record = recordsOf(within(tree.slices, [only(end.revision)])).next().value?.[0];
+  let hadAuth = tree.metadata.authEnabled;
+  let hadOtherPermissions = false;
   const endsSearch = (entry: Entry): boolean => {
     const request = requestOf(entry);
     if (request === undefined) return false;
-    // Earlier entries were applied under other rules.
-    if (changesAuth(request) || changesAlarms(request)) return true;
+    hadAuth ||= request.authDisable !== undefined;
+    hadOtherPermissions ||= hadAuth && changesAuth(request);
+    if (changesAuth(request)) return false;
+    // Such an entry was applied under other rules, so a replay cannot tell whether it was refused.
+    if (changesAlarms(request) || (hadOtherPermissions && isWrite(request) && request.header?.username !== "root"))
+      return true;
     return record === undefined ? request.compaction !== undefined : canWrite(request, record.pair, record.deleted);
   };
   let { index } = end;

@@ -1,5 +1,5 @@
 /** Sorts data directories by the history that they belong to, which their IDs alone do not show. */
-import { hasEntry, requestsOf } from "../../data-directory/lineage.ts";
+import { beganAfter, hasEntry, requestsOf } from "../../data-directory/lineage.ts";
 import type { Directory } from "../../data-directory/startup.ts";
 
 /** Only the WAL shows the history. A directory without one joins the first history whose members it lists. */
@@ -45,7 +45,7 @@ export function divergence(a: Directory, b: Directory): string {
   const different = probes.find(({ isShared }) => isShared === false)?.entry;
   if (different !== undefined) return `have committed different entries at Raft index ${different.index}`;
   if (probes.some(({ isShared }) => isShared)) return "";
-  return beganAfter(a, b) || beganAfter(b, a)
+  return beganAfter(a.lineage, b.lineage) || beganAfter(b.lineage, a.lineage)
     ? "have different beginnings: one began after the other had been running"
     : "";
 }
@@ -53,9 +53,4 @@ export function divergence(a: Directory, b: Directory): string {
 /** A member that was started without data, and has not heard from a leader. */
 export function isBlank({ lineage, wal, database }: Directory): boolean {
   return lineage.origin === "empty" && wal.last.term === 1 && (database.content?.revision ?? 1) <= 1;
-}
-
-/** For logs that do not overlap: no entry of a history is older than its first ones. */
-function beganAfter({ lineage: own }: Directory, { lineage: other }: Directory): boolean {
-  return own.origin !== undefined && other.origin === undefined && other.since < own.since;
 }

@@ -3,6 +3,7 @@
  * its key's last one, so every key that changes here is in doubt.
  */
 import type { Task } from "../../etcd-files/task.ts";
+import { wasRestored } from "../log/cluster-log.ts";
 import { overlaps } from "../ranges.ts";
 import type { Outcome } from "../replay/run-plan.ts";
 import { type Claim, isBetterClaim } from "./choose.ts";
@@ -16,6 +17,11 @@ export interface Merged {
   readonly taken: number;
   /** the number of doubtful keys that the other result shows to be obsolete */
   readonly removed: number;
+}
+
+/** Only a restore or --force-new-cluster, which leaves one voter, lets histories with common records go different ways. */
+function mayHaveForked({ plan: { history }, voters }: Outcome): boolean {
+  return history.log.wals.some(wasRestored) || history.log.cuts.length > 0 || voters.length === 1;
 }
 
 export class Merger {
@@ -50,7 +56,8 @@ export class Merger {
           );
         }),
       );
-      const taken = await this.choose(result, editor, own, offered, obsolete, shared);
+      const trusted = [result, other].some(mayHaveForked) ? shared : Infinity;
+      const taken = await this.choose(result, editor, own, offered, obsolete, trusted);
       await editor.removeKeys(new Set([...obsolete, ...taken.keys()]));
       await forEachRecord(other, task, (key, record) => {
         const claim = taken.get(key);
