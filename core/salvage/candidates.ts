@@ -9,7 +9,7 @@ import { recordsOf } from "./database/slices.ts";
 import { isStalePage, lastRecordOf, readTree, type Tree, withoutIndex } from "./database/tree.ts";
 import type { ClusterLog } from "./log/cluster-log.ts";
 import { LoggedPuts } from "./log/logged-puts.ts";
-import type { Member, MemberDatabase } from "./members.ts";
+import { hasForeignDatabase, type Member, type MemberDatabase } from "./members.ts";
 import { ALL_REVISIONS, complement, FIRST_WRITE, only, overlaps, type Ranges, within } from "./ranges.ts";
 
 export interface Candidate {
@@ -65,9 +65,11 @@ class Finder {
     return older?.index === undefined ? [current] : [current, await this.check(owner, "older", older)];
   }
 
-  async fill(candidate: Candidate, all: readonly Candidate[]): Promise<Candidate> {
+  async fill(candidate: Candidate, found: readonly Candidate[]): Promise<Candidate> {
     let wanted = flawsOf(candidate.tree);
     if (wanted.length === 0) return candidate;
+    // A database that was copied back has other writes at the same revisions.
+    const all = found.filter(({ member }) => hasForeignDatabase(member) === hasForeignDatabase(candidate.member));
     let tree: Tree = candidate.tree;
     const filled: Candidate["filled"][number][] = [];
     for (const donor of all) {

@@ -12,9 +12,17 @@ import { revisionOf } from "./database/tree.ts";
 import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import type { LogCut } from "./log/cuts.ts";
 import { contradictsOwnWal } from "./log/foreign-database.ts";
-import { canWrite, changesAlarms, changesAuth, isWrite, requestOf } from "../data-directory/requests.ts";
+import {
+  canWrite,
+  changesAlarms,
+  changesAuth,
+  fingerprint,
+  isWrite,
+  operationsOf,
+  requestOf,
+} from "../data-directory/requests.ts";
 import { hasForeignDatabase, type Member } from "./members.ts";
-import { only, type Ranges, union, within } from "./ranges.ts";
+import { only, type Ranges, type RevisionRange, union, within } from "./ranges.ts";
 
 /** Members that share a history, and all that they have. */
 export interface History {
@@ -136,8 +144,21 @@ function plansFromIndex(alone: Plan, base: Candidate): Plan[] {
   if (log.cuts.some(isInsideCut)) return [];
   // Without the last record, nothing shows which entry wrote it.
   const isEndLost = alone.flaws.at(-1)?.to === Infinity;
+  if (isEndLost && hasLaterWrites(base, log, index, alone.flaws.at(-1)!)) return [];
   const start = { ...alone.start, index: isEndLost ? index : lastPossibleWriter(base, log, alone.start) };
   return [{ ...alone, replay: "index", start, reach: log.reach(index), isForeign: false }];
+}
+
+/** Loose pages can be newer than the tree's index. A replay from that index would then apply their writes again. */
+function hasLaterWrites({ tree }: Candidate, log: ClusterLog, index: number, lostEnd: RevisionRange): boolean {
+  const loose = new Set<number>();
+  for (const [{ pair, deleted }] of recordsOf(within(tree.slices, [lostEnd])))
+    if (!deleted) loose.add(fingerprint(pair));
+  const before = loose.size;
+  for (const entry of log.entries(index + 1, log.reach(index)))
+    for (const put of operationsOf(requestOf(entry)).puts) loose.delete(fingerprint(put));
+  // A single value may simply have been written twice.
+  return before - loose.size > 1;
 }
 
 /** Whether a database has all the dropped writes that the forced member had applied, and no others. */

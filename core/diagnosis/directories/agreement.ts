@@ -1,7 +1,11 @@
 /** Whether two members of one cluster have the same data, as far as both of them go. */
 import { createHash } from "node:crypto";
+import { requestsOf } from "../../data-directory/lineage.ts";
+import { operationsOf, requestOf } from "../../data-directory/requests.ts";
 import type { Directory } from "../../data-directory/startup.ts";
 import type { BackupDatabase } from "../../etcd-files/database/index.ts";
+import { keyText } from "../../etcd-files/database/read-record.ts";
+import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
 import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { DirectoryComparison } from "../../contract/diagnosis.ts";
 
@@ -29,6 +33,36 @@ export async function comparePairs(directories: readonly Directory[], task: Task
       agreements.push({ pair: [a, b], agree, text: `${a.files.name} and ${b.files.name} ${clause}.` });
     }
   return agreements;
+}
+
+/**
+ * A pair is compared only up to the lower of its revisions, and the database has no checksums. So the later values must be
+ * in the member's WAL.
+ */
+export async function hasConfirmedValues(
+  directory: Directory,
+  pairs: readonly Agreement[],
+  task: Task,
+): Promise<boolean> {
+  const { content } = directory.database;
+  if (content === undefined) return true;
+  const agreeing = pairs.filter(({ pair, agree }) => agree === "yes" && pair.includes(directory));
+  const compared = Math.max(
+    0,
+    ...agreeing.map(({ pair }) => Math.min(...pair.map((one) => one.database.content!.revision))),
+  );
+  const pending = new Map<string, StoredRecord>();
+  for (const record of content.records.latest())
+    if (!record.deleted && record.revision > compared) pending.set(record.key, record);
+  for (const entry of requestsOf(directory.wal, "newest")) {
+    if (pending.size === 0) break;
+    await checkpoint(task, "reading", 0, 0);
+    for (const { key, value } of operationsOf(requestOf(entry)).puts) {
+      const record = pending.get(keyText(key));
+      if (record?.valueBytes === value.length && content.value(record).equals(value)) pending.delete(record.key);
+    }
+  }
+  return pending.size === 0;
 }
 
 async function compare(one: Directory, other: Directory, hash: Hasher): Promise<[Agreement["agree"], string]> {

@@ -39,6 +39,8 @@ export class ClusterDirectories {
   constructor(
     readonly directories: readonly Directory[],
     private readonly hosts: Hosts,
+    /** the directories whose values have no second copy that confirms them */
+    private readonly unconfirmed: readonly Directory[],
     /** has the directories of members that have left this history */
     private readonly strays?: ClusterDirectories,
   ) {
@@ -89,7 +91,7 @@ export class ClusterDirectories {
   }
 
   withPlacesOf(strays: ClusterDirectories): ClusterDirectories {
-    return new ClusterDirectories(this.directories, this.hosts, strays);
+    return new ClusterDirectories(this.directories, this.hosts, this.unconfirmed, strays);
   }
 
   /** For a directory of another history, on a host that is to join this one. */
@@ -134,10 +136,12 @@ export class ClusterDirectories {
   /** The voter with the newest log becomes the leader, so what the others have counts only if it has that too. */
   private isKeptBy(remaining: readonly Directory[], directory: Directory): boolean | undefined {
     const [leader, ...followers] = remaining.filter(({ id }) => this.voters.includes(id)).sort(byNewest);
-    return (
+    const isKept =
       contains(leader!, directory) ??
-      (followers.some((one) => contains(one, directory) && contains(leader!, one)) || undefined)
-    );
+      (followers.some((one) => contains(one, directory) && contains(leader!, one)) || undefined);
+    // The only voter has nothing to be compared with.
+    const mayBeAltered = followers.length > 0 && remaining.some((one) => this.unconfirmed.includes(one));
+    return isKept === true && mayBeAltered ? undefined : isKept;
   }
 
   private memberAt(member: StoredMember | undefined): StoredMember | undefined {

@@ -1,8 +1,10 @@
-/** Logs that real etcd writes only if the terms of two clusters happen to be equal. */
+/** States that real etcd reaches only by chance, such as equal terms in two clusters. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { Entry } from "../../base/proto/gen/raftpb.ts";
 import type { DiagnosisReport } from "../../contract/diagnosis.ts";
-import { extended, logOf, put } from "../../salvage/testing/directories.ts";
+import { extended, logOf, overwrite, put } from "../../salvage/testing/directories.ts";
 import { Workspace } from "../../salvage/testing/workspace.ts";
 import { diagnose } from "../index.ts";
 
@@ -35,3 +37,23 @@ test("a member that only lags has the same history", async () => {
   const log = written("k", 9, 1000);
   expect(await diagnoseLogs(log, log, log.slice(0, -3))).toMatchObject({ causes: [], comparison: { agree: "yes" } });
 });
+
+test.each([
+  [false, "no"],
+  [true, "unknown"],
+])(
+  "with an altered value (%s) that no other database has yet, the risk of a replacement is %s",
+  async (isAltered, risk) => {
+    const log = written("k", 9, 1000);
+    const paths = await Promise.all(
+      [log, log, log.slice(0, -3)].map((applied, at) =>
+        workspace.directory({ commits: [applied], segments: [log], member: at + 1 }),
+      ),
+    );
+    const [damaged, newest] = paths.map((path) => join(path, "member/snap/db"));
+    writeFileSync(damaged!, "not a database".repeat(1000));
+    if (isAltered) overwrite(newest!, "value of k8", (bytes, at) => bytes.write("V", at));
+    const { causes } = await diagnose(paths.map((path) => ({ path })));
+    expect(causes).toMatchObject([{ id: "database-corrupt", dataAtRisk: risk }]);
+  },
+);

@@ -5,7 +5,7 @@ import { Observer } from "../../data-directory/observe.ts";
 import { type Directory, predictStart } from "../../data-directory/startup.ts";
 import type { Task } from "../../etcd-files/task.ts";
 import type { Cause, DirectoryComparison, DirectoryReport, FixStep } from "../../contract/diagnosis.ts";
-import { type Agreement, comparePairs } from "./agreement.ts";
+import { type Agreement, comparePairs, hasConfirmedValues } from "./agreement.ts";
 import { alarmCauses, damageCauses, disagreementCauses, removalCause, withLostData } from "./causes.ts";
 import { ClusterDirectories, type Hosts, isIntact, revisionOf } from "./cluster.ts";
 import { comparisonOf } from "./comparison.ts";
@@ -58,10 +58,15 @@ export async function diagnoseDirectories(
 }
 
 async function diagnosisOf(directories: readonly Directory[], hosts: Hosts, task: Task): Promise<DirectoryDiagnosis> {
-  const clusters = groupByHistory(directories).map((group) => new ClusterDirectories(group, hosts));
+  const [clusters, pairs]: [ClusterDirectories[], Agreement[]] = [[], []];
+  for (const group of groupByHistory(directories)) {
+    pairs.push(...(await comparePairs(group, task)));
+    const unconfirmed: Directory[] = [];
+    for (const one of group.length > 1 ? group.filter(isIntact) : [])
+      if (!(await hasConfirmedValues(one, pairs, task))) unconfirmed.push(one);
+    clusters.push(new ClusterDirectories(group, hosts, unconfirmed));
+  }
   const clusterOf = (one: Directory): ClusterDirectories => clusters.find((it) => it.directories.includes(one))!;
-  const pairs: Agreement[] = [];
-  for (const cluster of clusters) pairs.push(...(await comparePairs(cluster.directories, task)));
   const found = findSplits(clusters);
   const splits = found.filter((split) => !isCompleteRecovery(split));
   const removalOf = (one: Directory): Cause | undefined =>
