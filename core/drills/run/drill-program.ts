@@ -1,6 +1,7 @@
 /** The `drill` command in the shells of a drill's lab: subcommands for the learner, and helpers for setup scripts. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { quote } from "../../base/text/shell-quote.ts";
+import { extraArgument } from "../../programs/extra-arguments.ts";
 import type { Program, ProgramIo } from "../../programs/program.ts";
 import { lastErrorLine } from "../checks/kubectl.ts";
 import type { DrillRun } from "./drill-run.ts";
@@ -24,11 +25,22 @@ const USAGE = `drill: work on the current drill
   drill give-up   End the attempt at once and show the debrief, with the solution
 `;
 
+/** How many arguments a subcommand takes. The others take a list. */
+const ARGUMENTS: ReadonlyMap<string, number> = new Map([
+  ...["task", "check", "hint", "reveal", "score", "finish", "give-up"].map((verb) => [verb, 0] as const),
+  ...Object.entries({ mark: 2, writes: 1, lead: 1, flip: 3, damage: 3, fill: 3 }),
+]);
+
 /** @param current returns the lab's drill, once it exists */
 export function drillProgram(current: () => DrillRun | undefined): Program {
   return async (io) => {
     const run = current();
     const [verb = "task", ...words] = io.argv;
+    const extra = extraArgument(words, ARGUMENTS.get(verb) ?? Infinity);
+    if (extra !== undefined) {
+      io.stderr.write(`drill ${verb}: ${extra}\n`);
+      return 2;
+    }
     if (run === undefined) {
       io.stderr.write("drill: no drill is running in this lab\n");
       return 1;

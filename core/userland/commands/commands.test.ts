@@ -630,6 +630,47 @@ describe("fault", () => {
       "partitioned m2, m3 from m1\nthe clock of m1 is 90 s behind\nm1: member/snap/db end 0 3\nm2: torn-write\nm3: data-deleted\nall faults are healed\n",
     );
   });
+  it("acts on every host of a list", async () => {
+    const ran = await runLines(
+      world,
+      "fault power-off m2 m3 m2",
+      "fault delete-data m1 m2",
+      "fault list | cut -f1",
+      "fault heal",
+    );
+    expect(ran.out).toBe(
+      "m2 is powered off\nm3 is powered off\nm1: data-deleted\nm2: data-deleted\n" +
+        "off:m2\noff:m3\ndata-deleted:m1\ndata-deleted:m2\nall faults are healed\n",
+    );
+    await runLines(world, "fault kill m1 m2; fault pause m2 m3; fault resume m2 m3");
+    expect(world.calls.slice(-6)).toEqual(["kill m1", "kill m2", "pause m2", "pause m3", "resume m2", "resume m3"]);
+  });
+  it("reports the hosts on which it succeeded when it fails on another", async () => {
+    const kill = (host: string): Promise<void> =>
+      host === "m1" ? Promise.reject(new Error("etcd is not running on m1")) : Promise.resolve();
+    expect(await runLines({ ...world, faults: { ...world.faults, kill } }, "fault kill m1 m2")).toEqual({
+      out: "etcd on m2 was killed with SIGKILL\n",
+      err: "fault: etcd is not running on m1\n",
+      code: 1,
+    });
+  });
+  it.each([
+    ["fault power-off m2 m9", "unknown host m9"],
+    ["fault kill m2 --one-way", "--one-way applies only to"],
+    ...["cut m1 m2 m3", "delay m1 m2 5 m3", "isolate m2 m3", "slow-disk m1 5 m3", "skew-clock m1 5 m3"]
+      .concat("slow-motion 2 m3", "undo off:m1 m3", "forget off:m1 m3", "heal m3", "list m3")
+      .map((words) => [`fault ${words}`, "unexpected argument: m3"]),
+    ...["on m3", "off m3", "list m3", "go all m3", "timer m1 m3", "ticks 1 m1 m3"].map((words) => [
+      `step ${words}`,
+      "unexpected argument: m3",
+    ]),
+  ])("refuses %s before it does anything", async (line, complaint) => {
+    await runLines(world, "fault heal; fault power-off m1");
+    const [faults, calls] = [world.faults.list(), [...world.calls]];
+    expect(await runLines(world, line)).toEqual({ out: "", err: expect.stringContaining(complaint), code: 1 });
+    expect([world.faults.list(), world.calls]).toEqual([faults, calls]);
+    world.faults.heal();
+  });
   it("reports missing arguments", async () => {
     const ran = await runLines(
       world,

@@ -7,6 +7,7 @@ import {
   type HostFaultKind,
 } from "../../../contract/host-faults/index.ts";
 import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../../contract/link-faults/index.ts";
+import { extraArgument } from "../../../programs/extra-arguments.ts";
 import type { BitLocation, FaultControl, ShellWorld } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
@@ -23,7 +24,7 @@ const ofLinks = linkFaultKinds
   .join("");
 const ofHosts = hostFaultKinds
   .map((kind) => hostFaults[kind])
-  .map(({ verb, words = "", usage: does }) => usage(`${verb} A ${words}`, does))
+  .map(({ verb, words = "[B...]", usage: does }) => usage(`${verb} A ${words}`, does))
   .join("");
 
 export const FAULT_USAGE = `fault: inject and remove faults
@@ -32,12 +33,26 @@ ${ofLinks}                                      with --one-way, affect only traf
   fault slow-motion N                 run Raft and its messages N times slower (1 to 100; 1 is real time)
   fault isolate A                     isolate A from all other hosts
   fault partition A [B...]            partition these hosts from all other hosts
-${ofHosts}  fault kill|pause|resume A           kill, pause or resume the etcd process on A
-  fault power-off A                   power off host A until the fault is undone
+${ofHosts}  fault kill|pause|resume A [B...]    kill, pause or resume the etcd process on each host
+  fault power-off A [B...]            power off these hosts until the faults are undone
   fault undo ID                       undo one fault (see "fault list" for IDs)
   fault heal                          undo all faults, and start killed members
   fault forget ID                     remove a file fault from the list: keep the damaged files, delete the originals
 `;
+
+/** The verbs that take a list of hosts and nothing else, and act on each host. */
+const PER_HOST: readonly string[] = [
+  ...["kill", "pause", "resume", "power-off"],
+  ...hostFaultKinds.flatMap((kind) => (hostFaults[kind].words === undefined ? hostFaults[kind].verb : [])),
+];
+/** How many arguments a verb takes. `partition` takes any number, and `flip-bit` checks its own. */
+const ARGUMENTS: ReadonlyMap<string, number> = new Map([
+  ...Object.entries({ list: 0, heal: 0, isolate: 1, "slow-motion": 1, undo: 1, forget: 1 }),
+  ...linkFaultKinds.map((kind) => [kind, linkFaults[kind].amount === undefined ? 2 : 3] as const),
+  ...hostFaultKinds
+    .map((kind) => hostFaults[kind])
+    .flatMap(({ verb, words, does }) => (words === undefined || does === "flip" ? [] : [[verb, 2] as const])),
+]);
 
 const fault: ShellCommand = async (io, shell) => {
   const oneWay = io.argv.includes("--one-way");
@@ -46,20 +61,40 @@ const fault: ShellCommand = async (io, shell) => {
     io.stdout.write(FAULT_USAGE);
     return 0;
   }
-  try {
-    const output = await perform(shell.world, verb, args, oneWay);
-    if (output === undefined) {
-      io.stderr.write(FAULT_USAGE);
-      return 2;
-    }
-    io.stdout.write(output);
-    return 0;
-  } catch (error) {
+  const failed = (error: unknown): number => {
     for (const line of (error instanceof Error ? error.message : String(error)).split("\n"))
       io.stderr.write(`fault: ${line}\n`);
     return 1;
+  };
+  try {
+    // All hosts are affected at once, as when a site fails. A failure on one host does not hide what the others did.
+    const results = await Promise.allSettled(
+      callsOf(shell.world, verb, args, oneWay).map(async (own) => perform(shell.world, verb, own, oneWay)),
+    );
+    let code = 0;
+    for (const result of results) {
+      if (result.status === "rejected") code = failed(result.reason);
+      else if (result.value !== undefined) io.stdout.write(result.value);
+      else {
+        io.stderr.write(FAULT_USAGE);
+        code = 2;
+      }
+    }
+    return code;
+  } catch (error) {
+    return failed(error);
   }
 };
+
+/** Checks the command line before anything is done. @returns the arguments of each call of `perform` @throws Error */
+function callsOf(world: ShellWorld, verb: string, args: readonly string[], oneWay: boolean): (readonly string[])[] {
+  world.faults.checkAllowed(verb, args[0]);
+  if (oneWay && !isLinkFault(verb)) throw new Error(`--one-way applies only to ${linkFaultKinds.join(", ")}`);
+  const extra = extraArgument(args, ARGUMENTS.get(verb) ?? Infinity);
+  if (extra !== undefined) throw new Error(`${extra}; see fault --help`);
+  if (!PER_HOST.includes(verb) || args.length === 0) return [args];
+  return [...new Set(args.map((name) => named(world, name)))].map((host) => [host]);
+}
 
 /** @returns the output, or undefined if the command is not understood */
 function perform(
@@ -69,7 +104,6 @@ function perform(
   oneWay: boolean,
 ): string | undefined | Promise<string> {
   const faults = world.faults;
-  faults.checkAllowed(verb, args[0]);
   const host = (at: number): string => named(world, args[at]);
   if (isLinkFault(verb)) return link(faults, verb, host(0), host(1), args[2], oneWay);
   const ofHost = hostFaultKinds.find((kind) => hostFaults[kind].verb === verb);

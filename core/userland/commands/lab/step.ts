@@ -2,6 +2,7 @@
  * step: controls step mode, in which Raft timers are paused and Raft messages are held until the user delivers them, in
  * any order, or drops them.
  */
+import { extraArgument } from "../../../programs/extra-arguments.ts";
 import type { ShellWorld, StepControl } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
@@ -15,6 +16,9 @@ const USAGE = `step: run Raft one message or timer at a time
   step timer HOST       fire a member's timer: the heartbeat on a leader, the election timeout otherwise
   step ticks N [HOST]   advance the Raft clock of one member, or of all members, by N ticks
 `;
+
+/** How many arguments a verb takes. `go` and `drop` take any number of IDs, or "all" alone. */
+const ARGUMENTS: ReadonlyMap<string, number> = new Map(Object.entries({ on: 0, off: 0, list: 0, timer: 1, ticks: 2 }));
 
 const step: ShellCommand = (io, shell) => {
   const [verb = "list", ...args] = io.argv;
@@ -30,6 +34,8 @@ const step: ShellCommand = (io, shell) => {
 
 function perform(world: ShellWorld, verb: string, args: readonly string[]): string | undefined {
   const { steps } = world;
+  const extra = extraArgument(args, ARGUMENTS.get(verb) ?? (args[0] === "all" ? 1 : Infinity));
+  if (extra !== undefined) throw new Error(extra);
   switch (verb) {
     case "help":
     case "--help":
