@@ -5,7 +5,7 @@
 import { once } from "node:events";
 import type { Program } from "../programs/program.ts";
 import { ownCommands } from "./commands/index.ts";
-import type { ShellCommand, ShellControl } from "./commands/command.ts";
+import type { InheritedState, ShellCommand, ShellControl } from "./commands/command.ts";
 import { HostFileSystem } from "./host-file-system.ts";
 import { Processes } from "./shell/processes.ts";
 import { BUILT_IN } from "./shell/programs.ts";
@@ -33,8 +33,8 @@ export interface ShellSessionOptions {
   readonly history?: { list(): readonly string[]; clear(): void };
   /** commands here are part of a command line that is reported elsewhere */
   readonly inner?: boolean;
-  /** the shell of `ssh HOST COMMAND` */
-  readonly remote?: boolean;
+  /** the user of `ssh HOST COMMAND`, if this is its shell */
+  readonly remote?: User;
   /** for a service or a cron job: not a login shell, and with this directory and environment instead of a user's */
   readonly service?: {
     readonly cwd: string;
@@ -67,7 +67,7 @@ export class ShellSession {
   private lastStatus = 0;
 
   constructor(private readonly options: ShellSessionOptions) {
-    this.push(options.host, options.service?.user);
+    this.push(options.host, options.service?.user ?? options.remote);
   }
 
   get ended(): boolean {
@@ -116,7 +116,7 @@ export class ShellSession {
       this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus, performance.now() - startedAt);
     if (frame.shell.state.ended) {
       this.frames.splice(this.frames.indexOf(frame), 1);
-      await logOut(frame, this.frames.length > 0 || this.options.remote === true ? "exit" : "hangup");
+      await logOut(frame, this.frames.length > 0 || this.options.remote !== undefined ? "exit" : "hangup");
       // `su` may have opened a second shell on the same host
       if (this.frames.length > 0 && this.host !== frame.host)
         this.options.terminal.err(`Connection to ${frame.host.name} closed.\n`);
@@ -185,8 +185,8 @@ export class ShellSession {
     return { host: this.options.host } as Frame;
   }
 
-  private push(host: ShellHost, user = ROOT): void {
-    this.frames.push(makeFrame(this.options, host, user, (...next) => this.push(...next)));
+  private push(host: ShellHost, user = ROOT, inherited?: InheritedState): void {
+    this.frames.push(makeFrame(this.options, host, user, (...next) => this.push(...next), inherited));
   }
 }
 
@@ -231,7 +231,13 @@ function documentationNames(host: ShellHost, world: ShellWorld): Record<string, 
   return { ENDPOINT: host.clientUrl, PRIVATE_IP: host.address, ...master, ...Object.fromEntries(numbered) };
 }
 
-function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, enter: ShellControl["enter"]): Frame {
+function makeFrame(
+  options: ShellSessionOptions,
+  host: ShellHost,
+  user: User,
+  enter: ShellControl["enter"],
+  inherited?: InheritedState,
+): Frame {
   const { service, world, interactive, terminal } = options;
   const processes = new Processes(host);
   const files = fileSystemOf(host, world);
@@ -246,7 +252,7 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, en
     history: () => options.history?.list() ?? [],
     clearHistory: () => options.history?.clear(),
     enter,
-    runOn: (other, line, otherTerminal, signal) => runOnHost(options, other, line, otherTerminal, signal),
+    runOn: (...call) => runOnHost(options, ...call),
     processes,
     remark: (text) => writeRemark(terminal, text),
     commandNames: () => [...programs.keys()],
@@ -272,8 +278,12 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, en
     programs,
     processes,
     user,
-    cwd: service?.cwd ?? (user === ROOT || existsSync(host.files.real(user.home)) ? user.home : "/"),
-    environment: service?.environment ?? { ...userVariables(user), ...homeEnvironment(host, world) },
+    cwd: inherited?.cwd ?? service?.cwd ?? (user === ROOT || existsSync(host.files.real(user.home)) ? user.home : "/"),
+    environment: service?.environment ?? {
+      ...userVariables(user),
+      ...homeEnvironment(host, world),
+      ...inherited?.environment,
+    },
     onUnknown: (name) => {
       const nearest = interactive ? nearestTo(name, control.commandNames()) : undefined;
       if (nearest !== undefined) control.remark(nearest);
@@ -320,6 +330,7 @@ async function runOnHost(
   line: string,
   terminal: ShellTerminal,
   signal: AbortSignal,
+  user = ROOT,
 ): Promise<number> {
   const session = new ShellSession({
     world: options.world,
@@ -327,7 +338,7 @@ async function runOnHost(
     terminal,
     interactive: false,
     inner: true,
-    remote: true,
+    remote: user,
   });
   try {
     await session.run(line, signal);

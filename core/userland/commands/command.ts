@@ -6,6 +6,12 @@ import type { ShellTerminal } from "../terminal.ts";
 import type { User } from "../../base/platform/permissions/user.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
+/** What a shell that is not a login shell takes from the shell that starts it. */
+export interface InheritedState {
+  readonly cwd: string;
+  readonly environment: Readonly<Record<string, string>>;
+}
+
 /** What a command may do to the shell that runs it. */
 export interface ShellControl {
   readonly world: ShellWorld;
@@ -19,10 +25,10 @@ export interface ShellControl {
   /** commands typed before, oldest first */
   history(): readonly string[];
   clearHistory(): void;
-  /** after this line, input goes to a shell on that host until `exit` */
-  enter(host: ShellHost, user?: User): void;
+  /** after this line, input goes to a shell on that host until `exit`; by default it starts in the user's home */
+  enter(host: ShellHost, user?: User, inherited?: InheritedState): void;
   /** runs a command line in a new shell on that host, and returns its exit code */
-  runOn(host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number>;
+  runOn(host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal, user?: User): Promise<number>;
   /** the processes of this user's shells on the host */
   readonly processes: Processes;
   /** prints a `lab:` remark on a separate line */

@@ -2,7 +2,7 @@
 import { chmodSync, constants, lstatSync, readdirSync, type Stats } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { Owners } from "./owners.ts";
-import { currentUser, ROOT, type User } from "./user.ts";
+import { type User, userAt } from "./user.ts";
 
 const { R_OK, W_OK, X_OK } = constants;
 const SET_GROUP = 0o2000;
@@ -22,7 +22,7 @@ export class HostFile {
     private readonly call: string,
     private readonly owners: Owners,
   ) {
-    this.user = currentUser().tree === owners.root ? currentUser() : ROOT;
+    this.user = userAt(path, owners.root);
   }
 
   /**

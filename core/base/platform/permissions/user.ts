@@ -3,6 +3,7 @@
  * starts.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
+import { sep } from "node:path";
 
 export interface User {
   readonly name: string;
@@ -14,6 +15,8 @@ export interface User {
   readonly shell: string;
   /** the real root directory of the user's host; on other hosts the user acts as root */
   readonly tree: string;
+  /** during a copy between hosts: the users that access its sources and its target, by real path */
+  readonly operands?: readonly { readonly real: string; readonly user: User }[];
 }
 
 export const ROOT: User = { name: "root", uid: 0, gid: 0, groups: [0], home: "/root", shell: "/bin/bash", tree: "" };
@@ -23,6 +26,15 @@ let ofProcess = ROOT;
 
 export function currentUser(): User {
   return acting.getStore() ?? ofProcess;
+}
+
+/** The user that accesses a real path on the host whose root directory is `tree`. */
+export function userAt(path: string, tree: string): User {
+  const user = currentUser();
+  const own = user.operands
+    ?.filter(({ real }) => `${path}${sep}`.startsWith(`${real}${sep}`))
+    .sort((a, b) => b.real.length - a.real.length)[0];
+  return own?.user ?? (user.tree === tree ? user : ROOT);
 }
 
 /**

@@ -6,7 +6,8 @@ import { dirname, join } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { targetFor, targetOf } from "../shared/file-lookup.ts";
-import { expandGlobs, isDirectoryPath, locate, type RemotePath } from "./remote-path.ts";
+import { userOption } from "./ssh-login.ts";
+import { asTheirUsers, expandGlobs, isDirectoryPath, locate, type RemotePath } from "./remote-path.ts";
 import {
   cpSync,
   existsSync,
@@ -29,7 +30,7 @@ const scp: ShellCommand = (io, shell) => {
   }
   const places: RemotePath[] = [];
   for (const word of options.words) {
-    const place = locate(word, io, shell);
+    const place = locate(word, io, shell, { user: userOption(options.values("o")), port: options.value("P") });
     if (typeof place === "string") {
       io.stderr.write(`${place}\nscp: Connection closed\n`);
       return Promise.resolve(255);
@@ -42,7 +43,8 @@ const scp: ShellCommand = (io, shell) => {
     io.stderr.write(`scp: ${target.path}: Not a directory\n`);
     return Promise.resolve(1);
   }
-  return Promise.resolve(sources.map((source) => copy(source, target, options, io)).includes(false) ? 1 : 0);
+  const copied = sources.map((source) => asTheirUsers([source], target, () => copy(source, target, options, io)));
+  return Promise.resolve(copied.includes(false) ? 1 : 0);
 };
 
 function copy(source: RemotePath, target: RemotePath, options: Arguments, io: ProgramIo): boolean {

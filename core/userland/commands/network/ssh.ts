@@ -2,7 +2,7 @@
  * ssh between the hosts of a lab: an interactive `ssh m2` until `exit`, or `ssh m2 command`. No password is required.
  */
 import type { Commands, ShellCommand } from "../command.ts";
-import { noRoute, sshHost } from "./remote-path.ts";
+import { logIn, userOption } from "./ssh-login.ts";
 import { terminalOf } from "../shared/streams.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 
@@ -22,24 +22,23 @@ const ssh: ShellCommand = (io, shell) => {
     io.stderr.write("usage: ssh [user@]host [command [argument ...]]\n");
     return Promise.resolve(255);
   }
-  const name = target.slice(target.lastIndexOf("@") + 1);
-  const host = sshHost(shell, name);
-  if (host === undefined) {
-    io.stderr.write(`ssh: Could not resolve hostname ${name}: Name or service not known\n`);
+  const login = logIn(shell, target, {
+    user: options.value("l") ?? userOption(options.values("o")),
+    port: options.value("p"),
+  });
+  if (typeof login === "string") {
+    io.stderr.write(`${login}\n`);
     return Promise.resolve(255);
   }
-  if (host.off === true) {
-    io.stderr.write(`ssh: ${noRoute(host, options.value("p"))}\n`);
-    return Promise.resolve(255);
-  }
+  const { host, user } = login;
   const command = words[0] === "--" ? words.slice(1) : words;
   const terminal = {
     ...terminalOf(io),
     ...(options.has("n") && { input: { isTerminal: false, read: () => Promise.resolve(undefined) } }),
   };
-  if (command.length > 0) return shell.runOn(host, command.join(" "), terminal, io.signal);
-  if (io.descriptor?.(0)?.ofLogin !== true) return shell.runOn(host, "bash", terminal, io.signal);
-  shell.enter(host);
+  if (command.length > 0) return shell.runOn(host, command.join(" "), terminal, io.signal, user);
+  if (io.descriptor?.(0)?.ofLogin !== true) return shell.runOn(host, "bash", terminal, io.signal, user);
+  shell.enter(host, user);
   return Promise.resolve(0);
 };
 

@@ -18,12 +18,19 @@ function sudo(call: Tool): Promise<number> | number {
   if (gid === undefined) throw new ToolError(`unknown group ${call.value("g")!}`);
   const user = gid === found.gid ? found : { ...found, gid, groups: [gid, ...found.groups] };
   const env = userVariables(user);
+  const { HOME } = call.io.env;
+  // The kubeadm guides run `sudo -Es`, and then name files in the login user's $HOME.
+  if (call.has("E") && !call.has("H") && !call.has("i") && HOME !== undefined) env["HOME"] = HOME;
   while (/^[A-Za-z_]\w*=/.test(words[0] ?? "")) {
     const [variable, value] = words.shift()!.split(/=(.*)/s);
     env[variable!] = value!;
   }
   if (words.length > 0) return startAs(call, user, ["bash", "-c", words.map(quote).join(" ")], env);
-  if (call.has("i") || call.has("s")) return enterShellAs(call, user) ? 0 : startAs(call, user, ["bash"], env);
+  const exported = Object.entries(call.has("E") ? call.io.env : {}).filter(([, value]) => value !== undefined);
+  const environment = { ...(Object.fromEntries(exported) as Record<string, string>), ...env };
+  const inherited = call.has("i") ? undefined : { cwd: call.io.cwd, environment };
+  if (call.has("i") || call.has("s"))
+    return enterShellAs(call, user, inherited) ? 0 : startAs(call, user, ["bash"], env);
   if (call.has("v") || call.has("k")) return 0;
   call.io.stderr.write("usage: sudo command\n");
   return 1;

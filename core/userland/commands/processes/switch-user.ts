@@ -1,5 +1,6 @@
 /** Shared by su, runuser and sudo: starts a command or an interactive shell as another user. */
 import { asUser, type User } from "../../../base/platform/permissions/user.ts";
+import type { InheritedState } from "../command.ts";
 import type { Tool } from "../shared/tool.ts";
 
 export async function startAs(
@@ -13,8 +14,8 @@ export async function startAs(
 }
 
 /** On a terminal, starts an interactive shell as that user. @returns whether there is a terminal */
-export function enterShellAs({ io, shell }: Tool, user: User): boolean {
+export function enterShellAs({ io, shell }: Tool, user: User, inherited?: InheritedState): boolean {
   if (!shell.interactive || !io.stdinIsTerminal) return false;
-  shell.enter(shell.host, user);
+  shell.enter(shell.host, user, inherited);
   return true;
 }

@@ -4,10 +4,12 @@
  */
 import { dirname, posix } from "node:path";
 import { existsSync, lstatSync, mkdirSync, readFileSync } from "../../../../base/platform/permissions/fs.ts";
+import { ROOT } from "../../../../base/platform/permissions/user.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { Accounts } from "../../../accounts.ts";
 import type { Commands, ShellCommand, ShellControl } from "../../command.ts";
-import { expandGlobs, isDirectoryPath, locate, type RemotePath } from "../remote-path.ts";
+import { userOption } from "../ssh-login.ts";
+import { asTheirUsers, expandGlobs, isDirectoryPath, locate, type RemotePath } from "../remote-path.ts";
 import { Filters } from "./filters.ts";
 import { EFFECTIVE_OPTIONS, Options, RsyncError } from "./options.ts";
 import { type Destination, Receiver } from "./receiver.ts";
@@ -51,14 +53,17 @@ async function filtersOf({ given }: Options, io: ProgramIo): Promise<Filters> {
   return filters;
 }
 
-function placesOf({ words }: Options, io: ProgramIo, shell: ShellControl): RemotePath[] {
+function placesOf(options: Options, io: ProgramIo, shell: ShellControl): RemotePath[] {
+  const { words } = options;
+  const ssh = options.value("rsh") ?? "";
+  const user = /\s-l\s*(\S+)/.exec(ssh)?.[1] ?? userOption(ssh.split(/\s-o\s*/));
   if (words.length < 2)
     throw new RsyncError(
       1,
       "rsync: a source and a destination are required: rsync [OPTION]... SRC [SRC]... [USER@]HOST:DEST",
     );
   const places = words.map((word) => {
-    const place = locate(word, io, shell);
+    const place = locate(word, io, shell, { user });
     if (typeof place === "string")
       throw new RsyncError(255, `${place}\nrsync: connection unexpectedly closed (0 bytes received so far) [sender]`);
     return place;
@@ -71,8 +76,8 @@ function placesOf({ words }: Options, io: ProgramIo, shell: ShellControl): Remot
 async function send(sender: Sender, sources: readonly RemotePath[], options: Options, io: ProgramIo): Promise<void> {
   const list = options.value("files-from");
   const listed = list === undefined ? undefined : await linesOf(list, "files-from", io);
-  for (const { host, path, remote } of sources) {
-    const source = path.startsWith("/") ? path : `${remote ? "/root" : io.cwd}/${path}`;
+  for (const { host, user, path, remote } of sources) {
+    const source = path.startsWith("/") ? path : `${remote ? user.home : io.cwd}/${path}`;
     if (listed === undefined)
       sender.add(host.files, source, options.has("relative") ? path.split("/./").at(-1) : undefined);
     for (const line of listed ?? []) sender.add(host.files, `${source}/${line}`, line);
@@ -93,15 +98,13 @@ function destinationOf(source: RemotePath, { host: { files } }: RemotePath, dire
 }
 
 /** @returns whether everything was copied */
-async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promise<boolean> {
-  const sources = placesOf(options, io, shell);
-  const target = sources.pop()!;
+async function copy(sources: RemotePath[], target: RemotePath, options: Options, io: ProgramIo): Promise<boolean> {
   const isPulled = sources[0]!.remote;
   const filters = await filtersOf(options, io);
   const report = new Report(options, io, target.remote ? "<" : ">");
   const sender = new Sender(options, filters, report);
   if (options.keeps("recursive")) report.verbose(`${isPulled ? "receiving" : "sending"} incremental file list`);
-  await send(sender, sources.flatMap(expandGlobs), options, io);
+  await send(sender, sources, options, io);
 
   const { top, entries } = sender;
   const [first] = entries.values();
@@ -148,9 +151,17 @@ const rsync: ShellCommand = async (io, shell) => {
   };
   try {
     const options = new Options(io.argv);
-    if (!options.has("version")) return (await copy(options, io, shell)) ? 0 : fail(23);
-    io.stdout.write(`rsync  version ${VERSION}  protocol version 31\n`);
-    return 0;
+    if (options.has("version")) {
+      io.stdout.write(`rsync  version ${VERSION}  protocol version 31\n`);
+      return 0;
+    }
+    const places = placesOf(options, io, shell);
+    // A common way to copy as a user who may not write to the target.
+    const withSudo = /^sudo\s/.test(options.value("rsync-path") ?? "");
+    const [target, ...sources] = [places.pop()!, ...places.flatMap(expandGlobs)].map((place) =>
+      withSudo && place.remote ? { ...place, user: { ...ROOT, home: place.user.home } } : place,
+    ) as [RemotePath, ...RemotePath[]];
+    return (await asTheirUsers(sources, target, () => copy(sources, target, options, io))) ? 0 : fail(23);
   } catch (error) {
     if (!(error instanceof RsyncError)) throw error;
     io.stderr.write(`${error.message}\n`);

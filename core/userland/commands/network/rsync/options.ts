@@ -19,10 +19,10 @@ export const EFFECTIVE_OPTIONS =
   "verbose,v quiet,q itemize-changes,i progress,P human-readable,h dry-run,n version,V " +
   "exclude: include: filter,f: exclude-from: include-from: files-from: max-size: min-size: " +
   "checksum,c size-only ignore-times,I update,u ignore-existing existing link-dest: inplace force remove-source-files backup,b backup-dir: suffix: " +
-  "delete,del,delete-before,delete-during,delete-delay,delete-after delete-excluded";
+  "delete,del,delete-before,delete-during,delete-delay,delete-after delete-excluded rsh,e: rsync-path:";
 /** Ignored options: they concern the transport, or features that lab hosts lack. */
 const PASSED_OVER =
-  "rsh,e: rsync-path: bwlimit: timeout: compress,z no-compress,no-z compress-level: partial partial-dir: append-verify whole-file,W sparse,S stats info: " +
+  "bwlimit: timeout: compress,z no-compress,no-z compress-level: partial partial-dir: append-verify whole-file,W sparse,S stats info: " +
   "devices,D specials hard-links,H acls,A xattrs,X numeric-ids one-file-system,x ignore-errors delay-updates fsync";
 
 export class Options extends Arguments {

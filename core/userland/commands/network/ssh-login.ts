@@ -1,0 +1,61 @@
+/** Finds the host and the user that ssh, scp and rsync log in as. No password or key is required. */
+import { currentUser, ROOT, type User } from "../../../base/platform/permissions/user.ts";
+import { Accounts } from "../../accounts.ts";
+import { configLines } from "../../config-lines.ts";
+import { resolveHost } from "../../resolve-host.ts";
+import { quote } from "../../shell/quote.ts";
+import { matches } from "../../tools/text/patterns.ts";
+import type { ShellHost } from "../../world.ts";
+import type { ShellControl } from "../command.ts";
+
+export interface Login {
+  readonly host: ShellHost;
+  readonly user: User;
+}
+
+/** What the command's options say about the login. */
+export interface LoginOptions {
+  readonly user?: string | undefined;
+  readonly port?: string | undefined;
+}
+
+/** The kubeadm guides log in as this user, and assume that it exists. */
+const GUIDES_USER = "ubuntu";
+
+/** @param options the values of `-o` */
+export function userOption(options: readonly string[]): string | undefined {
+  return options.map((option) => /^user[\s=]+(\S+)/i.exec(option)?.[1]).find((name) => name !== undefined);
+}
+
+/** The first value of a keyword under a matching `Host` in ~/.ssh/config. */
+function configured(shell: ShellControl, name: string, keyword: string): string | undefined {
+  let fits = true;
+  for (const line of configLines(shell.host.files, `${currentUser().home}/.ssh/config`)) {
+    const [word = "", ...values] = line.split(/[\s=]+/);
+    if (/^(host|match)$/i.test(word))
+      fits = /^host$/i.test(word) && values.some((pattern) => matches(name, pattern, false));
+    else if (fits && word.toLowerCase() === keyword) return values[0] ?? "";
+  }
+  return undefined;
+}
+
+/** @param target `[USER@]HOST` @returns the error message if the login fails */
+export function logIn(shell: ShellControl, target: string, options: LoginOptions): Login | string {
+  const at = target.lastIndexOf("@");
+  const name = target.slice(at + 1);
+  const host = resolveHost(shell, configured(shell, name, "hostname")?.replaceAll("%h", name) ?? name);
+  if (host === undefined) return `ssh: Could not resolve hostname ${name}: Name or service not known`;
+  if (host.off === true) return `ssh: connect to host ${host.name} port ${options.port ?? "22"}: No route to host`;
+  const wanted = options.user ?? (at > 0 ? target.slice(0, at) : configured(shell, name, "user")) ?? ROOT.name;
+  if (wanted === ROOT.name) return { host, user: ROOT };
+  const accounts = new Accounts(host.files);
+  const user = accounts.user(wanted)?.name === wanted ? accounts.login(wanted) : undefined;
+  if (user !== undefined)
+    return /\/(nologin|false)$/.test(user.shell)
+      ? `lab: cannot log in to ${host.name} as ${wanted}: the user's shell is ${user.shell}`
+      : { host, user };
+  const missing = `${host.name} has no user ${wanted}; create it there with useradd -m ${quote(wanted)}`;
+  if (wanted !== GUIDES_USER) return `lab: cannot log in: ${missing}`;
+  shell.remark(`logged in as root: ${missing}`);
+  return { host, user: ROOT };
+}
