@@ -132,6 +132,8 @@ export interface ClusterInspector {
   hostAt(from: string, name: string): string | undefined;
   /** why /readyz of the host's API server fails for a client that verifies its certificate; undefined if it is ready */
   apiserverProblem(host: string): Promise<string | undefined>;
+  /** The /metrics page of the host's API server. @throws Error when it does not respond */
+  apiserverMetrics(host: string): Promise<string>;
   /** why the kubelet would not run after a reboot; undefined if it would */
   kubeletBootProblem(host: string): string | undefined;
   run(host: string, line: string): Promise<CommandResult>;

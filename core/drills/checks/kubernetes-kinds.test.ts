@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { hashLabel } from "../../kubernetes/server/storage/encryption-config.ts";
 import { Ledger } from "../records/ledger.ts";
 import { Args, problemsOfArgs } from "./args.ts";
 import { checkKinds, evaluate } from "./evaluate.ts";
@@ -288,6 +289,28 @@ describe("encryption", () => {
     expect(await look(`{identity: {}}, ${key("new", NEW)}`)).toMatch(/^failed.*new Secrets are not encrypted/);
     expect(await look(key("new", NEW), STARTED_AT + 1)).toMatch(/^failed.*restart the API server$/);
   });
+
+  it.each([
+    ["=true", "current", STARTED_AT + 1, /^passed.*is loaded/],
+    ["", "current", STARTED_AT + 1, /^passed.*is loaded/],
+    ["=true", "previous", STARTED_AT + 1, /^failed.*has not loaded/],
+    ["=true", "previous", STARTED_AT - 1, /^failed.*has not loaded/],
+    ["=false", "current", STARTED_AT + 1, /^failed.*restart the API server$/],
+  ])(
+    "with automatic-reload%s, checks a server that has loaded the %s file",
+    async (value, loaded, changedAt, verdict) => {
+      const metrics = `apiserver_encryption_config_controller_last_config_info{apiserver_id_hash="a",hash="${hashLabel(loaded)}"} 1\n`;
+      const seen = {
+        ...running(
+          `kube-apiserver --encryption-provider-config-automatic-reload${value} --encryption-provider-config=/a`,
+        ),
+        ...file("/a", "current", changedAt),
+        unit: () => undefined,
+        apiserverMetrics: () => Promise.resolve(metrics),
+      };
+      expect(await check("encryption-config", { host: "m1", loaded: true }, seen)).toMatch(verdict);
+    },
+  );
 
   it.each([
     ["new", "passed"],

@@ -36,6 +36,7 @@ function inspector(change: Partial<ClusterInspector>): ClusterInspector {
     resolvePath: (_host, path) => path,
     hostAt: () => undefined,
     apiserverProblem: blind,
+    apiserverMetrics: blind,
     kubeletBootProblem: blind,
     run: blind,
     chaos: () => undefined,

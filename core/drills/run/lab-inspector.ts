@@ -290,6 +290,13 @@ export class LabInspector implements ClusterInspector {
     }
   }
 
+  async apiserverMetrics(name: string): Promise<string> {
+    const host = this.options.lab.machine(name);
+    const server = apiserverUrl(host);
+    if (server === undefined) throw new Error(`the API server on ${name} is not listening`);
+    return String(await this.kubernetes.of(host, server).call("GET", "/metrics"));
+  }
+
   kubeletBootProblem(host: string): string | undefined {
     const { files, services } = this.options.lab.machine(host);
     return kubeletBootProblem(files, services);

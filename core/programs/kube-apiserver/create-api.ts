@@ -1,11 +1,13 @@
 /** Connects to the etcd clusters, and creates the API on top of them. */
 import { randomUUID } from "node:crypto";
 import { Api } from "../../kubernetes/server/api.ts";
+import { noEncryption } from "../../kubernetes/server/storage/encryption-config.ts";
 import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
 import type { Trace } from "../../kubernetes/server/tracing/trace.ts";
 import { secondaryStoreTrace } from "../../kubernetes/server/tracing/trace-store.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ProgramIo } from "../program.ts";
+import { EncryptionReload } from "./encryption-reload.ts";
 import { linkEtcd } from "./etcd-link.ts";
 import { serversOf } from "./etcd-overrides.ts";
 import { kinds } from "./kinds.ts";
@@ -19,6 +21,8 @@ export interface Storage {
   readonly store: KeyValueStore;
   /** that cluster, and those of --etcd-servers-overrides */
   readonly etcds: readonly ReturnType<typeof linkEtcd>[];
+  /** undefined without --encryption-provider-config-automatic-reload */
+  readonly reload: EncryptionReload | undefined;
 }
 
 export function createApi(settings: Settings, io: ProgramIo, trace: Trace, log: Log): Storage {
@@ -31,11 +35,17 @@ export function createApi(settings: Settings, io: ProgramIo, trace: Trace, log: 
   );
   const etcds = [main, ...others.values()];
   const { store } = main;
+  const { encryption, verbosity } = settings;
+  const identity = `${settings.advertise}:${settings.bind.port}`;
+  const reload =
+    encryption !== undefined && settings.reloadsEncryption
+      ? new EncryptionReload(encryption, { clock: nodeClock, log, verbosity, identity })
+      : undefined;
   const api = new Api({
     storeFor: (type) => (others.get(serversOf(settings.etcd.overrides, type) ?? []) ?? main).store,
     root: settings.etcd.root,
     kinds,
-    transformerFor: settings.encryption,
+    transformerFor: (reload ?? encryption)?.transformerFor ?? noEncryption,
     eventTtl: settings.eventTtlS,
     watchCache: settings.watchCache,
     ips: settings.ips,
@@ -50,5 +60,5 @@ export function createApi(settings: Settings, io: ProgramIo, trace: Trace, log: 
     stored: io.addressBook.stored,
     rehearsal: settings.rehearsal,
   });
-  return { api, store, etcds };
+  return { api, store, etcds, reload };
 }

@@ -25,6 +25,8 @@ import { fingerprints, type Settings } from "./settings.ts";
 import { processTime } from "../../base/platform/node/process-time.ts";
 import type { Storage } from "./create-api.ts";
 
+const READY_ONLY = ["etcd-readiness", "informer-sync", "shutdown"];
+
 /** Changes while the server runs. */
 export interface ServerState {
   bootstrapped: boolean;
@@ -83,6 +85,7 @@ export function createHandler(settings: Settings, io: ProgramIo, log: Log, parts
     audit: new Audit(settings.audit.policy, audit.write),
     meters,
     metrics: async () =>
+      (storage.reload?.metrics() ?? "") +
       api.meters.text(await Promise.all(etcds.map((etcd) => etcd.databaseSize()))) +
       meters.text(
         new Map(
@@ -166,13 +169,15 @@ function healthChecks(
       log: healthy,
       etcd: () => health.failure(),
       "etcd-readiness": () => readiness.failure(),
+      ...(settings.reloadsEncryption && { "kms-providers": healthy }),
       "informer-sync": () => Promise.resolve(informerSyncFailure(api)),
+      ...(settings.reloadsEncryption && { "poststarthook/start-encryption-provider-config-automatic-reload": healthy }),
       "poststarthook/start-system-namespaces-controller": bootstrapped,
       "poststarthook/rbac/bootstrap-roles": bootstrapped,
       "poststarthook/start-quorum-lab-controllers": healthy,
       shutdown: () => Promise.resolve(state.ending ? "process is shutting down" : ""),
     },
-    readyOnly: new Set(["etcd-readiness", "informer-sync", "shutdown"]),
+    leftOut: { healthz: READY_ONLY, livez: [...READY_ONLY, "kms-providers"] },
     log,
   };
 }

@@ -70,6 +70,11 @@ const FLAGS = {
     "",
     "The file containing configuration for encryption providers to be used for storing secrets in etcd",
   ),
+  "encryption-provider-config-automatic-reload": flag(
+    "boolean",
+    "false",
+    "Determines if the file set by --encryption-provider-config should be automatically reloaded if the disk contents change.",
+  ),
   "bind-address": flag("text", "0.0.0.0", "The IP address on which to listen for the --secure-port port."),
   "advertise-address": flag(
     "text",
@@ -207,7 +212,7 @@ const IDLE: Readonly<Record<string, Flag>> = {
     "boolean",
     "allow-privileged=false authorization-always-allow=false contention-profiling=false disable-http2-serving=false " +
       "enable-aggregator-routing=false enable-garbage-collector=true enable-logs-handler=true enable-priority-and-fairness=true " +
-      "encryption-provider-config-automatic-reload=false permit-address-sharing=false permit-port-sharing=false profiling=true " +
+      "permit-address-sharing=false permit-port-sharing=false profiling=true " +
       "service-account-extend-token-expiration=true service-account-lookup=true shutdown-send-retry-after=false " +
       "audit-log-compress=false aggregator-reject-forwarding-redirect=true audit-log-batch-throttle-enable=false " +
       "audit-log-truncate-enabled=false audit-webhook-batch-throttle-enable=true audit-webhook-truncate-enabled=false " +

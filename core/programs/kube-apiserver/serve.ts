@@ -61,6 +61,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     watchCache: settings.watchCache,
   });
   trace.start();
+  storage.reload?.start();
   const files = followServingFiles(
     settings.servingFiles,
     clock,
@@ -94,6 +95,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   await Promise.race([tasks.close(), pause(GRACE_MS)]);
   for (const etcd of etcds) etcd.stopCompacting();
   files.close();
+  storage.reload?.close();
   await drain(server, api, meters);
   trace.close();
   for (const etcd of etcds) etcd.close();

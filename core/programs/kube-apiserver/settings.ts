@@ -4,11 +4,6 @@ import { hostname } from "node:os";
 import { dirname } from "node:path";
 import { ClusterIps } from "../../kubernetes/server/registry/cluster-ips.ts";
 import { NodePorts } from "../../kubernetes/server/registry/node-ports.ts";
-import {
-  noEncryption,
-  parseEncryptionConfig,
-  type TransformerFor,
-} from "../../kubernetes/server/storage/encryption-config.ts";
 import { type AuditPolicy, auditPolicy, AuditPolicyError } from "../../kubernetes/server/http/audit.ts";
 import type { FrontProxy } from "../../kubernetes/server/auth/authentication.ts";
 import { parseTokens, type User } from "../../kubernetes/server/auth/identity.ts";
@@ -17,6 +12,7 @@ import type { ServiceAccountKeys } from "../../kubernetes/server/auth/service-ac
 import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { noTls, readPair, readTlsFile, type TlsInfo } from "../../base/tls/tls-info.ts";
 import { parseDurationNs } from "../go/duration.ts";
+import { type EncryptionFile, readEncryptionFile } from "./encryption-reload.ts";
 import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
 import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
 import { pluginsOf } from "./admission.ts";
@@ -62,7 +58,8 @@ export interface Settings {
   readonly ips: ClusterIps;
   readonly nodePorts: NodePorts;
   readonly eventTtlS: number;
-  readonly encryption: TransformerFor;
+  readonly encryption: EncryptionFile | undefined;
+  readonly reloadsEncryption: boolean;
   readonly watchCache: boolean;
   readonly controllers: boolean;
   /** see rehearsal.ts */
@@ -108,6 +105,9 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
       ? [path(`${flags["cert-dir"] || "."}/apiserver.crt`), path(`${flags["cert-dir"] || "."}/apiserver.key`)]
       : [real("tls-cert-file"), real("tls-private-key-file")];
   const encryption = real("encryption-provider-config");
+  const reloadsEncryption = isTrue(flags["encryption-provider-config-automatic-reload"]);
+  if (reloadsEncryption && encryption === "")
+    throw new FlagError("--encryption-provider-config-automatic-reload must be set with --encryption-provider-config");
   const tokens = real("token-auth-file");
   return {
     etcd: {
@@ -168,7 +168,8 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
     ips,
     nodePorts: rangeOf(flags, "service-node-port-range", NodePorts),
     eventTtlS: Math.floor(duration(flags, "event-ttl") / 1000),
-    encryption: encryption === "" ? noEncryption : parseEncryptionConfig(decodeYaml(readTlsFile(encryption))),
+    encryption: encryption === "" ? undefined : readEncryptionFile(encryption),
+    reloadsEncryption,
     watchCache: isTrue(flags["watch-cache"]),
     controllers: isTrue(flags["quorum-lab-controllers"]),
     rehearsal: false,

@@ -1,12 +1,14 @@
 /** The `encryption-config` check: the keys in the API server's encryption configuration, and whether it is loaded. */
 import { parse } from "yaml";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
-import { parseEncryptionConfig } from "../../../kubernetes/server/storage/encryption-config.ts";
+import { hashLabel, parseEncryptionConfig } from "../../../kubernetes/server/storage/encryption-config.ts";
 import { isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { hostPathOf, mountsOf } from "../containers.ts";
 import type { CheckKind } from "../kind.ts";
 import { changedSince, flagValues, processOf } from "../processes.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
+
+const LOADED_HASH = /^apiserver_encryption_config_controller_last_config_info\{.*\bhash="([^"]+)"/m;
 
 function keysIn(config: unknown): unknown[] {
   return listAt(config, "resources")
@@ -58,7 +60,18 @@ const evaluate: Evaluate = async (args, inspector) => {
       );
     facts.push(`encrypts new Secrets with ${key}`);
   }
-  if (args.flag("loaded")) {
+  const reloads = flagValues(process.command, "encryption-provider-config-automatic-reload").at(-1);
+  const loaded =
+    args.flag("loaded") && /^(true|t|1|)$/i.test(reloads ?? "false")
+      ? LOADED_HASH.exec(await inspector.apiserverMetrics(host))?.[1]
+      : undefined;
+  if (loaded !== undefined) {
+    if (loaded !== hashLabel(content))
+      return bad(
+        `the API server on ${host} has not loaded the current ${path}; it reads the file once a minute, and logs an error if the file is invalid`,
+      );
+    facts.push("is loaded by the API server");
+  } else if (args.flag("loaded")) {
     if (changedSince(inspector, host, path, process))
       return bad(`${path} was changed after the API server on ${host} started; restart the API server`);
     facts.push("has not changed since the API server started");

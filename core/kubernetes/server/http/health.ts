@@ -50,8 +50,8 @@ export interface HealthPage {
 export interface HealthChecks {
   /** by name; each returns its failure reason, or "" */
   readonly checks: Readonly<Record<string, () => Promise<string>>>;
-  /** the checks that only /readyz runs */
-  readonly readyOnly?: ReadonlySet<string>;
+  /** by page: the checks that it does not run */
+  readonly leftOut?: Readonly<Record<string, readonly string[]>>;
   readonly log: (text: string) => void;
 }
 
@@ -63,12 +63,9 @@ export async function healthPage(
   page: string,
   only: string,
   query: URLSearchParams,
-  { checks: all, readyOnly, log }: HealthChecks,
+  { checks: all, leftOut, log }: HealthChecks,
 ): Promise<HealthPage | undefined> {
-  const checks =
-    page === "readyz" || readyOnly === undefined
-      ? all
-      : Object.fromEntries(Object.entries(all).filter(([name]) => !readyOnly.has(name)));
+  const checks = Object.fromEntries(Object.entries(all).filter(([name]) => leftOut?.[page]?.includes(name) !== true));
   if (only !== "") {
     const check = checks[only];
     if (check === undefined) return undefined;

@@ -114,7 +114,7 @@ export class NonResourceEndpoints {
     const checks = CHECKS.flatMap((page) => [
       `/${page}`,
       ...Object.keys(health.checks)
-        .filter((name) => page === "readyz" || health.readyOnly?.has(name) !== true)
+        .filter((name) => health.leftOut?.[page]?.includes(name) !== true)
         .map((name) => `/${page}/${name}`),
     ]);
     return [

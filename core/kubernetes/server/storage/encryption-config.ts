@@ -1,4 +1,5 @@
 /** --encryption-provider-config: an EncryptionConfiguration as YAML, checked as kube-apiserver checks it. */
+import { createHash } from "node:crypto";
 import { parseDocument } from "yaml";
 import { type Cipher, type Provider, type Transformer, transformerOf } from "./encryption.ts";
 import { isPlainObject, type JsonMap, textAt } from "../objects/kube-object.ts";
@@ -25,6 +26,11 @@ const SIZES: Readonly<Record<Cipher, readonly number[]>> = {
 export type TransformerFor = (type: Pick<ServedType, "group" | "plural">) => Transformer;
 
 export const noEncryption: TransformerFor = () => transformerOf([]);
+
+/** How the metrics of the automatic reload name a file's content, and an API server. */
+export function hashLabel(content: Buffer | string): string {
+  return `sha256:${createHash("sha256").update(content).digest("hex")}`;
+}
 
 function fail(why: string): never {
   throw new EncryptionConfigError(`error while parsing file: ${why}`);
