@@ -103,7 +103,16 @@ const may = {
     "programs",
   ],
   "kubernetes/schema": ["base/proto", "base/expressions", "base/schedule"],
-  "kubernetes/server": ["kubernetes/schema", "etcd/client", "base/tls", "base/platform", "base/probe", "base/proto"],
+  "kubernetes/settings": [],
+  "kubernetes/server": [
+    "kubernetes/schema",
+    "kubernetes/settings",
+    "etcd/client",
+    "base/tls",
+    "base/platform",
+    "base/probe",
+    "base/proto",
+  ],
   "kubernetes/upstream": ["kubernetes/schema", "kubernetes/server", "base/proto"],
   "kubernetes/client": ["kubernetes/server", "kubernetes/schema", "base/tls", "base/platform"],
   "kubernetes/controllers": [
@@ -116,6 +125,7 @@ const may = {
     "base/probe",
   ],
   "programs/kube-apiserver": [
+    "kubernetes/settings",
     "kubernetes/server",
     "kubernetes/controllers",
     "kubernetes/schema",
@@ -127,6 +137,7 @@ const may = {
     "programs",
   ],
   "programs/kubeadm": [
+    "kubernetes/settings",
     "kubernetes/client",
     "kubernetes/server",
     "kubernetes/schema",
@@ -211,6 +222,7 @@ const may = {
     "kubernetes/controllers",
     "kubernetes/schema",
     "kubernetes/server",
+    "kubernetes/settings",
     "programs",
     "programs/kubeadm",
     "userland/tools/openssl",

@@ -41,6 +41,7 @@ import { ProgramStarter } from "./program-starter.ts";
 import { HostComponents } from "./control-plane/host-components.ts";
 import type { ComponentName } from "../contract/components.ts";
 import { HostClock } from "./host-clock.ts";
+import { HostNotices } from "./host-notices.ts";
 import { HostPower } from "./host-power.ts";
 import { setUpHostFiles, type SimulatedHostOptions } from "./host-setup.ts";
 import { EtcdLauncher } from "./member/etcd-launcher.ts";
@@ -73,6 +74,7 @@ export class SimulatedHost implements ShellHost {
   /** undefined on systemd hosts */
   readonly kubeadm: KubeadmHost | undefined;
   readonly parts: HostComponents;
+  readonly notices = new HostNotices();
   readonly member: HostMember;
   readonly runRealTool: ShellHost["runRealTool"];
   private readonly owners: Owners;
@@ -143,6 +145,7 @@ export class SimulatedHost implements ShellHost {
       // A user may also run etcd as a unit on a kubeadm host.
       if (line.unit === this.etcdUnit && this.memberLog !== this.journal)
         this.memberLog.add("etcd.service", line.pid, line.text);
+      this.notices.hear(line.text);
       if (this.parts.hearUnit(line)) options.onChange();
     });
     this.clientAccess = accessOf(own, this.unitSettings(), this.files);
@@ -452,6 +455,7 @@ export class SimulatedHost implements ShellHost {
       startProgram: (...start) => this.starter.inContainer(...start),
       onLine: (container, text, pid) => {
         if (this.member.neighbour(pid) !== undefined) return;
+        this.notices.hear(text);
         if (container === "etcd") this.memberLog.add("etcd.service", this.member.pid ?? 0, text);
         else if (this.parts.hear(container, text)) this.options.onChange();
       },

@@ -114,6 +114,7 @@ export class ShellSession {
       : await frame.shell.run(frame.remarks.pasted(source), signal, line);
     if (this.options.inner !== true)
       this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus, performance.now() - startedAt);
+    if (this.options.inner !== true && this.options.service === undefined) this.showNotices();
     if (frame.shell.state.ended) {
       this.frames.splice(this.frames.indexOf(frame), 1);
       await logOut(frame, this.frames.length > 0 || this.options.remote !== undefined ? "exit" : "hangup");
@@ -123,6 +124,13 @@ export class ShellSession {
     } else if (frame.host.off === true && this.hasLost(frame))
       await this.dropHost(frame, `Connection to ${frame.host.name} closed by remote host.\n`);
     return this.lastStatus;
+  }
+
+  /** Components start in the background, also on other hosts, and few users read the log of one that works. */
+  private showNotices(): void {
+    const { world, terminal } = this.options;
+    for (const name of world.hostNames())
+      for (const notice of world.host(name)?.notices?.take() ?? []) writeRemark(terminal, `on ${name}, ${notice}`);
   }
 
   /** Handles a host that was powered off: an ssh shell is closed, and the initial shell does not respond. */

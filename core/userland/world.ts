@@ -75,6 +75,8 @@ export interface ShellHost {
   readonly clock?: { readonly skewMs: number } | undefined;
   readonly services: ServiceControl;
   readonly journal: JournalAccess;
+  /** about settings without effect, with which its components have started; each is taken once */
+  readonly notices?: { take(): readonly string[] };
   /**
    * The etcd version of `etcd`, `etcdctl` or `etcdutl`, given by name or path: the version in its file, or else the
    * lab's.

@@ -135,10 +135,17 @@ export class BothApiServers {
     const warning = response.headers["warning"];
     return {
       status: response.statusCode ?? 0,
-      warnings: warning === undefined ? [] : [warning].flat(),
+      // Only our server says which kinds and fields it does not act on; lab-notices.test.ts has those warnings.
+      warnings: [warning ?? []].flat().flatMap(withoutLabNotices),
       body: response.headers["content-type"]?.startsWith("application/json") === true ? read(answer) : answer,
     };
   }
+}
+
+/** Node joins the values of a repeated header. */
+function withoutLabNotices(header: string): string[] {
+  const kept = header.split(/, (?=299 - ")/).filter((warning) => !warning.startsWith('299 - "lab: '));
+  return kept.length === 0 ? [] : [kept.join(", ")];
 }
 
 /** One document, or the events of a watch, each on its line. */

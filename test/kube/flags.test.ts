@@ -1,35 +1,134 @@
 /**
  * Our programs accept every flag that the upstream programs list in their help, so production units and manifests start
- * here.
+ * here. A flag that does not work is in the table of settings, as harmless or with a notice.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { expect, it } from "vitest";
-import { componentFlags } from "../../core/hosts/control-plane/flags.ts";
+import { describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { componentFlags, type ComponentProgram } from "../../core/hosts/control-plane/flags.ts";
+import { withConfiguration } from "../../core/hosts/control-plane/scheduler-configuration.ts";
+import { listAt } from "../../core/kubernetes/server/objects/kube-object.ts";
+import { isBoolean, namesOf, type Section, SETTINGS, settingOf } from "../../core/kubernetes/settings/index.ts";
+import { fieldNotices, fieldsOf, flagNotices } from "../../core/kubernetes/settings/notices.ts";
+import type { Command } from "../../core/programs/cobra/command.ts";
+import { pluginsOf } from "../../core/programs/kube-apiserver/admission.ts";
 import { parseFlags } from "../../core/programs/kube-apiserver/flags.ts";
+import { DEFAULT_CLUSTER, defaultNode } from "../../core/programs/kubeadm/configuration.ts";
+import { kubeletConfig, kubeletFlags } from "../../core/programs/kubeadm/files/kubelet.ts";
+import { COMPONENTS, manifestOf } from "../../core/programs/kubeadm/files/manifests.ts";
+import { root as kubeadm } from "../../core/programs/kubeadm/index.ts";
 
 const directory = dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none");
+const upstream = (name: string, ...args: string[]): string =>
+  spawnSync(join(directory, name), args, { encoding: "utf8" }).stdout;
 
-for (const name of ["kube-apiserver", "kube-scheduler", "kube-controller-manager", "kubelet"] as const) {
+function noticesOf(program: ComponentProgram | "kube-apiserver", args: readonly string[]): readonly string[] {
+  if (program !== "kube-apiserver") return flagNotices(program, componentFlags(program, args));
+  const flags = parseFlags(args);
+  return [...flags.unheeded, ...pluginsOf(flags).unheeded];
+}
+
+for (const name of [...COMPONENTS, "kubelet"] as const) {
   it.skipIf(!existsSync(join(directory, name)))(
     `${name} accepts the flags of the upstream program (needs it beside PEER_KUBE_APISERVER)`,
     () => {
-      const { stdout } = spawnSync(join(directory, name), ["--help"], { encoding: "utf8" });
-      const flags = [...stdout.matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)/gm)]
-        .map((found) => found[1]!)
-        .filter((flag) => flag !== "--help" && flag !== "--version");
+      // The help of the boolean --seccomp-default has a word of its description in place of a type.
+      const flags = [...upstream(name, "--help").matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)( (?!RuntimeDefault)\S)?/gm)]
+        .map(([, flag = "", type]) => ({ flag, takesValue: type !== undefined, setting: settingOf(name, flag) }))
+        .filter(({ flag }) => flag !== "--help" && flag !== "--version");
       const isUnknown = (flag: string): boolean => {
         try {
-          if (name === "kube-apiserver") parseFlags([`${flag}=1`]);
-          else componentFlags(name, [`${flag}=1`]);
+          noticesOf(name, [`${flag}=1`]);
           return false;
         } catch (error) {
           return String(error).includes("unknown flag");
         }
       };
       expect(flags.length).toBeGreaterThan(40);
-      expect([...flags, "--no-such-flag"].filter(isUnknown)).toEqual(["--no-such-flag"]);
+      expect([...flags.map(({ flag }) => flag), "--no-such-flag"].filter(isUnknown)).toEqual(["--no-such-flag"]);
+      // The API server's parser returns the flags that work.
+      const working = name === "kube-apiserver" ? parseFlags([]) : {};
+      expect(flags.filter(({ flag, setting }) => (setting === undefined) !== flag.slice(2) in working)).toEqual([]);
+      expect(flags.filter(({ takesValue, setting }) => setting && isBoolean(setting) === takesValue)).toEqual([]);
     },
   );
 }
+
+it.skipIf(!existsSync(join(directory, "kubeadm")))(
+  "the default configurations of upstream kubeadm get no notice (needs it beside PEER_KUBE_APISERVER)",
+  () => {
+    const documents = ["init-defaults --component-configs KubeletConfiguration", "join-defaults"]
+      .flatMap((words) => upstream("kubeadm", "config", "print", ...words.split(" ")).split(/^---$/m))
+      .map((text) => parse(text) as { kind: string });
+    expect(documents).toHaveLength(4);
+    for (const document of documents) {
+      const program = document.kind === "KubeletConfiguration" ? "kubelet" : "kubeadm";
+      expect(fieldNotices(program, fieldsOf(program, document), document.kind)).toEqual([]);
+    }
+  },
+);
+
+describe("the table of settings", () => {
+  it("has every flag of the lab's kubeadm, which rejects upstream's other flags", () => {
+    const flagsOf = ({ flags = [], inherited = [], commands = [] }: Command): string[] => [
+      ...[...flags, ...inherited].map(({ name }) => `--${name}`),
+      ...commands.flatMap(flagsOf),
+    ];
+    expect(new Set(namesOf("kubeadm").filter((name) => name.startsWith("--")))).toEqual(new Set(flagsOf(kubeadm)));
+  });
+
+  it.each(Object.keys(SETTINGS) as Section[])("lists each setting of %s once", (section) => {
+    expect(namesOf(section).filter((name, at, all) => all.indexOf(name) !== at)).toEqual([]);
+  });
+
+  it("has no notice for the files that kubeadm writes", () => {
+    const cluster = { ...DEFAULT_CLUSTER, networking: { ...DEFAULT_CLUSTER.networking, podSubnet: "10.244.0.0/16" } };
+    const plan = { cluster, node: defaultNode("m1", "10.0.0.1"), etcd: "3.6.14" };
+    for (const name of COMPONENTS) {
+      const [container] = listAt(parse(manifestOf(name, plan)), "spec.containers");
+      expect(noticesOf(name, listAt(container, "command").slice(1).map(String))).toEqual([]);
+    }
+    expect(noticesOf("kubelet", kubeletFlags(plan, "other").split('"')[1]!.split(" "))).toEqual([]);
+    expect(fieldNotices("kubelet", fieldsOf("kubelet", parse(kubeletConfig(cluster))), "config.yaml")).toEqual([]);
+  });
+
+  it.each([
+    ["kube-apiserver", "--request-timeout", "60s", "5s"],
+    ["kube-apiserver", "--allow-privileged", "1", "false"],
+    ["kube-apiserver", "--enable-admission-plugins", "AlwaysAdmit", "EventRateLimit"],
+    ["kube-apiserver", "--disable-admission-plugins", "ResourceQuota", "NodeRestriction"],
+    ["kube-controller-manager", "--node-cidr-mask-size", "24", "25"],
+    ["kube-scheduler", "--leader-elect-lease-duration", "15s", "60s"],
+    ["kubelet", "--feature-gates", "", "A=true"],
+  ] as const)("gives %s %s a notice only if the value is not what the lab does", (program, flag, same, other) => {
+    expect(noticesOf(program, [`${flag}=${same}`])).toEqual([]);
+    expect(noticesOf(program, [`${flag}=${other}`])).toEqual([
+      expect.stringMatching(new RegExp(`^lab: ${flag}\\S* has no effect in the lab's ${program}: \\w`)),
+    ]);
+  });
+
+  it("gives a notice for the fields of a configuration that have no effect or are unknown", () => {
+    const notices: string[] = [];
+    const file = `{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, parallelism: 4, extenders: [],
+      leaderElection: {leaderElekt: false}, profiles: [{schedulerName: default-scheduler}, {schedulerName: other}]}`;
+    withConfiguration(
+      new Map([["config", "/s.yaml"]]),
+      () => file,
+      (notice) => notices.push(notice),
+    );
+    expect(notices).toEqual([
+      `lab: "leaderElection.leaderElekt" in /s.yaml has no effect in the lab's kube-scheduler: the lab does not know this name`,
+      "lab: profiles.schedulerName in /s.yaml has no effect in the lab's kube-scheduler: there is one profile, default-scheduler, with fixed plugins",
+    ]);
+  });
+});
+
+it("a component refuses an argument after a boolean flag", () => {
+  expect(() => componentFlags("kube-scheduler", ["--leader-elect", "m2"])).toThrow("does not take any arguments");
+  expect([...componentFlags("kube-scheduler", ["--leader-elect", "false", "--config", "a"]).values()]).toEqual([
+    "false",
+    "a",
+  ]);
+});

@@ -138,6 +138,8 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
     ["version -o table", "invalid output format: table"],
     ["version -o yaml", "  gitVersion: v1.32.4\n"],
     ["version --v=5", "lab: --v has no effect"],
+    ["token create abcdef.0123456789abcdef more", "lab: unexpected argument: more"],
+    ["upgrade apply v1.32.4 v1.33.1", "lab: unexpected argument: v1.33.1"],
     ["res", 'unknown command "res" for "kubeadm"'],
   ])("kubeadm %s", async (words, says) => expect(await typed(`kubeadm ${words}`)).toContain(says));
 

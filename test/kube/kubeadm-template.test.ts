@@ -31,6 +31,40 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
     );
   });
 
+  it("logs no notice about a setting without effect", async () => {
+    const logs = await typed(
+      "journalctl -u kubelet; for id in $(crictl ps -a -q --name kube-); do crictl logs $id; done",
+    );
+    expect(logs).toMatch(/Kubelet version[^]*Starting kube-scheduler/);
+    expect(logs).not.toContain("has no effect");
+  });
+
+  it("shows a notice about a flag without effect once in the terminal, and at every start in the log", async () => {
+    const notice = (flag: string, program: string): string => `${flag} has no effect in the lab's ${program}: `;
+    const manifest = "/etc/kubernetes/manifests/kube-controller-manager.yaml";
+    const restart = "systemctl restart kubelet";
+    const output = await typed(`ssh m3 <<'END'
+      mkdir -p /etc/default; echo KUBELET_EXTRA_ARGS=--read-only-port=10255 > /etc/default/kubelet; ${restart}
+      cp ${manifest} /tmp/manifest; sed -i 's/,tokencleaner/&,-ttl/' ${manifest}
+      until crictl logs $(crictl ps -q --name kube-controller-manager) 2>&1 | grep -q 'has no effect'; do sleep 0.2; done
+END`);
+    expect(output.split("\n")).toEqual([
+      expect.stringContaining(`lab: on m3, ${notice("--read-only-port", "kubelet")}`),
+      expect.stringContaining(`lab: on m3, ${notice("-ttl in --controllers", "kube-controller-manager")}`),
+      "",
+    ]);
+    expect(await typed(`${restart}; journalctl -u kubelet | grep -c 'lab: --read-only-port'`, "m3")).toBe("2\n");
+    await typed(`rm /etc/default/kubelet; mv /tmp/manifest ${manifest}`, "m3");
+  });
+
+  it("warns about an object that nothing acts on", async () => {
+    const policy =
+      "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}";
+    expect(await typed(`printf -- '---\\n${policy}' | kubectl create -f -`)).toContain(
+      "Warning: lab: this NetworkPolicy has no effect in the lab's cluster: ",
+    );
+  });
+
   it("has a kubelet.conf that points to the kubelet's own certificate file", async () => {
     expect(await typed("grep client- /etc/kubernetes/kubelet.conf")).toBe(
       "    client-certificate: /var/lib/kubelet/pki/kubelet-client-current.pem\n    client-key: /var/lib/kubelet/pki/kubelet-client-current.pem\n",

@@ -6,6 +6,7 @@ import { DrillLibrary } from "../../core/drills/index.ts";
 import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
 import { commandReference } from "../../core/cli/syntax/help.ts";
+import { type Section, SETTINGS } from "../../core/kubernetes/settings/index.ts";
 import { text } from "../../renderer/text/index.ts";
 import { KNOWN_DIFFERENCES } from "../peers/differential/known-differences.ts";
 
@@ -27,6 +28,23 @@ function drills(): string {
   );
 }
 
+function settings(section: Section): string {
+  const rows = (["notice", "harmless"] as const).flatMap((wanted) =>
+    [...new Set(SETTINGS[section].filter(({ effect }) => effect === wanted).map(({ reason }) => reason))].map(
+      (reason) => [
+        SETTINGS[section]
+          .filter((row) => row.effect === wanted && row.reason === reason)
+          .flatMap(({ entries }) => [...entries])
+          .map(([name, [value]]) => `\`${name}\`${wanted === "notice" && value !== undefined ? ` (${value})` : ""}`)
+          .join(", "),
+        wanted,
+        reason,
+      ],
+    ),
+  );
+  return table(["Settings", "Class", "Reason"], rows);
+}
+
 /** between `<!-- name -->` and `<!-- /name -->` of a page */
 const blocks: Readonly<Record<string, () => string>> = {
   "quorum-lab": commandReference,
@@ -42,6 +60,7 @@ const blocks: Readonly<Record<string, () => string>> = {
       text.shortcuts.rows.map(([keys = "", what = ""]) => [keys.replaceAll("`", "backtick"), what]),
     ),
   drills,
+  ...Object.fromEntries((Object.keys(SETTINGS) as Section[]).map((section) => [section, () => settings(section)])),
   versions: () =>
     table(
       ["Real member", "What differs", "Where etcd does it"],
@@ -51,12 +70,15 @@ const blocks: Readonly<Record<string, () => string>> = {
     ),
 };
 
-it.each(["commands", "compatibility", "drills"])("docs/%s.md matches the programs' output", async (name) => {
-  const path = join(root, "docs", `${name}.md`);
-  const page = readFileSync(path, "utf8");
-  const made = page.replace(
-    /<!-- ([\w-]+) -->[^]*?<!-- \/\1 -->/g,
-    (_, block: string) => `<!-- ${block} -->\n${blocks[block]!()}\n<!-- /${block} -->`,
-  );
-  await expect(made).toMatchFileSnapshot(path);
-});
+it.each(["commands", "compatibility", "drills", "ignored-settings"])(
+  "docs/%s.md matches the programs' output",
+  async (name) => {
+    const path = join(root, "docs", `${name}.md`);
+    const page = readFileSync(path, "utf8");
+    const made = page.replace(
+      /<!-- ([\w-]+) -->[^]*?<!-- \/\1 -->/g,
+      (_, block: string) => `<!-- ${block} -->\n${blocks[block]!()}\n<!-- /${block} -->`,
+    );
+    await expect(made).toMatchFileSnapshot(path);
+  },
+);

@@ -14,9 +14,10 @@ import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { Cluster, CACHED_RESOURCES } from "../../kubernetes/controllers/cluster.ts";
 import { Leader } from "../../kubernetes/controllers/leader.ts";
-import { manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
+import { CONTROLLER_NAMES, manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
 import { RemoteApiAccess } from "../../kubernetes/controllers/remote-access.ts";
 import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/scheduler.ts";
+import { flagNotices, noticeText } from "../../kubernetes/settings/notices.ts";
 import { parseDurationNs } from "../../programs/go/duration.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { Klog } from "../kubelet/klog.ts";
@@ -72,7 +73,9 @@ export class ElectedComponent implements RunningService {
     this.ended = new Promise((resolve) => (this.finish = resolve));
     this.log = new Klog((line) => void (this.over || options.write(line)), options.clock, 1);
     try {
-      this.begin(withConfiguration(componentFlags(options.name, options.args), this.read));
+      const flags = componentFlags(options.name, options.args);
+      for (const notice of flagNotices(options.name, flags)) options.write(notice);
+      this.begin(withConfiguration(flags, this.read, options.write));
     } catch (error) {
       if (!(error instanceof StartupError || error instanceof KubeconfigError)) throw error;
       this.fail(error.message);
@@ -189,6 +192,11 @@ export class ElectedComponent implements RunningService {
     const named = (flags.get("controllers") ?? "*")
       .split(",")
       .map((one) => one.replace(/-controller$/, "").replace(/(?<=\w)-(signer|cleaner|collector|lifecycle)/, "$1"));
+    for (const name of named)
+      if (!["*", "", ...CONTROLLER_NAMES].includes(name.replace(/^-/, "")))
+        this.options.write(
+          noticeText(this.options.name, `${name} in --controllers`, "it has no separate controller of that name"),
+        );
     const podRange = flags.get("allocate-node-cidrs") === "true" ? flags.get("cluster-cidr") : undefined;
     return {
       rootCa: file("root-ca-file"),

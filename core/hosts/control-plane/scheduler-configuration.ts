@@ -1,6 +1,7 @@
 /** Reads the kubeconfig and leader election settings from the scheduler's `--config` file. Pure. */
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
+import { fieldNotices, fieldsOf } from "../../kubernetes/settings/notices.ts";
 import { StartupError } from "./flags.ts";
 
 const KIND = "KubeSchedulerConfiguration";
@@ -13,6 +14,7 @@ const VERSION = "kubescheduler.config.k8s.io/v1";
 export function withConfiguration(
   flags: ReadonlyMap<string, string>,
   read: (path: string) => string,
+  notify: (notice: string) => void,
 ): ReadonlyMap<string, string> {
   const path = flags.get("config");
   if (path === undefined) return flags;
@@ -29,6 +31,7 @@ export function withConfiguration(
   const [kind, version] = [textAt(file, "kind"), textAt(file, "apiVersion")];
   if (kind !== KIND || version !== VERSION)
     throw new StartupError(`no kind "${kind}" is registered for version "${version}"`);
+  for (const notice of fieldNotices("kube-scheduler", fieldsOf("kube-scheduler", file), path)) notify(notice);
   const all = new Map([["leader-elect", String(at(file, "leaderElection.leaderElect") !== false)], ...flags]);
   const kubeconfig = textAt(file, "clientConnection.kubeconfig");
   return kubeconfig === "" ? all : all.set("kubeconfig", kubeconfig);

@@ -1,6 +1,7 @@
 /** Reads the kubelet's flags and configuration file, and reports settings that prevent it from starting. */
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
+import { fieldNotices, fieldsOf, flagNotices } from "../../kubernetes/settings/notices.ts";
 import { componentFlags, StartupError } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { SWAPS } from "../../userland/kernel/settings.ts";
@@ -25,6 +26,8 @@ export interface KubeletSettings {
   readonly maxPods: string;
   /** the whole KubeletConfiguration */
   readonly config: unknown;
+  /** about the flags and fields that have no effect */
+  readonly notices: readonly string[];
 }
 
 /** Every search for a manifest reads the configuration, for its directory. */
@@ -108,5 +111,6 @@ export function kubeletSettings(
     })),
     maxPods: setting("max-pods", "maxPods") || "110",
     config,
+    notices: [...flagNotices("kubelet", flags), ...fieldNotices("kubelet", fieldsOf("kubelet", config), file ?? "")],
   };
 }

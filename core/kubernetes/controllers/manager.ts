@@ -41,6 +41,14 @@ export interface ManagerOptions {
   readonly isOn: (controller: string) => boolean;
 }
 
+/** The controllers that `isOn` turns on and off. */
+export const CONTROLLER_NAMES = [
+  ...["bootstrapsigner", "tokencleaner", "serviceaccount", "serviceaccount-token", "csrapproving", "csrsigning"],
+  ...["nodeipam", "nodelifecycle", "horizontalpodautoscaling", "deployment", "replicaset", "daemonset", "statefulset"],
+  ...["cronjob", "job", "endpoint", "endpointslicemirroring", "disruption", "resourcequota", "persistentvolume-binder"],
+  ...["namespace", "garbagecollector"],
+];
+
 /** The sync interval without changes, needed to detect missed node heartbeats. */
 export const IDLE_MS = 5000;
 /** The garbage collector lists everything, so it runs only after a deletion or at this interval. */

@@ -13,20 +13,17 @@ import {
   OPTIONAL_PLUGINS,
   DEFAULT_PLUGINS,
 } from "../../kubernetes/server/admission/index.ts";
+import { namesOf, settingOf } from "../../kubernetes/settings/index.ts";
+import { noticeText } from "../../kubernetes/settings/notices.ts";
 import { FlagError, type FlagValues } from "./flags.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
-/** Plugins that are always in effect here, regardless of the flags. */
-const FIXED =
-  "DefaultStorageClass DefaultTolerationSeconds NamespaceLifecycle NodeRestriction StorageObjectInUseProtection TaintNodesByCondition".split(
-    " ",
-  );
-/** Upstream plugins that have no effect here. */
-const IDLE = (
-  "AlwaysAdmit CertificateApproval CertificateSigning ClusterTrustBundleAttest DefaultIngressClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration " +
-  "ImagePolicyWebhook LimitPodHardAntiAffinityTopology MutatingAdmissionPolicy NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement " +
-  "PodNodeSelector PodTolerationRestriction ValidatingAdmissionPolicy"
-).split(" ");
+const KNOWN = [
+  ...DEFAULT_PLUGINS,
+  ...OPTIONAL_PLUGINS,
+  ...namesOf("enable-admission-plugins"),
+  ...namesOf("disable-admission-plugins"),
+];
 
 /** @throws FlagError */
 export function pluginsOf(flags: FlagValues): {
@@ -41,10 +38,10 @@ export function pluginsOf(flags: FlagValues): {
       .split(",")
       .map((one) => one.trim())
       .filter(Boolean)) {
-      if (![...DEFAULT_PLUGINS, ...OPTIONAL_PLUGINS, ...FIXED, ...IDLE].includes(name))
-        throw new FlagError(`${flag} plugin ${JSON.stringify(name)} is unknown`);
-      if ((enables ? IDLE : FIXED).includes(name))
-        unheeded.push(`--${flag}=${name} is accepted but has no effect in the lab`);
+      if (!KNOWN.includes(name)) throw new FlagError(`${flag} plugin ${JSON.stringify(name)} is unknown`);
+      const setting = settingOf(flag, name);
+      if (setting?.effect === "notice")
+        unheeded.push(noticeText("kube-apiserver", `--${flag}=${name}`, setting.reason));
       if (enables) on.add(name);
       else on.delete(name);
     }

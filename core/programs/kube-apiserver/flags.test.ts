@@ -45,10 +45,10 @@ const KUBEADM = [
 ];
 
 describe("kube-apiserver's flags", () => {
-  it("accepts kubeadm's flags, and lists those without effect", () => {
+  it("accepts kubeadm's flags, with no notice", () => {
     const flags = parseFlags(KUBEADM);
     expect(flags["service-account-issuer"]).toBe("https://kubernetes.default.svc.cluster.local");
-    expect(flags.unheeded).toEqual(["--allow-privileged=true is accepted but has no effect in the lab"]);
+    expect(flags.unheeded).toEqual([]);
   });
 
   it("allows repeating list flags", () => {

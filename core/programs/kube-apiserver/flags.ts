@@ -1,9 +1,11 @@
 /**
  * kube-apiserver's flags, with Kubernetes' names and defaults. Those that teach something about etcd or appear in
- * kubeadm's manifest are implemented. Other upstream flags are accepted and logged as having no effect; unknown flags
+ * kubeadm's manifest are implemented. The other upstream flags come from the table of settings; unknown flags
  * are rejected. Our own flags begin with `quorum-lab-`.
  */
 import { DEFAULT_NODE_PORTS } from "../../kubernetes/server/registry/node-ports.ts";
+import { isBoolean, namesOf, settingOf } from "../../kubernetes/settings/index.ts";
+import { flagNotices } from "../../kubernetes/settings/notices.ts";
 
 /** An invalid command line, with pflag's message if pflag has one. */
 export class FlagError extends Error {
@@ -22,22 +24,7 @@ interface Flag {
 }
 
 const flag = (kind: Kind, value: string, help: string): Flag => ({ kind, value, help });
-const quiet = (value = "", kind: Kind = "text"): Flag => ({
-  kind,
-  value,
-  help: "accepted, but has no effect in the lab",
-});
 const list = (value: string, help: string): Flag => ({ kind: "text", value, help, list: true });
-
-/** Upstream flags, as "name=default". */
-function idle(kind: Kind, names: string): Readonly<Record<string, Flag>> {
-  return Object.fromEntries(
-    names.split(" ").map((one) => {
-      const [name = "", value = ""] = one.split("=");
-      return [name, quiet(value, kind)];
-    }),
-  );
-}
 
 const FLAGS = {
   "etcd-servers": flag("text", "", "List of etcd servers to connect with (scheme://ip:port), comma separated."),
@@ -206,52 +193,23 @@ const FLAGS = {
   ),
 } satisfies Readonly<Record<string, Flag>>;
 
+function idleFlag(name: string): Flag {
+  const setting = settingOf("kube-apiserver", name)!;
+  const [value = ""] = setting.values;
+  const kind = isBoolean(setting)
+    ? "boolean"
+    : /^\d+$/.test(value)
+      ? "number"
+      : /^\d/.test(value)
+        ? "duration"
+        : "text";
+  return flag(kind, value, `accepted, but has no effect in the lab: ${setting.reason}`);
+}
+
 /** Upstream flags that are accepted but have no effect. */
-const IDLE: Readonly<Record<string, Flag>> = {
-  ...idle(
-    "boolean",
-    "allow-privileged=false authorization-always-allow=false contention-profiling=false disable-http2-serving=false " +
-      "enable-aggregator-routing=false enable-garbage-collector=true enable-logs-handler=true enable-priority-and-fairness=true " +
-      "permit-address-sharing=false permit-port-sharing=false profiling=true " +
-      "service-account-extend-token-expiration=true service-account-lookup=true shutdown-send-retry-after=false " +
-      "audit-log-compress=false aggregator-reject-forwarding-redirect=true audit-log-batch-throttle-enable=false " +
-      "audit-log-truncate-enabled=false audit-webhook-batch-throttle-enable=true audit-webhook-truncate-enabled=false " +
-      "log-json-split-stream=false log-text-split-stream=false",
-  ),
-  ...idle(
-    "number",
-    "apiserver-count=1 audit-log-maxage=0 audit-log-maxbackup=0 audit-log-maxsize=0 default-watch-cache-size=100 " +
-      "delete-collection-workers=1 http2-max-streams-per-connection=0 max-connection-bytes-per-sec=0 " +
-      "max-mutating-requests-inflight=200 max-requests-inflight=400 min-request-timeout=1800 kubelet-port=10250 " +
-      "default-not-ready-toleration-seconds=300 default-unreachable-toleration-seconds=300",
-  ),
-  ...idle(
-    "duration",
-    "etcd-count-metric-poll-period=1m0s etcd-db-metric-poll-interval=30s kubelet-timeout=5s livez-grace-period=0s " +
-      "log-flush-frequency=5s request-timeout=1m0s storage-initialization-timeout=1m0s " +
-      "shutdown-watch-termination-grace-period=0s authentication-token-webhook-cache-ttl=2m0s " +
-      "authorization-webhook-cache-authorized-ttl=5m0s authorization-webhook-cache-unauthorized-ttl=30s",
-  ),
-  ...idle(
-    "text",
-    "admission-control-config-file authentication-config authentication-token-webhook-config-file " +
-      "authentication-token-webhook-version authorization-config authorization-policy-file authorization-webhook-config-file " +
-      "authorization-webhook-version audit-log-batch-max-size audit-log-format audit-log-mode audit-log-version " +
-      "audit-webhook-config-file audit-webhook-mode cors-allowed-origins debug-socket-path " +
-      "egress-selector-config-file emulated-version endpoint-reconciler-type external-hostname " +
-      "feature-gates goaway-chance kubernetes-service-node-port logging-format oidc-ca-file oidc-client-id oidc-groups-claim " +
-      "oidc-groups-prefix oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim oidc-username-prefix " +
-      "peer-advertise-ip peer-advertise-port peer-ca-file " +
-      "requestheader-uid-headers runtime-config service-account-jwks-uri " +
-      "show-hidden-metrics-for-version strict-transport-security-directives tls-cipher-suites tls-min-version tls-sni-cert-key " +
-      "tracing-config-file vmodule watch-cache-sizes admission-control allow-metric-labels allow-metric-labels-manifest " +
-      "audit-log-batch-buffer-size audit-log-batch-max-wait audit-log-batch-throttle-burst audit-log-batch-throttle-qps " +
-      "audit-log-truncate-max-batch-size audit-log-truncate-max-event-size audit-webhook-batch-buffer-size audit-webhook-batch-max-size " +
-      "audit-webhook-batch-max-wait audit-webhook-batch-throttle-burst audit-webhook-batch-throttle-qps audit-webhook-initial-backoff " +
-      "audit-webhook-truncate-max-batch-size audit-webhook-truncate-max-event-size audit-webhook-version disabled-metrics " +
-      "log-json-info-buffer-size log-text-info-buffer-size service-account-signing-endpoint",
-  ),
-};
+const IDLE: Readonly<Record<string, Flag>> = Object.fromEntries(
+  namesOf("kube-apiserver").map((name) => [name.slice(2), idleFlag(name)]),
+);
 const ALL: Readonly<Record<string, Flag>> = { ...FLAGS, ...IDLE };
 
 export type FlagName = keyof typeof FLAGS;
@@ -307,22 +265,13 @@ export function parseFlags(argv: readonly string[]): FlagValues {
     if (!isFlag(name)) unheededFiles.push(...filesOf(name, text));
     given.add(name);
   }
-  return { ...values, unheeded: unheeded(idleOnes), unheededFiles };
+  return { ...values, unheeded: flagNotices("kube-apiserver", idleOnes), unheededFiles };
 }
 
 function filesOf(name: string, text: string): string[] {
   // certificate,key:names
   if (name === "tls-sni-cert-key") return text.replace(/:[^/\\]*$/, "").split(",");
   return text !== "" && /-(file|config)$/.test(name) && name !== "runtime-config" ? [text] : [];
-}
-
-function unheeded(given: ReadonlyMap<string, string>): string[] {
-  const lines: string[] = [];
-  for (const [name, text] of given) {
-    if (text === IDLE[name]?.value) continue;
-    lines.push(`--${name}=${text} is accepted but has no effect in the lab`);
-  }
-  return lines;
 }
 
 export const isTrue = (text: string): boolean => /^(true|1|t)$/i.test(text);

@@ -7,6 +7,8 @@ import { type Command, commandName, findCommand, firstPositionalIndex } from "..
 import { FlagError, FlagSet } from "../cobra/flags.ts";
 import { cobraUsage } from "../cobra/usage.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
+import { flagNotices } from "../../kubernetes/settings/notices.ts";
+import { extraArgument } from "../extra-arguments.ts";
 import type { Program } from "../program.ts";
 import { certs, kubeconfig } from "./commands/certs.ts";
 import { config } from "./commands/config.ts";
@@ -35,7 +37,7 @@ const version = plain(
   },
 );
 
-const root: Command = {
+export const root: Command = {
   use: "kubeadm",
   short: "kubeadm: easily bootstrap a secure Kubernetes cluster",
   inherited: [
@@ -70,7 +72,11 @@ export const kubeadm: Program = async (io) => {
     const [word] = flags.args;
     if (word !== undefined && (command.run === undefined || !path.some(({ use }) => use.includes("["))))
       throw new KubeadmError(`unknown command ${JSON.stringify(word)} for "${path.map(commandName).join(" ")}"`);
-    if (flags.int("v") > 0) io.stderr.write("lab: --v has no effect: the lab's kubeadm has no verbose log\n");
+    // `use` shows the one argument that a command takes, or ends with "..." if it takes a list.
+    const extra = extraArgument(flags.args, command.use.endsWith("...") ? Infinity : 1);
+    if (extra !== undefined) throw new KubeadmError(`lab: ${extra}`);
+    for (const notice of flagNotices("kubeadm", new Map([["v", String(flags.int("v"))]])))
+      io.stderr.write(`${notice}\n`);
     if (command.run === undefined)
       throw new KubeadmError(`missing subcommand; "${commandName(command)}" is not meant to be run on its own`);
     return await command.run(flags, io);

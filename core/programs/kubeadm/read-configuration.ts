@@ -14,6 +14,7 @@ import {
   numberAt,
   textAt,
 } from "../../kubernetes/server/objects/kube-object.ts";
+import { fieldNotices, fieldsOf } from "../../kubernetes/settings/notices.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import {
   API_VERSION,
@@ -137,15 +138,13 @@ export function documentsOf(machine: KubeadmHost, flags: FlagSet, strict = false
       ),
     strict,
   );
-  const ignored = {
-    featureGates: Object.keys(documents["ClusterConfiguration"]?.["featureGates"] ?? {}).length > 0,
-    caCertPath: !["", `${DEFAULT_CLUSTER.certificatesDir}/ca.crt`].includes(
-      textAt(documents["JoinConfiguration"], "caCertPath"),
-    ),
-    KubeProxyConfiguration: "KubeProxyConfiguration" in documents,
-  };
-  for (const [name, isSet] of Object.entries(ignored))
-    if (isSet) machine.warn(`lab: ${name} in ${file} has no effect: the lab's kubeadm does not support it`);
+  for (const [kind, document] of Object.entries(documents)) {
+    // Unknown fields have had their warning, and the kubelet reports the fields of its own configuration.
+    const fields = Object.hasOwn(FIELDS, kind)
+      ? fieldsOf("kubeadm", document).filter(({ setting }) => setting !== undefined)
+      : fieldsOf("kubeadm", { [kind]: true });
+    for (const notice of fieldNotices("kubeadm", fields, file)) machine.warn(notice);
+  }
   return documents;
 }
 

@@ -1,21 +1,16 @@
 /** Script lines that give a path to the kubelet, the scheduler, the controller manager and HAProxy. */
-import { KNOWN_FLAGS } from "../../../core/hosts/control-plane/flags.ts";
+import type { ComponentProgram } from "../../../core/hosts/control-plane/flags.ts";
+import { isBoolean, namesOf, settingOf } from "../../../core/kubernetes/settings/index.ts";
 import { PKI, quoted, valuesOf, withEachValue, written } from "./script.ts";
 
-/** Their tables are patterns. These are the names with a wildcard that can have an effect. */
-const IN_PATTERNS = [
-  ...["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig", "client-ca-file", "cert-dir"],
-  ...["tls-cert-file", "tls-private-key-file", "cluster-signing-cert-file", "cluster-signing-key-file"],
-  ...["requestheader-client-ca-file", "container-runtime-endpoint", "pod-manifest-path"],
-];
-
-function flagsOf(program: keyof typeof KNOWN_FLAGS): string[] {
-  const expanded = (pattern: string): string[] => {
-    const [, before, choices, optional, after] = /^([^(]*)\(([^()]*)\)(\??)(.*)$/.exec(pattern) ?? [];
-    if (choices === undefined) return pattern.includes("*") ? [] : [pattern];
-    return [...choices.split("|"), ...(optional === "" ? [] : [""])].flatMap((one) => expanded(before + one + after));
-  };
-  return [...new Set([...KNOWN_FLAGS[program].split(" ").flatMap(expanded), ...IN_PATTERNS])];
+/** Leaves out the flags without effect that take a boolean, a number or a duration. */
+function flagsOf(program: ComponentProgram): string[] {
+  const isNumeric = /-(period|frequency|interval|timeout|ttl|qps|burst|size|threshold|syncs|limit)\b/;
+  return namesOf(program).flatMap((name) => {
+    const setting = settingOf(program, name)!;
+    const isSkipped = setting.effect !== "works" && (isBoolean(setting) || isNumeric.test(name));
+    return name.startsWith("--") && !isSkipped ? name.slice(2) : [];
+  });
 }
 
 const SCHEDULER_CONFIG = {

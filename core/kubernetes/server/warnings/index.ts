@@ -18,6 +18,7 @@ import {
   OLD_DRIVERS,
   type Warnings,
 } from "./fields.ts";
+import { objectNotices } from "./lab-notices.ts";
 import { podWarnings } from "./pod.ts";
 
 /** @param old undefined for a create */
@@ -152,5 +153,6 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
 
 /** The warnings for a valid object. */
 export function warningsOf(type: ServedType, object: KubeObject, old: KubeObject | undefined): Warnings {
-  return type.custom ? finalizers(object, old) : (WARNINGS[typeName(type)]?.(object, old) ?? []);
+  if (type.custom) return finalizers(object, old);
+  return [...(WARNINGS[typeName(type)]?.(object, old) ?? []), ...objectNotices(type.kind, object, old)];
 }
