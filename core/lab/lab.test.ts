@@ -72,12 +72,14 @@ describe("a lab", () => {
     expect(JSON.parse(env[HOST_ADDRESSES]!)).toMatchObject({ self: "m1", hosts: { host2: lab.hosts[1]!.address } });
     expect(cwd).toBe(lab.hosts[0]!.files.root);
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    expect(lab.snapshot().state.services).toContainEqual({
-      host: "m2",
-      name: "etcd",
-      active: "active",
-      detail: "running",
-    });
+    await expect
+      .poll(() => lab.snapshot().state.services)
+      .toContainEqual({
+        host: "m2",
+        name: "etcd",
+        active: "active",
+        detail: "running",
+      });
   });
   it("polls members for watchers and leases while a window is open, so that they are recorded", async () => {
     const hurried: Clock = {
