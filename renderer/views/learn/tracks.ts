@@ -67,12 +67,12 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
         title: "Troubleshooting",
         steps: drills("pods-pending", "worker-not-ready", "apiserver-down", "broken-load-balancer"),
       },
-      {
-        title: "Backup and restore",
-        steps: [...drills("back-up-by-hand"), ...lessons("restore", "restore-kubernetes"), ...drills("exam-restore")],
-      },
       { title: "Security", steps: drills("user-certificate", "renew-control-planes", "encrypt-secrets") },
       { title: "Cluster lifecycle", steps: drills("upgrade-kubernetes", "kubeadm-ha", "external-etcd") },
+      {
+        title: "Beyond the CKA: etcd backups",
+        steps: [...drills("back-up-by-hand"), ...lessons("restore", "restore-kubernetes"), ...drills("exam-restore")],
+      },
     ],
     exam: "Timed Kubernetes tasks, without hints or visible checks.",
   },
