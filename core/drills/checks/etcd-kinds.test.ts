@@ -70,6 +70,11 @@ describe("keys with same-as", () => {
       "failed: not the original lease (1 of 6 keys): /a/1",
     );
   });
+  it("does not pass if the mark recorded no keys", async () => {
+    expect(await outcome(CHECK.replace("/a/", "/a/none/"), now(original))).toBe(
+      "failed: not checked: the drill's setup recorded no keys under /a/none/ at the mark start",
+    );
+  });
   it("accepts a value that was written again, unless it must be unmodified", async () => {
     const again = now(original.with(0, kv("/a/1", "1", 15)));
     expect(await outcome(CHECK, again)).toBe("passed: all 6 original keys under /a/ have their original values");

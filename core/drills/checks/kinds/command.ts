@@ -1,6 +1,16 @@
 /** The `command` check: the exit code and output of a shell command on a host. */
+import type { Args } from "../args.ts";
 import type { CheckKind } from "../kind.ts";
 import { type Evaluate, short, type Verdict } from "../verdict.ts";
+
+/** The lowest exit code of a command that timed out or was killed. */
+const INTERRUPTED = 124;
+
+/** A script may print a matching message before it fails on purpose, so a pattern counts only if it was interrupted. */
+function looksRight(args: Args, out: string, status: number): boolean {
+  if (args.has("prints")) return out.trim() === args.text("prints").trim();
+  return status >= INTERRUPTED && args.has("matches") && args.pattern("matches").test(out);
+}
 
 const evaluate: Evaluate = async (args, inspector) => {
   const [host, line] = [args.text("host"), args.text("run")];
@@ -15,8 +25,14 @@ const evaluate: Evaluate = async (args, inspector) => {
   });
   const exited = `exited with code ${status} (${output})`;
   if (args.flag("fails") && status === 0) return verdict(false, "succeeded, but it should fail");
-  if (args.has("exit") ? status !== args.number("exit") : !args.flag("fails") && status !== 0)
+  if (args.has("exit") ? status !== args.number("exit") : !args.flag("fails") && status !== 0) {
+    // The author's reason would present the expected output as the mistake. An error replaces that reason.
+    if (lastError === "" && printed !== "" && looksRight(args, out, status))
+      throw new Error(
+        `not checked: the command on ${host} printed the expected output, but exited with code ${status}`,
+      );
     return verdict(false, exited);
+  }
   const got = printed === "" ? "printed nothing" : `printed "${short(printed)}"`;
   if (args.has("prints") && out.trim() !== args.text("prints").trim())
     return verdict(false, `${got}; expected "${short(args.text("prints").trim())}"`);

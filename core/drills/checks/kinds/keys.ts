@@ -15,6 +15,8 @@ function compare(current: readonly KeyValue[], args: Args, inspector: ClusterIns
   if (recorded === undefined || !prefix.startsWith(recorded.prefix))
     return bad(`the drill's setup did not record these keys: it needs drill mark ${mark} ${prefix}`);
   const expected = recorded.kvs.filter(({ key }) => key.toString().startsWith(prefix));
+  if (expected.length === 0)
+    return bad(`not checked: the drill's setup recorded no keys under ${prefix} at the mark ${mark}`);
   const byKey = new Map(current.map((kv) => [kv.key.toString(), kv]));
   const differing = (
     problem: string,
