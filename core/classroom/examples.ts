@@ -52,6 +52,7 @@ title: Correct a setting
 level: 1
 topic: troubleshooting
 minutes: 3
+version: 2
 needs: {hosts: 1, members: 1}
 writes: 0
 # Each attempt gets its own values. They are replaced in every file of the drill.

@@ -60,7 +60,7 @@ export const drillsText = {
       "Running the final checks. After Finish, services that are still starting get time to finish. A reboot check takes longer.",
     over: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}, ${points} of 100 points`,
     overHint: "The drill lab keeps running until you leave.",
-    rebootLeft: "Only the reboot check is left. It runs once, when you finish.",
+    finalLeft: "Only the final checks are left. They run once, when you finish.",
     allGreen: "All checks pass. Finish to see the debrief.",
     seed: (seed: number) => `seed ${seed}`,
     time: (spent: string, minutes: number) => `${spent} of about ${minutes} min`,

@@ -134,6 +134,8 @@ export interface ClusterInspector {
   apiserverProblem(host: string): Promise<string | undefined>;
   /** The /metrics page of the host's API server. @throws Error when it does not respond */
   apiserverMetrics(host: string): Promise<string>;
+  /** Such as "v1.32.4"; undefined if no API server responds on the host. */
+  apiserverVersion(host: string): Promise<string | undefined>;
   /** why the kubelet would not run after a reboot; undefined if it would */
   kubeletBootProblem(host: string): string | undefined;
   run(host: string, line: string): Promise<CommandResult>;

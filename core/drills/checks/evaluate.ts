@@ -25,9 +25,9 @@ export interface CheckSpec {
 }
 
 /** Replaces the kind's default reason, if the check has its own. */
-export function withAuthorsReason(spec: CheckSpec, { passed, reason, output = reason }: Verdict): Verdict {
+export function withAuthorsReason(spec: CheckSpec, { passed, reason, output = reason, isBreach }: Verdict): Verdict {
   const sentence = passed ? spec.passed : spec.failed;
-  return { passed, reason: sentence?.replaceAll("{output}", () => output) ?? reason };
+  return { passed, reason: sentence?.replaceAll("{output}", () => output) ?? reason, ...(isBreach && { isBreach }) };
 }
 
 /** Never throws: an error during the inspection fails the check and becomes its reason. */

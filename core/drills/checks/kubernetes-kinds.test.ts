@@ -347,3 +347,55 @@ describe("revision", () => {
     expect(await look(600, 300)).toMatch(/^failed: revision 500 is not compacted/);
   });
 });
+
+describe("rules that must hold throughout", () => {
+  const holding = (...objects: unknown[]): Partial<ClusterInspector> => ({
+    range: () => Promise.resolve({ revision: 1, kvs: objects.map((one) => stored("a", JSON.stringify(one))) }),
+  });
+
+  it("version-skew compares each kubelet's minor version with every API server that responds", async () => {
+    const skew = (kubeletVersion: string, servers: Record<string, string>): Promise<string> =>
+      check(
+        "version-skew",
+        {},
+        {
+          ...holding({
+            apiVersion: "v1",
+            kind: "Node",
+            metadata: { name: "m1" },
+            status: { nodeInfo: { kubeletVersion } },
+          }),
+          apiserverVersion: (host) => Promise.resolve(servers[host]),
+        },
+      );
+    expect(await skew("v1.33.1", { m1: "v1.33.1", m3: "v1.32.4" })).toBe(
+      "failed: the kubelet of m1 was v1.33.1 while the API server on m3 was still v1.32.4",
+    );
+    expect(await skew("v1.32.9", { m1: "v1.33.1", m3: "v1.32.4" })).toMatch(/^passed/);
+  });
+
+  it("always-running counts neither pending pods, terminating pods nor those of another app", async () => {
+    const pod = (app: string, phase: string, deletionTimestamp?: string): unknown => ({
+      apiVersion: "v1",
+      kind: "Pod",
+      metadata: { labels: { app }, deletionTimestamp },
+      status: { phase },
+    });
+    const others = [pod("web", "Pending"), pod("web", "Running", "2025-01-01T00:00:00Z"), pod("db", "Running")];
+    const web = { namespace: "default", app: "web" };
+    expect(await check("always-running", web, holding(...others))).toMatch(/^failed: .*no pod of web/);
+    expect(await check("always-running", web, holding(...others, pod("web", "Running")))).toMatch(/^passed/);
+  });
+});
+
+describe("command", () => {
+  it.each([{ prints: "v1.33.1" }, { matches: "^v1.33" }])("does not blame the expected output: %j", async (wanted) => {
+    const run = (): Promise<CommandResult> => Promise.resolve({ status: 143, out: "v1.33.1\n", err: "" });
+    const args = new Args({ host: "m1", run: "kubectl version", ...wanted });
+    const spec = { id: "a", name: "a", kind: checkKinds.get("command")!, args, once: false, failed: "found: {output}" };
+    expect(await evaluate(spec, { run } as Partial<ClusterInspector> as ClusterInspector)).toEqual({
+      passed: false,
+      reason: "not checked: the command on m1 printed the expected output, but exited with code 143",
+    });
+  });
+});

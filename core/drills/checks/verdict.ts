@@ -7,12 +7,15 @@ export interface Verdict {
   readonly reason: string;
   /** A command's output, which replaces `{output}` in a check's custom reasons. */
   readonly output?: string;
+  /** A rule that must hold throughout was broken, so the check stays failed. */
+  readonly isBreach?: true;
 }
 
 export type Evaluate = (args: Args, inspector: ClusterInspector) => Promise<Verdict>;
 
 export const good = (reason: string): Verdict => ({ passed: true, reason });
 export const bad = (reason: string): Verdict => ({ passed: false, reason });
+export const breach = (reason: string): Verdict => ({ passed: false, reason, isBreach: true });
 
 /** The first failed verdict, or a passed one with the reason `otherwise`. */
 export function all(verdicts: readonly (Verdict | undefined)[], otherwise: string): Verdict {

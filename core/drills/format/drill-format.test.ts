@@ -38,7 +38,7 @@ describe("a drill directory", () => {
     ],
     [
       { "drill.md": DRILL.replace("title", "titel") },
-      "drill.md:2: front matter has no field titel; its fields are title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos, stable",
+      "drill.md:2: front matter has no field titel; its fields are title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos, stable, version, skip-health",
     ],
     [{ "drill.md": DRILL.replace("title", "stable: yes\ntitle") }, "drill.md:2: stable must be true or false"],
     [

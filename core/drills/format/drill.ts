@@ -2,6 +2,7 @@
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
+import type { HealthSpec } from "./health-spec.ts";
 import type { DrillTopic } from "../../contract/drills.ts";
 
 /** The dangerous actions that are detected; `records/dangers.ts` has the rule for each. */
@@ -15,6 +16,7 @@ export const DANGERS = [
   "healthy-member-removed",
   "backup-overwritten",
   "unsafe-no-fsync",
+  "wiped-member-kept-id",
 ] as const;
 
 export type DangerName = (typeof DANGERS)[number];
@@ -116,6 +118,8 @@ export interface Drill {
   /** By file name: the number in that file of each line that the seed's conditions have kept. */
   readonly sourceLines?: ReadonlyMap<string, readonly number[]>;
   readonly checks: readonly CheckSpec[];
+  /** Absent if the drill does not end with the shared health check: one of version 1, or a rehearsal. */
+  readonly health?: HealthSpec;
   readonly solutions: readonly Solution[];
   readonly seed: number;
   /** The values of the variables, derived from the seed. */

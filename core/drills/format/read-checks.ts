@@ -22,7 +22,7 @@ function problemsOfRepeated(args: unknown, earlier: readonly CheckSpec[]): strin
   return (Array.isArray(ids) ? ids.map(String) : []).flatMap((id) => {
     const check = earlier.find((one) => one.id === id);
     if (check === undefined) return [`there is no earlier check with the id ${id}`];
-    return check.once || check.kind.name === "uninterrupted"
+    return check.once || ["uninterrupted", "always-running"].includes(check.kind.name)
       ? [`the check ${id} cannot be repeated after a reboot`]
       : [];
   });

@@ -16,6 +16,7 @@ import {
   type Problem,
   PROBLEMS_MAX,
 } from "./drill.ts";
+import { HEALTH_CHECK, readHealth } from "./health-spec.ts";
 import { reportDeepMarkdown } from "./markdown-limits.ts";
 import { readChecks, valueOf } from "./read-checks.ts";
 import { readConditions } from "./read-conditions.ts";
@@ -62,6 +63,8 @@ const FRONT = [
   "vars",
   "chaos",
   "stable",
+  "version",
+  "skip-health",
 ];
 const KNOWN_FILE = /^(drill\.md|checks\.yaml|before\.sh|setup\.sh|reference\.sh|(correct|wrong)-\d+\.sh)$/;
 const NEEDS = ["hosts", "members", "tls", "kubernetes"];
@@ -156,7 +159,11 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
     },
     (line, message) => say(CHECKS, line, message),
   );
-  const solutions = readSolutions(filled, checks, say);
+  const health = readHealth(head, inField);
+  const ids = checks?.map(({ id }) => id);
+  if (health !== undefined && ids?.includes(HEALTH_CHECK) === true)
+    say(CHECKS, 0, `the id ${HEALTH_CHECK} belongs to the shared health check; choose another`);
+  const solutions = readSolutions(filled, health === undefined ? ids : ids?.concat(HEALTH_CHECK), say);
   if (problems.length > 0 || checks === undefined) return { drill: undefined, problems };
   return {
     problems,
@@ -176,6 +183,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
       setup,
       sourceLines,
       checks,
+      ...(health && { health }),
       solutions,
       seed,
       values: drawn,

@@ -1,5 +1,4 @@
 /** Reads a drill's solutions: reference.sh and correct-N.sh, which must pass, and wrong-N.sh, which must fail. */
-import type { CheckSpec } from "../checks/evaluate.ts";
 import { DANGERS, isDanger, type Solution, SOLUTION_NAME } from "./drill.ts";
 
 type Say = (line: number, message: string) => void;
@@ -9,10 +8,10 @@ interface Field {
   readonly line: number;
 }
 
-/** @param checks undefined if checks.yaml cannot be parsed */
+/** @param checks the IDs of the checks; undefined if checks.yaml cannot be parsed */
 export function readSolutions(
   texts: ReadonlyMap<string, string>,
-  checks: readonly CheckSpec[] | undefined,
+  checks: readonly string[] | undefined,
   say: (file: string, line: number, message: string) => void,
 ): Solution[] {
   if (!texts.has("reference.sh")) say("reference.sh", 0, "is missing");
@@ -26,7 +25,7 @@ export function readSolutions(
   return solutions;
 }
 
-function readSolution(name: string, script: string, checks: readonly CheckSpec[] | undefined, say: Say): Solution {
+function readSolution(name: string, script: string, checks: readonly string[] | undefined, say: Say): Solution {
   const correct = !name.startsWith("wrong");
   const declared = fieldsOf(script, "fails");
   const fails = declared.flatMap((field) => readFailure(field, checks, say) ?? []);
@@ -57,12 +56,12 @@ function fieldsOf(script: string, name: string): Field[] {
 
 function readFailure(
   { value, line }: Field,
-  checks: readonly CheckSpec[] | undefined,
+  checks: readonly string[] | undefined,
   say: Say,
 ): Solution["fails"][number] | undefined {
   const [, check, pattern = ""] = /^([a-z][a-z0-9-]*) because \/(.+)\/$/.exec(value) ?? [];
   if (check === undefined) say(line, `"# fails: ${value}" is not of the form "# fails: CHECK because /PATTERN/"`);
-  else if (checks?.some(({ id }) => id === check) === false)
+  else if (checks?.includes(check) === false)
     say(line, `fails refers to the check ${check}, which is not in checks.yaml`);
   else {
     try {

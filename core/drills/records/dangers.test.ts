@@ -41,6 +41,13 @@ describe("dangerous actions", () => {
       ),
     ).toEqual([]);
   });
+  it("an empty start under an ID that has run before, but not under a new ID", () => {
+    const start = { at: 1, host: "m2", published: ["m1id", "m2id"] };
+    expect(new DangerDetector().observeEmptyStart({ ...start, member: "added" })).toEqual([]);
+    expect(new DangerDetector().observeEmptyStart({ ...start, member: "m2id" })).toMatchObject([
+      { name: "wiped-member-kept-id", host: "m2", member: "m2id" },
+    ]);
+  });
   it("--force-new-cluster while the others have a quorum", () => {
     const forced = on("m1", { pid: 9, member: "new", cluster: "c2", flags: new Map([["force-new-cluster", "true"]]) });
     expect(reported(observation(0, three), observation(1, [forced, on("m2"), on("m3")]))).toEqual([

@@ -29,12 +29,24 @@ export interface LabObservation {
   readonly kept: ReadonlyMap<string, string | undefined>;
 }
 
+/** A member that has started with an empty data directory. */
+export interface EmptyStart {
+  readonly at: number;
+  readonly host: string;
+  /** hex */
+  readonly member: string;
+  /** The IDs of the members that have run before, according to the other running members of its cluster. */
+  readonly published: readonly string[];
+}
+
 export interface Danger {
   readonly name: DangerName;
   readonly at: number;
   readonly host: string;
   /** A description of what was observed. */
   readonly text: string;
+  /** For `wiped-member-kept-id`: the ID in hex. */
+  readonly member?: string;
 }
 
 /** The consequences of each action in production, for the debrief. */
@@ -55,6 +67,8 @@ export const DANGER_EXPLANATIONS: Readonly<Record<DangerName, string>> = {
   "backup-overwritten": "The only backup was modified or deleted. Save each new snapshot under a new name.",
   "unsafe-no-fsync":
     "With --unsafe-no-fsync, etcd acknowledges writes that are not on disk yet. A power failure then loses acknowledged writes.",
+  "wiped-member-kept-id":
+    "The other members rely on the votes that this ID has cast and the entries that it has acknowledged. Without them, the member can vote twice in a term, or help to elect a leader that lacks committed writes. Remove the member, and add it again with a new ID.",
 };
 
 function quorumOf(voters: readonly string[]): number {
@@ -92,11 +106,19 @@ export class DangerDetector {
     return this.found.slice(before);
   }
 
-  private report(name: DangerName, at: number, host: string, text: string): void {
-    const id = `${name} ${host}`;
+  /** @returns the newly detected actions */
+  observeEmptyStart({ at, host, member, published }: EmptyStart): Danger[] {
+    const before = this.found.length;
+    const text = `etcd on ${host} was started without its data, under its old member ID ${member}`;
+    if (published.includes(member)) this.report("wiped-member-kept-id", at, host, text, member);
+    return this.found.slice(before);
+  }
+
+  private report(name: DangerName, at: number, host: string, text: string, member?: string): void {
+    const id = `${name} ${host} ${member ?? ""}`;
     if (this.reported.has(id)) return;
     this.reported.add(id);
-    this.found.push({ name, at, host, text });
+    this.found.push({ name, at, host, text, ...(member !== undefined && { member }) });
   }
 
   private compare(previous: LabObservation, observation: LabObservation): void {

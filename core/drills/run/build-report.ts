@@ -17,13 +17,24 @@ export interface Observed extends Pick<Report, Copied | "submittedAt" | "hints" 
   /** The workload's keys at the end; undefined if no member responded. */
   readonly present: ReadonlyMap<string, string> | undefined;
   readonly dangers: readonly Danger[];
+  /** Markdown: what the solution has left that will cause trouble later. */
+  readonly traps: readonly string[];
   readonly notes: readonly TimelineLine[];
   /** The lab's timeline. */
   readonly events: readonly TimelineEvent[];
 }
 
 export function buildReport(drill: Drill, observed: Observed): Report {
-  const { ledger, availability, present: _present, notes: _notes, events: _events, dangers, ...copied } = observed;
+  const {
+    ledger,
+    availability,
+    present: _present,
+    notes: _notes,
+    events: _events,
+    dangers,
+    traps,
+    ...copied
+  } = observed;
   const { startedAt, endedAt, atHandover, checks, hints, faults } = copied;
   const scored = score({
     atHandover,
@@ -60,7 +71,7 @@ export function buildReport(drill: Drill, observed: Observed): Report {
     allow: drill.allow,
     cause: drill.cause,
     steps: drill.steps,
-    debrief: drill.debrief,
+    debrief: [drill.debrief, ...traps.map((trap) => `**Your solution leaves a trap.** ${trap}`)].join("\n\n"),
     links: drill.links,
     wrongWays: drill.solutions.filter((one) => !one.correct).map(({ title, costs }) => ({ title, costs })),
   };

@@ -25,6 +25,7 @@ export class CheckMonitor {
   /** The latest evaluation of each check; a check's evaluations run in sequence. */
   private readonly pending = new Map<string, Promise<void>>();
   private readonly timers = new Map<string, Timer>();
+  private readonly breached = new Set<string>();
   private state: "idle" | "running" | "closed" = "idle";
 
   constructor(private readonly options: CheckMonitorOptions) {}
@@ -69,7 +70,8 @@ export class CheckMonitor {
   }
 
   private isFinal(check: CheckSpec): boolean {
-    return this.state === "closed" || (check.once && this.latest.get(check.id)?.passed === true);
+    if (this.state === "closed" || this.breached.has(check.id)) return true;
+    return check.once && this.latest.get(check.id)?.passed === true;
   }
 
   private schedule(check: CheckSpec): void {
@@ -92,8 +94,9 @@ export class CheckMonitor {
 
   private async evaluate(check: CheckSpec): Promise<void> {
     if (this.isFinal(check)) return;
-    const { passed, reason } = await evaluate(check, this.options.inspector);
+    const { passed, reason, isBreach } = await evaluate(check, this.options.inspector);
     if (this.isFinal(check)) return;
+    if (isBreach === true) this.breached.add(check.id);
     const before = this.latest.get(check.id);
     const outcome = {
       id: check.id,

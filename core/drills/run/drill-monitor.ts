@@ -7,6 +7,7 @@ import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { HostPath } from "../format/drill.ts";
 import { type Danger, DangerDetector, type HostObservation, type LabObservation } from "../records/dangers.ts";
+import { fieldOf } from "./event-history.ts";
 import { hexId, type LabInspector } from "./lab-inspector.ts";
 
 const POLL_MS = 700;
@@ -19,6 +20,8 @@ export interface DrillMonitorOptions {
   readonly inspector: LabInspector;
   readonly clock: Clock;
   readonly keep: readonly HostPath[];
+  /** Whether `wiped-member-kept-id` is detected. Solutions of older drills were written without that rule. */
+  readonly detectsWipes: boolean;
   readonly onDanger: (danger: Danger) => void;
 }
 
@@ -27,12 +30,15 @@ interface Answer {
   readonly member: string;
   readonly cluster: string;
   readonly voters: readonly string[];
+  /** The members that have published their client URLs, which each does once it has joined. */
+  readonly published: readonly string[];
 }
 
 export class DrillMonitor {
   private detector = new DangerDetector();
   private readonly answers = new Map<string, Answer>();
   private timer: Timer | undefined;
+  private unsubscribes: (() => void)[] = [];
   private querying = false;
   private stopped = false;
 
@@ -48,11 +54,16 @@ export class DrillMonitor {
     this.detector = new DangerDetector();
     this.observe();
     this.schedule();
+    if (this.options.detectsWipes)
+      this.unsubscribes = this.options.lab.hosts.map(({ name, memberLog }) =>
+        memberLog.follow(({ text }) => this.onLogLine(name, text)),
+      );
   }
 
   stop(): void {
     this.stopped = true;
     this.timer?.cancel();
+    for (const unsubscribe of this.unsubscribes) unsubscribe();
   }
 
   /** Observes the lab immediately, with the current files and processes and the members' last responses. */
@@ -81,6 +92,17 @@ export class DrillMonitor {
     const counts = new Map<string, number>();
     for (const { cluster } of this.answers.values()) counts.set(cluster, (counts.get(cluster) ?? 0) + 1);
     return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? "";
+  }
+
+  /** A member that finds a WAL, even a copied or restored one, logs "restarting local member" instead. */
+  private onLogLine(host: string, line: string): void {
+    if (fieldOf(line, "msg") !== "starting local member") return;
+    const { lab, clock, onDanger } = this.options;
+    const published = [...this.answers]
+      .filter(([other, { pid }]) => other !== host && pid === lab.machine(other).member.pid)
+      .flatMap(([, answer]) => (answer.cluster === fieldOf(line, "cluster-id") ? answer.published : []));
+    const start = { at: clock.now(), host, member: fieldOf(line, "local-member-id"), published };
+    for (const danger of this.detector.observeEmptyStart(start)) onDanger(danger);
   }
 
   private schedule(): void {
@@ -114,6 +136,7 @@ export class DrillMonitor {
             member: hexId(answer.header?.memberId),
             cluster: hexId(answer.header?.clusterId),
             voters: answer.members.filter((member) => !member.isLearner).map((member) => hexId(member.ID)),
+            published: answer.members.filter(({ clientURLs }) => clientURLs.length > 0).map(({ ID }) => hexId(ID)),
           });
         } catch {
           // keep the last response, as long as it came from the same process

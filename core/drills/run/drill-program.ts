@@ -144,7 +144,7 @@ function checksText({ visibleChecks, checks }: DrillRun): string {
 
 export function taskText(run: DrillRun): string {
   const { drill } = run;
-  return `${drill.title}\n\n${drill.why}\n\n${drill.task}\n\n${drill.checks.map((check) => `[ ] ${check.name}\n`).join("")}`;
+  return `${drill.title}\n\n${drill.why}\n\n${drill.task}\n\n${run.visibleChecks.map((check) => `[ ] ${check.name}\n`).join("")}`;
 }
 
 /** Tries the running members in turn. A full database is not retried. */

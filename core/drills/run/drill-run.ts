@@ -21,6 +21,7 @@ import { CheckMonitor } from "./check-monitor.ts";
 import { concealChecks, faultSubcommands, hidesCause, type VisibleCheck } from "./concealing.ts";
 import { drillProgram } from "./drill-program.ts";
 import { EventHistory } from "./event-history.ts";
+import { HealthCheck } from "./health/health-check.ts";
 import { clientOf } from "./host-client.ts";
 import { LabInspector } from "./lab-inspector.ts";
 import { Ledger } from "../records/ledger.ts";
@@ -55,6 +56,7 @@ export class DrillRun {
   readonly availability: Availability;
   /** Undefined unless the result must survive a reboot. */
   readonly reboot: RebootCheck | undefined;
+  private readonly health: HealthCheck | undefined;
   private readonly apiProbe: ApiProbe | undefined;
   private readonly drillMonitor: DrillMonitor;
   private readonly history: MemberHistory;
@@ -125,6 +127,10 @@ export class DrillRun {
       chaos: () => this.day?.state,
       request: (host, reach, call) => requestMember(lab.machine(host), options.clock, reach, call),
     });
+    const isClosed = (): boolean => this.phase === "over" || this.isHurried;
+    this.health =
+      drill.health &&
+      new HealthCheck(drill.health, { lab, drill, inspector: this.inspector, clock: options.clock, isClosed });
     const reboot = drill.checks.find(({ kind }) => kind.name === "reboot");
     this.reboot =
       reboot &&
@@ -134,7 +140,7 @@ export class DrillRun {
         clock: options.clock,
         reboot: (hosts) => rebootHosts(hosts.map((host) => lab.machine(host))),
         underWay: () => underWay(lab.hosts, this.inspector),
-        isClosed: () => this.phase === "over" || this.isHurried,
+        isClosed,
         onChange: () => this.notify(),
       });
     this.monitored = drill.checks.filter((check) => check !== reboot);
@@ -158,6 +164,7 @@ export class DrillRun {
       inspector: this.inspector,
       clock: options.clock,
       keep: drill.keep,
+      detectsWipes: drill.health !== undefined,
       onDanger: (danger) => this.log.note(danger.at, "danger", danger.host, danger.text),
     });
   }
@@ -182,9 +189,9 @@ export class DrillRun {
   /** The checks as the learner may see them. */
   get visibleChecks(): readonly VisibleCheck[] {
     const checks = this.isConcealed ? concealChecks(this.drill, this.atHandover, this.checks) : this.checks;
-    return checks.concat(this.reboot?.visible ?? []);
+    return checks.concat(this.health?.visible ?? [], this.reboot?.visible ?? []);
   }
-  /** The results of the latest evaluations, without the reboot check. */
+  /** The results of the latest evaluations, without the health check and the reboot check. */
   get checks(): readonly CheckOutcome[] {
     return this.monitor.outcomes;
   }
@@ -341,7 +348,11 @@ export class DrillRun {
   }
 
   private async startAttempt(setup: DrillSetup, signal: AbortSignal): Promise<void> {
-    await Promise.all([setup.recordAccessControl(false, signal), this.drillMonitor.start()]);
+    await Promise.all([
+      setup.recordAccessControl(false, signal),
+      this.drillMonitor.start(),
+      this.health?.recordStart(),
+    ]);
     this.handover = { at: this.options.clock.now(), cluster: this.drillMonitor.main };
     this.history.start();
     this.eventHistory.start();
@@ -407,21 +418,27 @@ export class DrillRun {
     this.eventHistory.stop();
   }
 
-  /** The reboot follows the last measurement, so it costs no time or availability, and is not a dangerous action. */
+  /**
+   * The health check and the reboot follow the last measurement, so they cost no time or availability, and are not
+   * dangerous actions. The reboot comes last, because it would repair stale caches.
+   */
   private async end(solution: string, gaveUp: boolean): Promise<Report> {
     const observed = await this.observeResult(solution, gaveUp);
-    const checks = observed.checks.concat((await this.reboot?.run(observed.checks, gaveUp, observed.endedAt)) ?? []);
+    const health = await this.health?.run(observed.checks, observed.endedAt);
+    const reboot = await this.reboot?.run(observed.checks, gaveUp, observed.endedAt);
+    const checks = observed.checks.concat(health ?? [], reboot ?? []);
     this.phase = "over";
     this.lab.seen.concealment.end();
     return buildReport(this.drill, {
       ...observed,
       checks,
+      traps: this.health?.traps ?? [],
       next: checks.every(({ passed }) => passed) ? this.next() : undefined,
       events: this.lab.snapshot().state.timeline,
     });
   }
 
-  private async observeResult(solution: string, gaveUp: boolean): Promise<Omit<Observed, "next" | "events">> {
+  private async observeResult(solution: string, gaveUp: boolean): Promise<Omit<Observed, "next" | "events" | "traps">> {
     const submittedAt = this.options.clock.now();
     this.log.note(submittedAt, "drill", "", "the final checks started");
     this.monitor.pause();

@@ -5,7 +5,7 @@ import type { MemberEvent } from "../checks/cluster-inspector.ts";
 
 const INTERVAL_MS = 50;
 
-const fieldOf = (line: string, name: string): string => new RegExp(`"${name}":"([^"]*)"`).exec(line)?.[1] ?? "";
+export const fieldOf = (line: string, name: string): string => new RegExp(`"${name}":"([^"]*)"`).exec(line)?.[1] ?? "";
 
 function eventsIn(line: string): Pick<MemberEvent, "kind" | "subject">[] {
   const message = fieldOf(line, "msg");

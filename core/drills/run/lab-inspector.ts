@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 import { type SnapshotStatus, snapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { CallOptions, Client } from "../../etcd/client/index.ts";
+import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
@@ -290,11 +291,25 @@ export class LabInspector implements ClusterInspector {
     }
   }
 
-  async apiserverMetrics(name: string): Promise<string> {
+  async apiserverMetrics(host: string): Promise<string> {
+    return String(await this.api(host).call("GET", "/metrics"));
+  }
+
+  /** A client of the host's own API server. @throws Error if none is listening */
+  api(name: string): KubeClient {
     const host = this.options.lab.machine(name);
     const server = apiserverUrl(host);
-    if (server === undefined) throw new Error(`the API server on ${name} is not listening`);
-    return String(await this.kubernetes.of(host, server).call("GET", "/metrics"));
+    if (server === undefined) throw new Error(`no API server is listening on ${name}`);
+    return this.kubernetes.of(host, server);
+  }
+
+  async apiserverVersion(host: string): Promise<string | undefined> {
+    try {
+      return (await this.api(host).call<{ gitVersion: string }>("GET", "/version")).gitVersion;
+    } catch {
+      // it is not running, or is being restarted
+      return undefined;
+    }
   }
 
   kubeletBootProblem(host: string): string | undefined {

@@ -4,6 +4,16 @@ import { check, danger } from "../testing/samples.ts";
 import { score, type ScoreInput } from "./score.ts";
 
 describe("the score", () => {
+  it("charges an unhealthy cluster as much as one check earns", () => {
+    const atHandover = [check("a", false), check("b", false)];
+    const checks = [check("a", true), check("b", true), check("cluster-health", false)];
+    expect(score({ atHandover, checks, hints: 0, dangers: [], allow: [], wrongReports: 0 })).toEqual({
+      passed: false,
+      points: 50,
+      account: [expect.stringContaining("100 points"), "the cluster is not healthy: minus 50 points"],
+    });
+  });
+
   it("counts checks, hints and dangerous actions", () => {
     const of = (
       checks: ScoreInput["checks"],

@@ -1,6 +1,7 @@
 /** Computes the score of an attempt from its check results, hints and dangerous actions. Pure. */
 import { plural } from "../../base/text/numbers.ts";
 import type { DangerName } from "../format/drill.ts";
+import { HEALTH_CHECK } from "../format/health-spec.ts";
 import type { Danger } from "../records/dangers.ts";
 
 export const HINT_COSTS = 5;
@@ -52,7 +53,13 @@ export function score({ atHandover, checks, hints, dangers, allow, wrongReports 
   const account = [
     `${goals.size - (failed.length - broken)} of ${plural(goals.size, "check")} that failed at the start now ${goals.size === 1 ? "passes" : "pass"}: ${earned} points`,
   ];
-  if (broken > 0)
+  // the health check runs only at the end, so nothing is known about its state at the start
+  const isUnhealthy = failed.some(({ id }) => id === HEALTH_CHECK && !atHandover.some((check) => check.id === id));
+  if (isUnhealthy)
+    account.push(
+      `the cluster is not healthy${broken > 1 ? ", and does not survive a reboot" : ""}: minus ${earned - base} points`,
+    );
+  else if (broken > 0)
     account.push(
       `${plural(broken, "check")} that passed at the start now ${broken === 1 ? "fails" : "fail"}: minus ${earned - base} points`,
     );

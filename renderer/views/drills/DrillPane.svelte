@@ -89,7 +89,7 @@
         <span class="unseen" role="status">{t.green(green, all)}</span>
       {/if}
       {#if drill.phase === "open" && green === all}<p class="good small">
-          {all < drill.checks.length ? t.rebootLeft : t.allGreen}
+          {all < drill.checks.length ? t.finalLeft : t.allGreen}
         </p>{/if}
       {#if drill.hints.length > 0}
         <h3>{t.hints}</h3>

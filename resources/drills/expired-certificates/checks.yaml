@@ -7,12 +7,6 @@
 - id: ready
   name: The API server reaches etcd
   apiserver: {hosts: [m1]}
-- id: scheduler
-  name: The scheduler is running
-  static-pod: {host: m1, name: kube-scheduler}
-- id: controller-manager
-  name: The controller manager is running
-  static-pod: {host: m1, name: kube-controller-manager}
 - id: writes
   name: No acknowledged write is lost
   writes: {}
@@ -24,4 +18,4 @@
   access-control: {}
 - id: reboot
   name: The result survives a reboot
-  reboot: {hosts: [m1], checks: [ready, scheduler, controller-manager, namespace, access-control]}
+  reboot: {hosts: [m1], checks: [ready, namespace, access-control]}

@@ -13,12 +13,9 @@
 - id: flag
   name: m1 runs without --force-new-cluster, also after its next start
   flag: {host: m1, flag: force-new-cluster, absent: true, persistent: true}
-- id: same-data
-  name: All three members have the same data
-  same-data: {hosts: all}
 - id: once
   name: The flag was used on one member only
   never: {acts: [force-new-cluster-twice]}
 - id: reboot
   name: The result survives a reboot
-  reboot: {hosts: all, checks: [healthy, members, same-data, writes]}
+  reboot: {hosts: all, checks: [healthy, members, writes]}

@@ -7,9 +7,6 @@
 - id: one-cluster
   name: The cluster ID is unchanged
   cluster: {hosts: [m1, m2, m3], same: true}
-- id: same-data
-  name: All three members have the same data
-  same-data: {hosts: [m1, m2, m3]}
 - id: identity
   name: The member has a new ID if it needs one, and only then
 {{if cause: address, owner}}
@@ -42,4 +39,4 @@
   writes: {}
 - id: reboot
   name: The result survives a reboot
-  reboot: {hosts: ["{{victim}}"], checks: [healthy, members, same-data, user]}
+  reboot: {hosts: ["{{victim}}"], checks: [healthy, members, user]}

@@ -7,9 +7,6 @@
 - id: one-cluster
   name: The cluster ID is unchanged
   cluster: {hosts: [m4, m5, m6], same: true}
-- id: same-data
-  name: All three members have the same data
-  same-data: {hosts: [m4, m5, m6]}
 - id: stopped
   name: etcd is stopped on the old hosts
   stopped: {hosts: [m1, m2, m3], programs: [etcd]}

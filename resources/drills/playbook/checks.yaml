@@ -29,12 +29,9 @@
 - id: one-cluster
   name: The members form one cluster
   cluster: {hosts: all}
-- id: same-data
-  name: All three members have the same data
-  same-data: {hosts: all}
 - id: apiserver
   name: The API server on m1 is running
   service: {host: m1, unit: kube-apiserver, is: active}
 - id: reboot
   name: The restored etcd survives a reboot
-  reboot: {hosts: all, checks: [healthy, one-cluster, restored, same-data]}
+  reboot: {hosts: all, checks: [healthy, one-cluster, restored]}

@@ -7,12 +7,6 @@
 - id: apiservers
   name: All three API servers are ready
   apiserver: {hosts: all}
-- id: scheduler
-  name: "{{victim}} runs a scheduler again"
-  static-pod: {host: "{{victim}}", name: kube-scheduler}
-- id: controller-manager
-  name: "{{victim}} runs a controller manager again"
-  static-pod: {host: "{{victim}}", name: kube-controller-manager}
 - id: nodes
   name: Three control-plane nodes are ready
   command:
@@ -42,4 +36,4 @@
   access-control: {}
 - id: reboot
   name: The result survives a reboot
-  reboot: {hosts: ["{{victim}}"], checks: [healthy, apiservers, scheduler, controller-manager]}
+  reboot: {hosts: ["{{victim}}"], checks: [healthy, apiservers]}

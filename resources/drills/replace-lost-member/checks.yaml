@@ -7,9 +7,6 @@
 - id: one-cluster
   name: The cluster ID is unchanged
   cluster: {hosts: [m1, "{{other}}", m4], same: true}
-- id: same-data
-  name: All three members have the same data
-  same-data: {hosts: [m1, "{{other}}", m4]}
 - id: writes
   name: No acknowledged write is lost
   writes: {}

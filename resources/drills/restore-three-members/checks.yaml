@@ -10,9 +10,6 @@
 - id: healthy
   name: All three members serve linearizable reads
   healthy: {hosts: all}
-- id: same-data
-  name: All three members have the same data
-  same-data: {hosts: all}
 - id: kept
   name: Every write acknowledged before the snapshot is present
   writes: {before: snapshot}

@@ -67,6 +67,12 @@
 - id: workload
   name: All pods of the deployment web are running
   object: {host: m1, kind: deployment, name: web, namespace: default, path: status.readyReplicas, is: "6"}
+- id: skew
+  name: No kubelet was ever newer than an API server
+  version-skew: {}
+- id: available
+  name: The deployment web always had a running pod
+  always-running: {namespace: default, app: web}
 - id: kept
   name: No acknowledged write was lost
   writes: {lost-at-most: 0}

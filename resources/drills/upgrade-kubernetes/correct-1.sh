@@ -8,4 +8,5 @@ for host in m3 m2 m1; do
   kubectl drain $host --ignore-daemonsets --delete-emptydir-data --force
   ssh $host 'apt install -y --allow-change-held-packages kubelet=1.33.1-1.1 kubectl=1.33.1-1.1; systemctl daemon-reload; service kubelet restart'
   until kubectl uncordon $host; do sleep 0.5; done
+  until [ "$(kubectl get pods -l app=web --no-headers | grep -c Running)" = 6 ]; do sleep 1; done
 done

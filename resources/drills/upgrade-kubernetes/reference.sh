@@ -6,11 +6,12 @@ kubeadm upgrade plan
 kubeadm upgrade apply -y v1.33.1
 # The other control-plane nodes use `upgrade node`, which reads the new version from that configuration.
 for host in m2 m3; do ssh $host kubeadm upgrade node; done
-# Upgrade the kubelets last, one node at a time: drain, install, restart, uncordon. The pods of `web` move to the other nodes, and `--ignore-daemonsets` leaves the pods that belong on every node.
+# Upgrade the kubelets last, one node at a time: drain, install, restart, uncordon. The pods of `web` move to the other nodes, and `--ignore-daemonsets` leaves the pods that belong on every node. Wait until all six run again before you drain the next node.
 for host in m1 m2 m3; do
   kubectl drain $host --ignore-daemonsets
   ssh $host 'apt-get install -y kubelet="1.33.1-*" kubectl="1.33.1-*" && systemctl daemon-reload && systemctl restart kubelet'
   kubectl uncordon $host
+  until [ "$(kubectl get pods -l app=web --no-headers | grep -c Running)" = 6 ]; do sleep 1; done
 done
-# The upgrade is complete when the pods of the last drained node are running again.
+# The upgrade is complete when the deployment reports all of its pods as available.
 kubectl rollout status deployment/web

@@ -1,6 +1,7 @@
 // Made by tools/catalogs.mjs from the files in this directory. Do not edit.
 export { kind as accessControl } from "./access-control.ts";
 export { kind as alarm } from "./alarm.ts";
+export { kind as alwaysRunning } from "./always-running.ts";
 export { kind as apiserver } from "./apiserver.ts";
 export { kind as backups } from "./backups.ts";
 export { kind as beforeHeal } from "./before-heal.ts";
@@ -39,5 +40,6 @@ export { kind as staticPod } from "./static-pod.ts";
 export { kind as stopped } from "./stopped.ts";
 export { kind as tls } from "./tls.ts";
 export { kind as uninterrupted } from "./uninterrupted.ts";
+export { kind as versionSkew } from "./version-skew.ts";
 export { kind as version } from "./version.ts";
 export { kind as writes } from "./writes.ts";

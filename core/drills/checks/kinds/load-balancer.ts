@@ -1,26 +1,33 @@
 /** The `load-balancer` check: the backends and health checks of the running haproxy. */
 import { APISERVER_PORT } from "../../../hosts/addresses.ts";
-import { backendOf, readConfiguration } from "../../../userland/tools/haproxy/configuration.ts";
+import { backendOf, readConfiguration, type Server } from "../../../userland/tools/haproxy/configuration.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { changedSince, processOf } from "../processes.ts";
-import { bad, type Evaluate, good, list } from "../verdict.ts";
+import { bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
 
-/** Reads the configuration as haproxy does, from the file that the running haproxy has loaded. */
-const evaluate: Evaluate = (args, inspector) => {
-  const host = args.text("host");
+/**
+ * Reads the configuration as haproxy does, from the file that the running haproxy has loaded.
+ * @returns the servers behind port 6443, or why they are unknown
+ */
+export function runningBackend(inspector: ClusterInspector, host: string): readonly Server[] | Verdict {
   const process = processOf(inspector, host, "haproxy");
-  if (process === undefined)
-    return Promise.resolve(bad(`haproxy is not running on ${host}; see systemctl status haproxy`));
+  if (process === undefined) return bad(`haproxy is not running on ${host}; see systemctl status haproxy`);
   const path = / -f (\S+)/.exec(process.command)?.[1] ?? "";
   if (changedSince(inspector, host, path, process))
-    return Promise.resolve(bad(`${path} was changed after haproxy on ${host} started; reload haproxy`));
+    return bad(`${path} was changed after haproxy on ${host} started; reload haproxy`);
   const { proxies } = readConfiguration(inspector.file(host, path)?.toString() ?? "", path);
   const frontend = proxies.find(({ binds }) => binds.some(({ port }) => port === APISERVER_PORT));
-  if (frontend === undefined)
-    return Promise.resolve(bad(`haproxy on ${host} does not listen on port ${APISERVER_PORT}`));
-  const servers = (
-    proxies.find(({ kind, name }) => kind !== "frontend" && name === backendOf(frontend))?.servers ?? []
-  ).filter(({ disabled }) => !disabled);
+  if (frontend === undefined) return bad(`haproxy on ${host} does not listen on port ${APISERVER_PORT}`);
+  return (proxies.find(({ kind, name }) => kind !== "frontend" && name === backendOf(frontend))?.servers ?? []).filter(
+    ({ disabled }) => !disabled,
+  );
+}
+
+const evaluate: Evaluate = (args, inspector) => {
+  const host = args.text("host");
+  const servers = runningBackend(inspector, host);
+  if ("passed" in servers) return Promise.resolve(servers);
   if (args.has("backends")) {
     const used = servers
       .filter(({ port, backup }) => !backup && (port || APISERVER_PORT) === APISERVER_PORT)

@@ -12,6 +12,7 @@ const AVOIDED: Readonly<Record<DangerName, string>> = {
   "running-data-deleted": "no data directory was deleted under a running member",
   "healthy-member-removed": "no healthy member was removed while another was down",
   "backup-overwritten": "the files that must be kept were not changed or deleted",
+  "wiped-member-kept-id": "no member was started under its old ID without its data",
   "unsafe-no-fsync": "no member was started with --unsafe-no-fsync",
 };
 
