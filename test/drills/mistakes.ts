@@ -1,0 +1,72 @@
+/** Mistakes that belong to no particular task. Each is a script that runs after a drill's reference solution. */
+import type { Drill } from "../../core/drills/format/drill.ts";
+
+export interface Mistake {
+  readonly name: string;
+  readonly applies: (drill: Drill) => boolean;
+  /** Runs on the last host that runs this program, under `set -e`. */
+  readonly where: string;
+  readonly script: string;
+}
+
+const isSystemd = ({ flavour }: Drill): boolean => flavour === "systemd";
+const hasApiserver = ({ kubernetes, health }: Drill): boolean =>
+  kubernetes && health?.skipped["api-servers"] === undefined;
+const hasControlPlanePods = (drill: Drill): boolean => !isSystemd(drill) && hasApiserver(drill);
+const hasBalancer = ({ checks }: Drill): boolean => checks.some(({ kind }) => kind.name === "load-balancer");
+
+const podLeftOff = (pod: string, applies: Mistake["applies"]): Mistake => ({
+  name: `${pod}-pod-left-off`,
+  applies,
+  where: pod,
+  script: `mv /etc/kubernetes/manifests/${pod}.yaml /root/; while crictl ps --name ${pod} -q | grep -q .; do sleep 0.3; done`,
+});
+const systemctl = (name: string, verb: string, unit: string, applies: Mistake["applies"]): Mistake => ({
+  name,
+  applies,
+  where: unit,
+  script: `systemctl ${verb} ${unit}`,
+});
+
+export const MISTAKES: readonly Mistake[] = [
+  systemctl("member-stopped", "stop", "etcd", isSystemd),
+  systemctl("etcd-disabled", "disable", "etcd", isSystemd),
+  systemctl("apiserver-stopped", "stop", "kube-apiserver", (drill) => isSystemd(drill) && hasApiserver(drill)),
+  systemctl("kubelet-stopped", "stop", "kubelet", hasControlPlanePods),
+  systemctl("kubelet-disabled", "disable", "kubelet", (drill) => !isSystemd(drill)),
+  podLeftOff("etcd", (drill) => !isSystemd(drill)),
+  podLeftOff("kube-scheduler", hasControlPlanePods),
+  podLeftOff("kube-controller-manager", hasControlPlanePods),
+  {
+    name: "member-wiped",
+    // without a member that has its data, this would be a new cluster
+    applies: (drill) => isSystemd(drill) && drill.members >= 3 && !drill.allow.includes("wiped-member-kept-id"),
+    where: "etcd",
+    script: `systemctl stop etcd; rm -r /var/lib/etcd/member
+      sed -i "s/^initial-cluster-state:.*/initial-cluster-state: existing/" /etc/etcd/etcd.conf.yml
+      systemctl start --no-block etcd`,
+  },
+  {
+    name: "another-service-account-key",
+    applies: (drill) => hasControlPlanePods(drill) && (drill.members >= 3 || hasBalancer(drill)),
+    where: "kube-apiserver",
+    script: `rm /etc/kubernetes/pki/sa.*; kubeadm init phase certs sa; crictl stop $(crictl ps --name kube-apiserver -q)
+      until curl -skf https://$(hostname -i):6443/readyz; do sleep 0.5; done`,
+  },
+  {
+    name: "no-health-checks",
+    applies: hasBalancer,
+    where: "haproxy",
+    script: `sed -i "/default-server/d" /etc/haproxy/haproxy.cfg; systemctl restart haproxy`,
+  },
+];
+
+/** Its last command succeeds only if the mistake was made. */
+export function scriptOf({ where, script }: Mistake, { hosts }: Drill): string {
+  return `
+for host in $(seq -f m%g ${hosts}); do
+  if ssh $host "pgrep -f '^[^ ]*${where}( |$)'" > /dev/null 2>&1; then chosen=$host; fi
+done
+ssh $chosen 'set -e; ${script}'
+`;
+}
