@@ -134,6 +134,12 @@ describe("the lost revisions of a compacted database", () => {
     expect([doubtfulKeys, text.includes("Not used")]).toEqual([[], false]);
   });
 
+  test("do not show a common history with a second snapshot, if they came from the first", async () => {
+    const forked = extended(log.slice(0, 10), 2, [put("k0", "from another history"), put("new")]);
+    const copy = (): Promise<string> => directory({ commits: [forked] });
+    expect((await salvaged(member([]), copy(), copy())).doubtfulKeys).toMatchObject([{ key: "new" }]);
+  });
+
   test("are not taken from a snapshot with nothing in common", async () => {
     const other = logOf([...Array<Request>(10).fill(put("other")), compact(11)]);
     const { keys, text } = await salvaged(member([]), directory({ commits: [other] }));

@@ -27,6 +27,8 @@ function mayHaveForked({ plan: { history }, voters }: Outcome): boolean {
 export class Merger {
   /** the earlier results that are known to have the same history */
   private readonly witnesses: Knowledge[] = [];
+  /** the keys whose records come from results that may have another history */
+  private readonly borrowed = new Set<string>();
 
   constructor(private readonly task: Task) {}
 
@@ -64,6 +66,7 @@ export class Merger {
         return claim?.revision === record.revision && claim.sub === record.sub ? editor.add(record) : undefined;
       });
       if (isWitness) this.witnesses.push(offered);
+      for (const [key, { revision }] of taken) if (revision > trusted) this.borrowed.add(key);
       const keys = new Map(result.keys);
       const removed = [...obsolete].filter((key) => !taken.has(key) && !own.versions.get(key)!.deleted);
       for (const key of removed) keys.set(key, "missing");
@@ -120,6 +123,7 @@ export class Merger {
   ): Promise<number> {
     let [shared, differences] = [0, 0];
     await forEachRecord(other, this.task, (key, record) => {
+      if (this.borrowed.has(key)) return;
       const { revision, deleted, pair, page, at } = record;
       const [stored, last] = [editor.recordAt(record), own.versions.get(key)];
       if (stored === undefined) {
