@@ -49,7 +49,8 @@ it("refuses what it cannot translate", () => {
 });
 
 it("has every function that the commands of a host import, and they start only the thread that gets a descriptor", () => {
-  const sources = ["backup", "diagnosis", "cli/backup"].flatMap((module) => {
+  const modules = ["etcd-files", "data-directory", "salvage", "procedures", "backup", "diagnosis", "cli/backup"];
+  const sources = modules.flatMap((module) => {
     const directory = join(import.meta.dirname, "../../..", module);
     return readdirSync(directory, { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith(".ts") && !/\.test\.ts$|^testing/.test(name))
