@@ -7,8 +7,8 @@ import type { Membership } from "./membership.ts";
 import { termAt } from "./wal-runs.ts";
 import { restorePoint, type WalScan } from "./wal-scan.ts";
 
-/** Any one put may have been refused. */
-const PUTS = { min: 3, max: 16 } as const;
+/** Any put may have been refused, also many times, so the keys are counted. */
+const KEYS = { min: 3, max: 16 } as const;
 
 export interface Foreign {
   /** a clause about the database */
@@ -52,13 +52,16 @@ function otherTerm({ metadata: { appliedIndex, appliedTerm } }: BackupDatabase, 
 function missingPuts(database: BackupDatabase, wal: WalScan): string | undefined {
   const { appliedIndex, compactRevision } = database.metadata;
   if (appliedIndex <= wal.last.index || (compactRevision > 0 && restorePoint(wal) === undefined)) return undefined;
-  let count = 0;
+  const keys = new Set<string>();
   for (const entry of requestsOf(wal, "newest", wal.hardState.commit)) {
-    const { puts } = operationsOf(requestOf(entry));
-    for (const { key, value } of puts)
+    for (const { key, value } of operationsOf(requestOf(entry)).puts) {
+      keys.add(keyText(key));
       for (const record of database.records.history(keyText(key)))
         if (record.valueBytes === value.length && database.value(record).equals(value)) return undefined;
-    if (puts.length > 0 && ++count === PUTS.max) break;
+    }
+    if (keys.size >= KEYS.max) break;
   }
-  return count < PUTS.min ? undefined : `it is ahead of the WAL, but has none of the WAL's last ${count} writes`;
+  return keys.size < KEYS.min
+    ? undefined
+    : `it is ahead of the WAL, but lacks what the WAL last wrote to ${keys.size} keys`;
 }
