@@ -68,18 +68,33 @@ unpack_kubectl() {
   dpkg -x "$1"/kubernetes-client_*.deb "$1"
 }
 
-# The release that our kubectl imitates.
+# Builds the current Kubernetes releases from their Go modules once per user, and sets `prefix` to the directory of the
+# release of new labs. No registry has their binaries.
+build_kubernetes() {
+  local built
+  install_project
+  built=$(npm run --silent real-kubernetes)
+  prefix=${built##*: }
+}
+
+link_program() { mkdir "$2" && ln -s "$1" "$2/"; }
+
+# The release that our kubectl imitates. The other programs of its directory stay off PATH.
 install_kubectl() {
-  [[ $(kubectl version --client 2>/dev/null) != *v1.32.* ]] || return 0
-  from_conda kubectl kubernetes-client=1.32
-  PATH=$prefix/bin:$PATH
+  build_kubernetes
+  cached kubectl-link link_program "$prefix/kubectl"
+  PATH=$prefix:$PATH
 }
 
 # The real API server, common Kubernetes tools, and gawk, whose Debian package would replace the system's awk.
 install_kubernetes() {
   if [ -z "${PEER_KUBE_APISERVER:-}" ]; then
+    build_kubernetes
+    export PEER_KUBE_APISERVER=$prefix/kube-apiserver
+  fi
+  if [ -z "${PEER_KUBERNETES_1_32:-}" ]; then
     from_conda kubernetes kubernetes-server=1.32
-    export PEER_KUBE_APISERVER=$prefix/bin/kube-apiserver
+    export PEER_KUBERNETES_1_32=$prefix/bin
   fi
   if [ -z "${PEER_KUBE_TOOLS:-}" ]; then
     from_conda tools kubernetes-helm=4.2 kustomize=5.8 k9s=0.50 go-yq=4.53 gawk=5.4 docker-compose=5.5
@@ -128,15 +143,13 @@ END
   chmod +x "$2/node"
 }
 
-link_node() { mkdir "$2" && ln -s "$1" "$2/node"; }
-
 # with_node MAJOR: puts that version of Node on PATH, but not its dependencies, which would shadow reference programs.
 with_node() {
   [[ $(node --version) != v$1.* ]] || return 0
   from_conda "node-$1" "nodejs=$1"
   if [ "$1" -eq 20 ]; then
     # It refuses a snapshot that was built with other V8 flags.
-    cached node-20-link link_node "$prefix/bin/node"
+    cached node-20-link link_program "$prefix/bin/node"
   else
     cached "node-$1-wrapper-$(declare -f wrap_node | cat - .ci/lib/node-snapshot.cjs | cksum | cut -d ' ' -f 1)" \
       wrap_node "$prefix/bin/node"

@@ -1,7 +1,7 @@
 /**
  * Reference programs that are built from their published Go modules, pinned by a go.mod and go.sum. `npm run real-etcd`
- * builds them into the user's cache directory. Tests never build them: a test whose program is missing is skipped and
- * names it.
+ * and `npm run real-kubernetes` build them into the user's cache directory. Tests never build them: a test whose program
+ * is missing is skipped and names it.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
@@ -16,6 +16,8 @@ export interface GoPrograms {
   readonly modules: string;
   /** the output directory, whether or not the programs are built */
   readonly directory: string;
+  /** Go variables that the linker sets */
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
 export function pinnedIn(modules: string, name: string): GoPrograms {
