@@ -10,6 +10,8 @@ export interface ClusterOptions {
   readonly tls?: boolean;
   /** Run the teaching Kubernetes API server next to each member. `kubeconfig` points to the first. */
   readonly kubernetes?: boolean;
+  /** The Kubernetes version that those API servers implement. Default: 1.36. */
+  readonly kubernetesVersion?: "1.36" | "1.32";
   /** The etcd version that the members implement. Default: 3.7. */
   readonly compatibleWith?: "3.7" | "3.6";
 }

@@ -11,6 +11,7 @@ export const startCluster: StartCluster = async ({
   members = 3,
   tls = false,
   kubernetes = false,
+  kubernetesVersion = PLAIN_SHAPE.kubernetesVersion,
   compatibleWith: etcd = PLAIN_SHAPE.etcd,
 } = {}) => {
   const directory = clusterDirectory();
@@ -19,7 +20,7 @@ export const startCluster: StartCluster = async ({
       directory,
       name: "test",
       members,
-      shape: { ...PLAIN_SHAPE, voters: members, tls, etcd, kubernetes },
+      shape: { ...PLAIN_SHAPE, voters: members, tls, etcd, kubernetes, kubernetesVersion },
       version: "",
       clock: nodeClock,
       spawnMember: spawnNodeMember,

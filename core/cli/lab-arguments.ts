@@ -3,6 +3,7 @@ import { lastWord } from "./syntax/definition.ts";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import {
+  LAB_KUBERNETES,
   LAB_TEMPLATES,
   type LabShape,
   type RealEtcdChoice,
@@ -89,6 +90,7 @@ function shapeOf(input: CommandInput): LabShape {
     flags: input.choice("flags", ["3.6", "3.4"]) ?? shape.flags,
     flavour,
     kubernetes: shape.kubernetes || input.has("kubernetes"),
+    kubernetesVersion: input.choice("kubernetes-version", LAB_KUBERNETES) ?? shape.kubernetesVersion,
   });
   const problem = shapeProblem(made);
   if (problem !== "") throw new UsageError(problem);

@@ -1,5 +1,6 @@
 /** Validates the arguments of the lab library's commands. */
 import {
+  LAB_KUBERNETES,
   type LabShape,
   type LabsCommands,
   type RealEtcdChoice,
@@ -35,6 +36,8 @@ const fields = record<LabShape>({
   flags: oneOf("3.6", "3.4"),
   flavour: oneOf("systemd", "kubeadm"),
   kubernetes: bool,
+  kubernetesVersion: (value, field) =>
+    value === undefined ? PLAIN_SHAPE.kubernetesVersion : oneOf(...LAB_KUBERNETES)(value, field),
 });
 const shape: Check<LabShape> = (value, field) => {
   const given = normalizeShape({ ...fields(value), ...((value as LabShape).empty === true && { empty: true }) });

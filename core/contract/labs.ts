@@ -6,6 +6,12 @@
 /** The etcd version installed on a lab's hosts. Version 1 of lab.json implies 3.6. */
 export type LabEtcd = "3.7" | "3.6";
 
+/** The Kubernetes versions that a lab's hosts can begin with, default first. */
+export const LAB_KUBERNETES = ["1.36", "1.32"] as const;
+export type LabKubernetes = (typeof LAB_KUBERNETES)[number];
+/** The version of a stored lab, a drill or a lesson that names none. */
+export const UNNAMED_KUBERNETES: LabKubernetes = "1.32";
+
 /** How a lab's hosts configure etcd. */
 export type FlagStyle = "3.6" | "3.4";
 
@@ -33,6 +39,8 @@ export interface LabShape {
    * use 200 MB.
    */
   readonly kubernetes: boolean;
+  /** the version that the hosts begin with; an upgrade does not change it */
+  readonly kubernetesVersion: LabKubernetes;
   /** kubeadm only, with all hosts spare: the packages are installed, but nothing is set up, not even certificates */
   readonly empty?: true;
   /**
@@ -59,6 +67,8 @@ export function shapeProblem(shape: LabShape): string {
   const hosts = shape.voters + shape.learners + shape.spare;
   if (hosts < 1 || hosts > HOSTS_MAX) return `a lab must have 1 to ${HOSTS_MAX} hosts`;
   if (!["3.7", "3.6"].includes(shape.etcd)) return "the etcd version must be 3.7 or 3.6";
+  if (!LAB_KUBERNETES.includes(shape.kubernetesVersion))
+    return `the Kubernetes version must be ${LAB_KUBERNETES.join(" or ")}`;
   if (shape.learners > LEARNERS_MAX) return `a lab can have at most ${LEARNERS_MAX} learners`;
   if (shape.learners > 0 && shape.voters === 0) return "a learner requires at least one voting member";
   if (shape.learners > 1 && shape.flags === "3.4")
@@ -86,7 +96,7 @@ export interface LabTemplate {
   readonly shape: LabShape;
 }
 
-/** kubeadm does not install 3.7 yet. */
+/** kubeadm installs etcd 3.7 only from Kubernetes 1.37 on. */
 export const defaultEtcd = (flavour: Flavour): LabEtcd => (flavour === "kubeadm" ? "3.6" : "3.7");
 
 /** Three members without TLS: the base of all other shapes. */
@@ -100,6 +110,7 @@ export const PLAIN_SHAPE: LabShape = {
   flags: "3.6",
   flavour: "systemd",
   kubernetes: false,
+  kubernetesVersion: LAB_KUBERNETES[0],
 };
 
 /** The first is the default. */

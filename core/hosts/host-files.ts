@@ -103,7 +103,7 @@ export function provisionHost(tree: HostTree, plan: HostPlan, releases: readonly
   );
   write(tree, CONFIG_PATH, DEFAULT_CONFIG);
   if (plan.flavour === "kubeadm") {
-    provisionPackages(tree);
+    provisionPackages(tree, member.kubernetes);
     installUnit(tree, "containerd.service", CONTAINERD);
     for (const program of programs) write(tree, `/usr/local/bin/${program}`, fileOf(program), 0o755);
   }

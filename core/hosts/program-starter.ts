@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Clock } from "../base/platform/clock.ts";
-import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../base/platform/kubernetes-versions.ts";
+import { KUBERNETES_VARIABLE } from "../base/platform/kubernetes-versions.ts";
 import { asUser, ROOT } from "../base/platform/permissions/user.ts";
 import { type ApiserverMessage, REHEARSAL, SEPARATE_COMPONENTS } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
@@ -24,7 +24,10 @@ import type { RunningService, StartedAs } from "./units/service-runner.ts";
 import type { HostPlan } from "./host-files.ts";
 import type { HostClock } from "./host-clock.ts";
 
-interface StartingHost extends Pick<Required<ShellHost>, "hostname" | "addressBook" | "signal" | "notifyReady"> {
+interface StartingHost extends Pick<
+  Required<ShellHost>,
+  "hostname" | "kubernetesRelease" | "addressBook" | "signal" | "notifyReady"
+> {
   readonly files: HostTree;
   readonly clock: HostClock;
   readonly apiservers: HostApiservers;
@@ -104,6 +107,7 @@ export class ProgramStarter {
       program,
       // On a kubeadm host, the other components run as separate pods.
       environment: {
+        [KUBERNETES_VARIABLE]: this.host.kubernetesRelease,
         ...environment,
         ...(this.host.kubeadm !== undefined && { [SEPARATE_COMPONENTS]: "1" }),
         ...(this.options.plan.rehearsal && { [REHEARSAL]: "1" }),
@@ -144,7 +148,7 @@ export class ProgramStarter {
       return this.options.scripts.run(command, [], (pid) => new SimulatedProcess(pid));
     }
     const { hostname: host, addressBook: book } = this.host;
-    const version = environment[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
+    const version = environment[KUBERNETES_VARIABLE] ?? this.host.kubernetesRelease;
     const part = {
       name: name as ElectedName,
       args: command.slice(1),

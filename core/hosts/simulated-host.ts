@@ -262,6 +262,10 @@ export class SimulatedHost implements ShellHost {
     return asUser(ROOT, () => emulatedVersion(program, this.files)) ?? real ?? ETCD_RELEASES[etcd];
   }
 
+  get kubernetesRelease(): string {
+    return this.options.plan.member.kubernetes;
+  }
+
   runEtcd(io: ProgramIo): Promise<number> {
     const env: Record<string, string> = {};
     for (const [name, value] of Object.entries(io.env))

@@ -23,6 +23,7 @@ const shape: LabShape = {
   flags: "3.6",
   flavour: "systemd",
   kubernetes: true,
+  kubernetesVersion: "1.36",
 };
 const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;

@@ -23,6 +23,7 @@ const shape: LabShape = {
   flags: "3.6",
   flavour: "systemd",
   kubernetes: true,
+  kubernetesVersion: "1.36",
 };
 /** SPOIL=each takes minutes: it damages one path at a time, instead of all paths of one depth at once. */
 const EACH = process.env["SPOIL"] === "each";

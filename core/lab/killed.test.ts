@@ -27,6 +27,7 @@ const shape: LabShape = {
   flags: "3.6",
   flavour: "systemd",
   kubernetes: true,
+  kubernetesVersion: "1.36",
 };
 
 /** The number of file operations between two kill points. */

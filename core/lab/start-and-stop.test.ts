@@ -34,6 +34,7 @@ async function open(flavour: LabShape["flavour"]) {
       flags: "3.6",
       flavour,
       kubernetes: flavour === "kubeadm",
+      kubernetesVersion: "1.36",
     },
     version: "0",
     clock: { ...nodeClock, monotonic: () => nodeClock.monotonic() + skipped },

@@ -88,10 +88,10 @@ export class Rehearsal {
   }
 
   get needs(): DrillNeeds {
-    const { voters, tls, flavour } = this.plan.shape;
+    const { voters, tls, flavour, kubernetesVersion } = this.plan.shape;
     // Not the shape's: hosts with a kubelet count as Kubernetes there, even if etcd is their only static pod.
     const kubernetes = this.source.profile.controlPlane !== null;
-    return { hosts: voters, members: voters, tls, kubernetes, flavour };
+    return { hosts: voters, members: voters, tls, kubernetes, kubernetesVersion, flavour };
   }
 
   /** @param lab the profile of its lab; until that exists, the user's own stands in for it */

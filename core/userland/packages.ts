@@ -3,9 +3,9 @@
  * repository per minor version.
  */
 import { dirname } from "node:path";
-import { KUBERNETES_RELEASES, KUBERNETES_VERSION, kubernetesMinor } from "../base/platform/kubernetes-versions.ts";
+import { KUBERNETES_RELEASES, kubernetesMinor } from "../base/platform/kubernetes-versions.ts";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../base/platform/permissions/fs.ts";
-import type { HostFiles } from "./world.ts";
+import type { ShellHost } from "./world.ts";
 
 export const KUBERNETES_PACKAGES: readonly string[] = ["kubeadm", "kubectl", "kubelet"];
 export const SOURCES = "/etc/apt/sources.list.d";
@@ -22,13 +22,13 @@ export interface Package {
 }
 
 export class Packages {
-  constructor(private readonly files: HostFiles) {}
+  constructor(private readonly host: Pick<ShellHost, "files" | "kubernetesRelease">) {}
 
   /** The installed version of a Kubernetes package. */
   installed(name: string): Package {
     const [, wish, version] =
       new RegExp(`^Package: ${name}\\nStatus: (\\w+).*\\nVersion: ([\\d.]+)`, "m").exec(this.read(STATUS)) ?? [];
-    return { release: version === undefined ? KUBERNETES_VERSION : `v${version}`, held: wish === "hold" };
+    return { release: version === undefined ? this.host.kubernetesRelease : `v${version}`, held: wish === "hold" };
   }
 
   change(name: string, how: Partial<Package>): void {
@@ -41,7 +41,7 @@ export class Packages {
 
   /** Reads the repositories from the package sources. @returns their URLs */
   update(): string[] {
-    const directory = this.files.real(SOURCES);
+    const directory = this.host.files.real(SOURCES);
     const text = (existsSync(directory) ? readdirSync(directory) : [])
       .map((name) => this.read(`${SOURCES}/${name}`).replace(/^\s*#.*/gm, ""))
       .join("\n");
@@ -54,22 +54,22 @@ export class Packages {
 
   /** As of the last update, newest first. */
   available(): string[] {
-    const known = existsSync(this.files.real(LISTS))
+    const known = existsSync(this.host.files.real(LISTS))
       ? this.read(LISTS)
-      : archiveOf(kubernetesMinor(KUBERNETES_VERSION));
+      : archiveOf(kubernetesMinor(this.host.kubernetesRelease));
     return KUBERNETES_RELEASES.filter((one) => known.includes(archiveOf(kubernetesMinor(one)))).reverse();
   }
 
   has(path: string): boolean {
-    return existsSync(this.files.real(path));
+    return existsSync(this.host.files.real(path));
   }
 
   write(path: string, text: string): void {
-    mkdirSync(dirname(this.files.real(path)), { recursive: true });
-    writeFileSync(this.files.real(path), text);
+    mkdirSync(dirname(this.host.files.real(path)), { recursive: true });
+    writeFileSync(this.host.files.real(path), text);
   }
 
   private read(path: string): string {
-    return this.has(path) ? readFileSync(this.files.real(path), "utf8") : "";
+    return this.has(path) ? readFileSync(this.host.files.real(path), "utf8") : "";
   }
 }

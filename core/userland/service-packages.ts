@@ -89,7 +89,7 @@ export interface ServicePackage {
 
 /** @returns undefined if the package has no service, or the host already has it as a unit or a pod */
 export function missingService(name: string, isDebian: boolean, { host }: ShellControl): ServicePackage | undefined {
-  const packages = new Packages(host.files);
+  const packages = new Packages(host);
   if (name === "haproxy")
     return packages.has(`${UNITS}/haproxy.service`) ? undefined : { unit: "haproxy", files: HAPROXY, starts: true };
   if (name !== "etcd" && name !== "etcd-server") return undefined;
@@ -105,7 +105,7 @@ export async function installService(
   shell: ShellControl,
 ): Promise<void> {
   const { services } = shell.host;
-  const packages = new Packages(shell.host.files);
+  const packages = new Packages(shell.host);
   for (const [path, text] of Object.entries(files)) if (!packages.has(path)) packages.write(path, text);
   if (prepare !== undefined) await shell.runLine(prepare, io, {});
   services.reload();

@@ -82,6 +82,8 @@ export interface ShellHost {
    * lab's.
    */
   versionOf(program: string): string;
+  /** The release of the Kubernetes programs that were installed with the host, such as "v1.36.7". */
+  readonly kubernetesRelease: string;
   /** runs `etcd` as a separate process, until it exits or `io.signal` aborts */
   runEtcd(io: ProgramIo): Promise<number>;
   /**

@@ -94,6 +94,7 @@ export const labsText = {
   flavour: "Control plane",
   flavourOf: { systemd: "systemd units", kubeadm: "kubeadm static pods" } satisfies Record<Flavour, string>,
   etcd: "etcd",
+  kubernetesVersion: "Kubernetes version",
   real: {
     use: "Real etcd: run your own etcd, etcdctl and etcdutl",
     directory: "Directory",

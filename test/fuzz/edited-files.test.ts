@@ -106,6 +106,7 @@ async function inLab(
       flags: "3.6",
       flavour,
       kubernetes: true,
+      kubernetesVersion: "1.36",
     },
     version: "0",
     clock: nodeClock,

@@ -44,6 +44,7 @@ export class EmptyHosts {
         flags: "3.6",
         flavour: "kubeadm",
         kubernetes: true,
+        kubernetesVersion: "1.36",
         empty: true,
       },
       version: "0",

@@ -54,6 +54,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
         flags: "3.6",
         flavour: "kubeadm",
         kubernetes: true,
+        kubernetesVersion: "1.36",
       } as const;
       lab = await createLab({
         directory: join(directory, "lab"),

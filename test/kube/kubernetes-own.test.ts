@@ -84,6 +84,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
           flags: "3.6",
           flavour,
           kubernetes: true,
+          kubernetesVersion: "1.36",
         },
         version: "0",
         clock: nodeClock,

@@ -46,6 +46,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
           flags: "3.6",
           flavour: "systemd",
           kubernetes: true,
+          kubernetesVersion: "1.36",
         },
         version: "0",
         clock: nodeClock,

@@ -50,6 +50,7 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
         flags: "3.6",
         flavour: "kubeadm",
         kubernetes: true,
+        kubernetesVersion: "1.36",
       },
       version: "0",
       clock: nodeClock,

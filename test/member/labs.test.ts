@@ -77,6 +77,7 @@ describe.skipIf(!existsSync(etcdProgram))(
         flags: "3.6",
         flavour: "systemd",
         kubernetes: false,
+        kubernetesVersion: "1.36",
       });
       const lab = await start(id);
       // The terminal is set up as in production. As in etcd, a learner rejects clients that authenticate first.

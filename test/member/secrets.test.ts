@@ -53,6 +53,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
       flags: "3.6",
       flavour: "systemd",
       kubernetes: false,
+      kubernetesVersion: "1.36",
     });
     lab = await createLab({
       directory: catalog.directoryOf(id),

@@ -211,6 +211,7 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
       flags: "3.6",
       flavour: "systemd",
       kubernetes: false,
+      kubernetesVersion: "1.36",
     } as const;
     const { id } = await lab.ask("labs.create", { name: "small", shape });
     await laptop.run("quorum-lab", "sh", "--lab", id, "-c", "echo kept > 12:00; ln -s 12:00 latest");

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { CHANGES_BY_PART } from "../../core/base/platform/kubernetes-changes/index.ts";
 import { DrillLibrary } from "../../core/drills/index.ts";
 import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
@@ -45,6 +46,21 @@ function settings(section: Section): string {
   return table(["Settings", "Class", "Reason"], rows);
 }
 
+function changes(): string {
+  const link = (source: string): string =>
+    source.startsWith("#")
+      ? `[${source}](https://github.com/kubernetes/kubernetes/pull/${source.slice(1)})`
+      : `\`${source}\``;
+  return table(
+    ["Part", "Since", "What changed", "Source"],
+    Object.entries(CHANGES_BY_PART).flatMap(([part, all]) =>
+      Object.values(all)
+        .sort((a, b) => a.since - b.since)
+        .map(({ since, what, source }) => [part, `1.${since}`, what, link(source)]),
+    ),
+  );
+}
+
 /** between `<!-- name -->` and `<!-- /name -->` of a page */
 const blocks: Readonly<Record<string, () => string>> = {
   "quorum-lab": commandReference,
@@ -60,6 +76,7 @@ const blocks: Readonly<Record<string, () => string>> = {
       text.shortcuts.rows.map(([keys = "", what = ""]) => [keys.replaceAll("`", "backtick"), what]),
     ),
   drills,
+  changes,
   ...Object.fromEntries((Object.keys(SETTINGS) as Section[]).map((section) => [section, () => settings(section)])),
   versions: () =>
     table(
@@ -70,7 +87,7 @@ const blocks: Readonly<Record<string, () => string>> = {
     ),
 };
 
-it.each(["commands", "compatibility", "drills", "ignored-settings"])(
+it.each(["commands", "compatibility", "drills", "ignored-settings", "kubernetes-releases"])(
   "docs/%s.md matches the programs' output",
   async (name) => {
     const path = join(root, "docs", `${name}.md`);

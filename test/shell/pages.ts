@@ -62,6 +62,7 @@ export class PagesLab {
       flags: "3.6",
       flavour: "systemd",
       kubernetes: false,
+      kubernetesVersion: "1.36",
       ...shape,
     } as const;
     const lab = await createLab({

@@ -1,21 +1,24 @@
 /**
- * The Kubernetes releases available on lab hosts. One program implements all of them; only the version it reports
- * differs.
+ * The Kubernetes releases available on lab hosts. One program implements all of them, and looks up in
+ * `kubernetes-changes` where they differ.
  */
 
-/** The release installed on a new host. */
-export const KUBERNETES_VERSION = "v1.32.4";
+/** The release on the new hosts of a lab, by the lab's version. */
+export const INSTALLED_RELEASES = { "1.36": "v1.36.7", "1.32": "v1.32.4" } as const;
+/** The current release: that of new labs, and of a program that runs outside a lab. */
+export const KUBERNETES_VERSION = INSTALLED_RELEASES["1.36"];
 /** The releases in the hosts' package repository, oldest first. */
 export const KUBERNETES_RELEASES: readonly string[] = [
-  "v1.32.3",
-  KUBERNETES_VERSION,
-  "v1.32.5",
-  "v1.33.0",
-  "v1.33.1",
-  "v1.33.2",
+  ...["v1.32.3", "v1.32.4", "v1.32.5"],
+  ...["v1.33.0", "v1.33.1", "v1.33.2"],
+  ...["v1.36.3", "v1.36.7", "v1.36.8"],
+  ...["v1.37.1", "v1.37.2", "v1.37.3"],
 ];
-/** Environment variable that holds the image tag in a container. */
+/** Selects the release of a Kubernetes program. The packages and images on lab hosts set it. */
 export const KUBERNETES_VARIABLE = "QUORUM_LAB_KUBERNETES";
+
+export const releaseIn = (env: Readonly<Record<string, string | undefined>>): string =>
+  env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
 
 const numbersOf = (version: string): number[] => /^v?(\d+)\.(\d+)\.(\d+)/.exec(version)?.slice(1).map(Number) ?? [];
 

@@ -4,6 +4,7 @@ import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { HealthSpec } from "./health-spec.ts";
 import type { DrillTopic } from "../../contract/drills.ts";
+import type { LabKubernetes } from "../../contract/labs.ts";
 
 /** The dangerous actions that are detected; `records/dangers.ts` has the rule for each. */
 export const DANGERS = [
@@ -65,6 +66,7 @@ export interface DrillNeeds {
   readonly members: number;
   readonly tls: boolean;
   readonly kubernetes: boolean;
+  readonly kubernetesVersion: LabKubernetes;
   readonly flavour: DrillFlavour;
 }
 
@@ -90,6 +92,7 @@ export interface Drill {
   readonly tls: boolean;
   /** an API server runs on every host of the cluster */
   readonly kubernetes: boolean;
+  readonly kubernetesVersion: LabKubernetes;
   /** The faults injected during the attempt; undefined if there are none. */
   readonly chaos: ChaosSpec | undefined;
   /** The host of the learner's shell. */

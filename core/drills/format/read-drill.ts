@@ -1,13 +1,13 @@
 /**
  * Parses the files of a drill into a Drill, and collects all format errors. Pure: the caller passes in the contents.
  */
+import { LAB_KUBERNETES, type LabKubernetes, UNNAMED_KUBERNETES } from "../../contract/labs.ts";
 import { LineCounter, parseDocument } from "yaml";
 import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { readChaos } from "./chaos-spec.ts";
 import {
   DANGERS,
   type Drill,
-  type DrillFlavour,
   type DrillNeeds,
   hasKubernetesApi,
   type HostPath,
@@ -55,6 +55,7 @@ const FRONT = [
   "topic",
   "minutes",
   "flavour",
+  "kubernetes-version",
   "needs",
   "host",
   "writes",
@@ -81,7 +82,7 @@ interface Front {
 /** Reads only the settings that are needed to create the drill's lab, such as the numbers of hosts and members. */
 export function needsOf(files: DrillFiles): DrillNeeds {
   const front = splitFront(files.texts.get(TEXT) ?? "", () => undefined);
-  return needs(front.values.needs, flavourOf(front.values.flavour), () => undefined);
+  return needs(front.values, () => undefined);
 }
 
 /** @param places the addresses of the lab's hosts; sample addresses by default */
@@ -114,7 +115,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
   const filled = new Map<string, string>();
   const inField = (field: string, message: string): void =>
     say(TEXT, lineOfField(filled.get(TEXT) ?? raw, field), message);
-  const size = needs(front.values.needs, flavourOf(front.values.flavour), (message) => inField("needs", message));
+  const size = needs(front.values, (message) => inField("needs", message));
   const table: VariableTable = readVariables(front.values.vars, (_name, message) => inField("vars", message));
   const drawn = draw(table, seed);
   const values = {
@@ -230,12 +231,14 @@ function withQuotedTitle(front: string): string {
   );
 }
 
-function flavourOf(value: unknown): DrillFlavour {
-  return value === "kubeadm" ? "kubeadm" : "systemd";
-}
+/** Without quotes, YAML reads a version as a number. */
+const kubernetesNamed = (value: unknown): LabKubernetes | undefined =>
+  LAB_KUBERNETES.find((one) => one === value || Number(one) === value);
 
 /** The kubeadm flavor always has an API server and TLS, regardless of `needs`. */
-function needs(value: unknown, flavour: DrillFlavour, say: (message: string) => void): DrillNeeds {
+function needs(head: Front["values"], say: (message: string) => void): DrillNeeds {
+  const value = head.needs;
+  const flavour = head.flavour === "kubeadm" ? "kubeadm" : "systemd";
   const given = (typeof value === "object" && value !== null ? value : {}) as Record<string, unknown>;
   const members = given.members ?? 3;
   const hosts = given.hosts ?? (typeof members === "number" ? Math.max(members, 1) : 3);
@@ -255,6 +258,7 @@ function needs(value: unknown, flavour: DrillFlavour, say: (message: string) => 
     members: whole(members, 0, HOSTS_MAX) ? members : 3,
     tls: flag("tls"),
     kubernetes: flag("kubernetes"),
+    kubernetesVersion: kubernetesNamed(head["kubernetes-version"]) ?? UNNAMED_KUBERNETES,
     flavour,
   };
 }
@@ -283,6 +287,8 @@ function readHead(
   if (head.minutes === undefined) say("minutes", "minutes is missing");
   if (head.flavour !== undefined && head.flavour !== "systemd" && head.flavour !== "kubeadm")
     say("flavour", `unknown flavour ${String(head.flavour)}; expected systemd or kubeadm`);
+  if (head["kubernetes-version"] !== undefined && kubernetesNamed(head["kubernetes-version"]) === undefined)
+    say("kubernetes-version", `kubernetes-version must be one of ${LAB_KUBERNETES.join(", ")}`);
   const topic = DRILL_TOPICS.find((one) => one === head.topic) ?? ("" as const);
   if (head.topic !== undefined && topic === "") say("topic", `topic must be one of ${DRILL_TOPICS.join(", ")}`);
   if (typeof (head.stable ?? false) !== "boolean") say("stable", "stable must be true or false");

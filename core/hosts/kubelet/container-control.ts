@@ -15,14 +15,15 @@ import {
 import type { ProgramIo } from "../../programs/program.ts";
 import { type ProcessRow, type ServiceControl, type ShellHost, UnitError } from "../../userland/world.ts";
 import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.ts";
-import { APISERVER_IMAGE, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
+import { apiserverImage, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
 import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { KUBERNETES_VARIABLE } from "../../base/platform/kubernetes-versions.ts";
 
 /** What a container shares with its host: the network, and its own rows of the process table. */
 export interface ContainerHost extends Pick<
   ShellHost,
-  "versionOf" | "bootedAt" | "hostname" | "clock" | "runRealTool"
+  "versionOf" | "kubernetesRelease" | "bootedAt" | "hostname" | "clock" | "runRealTool"
 > {
   readonly name: string;
   readonly address: string;
@@ -61,7 +62,7 @@ export class RuntimeContainerControl implements ContainerControl {
   images(): readonly ImageRow[] {
     const names = new Set([
       etcdImage(this.host.versionOf("etcd")),
-      APISERVER_IMAGE,
+      apiserverImage(this.host.kubernetesRelease),
       PAUSE_IMAGE,
       ...this.runtime.containers.map((one) => one.image.name),
     ]);
@@ -215,6 +216,7 @@ export class RuntimeContainerControl implements ContainerControl {
       services: noServices,
       journal: { add: () => undefined, read: () => Promise.resolve([]), follow: () => () => undefined },
       versionOf: (program) => environment[VERSION_VARIABLE] ?? host.versionOf(program),
+      kubernetesRelease: environment[KUBERNETES_VARIABLE] ?? host.kubernetesRelease,
       runEtcd: (io) =>
         onlyAsks(io) ? host.runEtcd({ ...io, env: { ...environment, ...io.env } }) : noSecond("etcd", io),
       runRealTool: host.runRealTool,

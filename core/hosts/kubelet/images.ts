@@ -4,11 +4,11 @@
  */
 import { createHash } from "node:crypto";
 import { ETCD_RELEASES, isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
-import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
+import { KUBERNETES_VARIABLE } from "../../base/platform/kubernetes-versions.ts";
 import { badName, notPulled, referenceOf } from "../../kubernetes/controllers/simulated/images.ts";
 
 export const etcdImage = (version: string): string => `registry.k8s.io/etcd:${version}-0`;
-export const APISERVER_IMAGE = `registry.k8s.io/kube-apiserver:${KUBERNETES_VERSION}`;
+export const apiserverImage = (release: string): string => `registry.k8s.io/kube-apiserver:${release}`;
 export const PAUSE_IMAGE = "registry.k8s.io/pause:3.10";
 
 interface KnownImage {
@@ -18,7 +18,7 @@ interface KnownImage {
   readonly bytes: number;
 }
 
-const RELEASE = /^v1\.3[1-3]\.\d{1,2}$/;
+const RELEASE = /^v1\.3[1-7]\.\d{1,2}$/;
 
 /** The images of the Kubernetes registry. No other image exists there. */
 const KUBERNETES: Readonly<Record<string, KnownImage>> = {

@@ -71,7 +71,7 @@ export class KubeadmHost {
       host: host.hostname.toLowerCase(),
       address: host.address,
       args: command.slice(1),
-      version: new Packages(tree).installed("kubelet").release,
+      version: new Packages({ files: tree, kubernetesRelease: host.kubernetesRelease }).installed("kubelet").release,
       standalone: this.options.standalone,
       runtimeRuns: () => this.options.runs("containerd"),
       tree,

@@ -5,7 +5,7 @@
 import { posix } from "node:path";
 import type { HostFiles } from "../../userland/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
-import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
+import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
@@ -57,14 +57,14 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
 `;
 
 /** Writes the files of the Kubernetes packages, if they are missing. */
-export function provisionPackages(tree: HostFiles): void {
+export function provisionPackages(tree: HostFiles, release: string): void {
   // A user who writes their own kubelet unit may delete the drop-in, so do not restore it when the lab is reopened.
   if (statAt(tree, UNIT) === undefined) put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, UNIT, UNIT_TEXT);
   put(
     tree,
     `${SOURCES}/kubernetes.list`,
-    `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`,
+    `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(release))} /\n`,
   );
   for (const directory of [
     MANIFESTS,

@@ -9,7 +9,7 @@ const argumentsOf = (flags: Readonly<Record<string, string | number>>): { extraA
 });
 
 /** All members are bootstrapped together. If hosts share an address, each has its own ports. */
-export function preparedPlan({ own, cluster, state, etcd, real }: MemberPlan): Plan {
+export function preparedPlan({ own, cluster, state, etcd, real, kubernetes }: MemberPlan): Plan {
   const url = (host: HostAddress, port: number): string => `https://${host.address}:${port}`;
   const [client, local, peer] = [
     url(own, own.clientPort),
@@ -30,6 +30,7 @@ export function preparedPlan({ own, cluster, state, etcd, real }: MemberPlan): P
   return {
     cluster: {
       ...DEFAULT_CLUSTER,
+      kubernetesVersion: kubernetes,
       etcd: {
         local: {
           ...DEFAULT_CLUSTER.etcd.local!,

@@ -12,7 +12,16 @@ import { readManifest } from "./static-pod.ts";
 
 const own = { host: "m1", address: "127.0.1.1", clientPort: 2379, peerPort: 2380, apiserverPort: 6443 };
 const FILE = "/etc/kubernetes/manifests/etcd.yaml";
-const plan = preparedPlan({ own, cluster: [own], state: "new", etcd: "3.6", tls: true, flags: "3.6", learners: 0 });
+const plan = preparedPlan({
+  own,
+  cluster: [own],
+  state: "new",
+  etcd: "3.6",
+  tls: true,
+  flags: "3.6",
+  kubernetes: "v1.36.7",
+  learners: 0,
+});
 const etcd = manifestOf("etcd", plan);
 const read = (text: string) => readManifest(text, FILE, "m1");
 

@@ -19,6 +19,8 @@ export interface MemberPlan {
   readonly etcd: EtcdMinor;
   /** the version of real etcd on its host, which replaces `etcd` */
   readonly real?: string | undefined;
+  /** the Kubernetes release that its host begins with, such as "v1.36.7" */
+  readonly kubernetes: string;
   /** the number of learners in the lab */
   readonly learners: number;
 }

@@ -19,7 +19,14 @@ import { isHeld, isLocked, lockFileNow, locksHold } from "../../base/platform/no
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { APISERVER_PORT, type HostAddress } from "../../hosts/addresses.ts";
 import { laterFormat } from "../../contract/later-format.ts";
-import { type LabShape, nameProblem, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs.ts";
+import {
+  type LabShape,
+  nameProblem,
+  PLAIN_SHAPE,
+  normalizeShape,
+  shapeProblem,
+  UNNAMED_KUBERNETES,
+} from "../../contract/labs.ts";
 import { isEtcdMinor } from "../../base/platform/etcd-versions.ts";
 
 export interface LabFile {
@@ -65,8 +72,9 @@ const FILE = "lab.json";
  * lowest version that fits, so that older releases can open it where that is safe. 1: etcd 3.6. 2: etcd 3.7, whose data
  * a version 1 reader cannot run. 3: empty hosts, on which a version 2 reader would write a kubelet configuration.
  * 4: a copy of a user's backup, on which a version 3 reader would run controllers.
+ * 5: Kubernetes 1.36, whose images a version 4 reader does not have.
  */
-const VERSION = 4;
+const VERSION = 5;
 const LOCK = "lab.lock";
 /** Retries before concluding that a process in another container holds the lock. */
 const LOOKS = 3;
@@ -104,7 +112,7 @@ export function readLabFile(directory: string): LabFile | undefined {
 }
 
 /**
- * Fills in the fields that are optional in version 1: the API server port, the Kubernetes settings and the etcd
+ * Fills in the fields that earlier releases did not write: the API server port, the Kubernetes settings and the etcd
  * version.
  */
 function upToDate(file: LabFile): LabFile {
@@ -130,7 +138,8 @@ function fileProblem(value: unknown): string {
   const later = laterFormat(file?.version, VERSION);
   if (later !== "") return later;
   if (
-    (file?.version !== 1 && file?.version !== 2 && file?.version !== 3 && file?.version !== VERSION) ||
+    file === null ||
+    ![1, 2, 3, 4, VERSION].includes(file.version as number) ||
     !Array.isArray(file.addresses) ||
     !Array.isArray(file.original)
   )
@@ -160,6 +169,7 @@ function fileProblem(value: unknown): string {
     flags,
     flavour = "systemd",
     kubernetes = false,
+    kubernetesVersion = UNNAMED_KUBERNETES,
     rehearsal = true,
   } = shape as Partial<LabShape>;
   const known =
@@ -176,6 +186,7 @@ function fileProblem(value: unknown): string {
     flags,
     flavour,
     kubernetes,
+    kubernetesVersion,
   };
   const problem = shapeProblem(given);
   if (problem !== "") return `has an invalid shape: ${problem}`;
@@ -191,16 +202,22 @@ function isPort(value: unknown): boolean {
 
 /** The shape of a version 1 lab that has no `shape` field. */
 function earlyShape(hosts: number): LabShape {
-  return { ...PLAIN_SHAPE, voters: hosts, etcd: "3.6" };
+  return { ...PLAIN_SHAPE, voters: hosts, etcd: "3.6", kubernetesVersion: UNNAMED_KUBERNETES };
 }
 
 export function shapeOf(file: LabFile): LabShape {
   return file.shape ?? earlyShape(file.addresses.length);
 }
 
+function versionFor({ kubernetes, kubernetesVersion, rehearsal, empty, etcd }: LabShape): number {
+  if (kubernetes && kubernetesVersion !== UNNAMED_KUBERNETES) return 5;
+  if (rehearsal === true) return 4;
+  if (empty === true) return 3;
+  return etcd === "3.6" ? 1 : 2;
+}
+
 export function writeLabFile(directory: string, file: LabFile): void {
-  const { rehearsal, empty, etcd } = shapeOf(file);
-  const version = rehearsal === true ? VERSION : empty === true ? 3 : etcd === "3.6" ? 1 : 2;
+  const version = versionFor(shapeOf(file));
   replaceFile(join(directory, FILE), `${JSON.stringify({ version, ...file }, null, 2)}\n`);
 }
 

@@ -240,6 +240,7 @@ describe("host provisioning", () => {
       flags: "3.6",
       flavour: "systemd",
       kubernetes: false,
+      kubernetesVersion: "1.36",
     });
     expect(text(lab, "m4", "/etc/etcd/etcd.conf.yml")).toMatch(
       /initial-cluster: m1=\S+,m2=\S+,m3=\S+,m4=\S+\n[^]*initial-cluster-state: existing/,
@@ -281,6 +282,7 @@ describe("host provisioning", () => {
       flags: "3.4",
       flavour: "systemd",
       kubernetes: false,
+      kubernetesVersion: "1.36",
     });
     const host = lab.machine("m1");
     expect(host.access).toEqual({
@@ -310,6 +312,7 @@ describe("host provisioning", () => {
       flags: "3.6",
       flavour: "systemd",
       kubernetes: false,
+      kubernetesVersion: "1.36",
     });
     const pki = LabPki.open(lab.directory, () => Date.now());
     const { files } = lab.machine("m1");

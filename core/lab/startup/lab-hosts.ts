@@ -1,6 +1,7 @@
 /**
  * Creates a lab's hosts with their files, certificates and units, at the lab's current addresses. Nothing is started.
  */
+import { INSTALLED_RELEASES } from "../../base/platform/kubernetes-versions.ts";
 import { realpathSync } from "node:fs";
 import { join } from "node:path";
 import { configureNetwork } from "../../hosts/kubelet/pod-network.ts";
@@ -191,6 +192,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: 
   // a learner lists the members that exist when it joins; a host outside the cluster lists only itself
   const cluster = joins ? plan.slice(0, at + 1) : founders.includes(own) ? founders : [own];
   const real = releasesOf(own.host, realEtcd)?.installed.version;
+  const release = INSTALLED_RELEASES[shape.kubernetesVersion];
   return {
     all: plan,
     spare: at >= plan.length - spare,
@@ -198,7 +200,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: 
     flavour,
     kubernetes,
     rehearsal: shape.rehearsal === true,
-    member: { own, cluster, state: joins ? "existing" : "new", tls, etcd, real, flags, learners },
+    member: { own, cluster, state: joins ? "existing" : "new", tls, etcd, real, kubernetes: release, flags, learners },
   };
 }
 

@@ -112,7 +112,8 @@ export class Fields {
   }
 
   oneOf<T extends string>(name: string, allowed: readonly T[]): T | undefined {
-    const found = allowed.find((one) => one === this.values[name]);
+    // Without quotes, YAML reads a version as a number.
+    const found = allowed.find((one) => one === this.values[name] || Number(one) === this.values[name]);
     if (found === undefined && this.has(name)) this.fail(name, `${name} must be one of ${allowed.join(", ")}`);
     return found;
   }

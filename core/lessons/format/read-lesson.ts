@@ -1,5 +1,13 @@
 /** Parses the files of a lesson, and collects all format errors. Pure: the caller passes in the contents. */
-import { defaultEtcd, LEARNERS_MAX, normalizeShape, PLAIN_SHAPE, shapeProblem } from "../../contract/labs.ts";
+import {
+  defaultEtcd,
+  LEARNERS_MAX,
+  normalizeShape,
+  LAB_KUBERNETES,
+  PLAIN_SHAPE,
+  UNNAMED_KUBERNETES,
+  shapeProblem,
+} from "../../contract/labs.ts";
 import { laterFormat } from "../../contract/later-format.ts";
 import { missingMessage, type Problem, PROBLEMS_MAX } from "../../drills/format/drill.ts";
 import { reportDeepMarkdown } from "../../drills/format/markdown-limits.ts";
@@ -13,7 +21,18 @@ import { sampleAddressValues, sampleValues, substitute, type Values, variablesIn
 const VERSION = 2;
 const TEXT = "lesson.md";
 const SCRIPTS = ["before.sh", "setup.sh"];
-const FRONT = ["version", "title", "part", "order", "question", "minutes", "drill", "flavour", "needs"];
+const FRONT = [
+  "version",
+  "title",
+  "part",
+  "order",
+  "question",
+  "minutes",
+  "drill",
+  "flavour",
+  "kubernetes-version",
+  "needs",
+];
 const CLOSING_SECTIONS = ["Questions", "Summary", "Sources"];
 const HOSTS_MAX = 9;
 const ORDER_MAX = 9999;
@@ -97,6 +116,7 @@ function readNeeds(front: Fields): LessonNeeds {
     learners,
     tls: fields.flag("tls"),
     kubernetes: fields.flag("kubernetes"),
+    kubernetesVersion: front.oneOf("kubernetes-version", LAB_KUBERNETES) ?? UNNAMED_KUBERNETES,
     etcd: defaultEtcd(flavour),
     flavour,
   });

@@ -3,7 +3,7 @@ import { goErrnoText } from "../../base/platform/errno-text.ts";
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
-import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
+import { releaseIn } from "../../base/platform/kubernetes-versions.ts";
 import {
   existsSync,
   mkdirSync,
@@ -37,7 +37,7 @@ export class KubeadmHost {
   dryDirectory: string | undefined;
 
   constructor(readonly io: ProgramIo) {
-    this.version = io.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
+    this.version = releaseIn(io.env);
     this.etcd = io.env[VERSION_VARIABLE] ?? ETCD_RELEASES["3.6"];
     const named = ["/proc/sys/kernel/hostname", "/etc/hostname"].find((file) => this.has(file));
     this.hostname = (named === undefined ? "localhost" : this.read(named).trim()).toLowerCase();

@@ -22,6 +22,7 @@ import {
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
 import { ETCD_VERSION } from "../../base/platform/etcd-versions.ts";
+import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import { confine } from "../../base/platform/confinement/roots.ts";
 
 export interface SmallWorld extends ShellWorld {
@@ -147,6 +148,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       runEtcd: talk("etcd"),
       runApiserver: talk("kube-apiserver"),
       versionOf: () => ETCD_VERSION,
+      kubernetesRelease: KUBERNETES_VERSION,
       processes: () => [
         { pid: 100, ports: [2379], user: "root", state: "S", startedAt: 0, command: "/usr/local/bin/etcd" },
       ],

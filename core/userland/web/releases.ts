@@ -7,7 +7,6 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { writeTar } from "../tar-archive.ts";
 import { isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
-import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import { podNetworkAt } from "./pod-networks.ts";
 
 const PLACE =
@@ -35,18 +34,20 @@ const PACKAGE_KEY =
   /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
 const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
 
-/** @returns the version of etcd that runs in place of an unavailable one */
-export type EtcdSubstitute = (unavailable: string) => string;
+/** What a download depends on in the host that asks for it. */
+export interface Downloader {
+  /** the stable release of Kubernetes, for this host */
+  readonly kubernetesRelease: string;
+  /** Called for an etcd release whose minor version the lab lacks. @returns the version that runs in its place */
+  readonly substituteEtcd: (unavailable: string) => string;
+}
 
-/**
- * The archive or program at a URL, or undefined if the lab has no such release.
- * @param substitute called for an etcd release whose minor version the lab lacks
- */
-export async function releaseAt(url: string, substitute: EtcdSubstitute): Promise<Buffer | undefined> {
+/** The archive or program at a URL, or undefined if the lab has no such release. */
+export async function releaseAt(url: string, host: Downloader): Promise<Buffer | undefined> {
   if (PACKAGE_KEY.test(url)) return Buffer.from(NO_KEY);
   const network = podNetworkAt(url);
   if (network !== undefined) return Buffer.from(network);
-  if (STABLE.test(url)) return Buffer.from(KUBERNETES_VERSION);
+  if (STABLE.test(url)) return Buffer.from(host.kubernetesRelease);
   const [, alone, sum] = KUBERNETES.exec(url) ?? CFSSL.exec(url) ?? [];
   if (alone !== undefined)
     return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
@@ -58,7 +59,7 @@ export async function releaseAt(url: string, substitute: EtcdSubstitute): Promis
     : archiveOf(
         directory,
         ["etcd", "etcdctl", "etcdutl"],
-        isEtcdMinor(minorOf(version)) ? version : substitute(version),
+        isEtcdMinor(minorOf(version)) ? version : host.substituteEtcd(version),
         README,
       );
 }

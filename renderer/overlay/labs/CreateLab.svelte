@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import {
+    LAB_KUBERNETES,
     LAB_TEMPLATES,
     type LabShape,
     type LabTemplate,
@@ -141,6 +142,14 @@
           }))}
       />
     </div>
+    {#if shape.kubernetes}<div class="over">
+        {t.kubernetes}<Segments
+          label={t.kubernetesVersion}
+          choices={LAB_KUBERNETES.map((version) => [version, version] as const)}
+          value={shape.kubernetesVersion}
+          onchange={(kubernetesVersion) => (shape = { ...shape, kubernetesVersion })}
+        />
+      </div>{/if}
   </div>
   <label class="tick">
     <input

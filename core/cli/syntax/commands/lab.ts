@@ -1,5 +1,5 @@
 /** `quorum-lab lab`. */
-import { LAB_TEMPLATES } from "../../../contract/labs.ts";
+import { LAB_KUBERNETES, LAB_TEMPLATES } from "../../../contract/labs.ts";
 import type { CommandDefinition, CommandGroup, Operands, OptionDefinition } from "../definition.ts";
 import { FORMERLY_GLOBAL, json, labs, one } from "./common.ts";
 
@@ -51,6 +51,11 @@ export const lab: CommandGroup = {
         tls: { help: "use TLS for clients and peers" },
         auth: { help: "enable etcd's authentication" },
         kubernetes: { help: "also run a Kubernetes API server" },
+        "kubernetes-version": {
+          value: "VERSION",
+          choices: LAB_KUBERNETES,
+          help: `the Kubernetes release on the hosts (default ${LAB_KUBERNETES[0]})`,
+        },
         flavour: { value: "NAME", choices: ["systemd", "kubeadm"], help: "how the hosts run etcd" },
         flags: { value: "VERSION", choices: ["3.6", "3.4"], help: "the style of etcd's flags" },
         "compatible-with": {

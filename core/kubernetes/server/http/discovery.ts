@@ -5,13 +5,9 @@
 import { byPriority } from "../../schema/version-order.ts";
 import type { JsonMap } from "../objects/kube-object.ts";
 import { groupVersion, type ServedType } from "../served-type.ts";
-import {
-  KUBERNETES_VARIABLE,
-  KUBERNETES_VERSION,
-  kubernetesMinor,
-} from "../../../base/platform/kubernetes-versions.ts";
+import { releaseIn, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 
-const release = process.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
+const release = releaseIn(process.env);
 
 /** The /version response of this kube-apiserver release, except for the compiler, which is ours. */
 export const VERSION = {

@@ -12,7 +12,7 @@ const kubeadm: ShellCommand = async (io, shell) => {
     return 1;
   }
   const versions = {
-    [KUBERNETES_VARIABLE]: new Packages(host.files).installed("kubeadm").release,
+    [KUBERNETES_VARIABLE]: new Packages(host).installed("kubeadm").release,
     [VERSION_VARIABLE]: host.versionOf("etcd"),
   };
   return program("kubeadm")({ ...io, env: { ...io.env, ...versions } }, shell);

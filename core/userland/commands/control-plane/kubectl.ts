@@ -2,6 +2,8 @@
  * kubectl as a command. The shell handles `exec` into an etcd pod itself, so that it also works while the API server is
  * down. Everything else goes to core/programs/kubectl.
  */
+import { KUBERNETES_VARIABLE } from "../../../base/platform/kubernetes-versions.ts";
+import { Packages } from "../../packages.ts";
 import { quote } from "../../shell/quote.ts";
 import type { ShellHost, ShellWorld } from "../../world.ts";
 import { ContainerError } from "../../containers.ts";
@@ -29,7 +31,9 @@ function commandStart(argv: readonly string[]): number {
   return at;
 }
 
-const kubectl: ShellCommand = async (io, shell) => {
+const kubectl: ShellCommand = async (typed, shell) => {
+  const { release } = new Packages(shell.host).installed("kubectl");
+  const io = { ...typed, env: { ...typed.env, [KUBERNETES_VARIABLE]: release } };
   const { argv } = io;
   const run = shell.world.programs["kubectl"];
   const fail = (text: string): number => {

@@ -5,8 +5,7 @@ import { Packages } from "../../packages.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 
 const kubelet: ShellCommand = async (io, { host }) => {
-  if (io.argv[0] === "--version")
-    io.stdout.write(`Kubernetes ${new Packages(host.files).installed("kubelet").release}\n`);
+  if (io.argv[0] === "--version") io.stdout.write(`Kubernetes ${new Packages(host).installed("kubelet").release}\n`);
   else
     io.stderr.write(
       "lab: the kubelet can only run as a systemd unit: see systemctl cat kubelet and journalctl -u kubelet\n",

@@ -1,5 +1,4 @@
 /** Builds the command for a Kubernetes component: --help, --version, and starting it on the host. */
-import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellCommand } from "../command.ts";
 
@@ -11,7 +10,7 @@ export function refuseWithRemark(io: ProgramIo, why: string): number {
 export function componentCommand(name: string, help: string): ShellCommand {
   return async (io, { host }) => {
     if (io.argv.includes("--help") || io.argv.includes("-h")) io.stdout.write(`${help}\n\nUsage:\n  ${name} [flags]\n`);
-    else if (io.argv[0] === "--version") io.stdout.write(`Kubernetes ${KUBERNETES_VERSION}\n`);
+    else if (io.argv[0] === "--version") io.stdout.write(`Kubernetes ${host.kubernetesRelease}\n`);
     else return host.runPart?.(name, io) ?? refuseWithRemark(io, `${name} cannot be started in a container`);
     return 0;
   };

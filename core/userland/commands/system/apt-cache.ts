@@ -6,7 +6,7 @@ import { ARCHITECTURE, operandsOf } from "./package-manager.ts";
 
 const aptCache: ShellCommand = async (io, { host }) => {
   const [verb = "", ...names] = operandsOf(io);
-  const packages = new Packages(host.files);
+  const packages = new Packages(host);
   for (const name of names.filter((one) => KUBERNETES_PACKAGES.includes(one))) {
     const available = packages.available();
     const { release } = packages.installed(name);

@@ -5,7 +5,7 @@ import { operandsOf } from "./package-manager.ts";
 
 const aptMark: ShellCommand = async (io, { host }) => {
   const [verb = "", ...names] = operandsOf(io);
-  const packages = new Packages(host.files);
+  const packages = new Packages(host);
   const unknown = names.find((name) => !KUBERNETES_PACKAGES.includes(name));
   if (!/^(show|un)?hold$/.test(verb) || unknown !== undefined) {
     io.stderr.write(

@@ -21,7 +21,7 @@ const dpkg: ShellCommand = async (io, { host }) => {
     io.stderr.write("dpkg: error: the lab supports only dpkg -l and dpkg --print-architecture\n");
     return 2;
   }
-  const packages = new Packages(host.files);
+  const packages = new Packages(host);
   const installed = host.containers === undefined ? [] : KUBERNETES_PACKAGES;
   const patterns = io.argv.length > 1 ? io.argv.slice(1) : undefined;
   const rows = installed

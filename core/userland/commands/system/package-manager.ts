@@ -52,7 +52,7 @@ async function install(
   asked: readonly string[],
   isDebian: boolean,
 ): Promise<number> {
-  const packages = new Packages(shell.host.files);
+  const packages = new Packages(shell.host);
   const here = new Set(shell.commandNames());
   const errors: string[] = [];
   const wanted = asked.map((word) => {
@@ -100,7 +100,7 @@ export async function manage(io: ProgramIo, shell: ShellControl, isDebian: boole
   if (verb === "install") return install(io, shell, names, isDebian);
   if (verb === "update" && shell.host.containers !== undefined) {
     io.stdout.write(
-      `${new Packages(shell.host.files)
+      `${new Packages(shell.host)
         .update()
         .map((archive, at) => `Get:${at + 1} ${archive}  InRelease\n`)
         .join("")}Reading package lists... Done\n`,

@@ -45,9 +45,10 @@ async function fetched(
     left--, growing = Math.min(2 * growing, DELAY_MAX_S)
   ) {
     const report = new Report();
-    const failure = await transfer(address, target, given, report, io, (version) =>
-      substituteEtcd(version, shell),
-    ).then(
+    const failure = await transfer(address, target, given, report, io, {
+      kubernetesRelease: shell.host.kubernetesRelease,
+      substituteEtcd: (version) => substituteEtcd(version, shell),
+    }).then(
       () => undefined,
       (error: unknown) => (error instanceof WebError && !io.signal.aborted ? error : Promise.reject(error as Error)),
     );

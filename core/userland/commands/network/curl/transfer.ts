@@ -5,7 +5,7 @@ import { closeSync, mkdirSync } from "../../../../base/platform/permissions/fs.t
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { writeAll } from "../../../tools/text/write-all.ts";
 import { systemCaBundle } from "../../../../programs/system-ca-bundle.ts";
-import { type EtcdSubstitute, releaseAt } from "../../../web/releases.ts";
+import { type Downloader, releaseAt } from "../../../web/releases.ts";
 import { send, WebError } from "../../../web/request.ts";
 import { openWithUmask } from "../../shared/umask.ts";
 import type { RequestOptions } from "./options.ts";
@@ -58,13 +58,13 @@ export async function transfer(
   given: RequestOptions,
   report: Report,
   io: ProgramIo,
-  substitute: EtcdSubstitute,
+  host: Downloader,
 ): Promise<void> {
   const { options } = given;
   const body = new Sink(target ?? "-", io, options.has("create-dirs"));
   const heads = new Sink(options.value("dump-header") ?? "/dev/null", io);
   try {
-    const release = await releaseAt(address, substitute);
+    const release = await releaseAt(address, host);
     if (release !== undefined) {
       if (target === undefined && io.stdout.isTerminal)
         throw new WebError(23, 'binary output can mess up your terminal; use "--output FILE"');
