@@ -3,9 +3,11 @@
  */
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
 import { readErrorText } from "../../base/platform/errno-text.ts";
+import { type ChangeName, hasChange } from "../../base/platform/kubernetes-changes/index.ts";
+import { releaseIn } from "../../base/platform/kubernetes-versions.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
-import { ApiClient, CLIENT_VERSION } from "./connection/api-client.ts";
+import { ApiClient } from "./connection/api-client.ts";
 import { Discovery } from "./connection/discovery.ts";
 import { klogLine } from "./connection/klog.ts";
 import { type Kubeconfig, readKubeconfig } from "./connection/kubeconfig.ts";
@@ -32,6 +34,16 @@ export class Session {
 
   get args(): readonly string[] {
     return this.flags.args;
+  }
+
+  /** The release of the host's kubectl package, such as "v1.36.7". */
+  get release(): string {
+    return releaseIn(this.io.env);
+  }
+
+  /** Whether this release of kubectl has that change. */
+  has(change: ChangeName): boolean {
+    return hasChange(this.release, change);
   }
 
   /** @param toWrite allows the --kubeconfig file not to exist yet */
@@ -77,8 +89,8 @@ export class Session {
   /** @throws KubectlError unless the server has the client's version */
   async matchServerVersion(): Promise<void> {
     const { gitVersion } = await this.client.get<{ gitVersion: string }>("/version");
-    if (gitVersion !== CLIENT_VERSION)
-      throw new KubectlError(`server version (${gitVersion}) differs from client version (${CLIENT_VERSION})`);
+    if (gitVersion !== this.release)
+      throw new KubectlError(`server version (${gitVersion}) differs from client version (${this.release})`);
   }
 
   print(text: string): void {

@@ -2,6 +2,7 @@
  * kubectl's API client: HTTPS through the lab's address book, with credentials and impersonation. Error responses throw
  * StatusError. Connection errors have the messages of Go's net, tls and x509 packages, as in kubectl.
  */
+import { releaseIn, userAgentOf } from "../../../base/platform/kubernetes-versions.ts";
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { randomUUID } from "node:crypto";
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage } from "node:http";
@@ -33,8 +34,6 @@ export interface Streamed {
   close(): void;
 }
 
-export const CLIENT_VERSION = "v1.32.5";
-const AGENT_NAME = `kubectl/${CLIENT_VERSION} (linux/amd64) quorum-lab`;
 /** The maximum response size, far above any list in a lab. */
 const BODY_BYTES_MAX = 256 * 1024 * 1024;
 
@@ -167,7 +166,7 @@ export class ApiClient {
     const body = asked.raw ?? (asked.body === undefined ? undefined : Buffer.from(goJson(asked.body)));
     const headers: Record<string, string | string[]> = {
       Accept: asked.accept ?? "application/json",
-      "User-Agent": AGENT_NAME,
+      "User-Agent": userAgentOf("kubectl", releaseIn(this.io.env)),
       Host: asURL.host,
       ...this.introduction,
     };

@@ -1,6 +1,6 @@
 /** Verbs about the server: api-resources, api-versions, version, cluster-info. */
+import { kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { flag, type KubectlCommand } from "../command.ts";
-import { CLIENT_VERSION } from "../connection/api-client.ts";
 import { apiVersionOf, type Mapping, qualified } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
 import { byText, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
@@ -84,16 +84,18 @@ const version: KubectlCommand = {
     flag.string("output", "json or yaml", { shorthand: "o" }),
   ],
   run: async (session) => {
-    const { flags } = session;
+    const { flags, release } = session;
     const output = flags.string("output");
-    const clientVersion = { gitVersion: CLIENT_VERSION, major: "1", minor: "32", platform: "linux/amd64" };
-    if (output === "") session.print(`Client Version: ${CLIENT_VERSION}\nKustomize Version: v5.5.0\n`);
+    const minor = String(kubernetesMinor(release));
+    const clientVersion = { gitVersion: release, major: "1", minor, platform: "linux/amd64" };
+    const kustomizeVersion = session.has("kustomize58") ? "v5.8.1" : session.has("kustomize57") ? "v5.7.1" : "v5.5.0";
+    if (output === "") session.print(`Client Version: ${release}\nKustomize Version: ${kustomizeVersion}\n`);
     const server = flags.bool("client")
       ? undefined
       : await session.client.get("/version", { query: { timeout: "32s" } });
     const all = {
       clientVersion,
-      kustomizeVersion: "v5.5.0",
+      kustomizeVersion,
       ...(server === undefined ? {} : { serverVersion: server }),
     };
     if (output === "json") session.print(`${JSON.stringify(all, undefined, 2)}\n`);

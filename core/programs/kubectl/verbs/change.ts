@@ -8,6 +8,7 @@ import { isReason, KubectlError, StatusError, throwAll, withSource } from "../fa
 import { isPlainObject, type Json, numberAt, textAt, withAt } from "../objects/json.ts";
 import { eachOfFiles, selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
+import { emptyMetadata } from "./create/generator.ts";
 import { deletedText, untilGone } from "./delete.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded, saved } from "./last-applied.ts";
@@ -100,7 +101,7 @@ const autoscale: KubectlCommand = {
       const made = {
         apiVersion: "autoscaling/v1",
         kind: "HorizontalPodAutoscaler",
-        metadata: { creationTimestamp: null, name: flags.string("name") || name },
+        metadata: { ...emptyMetadata(session), name: flags.string("name") || name },
         spec,
         status: { currentReplicas: 0, desiredReplicas: 0 },
       };

@@ -33,11 +33,16 @@ export async function untilGone(
   }
 }
 
-export function deletedText(session: Session, { mapping, name }: Info, how = ""): string {
+export function deletedText(
+  session: Session,
+  { mapping, namespace, name }: Pick<Info, "mapping" | "namespace" | "name">,
+  how = "",
+): string {
   const kind = qualified(mapping, mapping.kind.toLowerCase());
+  const from = mapping.namespaced && session.has("deletedFromNamespace") ? ` from ${namespace} namespace` : "";
   return session.flags.string("output") === "name"
     ? `${kind}/${name}\n`
-    : `${kind} "${name}" ${how}deleted${dryRunSuffix(session)}\n`;
+    : `${kind} "${name}" ${how}deleted${from}${dryRunSuffix(session)}\n`;
 }
 
 async function run(session: Session): Promise<undefined> {

@@ -8,6 +8,8 @@ import { filled, type Json, type KubeObject, mapAt, mapsAt, textAt } from "../ob
 import { selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
+import { emptyMetadata } from "./create/generator.ts";
+import { deletedText } from "./delete.ts";
 import {
   ALL_NAMESPACES_FLAG,
   FIELD_SELECTOR_FLAG,
@@ -32,7 +34,7 @@ const MAKING_FLAGS = [
 ];
 
 const metadataOf = (session: Session, more: Json): Json => ({
-  creationTimestamp: null,
+  ...emptyMetadata(session),
   ...filled({ ...more, namespace: session.namespaceGiven && session.namespace }),
 });
 
@@ -144,8 +146,9 @@ const run: KubectlCommand = {
     await make(overridden(session, { apiVersion: "v1", kind: "Pod", metadata, spec, status: {} }));
     if (flags.bool("stdin")) session.warn(`lab: no container runs in pod ${name}, so there is nothing to attach to\n`);
     if (flags.bool("rm")) {
-      await session.client.send("DELETE", pathOf(await session.discovery.resolve("pods"), session.namespace, name));
-      if (!flags.bool("quiet")) session.print(`pod "${name}" deleted\n`);
+      const [mapping, { namespace }] = [await session.discovery.resolve("pods"), session];
+      await session.client.send("DELETE", pathOf(mapping, namespace, name));
+      if (!flags.bool("quiet")) session.print(deletedText(session, { mapping, namespace, name }));
     }
     return undefined;
   },

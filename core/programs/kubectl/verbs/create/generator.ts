@@ -22,6 +22,10 @@ export interface Generator extends Omit<KubectlCommand, "run"> {
   make(session: Session, name: string): Json | Promise<Json>;
 }
 
+/** What the metadata of every generated object or template begins with. */
+export const emptyMetadata = (session: Session): Json =>
+  session.has("generatedWithoutTimestamp") ? {} : { creationTimestamp: null };
+
 export function nameOnly(session: Session): string {
   // the arguments after -- are the container's command
   const words = session.flags.dashIndex < 0 ? session.args : session.args.slice(0, session.flags.dashIndex);
@@ -45,7 +49,7 @@ export function generator({
     const mapping = await session.discovery.kind(apiVersion, kind, "");
     const namespace = mapping.namespaced ? session.namespace : "";
     const metadata = {
-      creationTimestamp: null,
+      ...emptyMetadata(session),
       name,
       ...(made["metadata"] as Json),
       ...(namespace !== "" && session.namespaceGiven && { namespace }),

@@ -4,7 +4,7 @@ import { KubectlError, throwAll } from "../../failures.ts";
 import { filled, type Json, mapAt, withAt } from "../../objects/json.ts";
 import { infosOf } from "../../objects/targets.ts";
 import type { Session } from "../../session.ts";
-import { generator } from "./generator.ts";
+import { emptyMetadata, generator } from "./generator.ts";
 
 const commandOf = ({ flags, args }: Session): readonly string[] =>
   flags.dashIndex < 0 ? [] : args.slice(flags.dashIndex);
@@ -39,7 +39,7 @@ export const deployment = generator({
     if (flags.int("port") >= 0 && containers[0] !== undefined)
       containers[0]["ports"] = [{ containerPort: flags.int("port") }];
     const labels = { app: name };
-    const template = { metadata: { creationTimestamp: null, labels }, spec: { containers } };
+    const template = { metadata: { ...emptyMetadata(session), labels }, spec: { containers } };
     return {
       metadata: { labels },
       spec: { replicas: flags.int("replicas"), selector: { matchLabels: labels }, strategy: {}, template },
@@ -50,7 +50,7 @@ export const deployment = generator({
 
 /** The pod template of a Job. */
 const template = (session: Session, name: string, restartPolicy: string): Json => ({
-  metadata: { creationTimestamp: null },
+  metadata: emptyMetadata(session),
   spec: { containers: [container(session, session.flags.string("image"), name)], restartPolicy },
 });
 
@@ -81,6 +81,7 @@ export const job = generator({
       ...mapAt(object, "spec.jobTemplate.metadata.annotations"),
     };
     const labels = mapAt(object, "spec.jobTemplate.metadata.labels");
+    const spec = mapAt(object, "spec.jobTemplate.spec");
     // no blockOwnerDeletion, because a user who may create Jobs may lack permission to set finalizers
     const owner = {
       apiVersion: "batch/v1",
@@ -91,7 +92,7 @@ export const job = generator({
     };
     return {
       metadata: filled({ annotations, labels, ownerReferences: [owner] }),
-      spec: withAt(mapAt(object, "spec.jobTemplate.spec"), ["template", "metadata", "creationTimestamp"], null),
+      spec: withAt(spec, ["template", "metadata"], { ...emptyMetadata(session), ...mapAt(spec, "template.metadata") }),
       status: {},
     };
   },
@@ -114,7 +115,7 @@ export const cronJob = generator({
     const spec = { template: template(session, name, session.flags.string("restart") || "OnFailure") };
     return {
       spec: {
-        jobTemplate: { metadata: { creationTimestamp: null, name }, spec },
+        jobTemplate: { metadata: { ...emptyMetadata(session), name }, spec },
         schedule: session.flags.string("schedule"),
       },
       status: {},
