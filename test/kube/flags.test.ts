@@ -7,11 +7,12 @@ import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { parse } from "yaml";
+import { INSTALLED_RELEASES } from "../../core/base/platform/kubernetes-versions.ts";
 import { componentFlags, type ComponentProgram } from "../../core/hosts/control-plane/flags.ts";
 import { withConfiguration } from "../../core/hosts/control-plane/scheduler-configuration.ts";
 import { listAt } from "../../core/kubernetes/server/objects/kube-object.ts";
 import { isBoolean, namesOf, type Section, SETTINGS, settingOf } from "../../core/kubernetes/settings/index.ts";
-import { fieldNotices, fieldsOf, flagNotices } from "../../core/kubernetes/settings/notices.ts";
+import { fieldNotices, fieldsOf, flagNotices, noticeIn } from "../../core/kubernetes/settings/notices.ts";
 import type { Command } from "../../core/programs/cobra/command.ts";
 import { pluginsOf } from "../../core/programs/kube-apiserver/admission.ts";
 import { parseFlags } from "../../core/programs/kube-apiserver/flags.ts";
@@ -19,23 +20,48 @@ import { DEFAULT_CLUSTER, defaultNode } from "../../core/programs/kubeadm/config
 import { kubeletConfig, kubeletFlags } from "../../core/programs/kubeadm/files/kubelet.ts";
 import { COMPONENTS, manifestOf } from "../../core/programs/kubeadm/files/manifests.ts";
 import { root as kubeadm } from "../../core/programs/kubeadm/index.ts";
+import { nextKubernetes } from "../peers/real-kubernetes/releases.ts";
 
-const directory = dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none");
-const upstream = (name: string, ...args: string[]): string =>
-  spawnSync(join(directory, name), args, { encoding: "utf8" }).stdout;
+const CURRENT = {
+  release: INSTALLED_RELEASES["1.36"],
+  directory: dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none"),
+  needs: "beside PEER_KUBE_APISERVER",
+};
+const NEXT = {
+  release: `v${nextKubernetes.version}`,
+  directory: nextKubernetes.directory,
+  needs: "from npm run real-kubernetes",
+};
+const OLDEST = {
+  release: INSTALLED_RELEASES["1.32"],
+  directory: process.env["PEER_KUBERNETES_1_32"] ?? "/none",
+  needs: "in PEER_KUBERNETES_1_32",
+};
 
-function noticesOf(program: ComponentProgram | "kube-apiserver", args: readonly string[]): readonly string[] {
-  if (program !== "kube-apiserver") return flagNotices(program, componentFlags(program, args));
-  const flags = parseFlags(args);
+const upstream = (program: string, ...args: string[]): string => spawnSync(program, args, { encoding: "utf8" }).stdout;
+
+function noticesOf(
+  program: ComponentProgram | "kube-apiserver",
+  args: readonly string[],
+  release: string = CURRENT.release,
+): readonly string[] {
+  if (program !== "kube-apiserver") return flagNotices(program, componentFlags(program, args), release);
+  const flags = parseFlags(args, release);
   return [...flags.unheeded, ...pluginsOf(flags).unheeded];
 }
 
-for (const name of [...COMPONENTS, "kubelet"] as const) {
+const PROGRAMS = [CURRENT, OLDEST].flatMap((peer) =>
+  ([...COMPONENTS, "kubelet"] as const).map((name) => ({ ...peer, name })),
+);
+
+for (const { name, release, directory, needs } of PROGRAMS) {
   it.skipIf(!existsSync(join(directory, name)))(
-    `${name} accepts the flags of the upstream program (needs it beside PEER_KUBE_APISERVER)`,
+    `${name} ${release} accepts the flags of the upstream program (needs it ${needs})`,
     () => {
       // The help of the boolean --seccomp-default has a word of its description in place of a type.
-      const flags = [...upstream(name, "--help").matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)( (?!RuntimeDefault)\S)?/gm)]
+      const flags = [
+        ...upstream(join(directory, name), "--help").matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)( (?!RuntimeDefault)\S)?/gm),
+      ]
         .map(([, flag = "", type]) => ({ flag, takesValue: type !== undefined, setting: settingOf(name, flag) }))
         .filter(({ flag }) => flag !== "--help" && flag !== "--version");
       const isUnknown = (flag: string): boolean => {
@@ -52,23 +78,55 @@ for (const name of [...COMPONENTS, "kubelet"] as const) {
       const working = name === "kube-apiserver" ? parseFlags([]) : {};
       expect(flags.filter(({ flag, setting }) => (setting === undefined) !== flag.slice(2) in working)).toEqual([]);
       expect(flags.filter(({ takesValue, setting }) => setting && isBoolean(setting) === takesValue)).toEqual([]);
+      // Exactly the flags that this release lacks are reported as removed.
+      const removable = namesOf(name).filter((flag) => settingOf(name, flag)!.removal !== undefined);
+      const refused = (flag: string): boolean =>
+        spawnSync(join(directory, name), [`${flag}=1`, "--help"], { encoding: "utf8" }).stderr.includes(
+          `unknown flag: ${flag}`,
+        );
+      const samples = removable.filter(
+        (flag, at) => settingOf(name, flag)!.removal !== settingOf(name, removable[at - 1] ?? "")?.removal,
+      );
+      expect(
+        samples.filter((flag) =>
+          noticesOf(name, [`${flag}=1`], release)
+            .join()
+            .includes("would refuse"),
+        ),
+      ).toEqual(samples.filter(refused));
     },
   );
 }
 
-it.skipIf(!existsSync(join(directory, "kubeadm")))(
-  "the default configurations of upstream kubeadm get no notice (needs it beside PEER_KUBE_APISERVER)",
+it.skipIf(!existsSync(join(CURRENT.directory, "kube-apiserver")))(
+  `kube-apiserver accepts the admission plugins of the upstream program (needs it ${CURRENT.needs})`,
   () => {
-    const documents = ["init-defaults --component-configs KubeletConfiguration", "join-defaults"]
-      .flatMap((words) => upstream("kubeadm", "config", "print", ...words.split(" ")).split(/^---$/m))
-      .map((text) => parse(text) as { kind: string });
-    expect(documents).toHaveLength(4);
-    for (const document of documents) {
-      const program = document.kind === "KubeletConfiguration" ? "kubelet" : "kubeadm";
-      expect(fieldNotices(program, fieldsOf(program, document), document.kind)).toEqual([]);
-    }
+    const help = upstream(join(CURRENT.directory, "kube-apiserver"), "--help");
+    const plugins = /list of admission plugins: ([\w, ]+)\./.exec(help)![1]!.split(", ");
+    expect(plugins.length).toBeGreaterThan(30);
+    expect([...pluginsOf(parseFlags([`--enable-admission-plugins=${plugins.join()}`])).on].sort()).toEqual(
+      plugins.sort(),
+    );
   },
 );
+
+for (const { release, directory, needs } of [NEXT, CURRENT, OLDEST]) {
+  it.skipIf(!existsSync(join(directory, "kubeadm")))(
+    `the default configurations of upstream kubeadm ${release} get no notice (needs it ${needs})`,
+    () => {
+      const documents = ["init-defaults --component-configs KubeletConfiguration", "join-defaults"]
+        .flatMap((words) =>
+          upstream(join(directory, "kubeadm"), "config", "print", ...words.split(" ")).split(/^---$/m),
+        )
+        .map((text) => parse(text) as { kind: string });
+      expect(documents).toHaveLength(4);
+      for (const document of documents) {
+        const program = document.kind === "KubeletConfiguration" ? "kubelet" : "kubeadm";
+        expect(fieldNotices(program, fieldsOf(program, document), document.kind)).toEqual([]);
+      }
+    },
+  );
+}
 
 describe("the table of settings", () => {
   it("has every flag of the lab's kubeadm, which rejects upstream's other flags", () => {
@@ -107,6 +165,17 @@ describe("the table of settings", () => {
     expect(noticesOf(program, [`${flag}=${other}`])).toEqual([
       expect.stringMatching(new RegExp(`^lab: ${flag}\\S* has no effect in the lab's ${program}: \\w`)),
     ]);
+  });
+
+  it.each([
+    ["kubelet", "--containerd=/run/a.sock", "v1.36.8", "v1.37.1"],
+    ["kube-controller-manager", "--concurrent-service-syncs=2", "v1.36.8", "v1.37.1"],
+  ] as const)("says that %s refuses %s after %s", (program, flag, last, first) => {
+    expect(noticesOf(program, [flag], last)).toEqual([]);
+    const notices = noticesOf(program, [flag], first);
+    expect(notices).toEqual([expect.stringContaining(`the real ${program} ${first} would refuse to start`)]);
+    // A terminal shows only the notices that it recognizes in the log.
+    expect(`lab: ${noticeIn(notices[0]!)!}`).toBe(notices[0]);
   });
 
   it("gives a notice for the fields of a configuration that have no effect or are unknown", () => {

@@ -74,7 +74,7 @@ export class ElectedComponent implements RunningService {
     this.log = new Klog((line) => void (this.over || options.write(line)), options.clock, 1);
     try {
       const flags = componentFlags(options.name, options.args);
-      for (const notice of flagNotices(options.name, flags)) options.write(notice);
+      for (const notice of flagNotices(options.name, flags, options.version)) options.write(notice);
       this.begin(withConfiguration(flags, this.read, options.write));
     } catch (error) {
       if (!(error instanceof StartupError || error instanceof KubeconfigError)) throw error;

@@ -112,7 +112,7 @@ export class Kubelet implements RunningService {
     const now = options.hostTime();
     const node = settings.node || options.host;
     log.info("server.go:520", "Kubelet version", { kubeletVersion: version });
-    for (const notice of settings.notices) options.write(notice);
+    for (const notice of settings.notices(version)) options.write(notice);
     const credentials =
       settings.kubeconfig === "" || options.standalone === true ? undefined : credentialsOf(settings, tree, now, log);
     log.info(

@@ -1,4 +1,6 @@
 /** The Node status that the kubelet reports. Its capacity is simulated, not that of the real computer. */
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
+
 type Json = Record<string, unknown>;
 
 const CONDITIONS = [
@@ -61,7 +63,7 @@ export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: stri
       osImage: "Quorum Lab (static pods are real, all other pods simulated)",
       containerRuntimeVersion: "containerd://1.7.27",
       kubeletVersion: version,
-      kubeProxyVersion: version,
+      kubeProxyVersion: hasChange(version, "noKubeProxyVersion") ? "" : version,
       operatingSystem: "linux",
       architecture: "amd64",
     },

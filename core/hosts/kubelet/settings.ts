@@ -26,8 +26,8 @@ export interface KubeletSettings {
   readonly maxPods: string;
   /** the whole KubeletConfiguration */
   readonly config: unknown;
-  /** about the flags and fields that have no effect */
-  readonly notices: readonly string[];
+  /** about the flags and fields that have no effect, or that the kubelet's release has removed */
+  notices(release: string): readonly string[];
 }
 
 /** Every search for a manifest reads the configuration, for its directory. */
@@ -111,6 +111,9 @@ export function kubeletSettings(
     })),
     maxPods: setting("max-pods", "maxPods") || "110",
     config,
-    notices: [...flagNotices("kubelet", flags), ...fieldNotices("kubelet", fieldsOf("kubelet", config), file ?? "")],
+    notices: (release) => [
+      ...flagNotices("kubelet", flags, release),
+      ...fieldNotices("kubelet", fieldsOf("kubelet", config), file ?? ""),
+    ],
   };
 }

@@ -1,6 +1,6 @@
 /** The settings of kube-apiserver. The flags that work are defined by its parser, which adds these to them. Notation: row.ts. */
 import { SERVERS } from "./shared.ts";
-import { harmless, notice, type Row } from "./row.ts";
+import { harmless, notice, removed, type Row } from "./row.ts";
 
 /** The first value of a flag also gives its type: boolean, number or duration. */
 export const APISERVER: readonly Row[] = [
@@ -71,7 +71,13 @@ export const APISERVER: readonly Row[] = [
   ),
   notice(
     "it always serves the same API groups, and does not serve the logs of its host",
-    `--runtime-config --enable-logs-handler=false`,
+    `--runtime-config --enable-logs-handler=false --emulation-forward-compatible=false
+    --runtime-config-emulation-forward-compatible=false`,
+  ),
+  harmless(
+    "it tunes coordinated leader election, which is off by default",
+    `--coordinated-leadership-lease-duration=15s --coordinated-leadership-renew-deadline=10s
+    --coordinated-leadership-retry-period=2s`,
   ),
   notice("deletions always cascade", `--enable-garbage-collector=true`),
   harmless(
@@ -90,6 +96,7 @@ export const APISERVER: readonly Row[] = [
     "it has one serving certificate and one address, and adds no headers for browsers",
     `--tls-sni-cert-key --external-hostname --cors-allowed-origins --strict-transport-security-directives`,
   ),
+  removed("apiserverCloudFlagsRemoved", notice("a lab has no cloud provider", `--cloud-config --cloud-provider`)),
   notice("it exports no traces, and has no debug socket", `--tracing-config-file --debug-socket-path`),
 ];
 
@@ -99,9 +106,10 @@ export const ENABLED_PLUGINS: readonly Row[] = [
   notice(
     "the admission plugin is not implemented",
     `CertificateApproval CertificateSigning ClusterTrustBundleAttest DefaultIngressClass DenyServiceExternalIPs
-    EventRateLimit ExtendedResourceToleration ImagePolicyWebhook LimitPodHardAntiAffinityTopology
-    MutatingAdmissionPolicy NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement
-    PodNodeSelector PodTolerationRestriction ValidatingAdmissionPolicy`,
+    EventRateLimit ExtendedResourceToleration ImagePolicyWebhook JobValidation LimitPodHardAntiAffinityTopology
+    MutatingAdmissionPolicy NamespaceAutoProvision NamespaceExists NodeDeclaredFeatureValidator
+    OwnerReferencesPermissionEnforcement PodGroupProtection PodGroupWorkloadExists PodNodeSelector PodResizeValidator
+    PodTolerationRestriction PodTopologyLabels ValidatingAdmissionPolicy`,
   ),
 ];
 

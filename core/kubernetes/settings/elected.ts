@@ -1,6 +1,6 @@
 /** The settings of kube-controller-manager and kube-scheduler. Notation: row.ts. */
 import { SERVERS } from "./shared.ts";
-import { harmless, notice, type Row, works } from "./row.ts";
+import { harmless, notice, removed, type Row, works } from "./row.ts";
 
 const ELECTED: readonly Row[] = [
   ...SERVERS,
@@ -30,18 +30,22 @@ const ELECTED: readonly Row[] = [
   notice("its log has one level", `--v=0`),
 ];
 
+const RECONCILING = "the controllers reconcile all their objects after every change";
+
 export const CONTROLLER_MANAGER: readonly Row[] = [
   ...ELECTED,
   works(`--allocate-node-cidrs=false --cluster-cidr --cluster-signing-cert-file --cluster-signing-duration
     --cluster-signing-key-file --controllers --node-monitor-grace-period --root-ca-file
     --service-account-private-key-file --use-service-account-credentials=false`),
+  removed("serviceSyncsFlagRemoved", harmless(RECONCILING, `--concurrent-service-syncs`)),
   harmless(
-    "the controllers reconcile all their objects after every change",
+    RECONCILING,
     `--concurrent-cron-job-syncs --concurrent-daemonset-syncs --concurrent-deployment-syncs
+    --concurrent-device-taint-eviction-syncs --concurrent-disruption-syncs --concurrent-resourceclaim-syncs
     --concurrent-endpoint-syncs --concurrent-ephemeralvolume-syncs --concurrent-gc-syncs
     --concurrent-horizontal-pod-autoscaler-syncs --concurrent-job-syncs --concurrent-namespace-syncs
     --concurrent-rc-syncs --concurrent-replicaset-syncs --concurrent-resource-quota-syncs
-    --concurrent-service-endpoint-syncs --concurrent-service-syncs --concurrent-serviceaccount-token-syncs
+    --concurrent-service-endpoint-syncs --concurrent-serviceaccount-token-syncs
     --concurrent-statefulset-syncs --concurrent-ttl-after-finished-syncs
     --concurrent-validating-admission-policy-status-syncs --controller-start-interval
     --endpoint-updates-batch-period --endpointslice-updates-batch-period --min-resync-period
@@ -49,6 +53,7 @@ export const CONTROLLER_MANAGER: readonly Row[] = [
     --namespace-sync-period --node-monitor-period --node-sync-period --pvclaimbinder-sync-period
     --resource-quota-sync-period`,
   ),
+  harmless("the controllers stop at once", `--controller-shutdown-timeout`),
   harmless("a lab has no cloud provider", `--cluster-name --configure-cloud-routes=true --route-reconciliation-period`),
   notice(
     "a lab has no cloud provider",

@@ -22,14 +22,14 @@ export const SETTINGS = {
 
 export type Section = keyof typeof SETTINGS;
 
-export interface Setting extends Pick<Row, "effect" | "reason"> {
+export interface Setting extends Omit<Row, "entries"> {
   /** the values that describe what the lab does */
   readonly values: readonly string[];
 }
 
 export function settingOf(section: Section, name: string): Setting | undefined {
   const row = SETTINGS[section].find(({ entries }) => entries.has(name));
-  return row && { effect: row.effect, reason: row.reason, values: row.entries.get(name)! };
+  return row && { ...row, values: row.entries.get(name)! };
 }
 
 export function namesOf(section: Section): string[] {

@@ -1,6 +1,10 @@
 /** The kubelet's flags, and the fields of its KubeletConfiguration. Notation: row.ts. */
-import { COMMON } from "./shared.ts";
-import { harmless, notice, type Row, works } from "./row.ts";
+import { COMMON, TLS } from "./shared.ts";
+import { harmless, notice, removed, type Row, works } from "./row.ts";
+
+const CADVISOR = "it configures cAdvisor, and simulated containers have no statistics";
+const NO_IMAGES = "no image is downloaded or stored";
+const REGISTRATION = "it always registers a schedulable node, with the taints of --register-with-taints";
 
 export const KUBELET: readonly Row[] = [
   ...COMMON,
@@ -18,9 +22,9 @@ export const KUBELET: readonly Row[] = [
     --topology-manager-policy --topology-manager-policy-options --topology-manager-scope cgroupDriver cgroupRoot
     cgroupsPerQOS cpuCFSQuota cpuCFSQuotaPeriod cpuManagerPolicy cpuManagerPolicyOptions cpuManagerReconcilePeriod
     enforceNodeAllocatable failCgroupV1 kernelMemcgNotification kubeReservedCgroup kubeletCgroups maxOpenFiles
-    memoryManagerPolicy memorySwap memoryThrottlingFactor oomScoreAdj podPidsLimit qosReserved reservedMemory
-    runtimeRequestTimeout seccompDefault singleProcessOOMKill systemCgroups systemReservedCgroup
-    topologyManagerPolicy topologyManagerPolicyOptions topologyManagerScope`,
+    memoryManagerPolicy memoryReservationPolicy memorySwap memoryThrottlingFactor oomScoreAdj podPidsLimit qosReserved
+    reservedMemory runtimeRequestTimeout seccompDefault singleProcessOOMKill systemCgroups systemReservedCgroup
+    topologyManagerPolicy topologyManagerPolicyOptions topologyManagerScope userNamespaces`,
   ),
   harmless(
     "simulated pods send and receive no traffic",
@@ -28,13 +32,15 @@ export const KUBELET: readonly Row[] = [
     clusterDNS clusterDomain hairpinMode iptablesDropBit iptablesMasqueradeBit makeIPTablesUtilChains podCIDR
     resolvConf`,
   ),
+  harmless(NO_IMAGES, `--pod-infra-container-image`),
   harmless(
-    "no image is downloaded or stored",
+    NO_IMAGES,
     `--image-credential-provider-bin-dir --image-credential-provider-config --image-gc-high-threshold
     --image-gc-low-threshold --image-service-endpoint --minimum-image-ttl-duration --node-status-max-images
-    --pod-infra-container-image --registry-burst --registry-qps --serialize-image-pulls=true
-    imageGCHighThresholdPercent imageGCLowThresholdPercent imageMaximumGCAge imageMinimumGCAge imageServiceEndpoint
-    maxParallelImagePulls nodeStatusMaxImages registryBurst registryPullQPS serializeImagePulls`,
+    --registry-burst --registry-qps --serialize-image-pulls=true
+    imageGCHighThresholdPercent imageGCLowThresholdPercent imageMaximumGCAge imageMinimumGCAge
+    imagePullCredentialsVerificationPolicy imageServiceEndpoint maxParallelImagePulls nodeStatusMaxImages
+    preloadedImagesVerificationAllowlist registryBurst registryPullQPS serializeImagePulls`,
   ),
   harmless(
     "no volume has real storage",
@@ -42,13 +48,17 @@ export const KUBELET: readonly Row[] = [
     --volume-plugin-dir --volume-stats-agg-period enableControllerAttachDetach localStorageCapacityIsolation
     volumePluginDir volumeStatsAggPeriod`,
   ),
-  harmless(
-    "it configures cAdvisor, and simulated containers have no statistics",
-    `--application-metrics-count-limit --boot-id-file --container-hints --containerd --containerd-namespace
-    --enable-load-reader=false --event-storage-age-limit --event-storage-event-limit --global-housekeeping-interval
-    --housekeeping-interval --log-cadvisor-usage=false --machine-id-file --storage-driver-buffer-duration
-    --storage-driver-db --storage-driver-host --storage-driver-password --storage-driver-secure=false
-    --storage-driver-table --storage-driver-user`,
+  harmless(CADVISOR, `--housekeeping-interval`),
+  removed(
+    "cadvisorFlagsRemoved",
+    harmless(
+      CADVISOR,
+      `--application-metrics-count-limit --boot-id-file --container-hints --containerd --containerd-namespace
+      --enable-load-reader=false --event-storage-age-limit --event-storage-event-limit --global-housekeeping-interval
+      --log-cadvisor-usage=false --machine-id-file --storage-driver-buffer-duration --storage-driver-db
+      --storage-driver-host --storage-driver-password --storage-driver-secure=false --storage-driver-table
+      --storage-driver-user`,
+    ),
   ),
   harmless(
     "it tunes connections for a load that a lab does not have",
@@ -75,7 +85,7 @@ export const KUBELET: readonly Row[] = [
   notice("its log has one level", `--v=0 logging.verbosity=0`),
   notice("the log is always text, and has no levels for single files", `logging.format=text logging.vmodule`),
   notice("the lab has one fixed set of features", `featureGates`),
-  notice("it accepts TLS 1.2 and later, with the ciphers of Node.js", `tlsCipherSuites tlsMinVersion=VersionTLS12`),
+  notice(TLS, `tlsCipherSuites tlsCurvePreferences tlsMinVersion=VersionTLS12`),
   notice("it serves no Go profiles", `enableContentionProfiling=false enableProfilingHandler=false`),
   notice(
     "its API is always on port 10250 and requires a client certificate, and its health endpoint is on 127.0.0.1:10248",
@@ -106,7 +116,7 @@ export const KUBELET: readonly Row[] = [
     --eviction-soft --eviction-soft-grace-period --experimental-allocatable-ignore-eviction=false --kube-reserved
     --pods-per-core=0 --reserved-cpus --system-reserved evictionHard evictionMaxPodGracePeriod
     evictionMinimumReclaim evictionPressureTransitionPeriod evictionSoft evictionSoftGracePeriod kubeReserved
-    podsPerCore=0 reservedSystemCPUs systemReserved`,
+    mergeDefaultEvictionSettings=false podsPerCore=0 reservedSystemCPUs systemReserved`,
   ),
   notice(
     "the rotation of container logs, the removal of exited containers and the restart delays are fixed",
@@ -119,14 +129,18 @@ export const KUBELET: readonly Row[] = [
     `--node-status-update-frequency=10s nodeLeaseDurationSeconds=40 nodeStatusReportFrequency
     nodeStatusUpdateFrequency=10s`,
   ),
-  notice(
-    "it always registers a schedulable node, with the taints of --register-with-taints",
-    `--register-node=true --register-schedulable=true registerNode=true registerWithTaints`,
+  notice(REGISTRATION, `--register-node=true registerNode=true registerWithTaints`),
+  removed(
+    "registerSchedulableFlagRemoved",
+    notice(REGISTRATION, `--register-schedulable=true`),
+    "use --register-with-taints",
   ),
-  notice("a lab has no cloud provider", `--cloud-config --cloud-provider --provider-id providerID`),
+  removed("kubeletCloudConfigFlagRemoved", notice("a lab has no cloud provider", `--cloud-config`)),
+  notice("a lab has no cloud provider", `--cloud-provider --provider-id providerID`),
   notice(
-    "it checks no kernel parameters",
-    `--allowed-unsafe-sysctls --protect-kernel-defaults=false allowedUnsafeSysctls protectKernelDefaults=false`,
+    "it checks and sets no kernel parameters",
+    `--allowed-unsafe-sysctls --protect-kernel-defaults=false allowedUnsafeSysctls defaultPodSysctls
+    protectKernelDefaults=false`,
   ),
   notice(
     "it runs until it is stopped, takes no lock, and does not delay the shutdown of its host",

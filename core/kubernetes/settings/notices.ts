@@ -1,4 +1,6 @@
-/** The `lab:` notices about settings without effect. They never include a value, which could be a secret. */
+/** The `lab:` notices about removed flags and settings without effect. They never include a value, which could be a secret. */
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
+import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import { isBoolean, namesOf, type Section, type Setting, settingOf } from "./index.ts";
 
 export function noticeText(program: string, what: string, reason: string): string {
@@ -20,9 +22,22 @@ export function needsNotice(setting: Setting | undefined, value: unknown): setti
 }
 
 /** @param flags values by name, without dashes */
-export function flagNotices(program: Section, flags: ReadonlyMap<string, string>): string[] {
+export function flagNotices(
+  program: Section,
+  flags: ReadonlyMap<string, string>,
+  release: string = KUBERNETES_VERSION,
+): string[] {
   return [...flags].flatMap(([name, value]) => {
     const setting = settingOf(program, `--${name}`);
+    const { change, instead } = setting?.removal ?? {};
+    if (change !== undefined && hasChange(release, change)) {
+      const refusal = `the real ${program} ${release} would refuse to start with "unknown flag: --${name}"`;
+      return noticeText(
+        program,
+        `--${name}`,
+        `${refusal}. Remove the flag${instead === undefined ? "" : `, and ${instead}`}`,
+      );
+    }
     return needsNotice(setting, value) ? noticeText(program, `--${name}`, setting.reason) : [];
   });
 }

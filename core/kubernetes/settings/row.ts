@@ -3,6 +3,7 @@
  * may end with `=VALUE`, or `=VALUE|VALUE`: the lab always behaves as with that value, so the value gets no notice.
  * Every boolean flag has a value, which tells the parsers that the flag takes no argument.
  */
+import type { ChangeName } from "../../base/platform/kubernetes-changes/index.ts";
 
 export interface Row {
   readonly effect: "works" | "harmless" | "notice";
@@ -10,6 +11,7 @@ export interface Row {
   readonly reason: string;
   /** the values of each name */
   readonly entries: ReadonlyMap<string, readonly string[]>;
+  readonly removal?: { readonly change: ChangeName; readonly instead: string | undefined };
 }
 
 function row(effect: Row["effect"], reason: string, entries: string): Row {
@@ -22,3 +24,8 @@ export const works = (entries: string): Row => row("works", "", entries);
 export const harmless = (reason: string, entries: string): Row => row("harmless", reason, entries);
 /** Settings without effect, with which a real cluster would visibly behave differently. */
 export const notice = (reason: string, entries: string): Row => row("notice", reason, entries);
+/** Flags with which the real program refuses to start since that change. @param instead what replaces them */
+export const removed = (change: ChangeName, flags: Row, instead?: string): Row => ({
+  ...flags,
+  removal: { change, instead },
+});

@@ -1,6 +1,8 @@
 /** The flags that several programs have. Notation: row.ts. */
 import { harmless, notice, type Row } from "./row.ts";
 
+export const TLS = "it accepts TLS 1.2 and later, with the ciphers of Node.js";
+
 /** All four programs. */
 export const COMMON: readonly Row[] = [
   harmless(
@@ -10,10 +12,7 @@ export const COMMON: readonly Row[] = [
   ),
   notice("the log is always text, and has no levels for single files", `--logging-format=text --vmodule`),
   notice("the lab has one fixed set of features", `--feature-gates`),
-  notice(
-    "it accepts TLS 1.2 and later, with the ciphers of Node.js",
-    `--tls-cipher-suites --tls-min-version=VersionTLS12`,
-  ),
+  notice(TLS, `--tls-cipher-suites --tls-min-version=VersionTLS12`),
   notice("it serves no Go profiles", `--contention-profiling=false`),
 ];
 
@@ -26,7 +25,8 @@ export const SERVERS: readonly Row[] = [
   ),
   notice("two processes cannot listen on one port", `--permit-port-sharing=false`),
   notice("it serves no Go profiles", `--profiling=false`),
-  notice("the lab has one fixed set of features", `--emulated-version`),
+  notice("the lab has one fixed set of features", `--emulated-version --min-compatibility-version`),
+  notice(TLS, `--tls-curve-preferences`),
   notice(
     "its metrics cannot be configured",
     `--allow-metric-labels --allow-metric-labels-manifest --disabled-metrics --show-hidden-metrics-for-version`,

@@ -226,7 +226,7 @@ function isFlag(name: string): name is FlagName {
 }
 
 /** @throws FlagError */
-export function parseFlags(argv: readonly string[]): FlagValues {
+export function parseFlags(argv: readonly string[], release?: string): FlagValues {
   const given = new Set<string>();
   const idleOnes = new Map<string, string>();
   const unheededFiles: string[] = [];
@@ -265,7 +265,7 @@ export function parseFlags(argv: readonly string[]): FlagValues {
     if (!isFlag(name)) unheededFiles.push(...filesOf(name, text));
     given.add(name);
   }
-  return { ...values, unheeded: flagNotices("kube-apiserver", idleOnes), unheededFiles };
+  return { ...values, unheeded: flagNotices("kube-apiserver", idleOnes, release), unheededFiles };
 }
 
 function filesOf(name: string, text: string): string[] {

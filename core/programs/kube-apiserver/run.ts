@@ -1,6 +1,7 @@
 /** The command line of `kube-apiserver`. The server itself is in serve.ts. */
 import { VERSION } from "../../kubernetes/server/http/discovery.ts";
 import { EncryptionConfigError } from "../../kubernetes/server/storage/encryption-config.ts";
+import { releaseIn } from "../../base/platform/kubernetes-versions.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
 import type { Program } from "../program.ts";
@@ -22,7 +23,10 @@ export const kubeApiserver: Program = async (io) => {
   }
   try {
     const settings = await settingsOf(
-      parseFlags(io.env[SEPARATE_COMPONENTS] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]),
+      parseFlags(
+        io.env[SEPARATE_COMPONENTS] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv],
+        releaseIn(io.env),
+      ),
       (name) => io.path(name),
     );
     // serve also reads files before it listens
