@@ -207,7 +207,7 @@ export class SimulatedHost implements ShellHost {
       port: this.options.own.apiserverPort,
       path: "/readyz?exclude=informer-sync",
     } as const;
-    return (await probeFrom(this.addressBook)(target, timeoutMs)).ok;
+    return (await probeFrom(this.addressBook, this.kubernetesRelease)(target, timeoutMs)).ok;
   }
 
   /** Call after etcd's configuration was changed in the host's files while nothing was running. */

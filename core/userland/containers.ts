@@ -1,5 +1,12 @@
 /** The shell's interface to a host's container runtime: the data that crictl shows, and exec. */
+import { hasChange } from "../base/platform/kubernetes-changes/index.ts";
 import type { ShellHost } from "./world.ts";
+
+/** Where the images of etcd and of the control plane have their programs. */
+export const IMAGE_DIRECTORY = "/usr/local/bin";
+
+export const containerdVersion = (kubernetesRelease: string): string =>
+  hasChange(kubernetesRelease, "containerd2") ? "2.2.2" : "1.7.27";
 
 export interface ContainerRow {
   /** 64 hex digits */

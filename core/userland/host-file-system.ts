@@ -85,13 +85,10 @@ export class HostFileSystem {
   constructor(
     readonly files: HostFiles,
     programNames: readonly string[],
+    programDirectories: readonly string[] = ["/usr/bin", "/bin"],
   ) {
     const programs = new Map(programNames.map((name) => [name, program(name)]));
-    this.laidOver = new Map([
-      ["/usr/bin", programs],
-      ["/bin", programs],
-      ["/dev", DEVICES],
-    ]);
+    this.laidOver = new Map([...programDirectories.map((path) => [path, programs] as const), ["/dev", DEVICES]]);
     const mounted = (files.mounts ?? []).filter((one) => statSync(one.real, { throwIfNoEntry: false })?.isDirectory());
     this.mountPoints = [...this.laidOver.keys(), ...mounted.map(({ path }) => whole(path))];
   }

@@ -6,6 +6,7 @@ import { once } from "node:events";
 import type { Program } from "../programs/program.ts";
 import { ownCommands } from "./commands/index.ts";
 import type { InheritedState, ShellCommand, ShellControl } from "./commands/command.ts";
+import { IMAGE_DIRECTORY } from "./containers.ts";
 import { HostFileSystem } from "./host-file-system.ts";
 import { Processes } from "./shell/processes.ts";
 import { BUILT_IN } from "./shell/programs.ts";
@@ -209,9 +210,11 @@ const fileSystems = new WeakMap<ShellHost, HostFileSystem>();
 function fileSystemOf(host: ShellHost, world: ShellWorld): HostFileSystem {
   let fs = fileSystems.get(host);
   if (fs === undefined) {
-    fs = new HostFileSystem(host.files, [
-      ...new Set([...justBashNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"]),
-    ]);
+    const names = [...justBashNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"];
+    fs =
+      host.imagePrograms === undefined
+        ? new HostFileSystem(host.files, [...new Set(names)])
+        : new HostFileSystem(host.files, host.imagePrograms, [IMAGE_DIRECTORY]);
     fileSystems.set(host, fs);
   }
   return fs;
@@ -276,7 +279,9 @@ function makeFrame(
       (io) => command(io, control),
     ]),
   ]);
-  const programs: ReadonlyMap<string, Program> = new Map([...justBashPrograms(files), ...own]);
+  const programs: ReadonlyMap<string, Program> = new Map(
+    [...justBashPrograms(files), ...own].filter(([name]) => host.imagePrograms?.includes(name) ?? true),
+  );
   let remarks: LabRemarks | undefined;
   const shell = new HostShell({
     host,

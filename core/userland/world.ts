@@ -110,6 +110,8 @@ export interface ShellHost {
   dataDirectory(): string;
   /** only on a host whose services are static pods of a kubelet */
   readonly containers?: ContainerControl | undefined;
+  /** only inside a container whose real image has no shell: the programs that it has in place of a host's tools */
+  readonly imagePrograms?: readonly string[] | undefined;
   /** the member is started by the kubelet, not by a systemd unit */
   readonly memberIsPod?: boolean;
   /** TLS files that etcdctl needs and no profile exports, as on kubeadm hosts; absent if not needed or exported */

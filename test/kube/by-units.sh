@@ -69,7 +69,7 @@ on control-1 '
   unit kube-controller-manager --kubeconfig /root/manager.kubeconfig --use-service-account-credentials --root-ca-file /root/ca.crt'
 on worker-1 '
   iptables -F; iptables -t nat -F; iptables -X; iptables -P FORWARD ACCEPT
-  curl -sL https://dl.k8s.io/v1.32.4/kubernetes-node-linux-$ARCH.tar.gz | tar xz
+  curl -sL https://dl.k8s.io/v1.36.7/kubernetes-node-linux-$ARCH.tar.gz | tar xz
   cp kubernetes/node/bin/{kubelet,kube-proxy} /usr/local/bin/
   rm -r /usr/lib/systemd/system/kubelet.service.d
   containerd config default > /etc/containerd/config.toml

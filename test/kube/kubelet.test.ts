@@ -93,6 +93,16 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       );
     });
 
+    it("reports the versions of its release", async () => {
+      const info = (): Promise<unknown> =>
+        run("get", "node", "m1", "-o", "jsonpath={.status.nodeInfo}").then(JSON.parse, String);
+      await expect.poll(info, WAIT).toMatchObject({
+        kubeletVersion: "v1.36.7",
+        kubeProxyVersion: "",
+        containerRuntimeVersion: "containerd://2.2.2",
+      });
+    });
+
     it("shows the requested part of a log", async () => {
       await expect.poll(() => run("logs", "etcd-m1", "--tail=1").catch(String), WAIT).toMatch(/^\{"level"/);
       expect((await run("logs", "kube-apiserver-m1", "--tail=2", "--timestamps")).trim().split("\n")).toEqual([
@@ -117,7 +127,10 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       ];
       expect(await run("exec", "-i", "etcd-m1", "--", ...etcdctl, "put", "k")).toBe("OK\n");
       expect(await run("exec", "etcd-m1", "--", ...etcdctl, "get", "k", "--print-value-only")).toBe("typed\n");
-      await expect(run("exec", "etcd-m1", "--", "sh", "-c", "exit 3")).rejects.toMatchObject({ code: 3 });
+      await expect(run("exec", "etcd-m1", "--", "sh", "-c", "exit 3")).rejects.toMatchObject({
+        code: 3,
+        stderr: expect.stringMatching(/^lab: the real etcd image has no shell/) as string,
+      });
       await expect(run("exec", "etcd-m1", "--", "vi")).rejects.toThrow(
         'exec: "vi": executable file not found in $PATH',
       );

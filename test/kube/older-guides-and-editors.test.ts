@@ -2,11 +2,12 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { ETCD_RELEASES } from "../../core/base/platform/etcd-versions.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
+import { TerminalSession } from "../../core/userland/terminal-session.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 
@@ -120,6 +121,36 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
           `lab: the real etcdctl 3.6 no longer has "snapshot ${verb}"; outside the lab, use "etcdutl snapshot ${verb}"`,
       ),
     );
+  });
+
+  it("a shell in the etcd pod runs without the host's tools, and the forms in its note work", async () => {
+    const { out, err } = await run(
+      "kubectl -n kube-system exec etcd-m1 -- sh -c 'ETCDCTL_API=3 etcdctl version; jq --version; ls /bin'",
+    );
+    expect(out).toMatch(/^etcdctl version: 3\.6/);
+    expect(err).toMatch(/jq: command not found\n.*ls: command not found\n/);
+    expect(remarks(err)).toEqual([expect.stringContaining('exec: "sh": executable file not found in $PATH')]);
+    for (const form of remarks(err)[0]!.split("shell: ")[1]!.split(", or "))
+      expect(await run(form)).toEqual({ out, err: "" });
+  });
+
+  it("an interactive shell in the etcd pod has the same note and the same programs", async () => {
+    let screen = "";
+    const session = new TerminalSession({
+      world: lab.world,
+      host: lab.world.host("m1")!,
+      columns: 400,
+      rows: 24,
+      onOutput: (data) => (screen += data),
+      onEnd: () => undefined,
+    });
+    onTestFinished(() => session.close());
+    session.start();
+    session.write("kubectl -n kube-system exec -it etcd-m1 -- sh\r");
+    await expect.poll(() => screen, WAIT).toMatch(/has no shell[^]*# /);
+    session.write("kubeadm version; etcdutl version\r");
+    await expect.poll(() => screen, WAIT).toMatch(/kubeadm: command not found[^]*etcdutl version: 3\.6/);
+    expect(screen.match(/has no shell/g)).toHaveLength(1);
   });
 
   it("a download of 3.5 runs, and one line says which version runs in its place", async () => {

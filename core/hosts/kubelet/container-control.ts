@@ -18,6 +18,7 @@ import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.t
 import { apiserverImage, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
 import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { KUBERNETES_VARIABLE } from "../../base/platform/kubernetes-versions.ts";
 
 /** What a container shares with its host: the network, and its own rows of the process table. */
@@ -196,6 +197,9 @@ export class RuntimeContainerControl implements ContainerControl {
     const { host } = this;
     const environment = environmentOf(container.image, host.runRealTool !== undefined);
     const own = (pid: number): boolean => pid === container.process.pid;
+    const { programs } = container.image;
+    // The host's release decides, not the tag, because the etcd image of a 1.32 lab has a 3.6 tag too.
+    const hasNoShell = programs.length > 0 && hasChange(host.kubernetesRelease, "imagesWithoutShell");
     return {
       name: host.name,
       hostname: host.hostname,
@@ -211,6 +215,7 @@ export class RuntimeContainerControl implements ContainerControl {
         return host.etcdFiles;
       },
       files: container.tree,
+      imagePrograms: hasNoShell ? programs : undefined,
       addressBook: host.addressBook,
       clock: host.clock,
       services: noServices,

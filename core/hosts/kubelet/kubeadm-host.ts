@@ -8,6 +8,7 @@ import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
 import { type ContainerHost, RuntimeContainerControl } from "./container-control.ts";
 import { ContainerRuntime, type RuntimeOptions, type StartInContainer } from "./container-runtime.ts";
+import { containerdVersion } from "../../userland/containers.ts";
 import { Packages } from "../../userland/packages.ts";
 import { Kubelet } from "./kubelet.ts";
 import { Manifests } from "./manifests.ts";
@@ -67,11 +68,13 @@ export class KubeadmHost {
   /** Starts the kubelet for its unit. */
   startKubelet(command: readonly string[], pid: number, write: (line: string) => void): RunningService {
     const { tree, addressBook, clock, host } = this.options;
+    const { release } = new Packages({ files: tree, kubernetesRelease: host.kubernetesRelease }).installed("kubelet");
     return new Kubelet({
       host: host.hostname.toLowerCase(),
       address: host.address,
       args: command.slice(1),
-      version: new Packages({ files: tree, kubernetesRelease: host.kubernetesRelease }).installed("kubelet").release,
+      version: release,
+      runtimeVersion: containerdVersion(host.kubernetesRelease),
       standalone: this.options.standalone,
       runtimeRuns: () => this.options.runs("containerd"),
       tree,
@@ -80,7 +83,7 @@ export class KubeadmHost {
       hostTime: this.options.hostTime,
       runtime: this.runtime,
       watch: watchDirectory,
-      probe: probeFrom(addressBook),
+      probe: probeFrom(addressBook, release),
       write,
       pid,
       containers: this.containers,

@@ -42,6 +42,8 @@ export interface KubeletOptions {
   readonly address: string;
   readonly args: readonly string[];
   readonly version: string;
+  /** of containerd */
+  readonly runtimeVersion: string;
   /** It runs only static pods and never connects to an API server, even if it has a kubeconfig. */
   readonly standalone?: boolean;
   /** Whether containerd is running. */
@@ -202,6 +204,7 @@ export class Kubelet implements RunningService {
       node,
       address,
       version,
+      runtimeVersion: options.runtimeVersion,
       problem,
       client,
       clock,

@@ -14,6 +14,8 @@ export interface NodeFacts {
   readonly node: string;
   readonly address: string;
   readonly version: string;
+  /** of containerd, which an upgrade of the kubelet does not change */
+  readonly runtimeVersion: string;
   readonly maxPods: string;
   /** Why the node is not ready; "" if it is. */
   problem(): string;
@@ -61,7 +63,7 @@ export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: stri
       bootID: "",
       kernelVersion: "lab",
       osImage: "Quorum Lab (static pods are real, all other pods simulated)",
-      containerRuntimeVersion: "containerd://1.7.27",
+      containerRuntimeVersion: `containerd://${facts.runtimeVersion}`,
       kubeletVersion: version,
       kubeProxyVersion: hasChange(version, "noKubeProxyVersion") ? "" : version,
       operatingSystem: "linux",

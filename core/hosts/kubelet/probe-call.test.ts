@@ -12,6 +12,7 @@ let server: Server;
 let port: number;
 let connections: number;
 let requests: number;
+let userAgent: string | undefined;
 let manner: "answers" | "hangs up once" | "stands still";
 
 beforeEach(async () => {
@@ -19,6 +20,7 @@ beforeEach(async () => {
   const { certificate: cert, key } = selfSigned(["localhost"], 1, new Date());
   server = createServer({ cert, key }, (request, response) => {
     requests++;
+    userAgent = request.headers["user-agent"];
     if (manner === "answers") response.end("ok");
     if (manner !== "hangs up once") return;
     manner = "answers";
@@ -32,13 +34,21 @@ beforeEach(async () => {
 afterEach(() => server.close().closeAllConnections());
 
 const probe = (timeoutMs = 60_000): Promise<ProbeResult> =>
-  probeFrom(plainAddressBook)({ way: "http", scheme: "HTTPS", host: "127.0.0.1", port, path: "/readyz" }, timeoutMs);
+  probeFrom(plainAddressBook, "v1.37.1")(
+    { way: "http", scheme: "HTTPS", host: "127.0.0.1", port, path: "/readyz" },
+    timeoutMs,
+  );
 const good = { ok: true, output: "ok" };
 
 it("probes over TLS share a connection, and its closing is not a failure", async () => {
   expect([await probe(), await probe(), await probe(), connections]).toEqual([good, good, good, 1]);
   manner = "hangs up once";
   expect([await probe(), connections]).toEqual([good, 2]);
+});
+
+it("a probe names the kubelet's minor version", async () => {
+  await probe();
+  expect(userAgent).toBe("kube-probe/1.37");
 });
 
 it("a stopped server refuses the connection, as if there had been no earlier probe", async () => {

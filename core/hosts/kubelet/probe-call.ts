@@ -2,6 +2,7 @@
 import { Agent as HttpAgent, get as getHttp } from "node:http";
 import { Agent as HttpsAgent, get as getHttps } from "node:https";
 import type { AddressBook } from "../../base/platform/address-book.ts";
+import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import type { ProbeResult } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
@@ -17,10 +18,13 @@ const kept = { plain: new HttpAgent({ keepAlive: true }), secure: new HttpsAgent
 /** The target of a probe. */
 type Target = Pick<Probe, "way" | "scheme" | "host" | "port" | "path">;
 
-export function probeFrom(book: AddressBook): (probe: Target, timeoutMs: number) => Promise<ProbeResult> {
+export function probeFrom(
+  book: AddressBook,
+  release: string,
+): (probe: Target, timeoutMs: number) => Promise<ProbeResult> {
   return (probe, timeoutMs) => {
     const at = book.resolve({ host: probe.host, port: probe.port });
-    if (probe.way === "http") return httpProbe(probe, at, timeoutMs);
+    if (probe.way === "http") return httpProbe(probe, at, timeoutMs, `kube-probe/1.${kubernetesMinor(release)}`);
     if (probe.way === "tcp") return tcpProbe(probe, at, timeoutMs);
     // exec and gRPC probes always succeed: the lab's images do not use them.
     return Promise.resolve({ ok: true, output: "" });
@@ -32,6 +36,7 @@ function httpProbe(
   probe: Target,
   at: { readonly host: string; readonly port: number },
   timeoutMs: number,
+  userAgent: string,
 ): Promise<ProbeResult> {
   const url = `${probe.scheme.toLowerCase()}://${probe.host}:${probe.port}${probe.path}`;
   const options = {
@@ -39,7 +44,7 @@ function httpProbe(
     port: at.port,
     path: probe.path,
     timeout: timeoutMs,
-    headers: { host: `${probe.host}:${probe.port}`, "user-agent": "kube-probe/1.32" },
+    headers: { host: `${probe.host}:${probe.port}`, "user-agent": userAgent },
   };
   return new Promise((resolve) => {
     const fail = (why: string): void => resolve({ ok: false, output: `Get ${JSON.stringify(url)}: ${why}` });
@@ -71,7 +76,7 @@ function httpProbe(
     });
     request.on("error", (error: NodeJS.ErrnoException) => {
       // A reused connection may have closed in the meantime, which does not show whether a server is listening now.
-      if (request.reusedSocket && !isLate) resolve(httpProbe(probe, at, timeoutMs));
+      if (request.reusedSocket && !isLate) resolve(httpProbe(probe, at, timeoutMs, userAgent));
       else fail(dialErrorText(error, `${probe.host}:${probe.port}`));
     });
   });

@@ -95,7 +95,7 @@ export class Evaluator implements BlockRunner {
     this.substitutions = new Substitutions(this, this.scratch);
     this.words = new Expander(shell, files, this.substitutions);
     this.conditions = new Conditions(shell, host.files, files, this.words);
-    this.lookup = new Lookup(programs, host.files);
+    this.lookup = new Lookup(programs, host);
     this.redirections = new Redirections(shell, host, this.words, (part) => this.substitutions.connect(part));
     this.programs = new Programs(host, this.lookup, processes, startShell);
   }

@@ -2,7 +2,8 @@
 import { isExecutableMode } from "../executable.ts";
 import type { Program } from "../../programs/program.ts";
 import { fileError } from "../../base/platform/errno-text.ts";
-import type { HostFiles } from "../world.ts";
+import { IMAGE_DIRECTORY } from "../containers.ts";
+import type { ShellHost } from "../world.ts";
 import { accessSync, constants, readFileSync, type Stats, statSync } from "../../base/platform/permissions/fs.ts";
 
 export type Found =
@@ -19,21 +20,17 @@ const NOT_FOUND: Found = { kind: "problem", message: "command not found", code: 
 export class Lookup {
   constructor(
     private readonly programs: ReadonlyMap<string, Program>,
-    private readonly files: HostFiles,
+    private readonly host: Pick<ShellHost, "files" | "imagePrograms">,
   ) {}
 
   find(name: string, path: string | undefined, cwd: string): Found {
     if (name === "") return NOT_FOUND;
     if (name.includes("/")) {
       const slash = name.lastIndexOf("/");
-      return (
-        (PROGRAM_DIRECTORY.test(name.slice(0, slash))
-          ? this.program(name.slice(slash + 1), name.slice(0, slash))
-          : undefined) ?? this.file(name, cwd)
-      );
+      return this.program(name.slice(slash + 1), name.slice(0, slash)) ?? this.file(name, cwd);
     }
     for (const directory of (path ?? "").split(":")) {
-      const program = PROGRAM_DIRECTORY.test(directory) ? this.program(name, directory) : undefined;
+      const program = this.program(name, directory);
       if (program !== undefined) return program;
       const found = this.file(`${directory || "."}/${name}`, cwd);
       // an executable file that cannot run reports why; other files are skipped
@@ -49,7 +46,9 @@ export class Lookup {
   }
 
   private program(name: string, directory: string): Found | undefined {
-    const program = this.programs.get(name);
+    const hasPrograms =
+      this.host.imagePrograms === undefined ? PROGRAM_DIRECTORY.test(directory) : directory === IMAGE_DIRECTORY;
+    const program = hasPrograms ? this.programs.get(name) : undefined;
     return program === undefined ? undefined : { kind: "program", path: `${directory}/${name}`, program };
   }
 
@@ -59,7 +58,7 @@ export class Lookup {
     let real: string;
     let info: Stats | undefined;
     try {
-      real = this.files.real(path, cwd);
+      real = this.host.files.real(path, cwd);
       info = statSync(real, { throwIfNoEntry: false });
       if (info !== undefined) accessSync(real, constants.R_OK | constants.X_OK);
     } catch (error) {

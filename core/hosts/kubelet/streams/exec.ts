@@ -2,7 +2,7 @@
  * Serves `kubectl exec` over a WebSocket. The command sees the container's files and programs, as with `crictl exec`.
  */
 import type { RawData, WebSocket } from "ws";
-import { execInContainer } from "../../../userland/commands/containers/container-exec.ts";
+import { execInContainer, missingShellRemark } from "../../../userland/commands/containers/container-exec.ts";
 import { ContainerError, type ContainerControl } from "../../../userland/containers.ts";
 import { ShellSession } from "../../../userland/shell-session.ts";
 import { TerminalSession } from "../../../userland/terminal-session.ts";
@@ -70,11 +70,15 @@ export async function serveExec(socket: WebSocket, request: ExecRequest, hasInpu
   });
   socket.on("close", () => stop.abort("SIGHUP"));
   const { containers, id, command, world } = request;
+  const remark = (text: string): void =>
+    request.tty ? send(STDOUT, `lab: ${text}\r\n`) : send(STDERR, `lab: ${text}\n`);
   let status: object = { metadata: {}, status: "Success" };
   try {
     let code: number;
     if (request.tty && command.length === 1 && SHELL.test(command[0]!)) {
       const host = containers.inside(id);
+      const missing = missingShellRemark(containers, id, command[0]!);
+      if (missing !== undefined) remark(missing);
       code = await new Promise<number>((resolve) => {
         typed = new TerminalSession({
           world,
@@ -96,7 +100,7 @@ export async function serveExec(socket: WebSocket, request: ExecRequest, hasInpu
         err: (data) => send(request.tty ? STDOUT : STDERR, data),
       };
       code = await execInContainer(
-        { runOn: (host, line, own, signal) => runOn(world, host, line, own, signal), enter: () => undefined },
+        { runOn: (host, line, own, signal) => runOn(world, host, line, own, signal), enter: () => undefined, remark },
         { containers },
         id,
         command,

@@ -4,7 +4,13 @@
  */
 import { existsSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { ContainerError, type ContainerControl, type ContainerRow, type PodRow } from "../../containers.ts";
+import {
+  containerdVersion,
+  ContainerError,
+  type ContainerControl,
+  type ContainerRow,
+  type PodRow,
+} from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { execInContainer } from "./container-exec.ts";
 import { writeLog } from "./container-log.ts";
@@ -170,9 +176,9 @@ const VERBS: Readonly<Record<string, Verb>> = {
   },
   version: {
     options: LISTS,
-    run: (io) => {
+    run: (io, { host }) => {
       io.stdout.write(
-        "Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v1.7.27 (simulated by Quorum Lab)\nRuntimeApiVersion:  v1\n",
+        `Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v${containerdVersion(host.kubernetesRelease)} (simulated by Quorum Lab)\nRuntimeApiVersion:  v1\n`,
       );
       return 0;
     },
