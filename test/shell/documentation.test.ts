@@ -50,6 +50,13 @@ const pages: Readonly<Record<string, readonly PastedCommand[]>> = {
     ],
   ],
   "Kubernetes, Operating etcd clusters": [
+    [
+      "m4",
+      "etcd --listen-client-urls=http://$PRIVATE_IP:2379 \\\n   --advertise-client-urls=http://$PRIVATE_IP:2379 2> /dev/null & single=$!",
+      "",
+    ],
+    ["m4", "etcdctl --endpoints $PRIVATE_IP:2379 endpoint health", "is healthy", "eventually"],
+    ["m4", "kill $single; wait; rm -r default.etcd", ""],
     ["m1", "ETCDCTL_API=3 etcdctl --endpoints $ENDPOINT snapshot save snapshot.db", "Snapshot saved at snapshot.db"],
     ["m1", "etcdutl --write-out=table snapshot status snapshot.db ", /HASH .*REVISION/],
     [
@@ -74,7 +81,7 @@ const pages: Readonly<Record<string, readonly PastedCommand[]>> = {
       "$ etcdutl snapshot restore snapshot.db --bump-revision 1000000000 --mark-compacted --data-dir output-dir",
       "marking revision compacted",
     ],
-    ["m4", "kill %2", ""],
+    ["m4", "kill %%", ""],
     [
       "m2",
       "for host in m1 m2 m3; do ssh $host systemctl stop etcd; done; scp snapshot.db m1:; scp snapshot.db m3:",

@@ -48,7 +48,15 @@ describe.skipIf(missing.length > 0)(
         ],
         ["m1", "kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3/],
         ["m1", "etcdutl --write-out=table snapshot status snapshot.db ", /HASH .*REVISION/],
+        ["m1", "export ETCDCTL_API=3\netcdctl --write-out=table snapshot status snapshot.db", /HASH .*REVISION/],
+        ["m1", "ETCDCTL_API=3 etcdctl -h ", "snapshot save"],
         ["m1", "kubectl create namespace after", "created"],
+        [
+          "m1",
+          "export ETCDCTL_API=3\netcdctl --data-dir <data-dir-location> snapshot restore snapshot.db",
+          "restored snapshot",
+        ],
+        ["m1", "rm -r /var/lib/etcd-restored", /^$/],
         ["m1", "etcdutl --data-dir <data-dir-location> snapshot restore snapshot.db", "restored snapshot"],
         // The page describes this step in prose: point the volume at the restored directory.
         ["m1", "sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml", ""],
@@ -59,6 +67,13 @@ describe.skipIf(missing.length > 0)(
         ["m1", "kubectl get namespaces | grep -c -e before -e after", /^1$/m, "eventually"],
         ["m1", "kubectl get namespaces", "before", "eventually"],
         ["m1", "kubectl -n kube-system delete pod <name-of-etcd-pod>", 'pod "etcd-m1" deleted', "eventually"],
+        // The page asks in prose for the new directory in kubeadm's configuration. The command is from the page that it links to.
+        [
+          "m1",
+          `KUBE_EDITOR="sed -i s,/var/lib/etcd$,/var/lib/etcd-restored," kubectl edit cm -n kube-system kubeadm-config`,
+          "configmap/kubeadm-config edited",
+        ],
+        ["m1", "kubectl get cm -n kube-system kubeadm-config -o yaml", /dataDir: \/var\/lib\/etcd-restored$/m],
       ]));
 
     it("Kubernetes, Operating etcd clusters: securing, and replacing a failed member; etcd, Disaster recovery", () =>

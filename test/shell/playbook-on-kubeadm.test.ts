@@ -50,7 +50,7 @@ for host in m2 m3; do ssh $host pgrep kube-apiserver | grep -vcxf apiservers; do
       );
       expect(code, err).toBe(0);
       expect(out).toMatch(
-        /^value1\nvalue1\n\/registry\/configmaps\/default\/playbook\nSnapshot saved at snapshotdb\n(.*\n)+configmap "playbook" deleted\nbefore\{"level"\n1\n1\n$/,
+        /^value1\nvalue1\n\/registry\/configmaps\/default\/playbook\nSnapshot saved at snapshotdb\n(.*\n)+configmap "playbook" deleted from default namespace\nbefore\{"level"\n1\n1\n$/,
       );
     } finally {
       rmSync(labs, { recursive: true, force: true });
