@@ -2,7 +2,7 @@
   name: Both pods run
   object: {host: m1, kind: deployment, name: "{{app}}", namespace: default, path: status.readyReplicas, is: "2"}
   passed: both pods of {{app}} are ready
-  failed: "{{app}} does not have two ready pods; see kubectl describe pod -l app={{app}} ({output})"
+  failed: "{{app}} does not have two ready pods; see kubectl describe pod -l app={{app}} --show-events ({output})"
 - id: placed
   name: The scheduler chooses their node
   command: {host: m1, run: "kubectl -n default get deployment {{app}} -o jsonpath='{.spec.template.spec.nodeName}'", prints: ""}

@@ -8,7 +8,7 @@ case {{cause}} in
   unit) ssh m2 'sed -i s#/usr/bin/kubelet#/usr/local/bin/kubelet# /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload' ;;
 esac
 ssh m2 systemctl restart kubelet 2> /dev/null || true
-# what the node controller does after 40 seconds without a heartbeat
+# what the node controller does when the heartbeats stop
 kubectl get node m2 -o json |
   jq -c '{status: {conditions: [.status.conditions[] | .status = "Unknown" | .reason = "NodeStatusUnknown" | .message = "Kubelet stopped posting node status."]}}' > /tmp/status.json
 kubectl patch node m2 --subresource status --type merge -p "$(cat /tmp/status.json)" > /dev/null
