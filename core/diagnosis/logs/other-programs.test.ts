@@ -77,6 +77,7 @@ const client = (second: number, error: string): string =>
 const rke2 = (text: string): string => `Mar  5 10:00:00 cp1 rke2[8]: time="${at(0)}" level=info msg="${text}"`;
 const NOT_LISTED = "Failed to test etcd connection: this server is a not a member of the etcd cluster";
 const BEHIND = "etcdserver: can only promote a learner member which is in sync with leader";
+const JOIN_FAILED = "error: error execution phase etcd-join: error creating local etcd static pod manifest file";
 const AS_LEARNER = "[Running]: Health check failed: etcdserver: rpc not supported for learner (2m ago)";
 const REFUSED = "MaxRetryError('[Errno 111] Connection refused')";
 
@@ -85,6 +86,8 @@ it.each<[string[], string[]]>([
   [[rke2(NOT_LISTED), rke2("Connection to etcd is ready")], []],
   [[client(0, "etcdserver: no leader"), client(40, "etcdserver: no leader")], ["no-quorum"]],
   [[client(0, "etcdserver: no leader"), client(4000, "etcdserver: no leader")], []],
+  [[`${JOIN_FAILED}: ${BEHIND}`], ["learner-stuck"]],
+  [[`${JOIN_FAILED}: the etcd member 5f1c2b7a9e3d4c60 is not started`], ["learner-stuck"]],
   [[client(0, BEHIND), client(5, BEHIND)], []],
   [[client(0, BEHIND), client(70, BEHIND)], ["learner-stuck"]],
   [[client(0, BEHIND), client(70, BEHIND), "[etcd] The learner was promoted as a voting member: b2"], []],

@@ -7,7 +7,7 @@ const WIDTH_TOLERANCE = 3;
 
 /** Go, journalctl, tail, Python, kubeadm and etcdctl begin lines like this, and a wrap is unlikely to. */
 const CERTAIN_START =
-  /^(?:\{?$|goroutine \d|\[signal |\.\.\.|-- |==> |unexpected fault|flag provided|Traceback \(|\[[a-z][a-z-]{2,32}\] [A-Z]|\[ERROR |error execution phase |To see the stack|\S{1,256} is (?:un)?healthy: )/;
+  /^(?:\{?$|goroutine \d|\[signal |\.\.\.|-- |==> |unexpected fault|flag provided|Traceback \(|\[[a-z][a-z-]{2,32}\] [A-Z]|\[ERROR |(?:error: )?error execution phase |To see the stack|\S{1,256} is (?:un)?healthy: )/;
 /** A sentence, a table, one of etcd's packages or a stack frame. These also occur in the middle of a line. */
 const LIKELY_START =
   /^(?:[A-Z][A-Za-z]{1,32}[ :]|(?:etcdserver|etcdmain|embed|rafthttp|raft|mvcc|wal|walpb|snap|x509|tls|pkg\/\w{1,32}|rpc error|error): |[\w.@-]{1,64}\.service: |[a-z.]{1,32}\.(?:io|com|org)\/|[+|][-+ ]|\d{1,3}(?:\.\d{1,3}){3} {2})/;

@@ -12,6 +12,9 @@ export const KUBEADM = [
       "A member that the cluster lists does not answer, so kubeadm adds no other until it is started or removed.",
   }),
   report("learner-stuck", "error execution phase * can only promote a learner member", { summary: LEARNER_BEHIND }),
+  report("learner-stuck", "error execution phase * the etcd member * is not started", {
+    summary: "kubeadm added a learner, but its etcd never connected to the cluster.",
+  }),
   // Every join has these for a few seconds.
   report("learner-behind", ["can only promote a learner member", "rpc not supported for learner"], {
     becomes: { problem: "learner-stuck", afterMs: 60_000 },
