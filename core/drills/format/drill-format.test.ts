@@ -20,6 +20,19 @@ describe("a drill directory", () => {
   });
 
   it.each([
+    ["", "1.32"],
+    ["kubernetes-version: 1.36", "1.36"],
+    ['kubernetes-version: "1.36"', "1.36"],
+  ])("with %j runs on Kubernetes %s", (line, version) => {
+    const { drill } = readDrill(files({ "drill.md": DRILL.replace("level: 2", `level: 2\n${line}`) }), 1);
+    expect(drill?.kubernetesVersion).toBe(version);
+  });
+
+  it.each([
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nkubernetes-version: 1.35") },
+      "drill.md:4: kubernetes-version must be one of 1.36, 1.32",
+    ],
     [{ "reference.sh": undefined }, "reference.sh:0: is missing"],
     [{ "wrong-1.sh": undefined }, "wrong-1.sh:0: is missing: a drill needs at least one plausible wrong solution"],
     [{ "checks.yaml": undefined }, "checks.yaml:0: is missing"],
@@ -38,7 +51,7 @@ describe("a drill directory", () => {
     ],
     [
       { "drill.md": DRILL.replace("title", "titel") },
-      "drill.md:2: front matter has no field titel; its fields are title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos, stable, version, skip-health",
+      "drill.md:2: front matter has no field titel; its fields are title, level, topic, minutes, flavour, kubernetes-version, needs, host, writes, allow, keep, vars, chaos, stable, version, skip-health",
     ],
     [{ "drill.md": DRILL.replace("title", "stable: yes\ntitle") }, "drill.md:2: stable must be true or false"],
     [

@@ -142,24 +142,38 @@ describe("the library", () => {
     ]);
   });
   it.each([
-    ["3.7", 2],
-    ["3.6", 1],
+    [{ etcd: "3.7" }, 2],
+    [{ etcd: "3.6" }, 1],
+    [{ etcd: "3.6", kubernetes: true, kubernetesVersion: "1.32" }, 1],
+    [{ etcd: "3.6", kubernetes: true, kubernetesVersion: "1.36" }, 5],
   ] as const)(
-    "writes a lab of etcd %s in version %i, so earlier releases open only labs that they can run",
-    (etcd, version) => {
-      const id = catalog.create("a", { ...shape, etcd });
+    "writes a lab of %j in version %i, so earlier releases open only labs that they can run",
+    (own, version) => {
+      const id = catalog.create("a", { ...shape, ...own });
       catalog.rename(id, "b");
       expect(JSON.parse(readFileSync(join(catalog.directoryOf(id), "lab.json"), "utf8"))).toMatchObject({
         version,
-        shape: { etcd },
+        shape: own,
       });
     },
   );
+  it("keeps a stored lab that names no Kubernetes version on 1.32", () => {
+    const id = catalog.create("a", { ...shape, kubernetes: true });
+    const path = join(catalog.directoryOf(id), "lab.json");
+    const file = JSON.parse(readFileSync(path, "utf8"));
+    writeFileSync(
+      path,
+      JSON.stringify({ ...file, version: 2, shape: { ...file.shape, kubernetesVersion: undefined } }),
+    );
+    catalog.rename(id, "b");
+    expect(JSON.parse(readFileSync(path, "utf8"))).toMatchObject({ version: 2, shape: { kubernetesVersion: "1.32" } });
+  });
   it.each([
     [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "an invalid host name"],
     [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
     [{ shape: { ...shape, voters: 99 } }, "an invalid shape"],
-    [{ version: 5 }, "was written by a later release of Quorum Lab: its format version is 5"],
+    [{ version: 6 }, "was written by a later release of Quorum Lab: its format version is 6"],
+    [{ shape: { ...shape, kubernetesVersion: "1.30" } }, "the Kubernetes version must be 1.36 or 1.32"],
     [{ shape: { ...shape, etcd: "3.5" } }, "an unknown shape"],
     [{ version: "1" }, "an unknown format version"],
   ])("refuses a lab.json that %j", (change, words) => {

@@ -32,6 +32,15 @@ describe("a valid lesson", () => {
     });
   });
 
+  test("runs on Kubernetes 1.32 unless it names another version that labs have", () => {
+    const naming = (line: string): string => step("view: log").replace("minutes: 1", `minutes: 1\n${line}`);
+    expect(read(naming("")).lesson?.needs.shape.kubernetesVersion).toBe("1.32");
+    expect(read(naming("kubernetes-version: 1.36")).lesson?.needs.shape.kubernetesVersion).toBe("1.36");
+    expect(problems(naming("kubernetes-version: 1.35"))).toEqual([
+      "lesson.md:5: kubernetes-version must be one of 1.36, 1.32",
+    ]);
+  });
+
   test("a heading or a choice inside a code block is text", () => {
     const { lesson } = read(`${FRONT}## One\n\`\`\`sh\n## comment\n### Why\n\`\`\`\n`);
     expect(lesson?.steps).toMatchObject([{ text: "```sh\n## comment\n### Why\n```", why: "" }]);
