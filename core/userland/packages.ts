@@ -8,6 +8,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import type { ShellHost } from "./world.ts";
 
 export const KUBERNETES_PACKAGES: readonly string[] = ["kubeadm", "kubectl", "kubelet"];
+export const KUBERNETES_MINORS: readonly number[] = [...new Set(KUBERNETES_RELEASES.map(kubernetesMinor))];
 export const SOURCES = "/etc/apt/sources.list.d";
 const STATUS = "/var/lib/dpkg/status";
 const LISTS = "/var/lib/apt/lists/pkgs.k8s.io";
@@ -39,17 +40,18 @@ export class Packages {
     this.write(STATUS, entries.join("\n"));
   }
 
-  /** Reads the repositories from the package sources. @returns their URLs */
-  update(): string[] {
+  /** Reads the repositories from the package sources. @returns their URLs, and the minor versions that the lab lacks */
+  update(): { readonly archives: string[]; readonly missing: string[] } {
     const directory = this.host.files.real(SOURCES);
     const text = (existsSync(directory) ? readdirSync(directory) : [])
       .map((name) => this.read(`${SOURCES}/${name}`).replace(/^\s*#.*/gm, ""))
       .join("\n");
-    const named = [...new Set(KUBERNETES_RELEASES.map(kubernetesMinor))]
-      .map(archiveOf)
-      .filter((archive) => text.includes(archive));
-    this.write(LISTS, named.join("\n"));
-    return named;
+    const archives = KUBERNETES_MINORS.map(archiveOf).filter((archive) => text.includes(archive));
+    this.write(LISTS, archives.join("\n"));
+    const missing = [...text.matchAll(/pkgs\.k8s\.io\/core:\/stable:\/v(\d+\.\d+)\//g)]
+      .map((match) => match[1]!)
+      .filter((version) => !KUBERNETES_MINORS.some((minor) => version === `1.${minor}`));
+    return { archives, missing: [...new Set(missing)] };
   }
 
   /** As of the last update, newest first. */

@@ -19,7 +19,7 @@ import { parseFlags } from "../../core/programs/kube-apiserver/flags.ts";
 import { DEFAULT_CLUSTER, defaultNode } from "../../core/programs/kubeadm/configuration.ts";
 import { kubeletConfig, kubeletFlags } from "../../core/programs/kubeadm/files/kubelet.ts";
 import { COMPONENTS, manifestOf } from "../../core/programs/kubeadm/files/manifests.ts";
-import { root as kubeadm } from "../../core/programs/kubeadm/index.ts";
+import { rootOf } from "../../core/programs/kubeadm/index.ts";
 import { nextKubernetes } from "../peers/real-kubernetes/releases.ts";
 
 const CURRENT = {
@@ -134,7 +134,9 @@ describe("the table of settings", () => {
       ...[...flags, ...inherited].map(({ name }) => `--${name}`),
       ...commands.flatMap(flagsOf),
     ];
-    expect(new Set(namesOf("kubeadm").filter((name) => name.startsWith("--")))).toEqual(new Set(flagsOf(kubeadm)));
+    expect(new Set(namesOf("kubeadm").filter((name) => name.startsWith("--")))).toEqual(
+      new Set(flagsOf(rootOf(DEFAULT_CLUSTER.kubernetesVersion))),
+    );
   });
 
   it.each(Object.keys(SETTINGS) as Section[])("lists each setting of %s once", (section) => {
@@ -143,7 +145,7 @@ describe("the table of settings", () => {
 
   it("has no notice for the files that kubeadm writes", () => {
     const cluster = { ...DEFAULT_CLUSTER, networking: { ...DEFAULT_CLUSTER.networking, podSubnet: "10.244.0.0/16" } };
-    const plan = { cluster, node: defaultNode("m1", "10.0.0.1"), etcd: "3.6.14" };
+    const plan = { cluster, node: defaultNode("m1", "10.0.0.1") };
     for (const name of COMPONENTS) {
       const [container] = listAt(parse(manifestOf(name, plan)), "spec.containers");
       expect(noticesOf(name, listAt(container, "command").slice(1).map(String))).toEqual([]);

@@ -12,7 +12,6 @@ patches:
 ---
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
-kubernetesVersion: v1.32.3
 controlPlaneEndpoint: 192.0.2.100:6443
 networking:
   podSubnet: 10.244.0.0/16

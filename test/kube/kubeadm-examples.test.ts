@@ -1,8 +1,13 @@
 /** kubeadm's documented examples, commands and flags: each works, or is rejected with an error that names it. */
 import { spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { KUBERNETES_VERSION } from "../../core/base/platform/kubernetes-versions.ts";
+import { Packages } from "../../core/userland/packages.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 const program = join(dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none"), "kubeadm");
@@ -11,7 +16,7 @@ const TOKEN = "abcdef.0123456789abcdef";
 
 const CONFIG = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
-kubernetesVersion: v1.32.3
+kubernetesVersion: v1.36.3
 clusterName: example
 controlPlaneEndpoint: ADDRESS:6443
 ---
@@ -40,7 +45,12 @@ const STEPS: readonly Step[] = [
   ["init phase etcd local --config config.yaml", `grep name= ${MANIFESTS}/etcd.yaml`, /--name=m1/],
   ["init phase control-plane all", `grep -r cluster-name ${MANIFESTS}`, /cluster-name=kubernetes/],
   ["init phase control-plane all --config config.yaml", `grep -r cluster-name ${MANIFESTS}`, /cluster-name=example/],
-  ["init phase kubelet-start --config config.yaml", "until kubectl get --raw /readyz; do sleep 0.2; done", /^ok/m],
+  ["init phase kubelet-start --config config.yaml", "cat /var/lib/kubelet/instance-config.yaml", /containerd.sock"$/m],
+  [
+    "init phase wait-control-plane",
+    "",
+    /^(?=[^]*kube-apiserver is healthy)(?=[^]*manager is healthy)(?=[^]*scheduler is healthy)/,
+  ],
   [
     "init phase upload-config kubeadm --config=myConfig.yaml",
     "kubectl -n kube-system get cm kubeadm-config -o yaml",
@@ -48,8 +58,8 @@ const STEPS: readonly Step[] = [
   ],
   [
     "init phase upload-config kubelet --config kubeadm.yaml",
-    "kubectl get node m1 -o yaml",
-    /kubernetes.io\/cri-socket/,
+    "kubectl -n kube-system get cm kubelet-config -o yaml",
+    /containerRuntimeEndpoint: ""/,
   ],
   ["init phase mark-control-plane --config config.yaml", "kubectl get node m1 -o yaml", /effect: NoSchedule/],
   ["init phase mark-control-plane --node-name m1", "kubectl get node m1", /m1 .* control-plane/],
@@ -82,14 +92,23 @@ const STEPS: readonly Step[] = [
     /^kube-scheduler.yaml/m,
     "m2",
   ],
-  [`join phase kubelet-start ${DISCOVERY}`, "kubectl get nodes", /^m2 /m, "m2"],
   [
-    "join phase control-plane-join all --control-plane",
-    "kubectl get nodes",
-    /Announced new etcd member[^]*^m2 .* control-plane/m,
+    `join phase kubelet-start ${DISCOVERY} --control-plane`,
+    "grep -c $IP2:6443 /etc/kubernetes/bootstrap-kubelet.conf",
+    /^1$/m,
     "m2",
   ],
-  ["upgrade plan --ignore-preflight-errors ControlPlaneNodesReady", "", /kubeadm upgrade apply v1.32.4/],
+  // upstream kubeadm rejects this example of its own help too
+  ["join phase control-plane-join-etcd all", "", /^error: /, "m2"],
+  ["join phase etcd-join --control-plane", "", /Announced new etcd member/, "m2"],
+  [
+    "join phase kubelet-wait-bootstrap",
+    "ls /etc/kubernetes/*kubelet.conf",
+    /Bootstrap\n\/etc\/kubernetes\/kubelet.conf\n$/,
+    "m2",
+  ],
+  ["join phase control-plane-join all --control-plane", "kubectl get nodes", /^m2 .* control-plane/m, "m2"],
+  ["upgrade plan --ignore-preflight-errors ControlPlaneNodesReady", "", /kubeadm upgrade apply v1.36.7/],
   ["upgrade node phase kubelet-config", "", /successfully upgraded/, "m2"],
   ["certs renew apiserver", "", /Kubernetes API renewed/],
   ["certs check-expiration -o yaml", "", /^kind: CertificateExpirationInfo$/m],
@@ -111,6 +130,8 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
       write("m1", name, CONFIG);
     write("m1", "dry.yaml", `${CONFIG}dryRun: true\n`);
     write("m1", "gates.yaml", CONFIG.replace("clusterName", "featureGates: {EtcdLearnerMode: false}\n$&"));
+    write("m1", "old.yaml", "{apiVersion: kubeadm.k8s.io/v1beta3, kind: ClusterConfiguration}");
+    write("m1", "p384.yaml", CONFIG.replace("clusterName", "encryptionAlgorithm: ECDSA-P384\n$&"));
     write("m2", "kubeadm-config.yaml", JOIN_CONFIG);
     await typed("mkdir patches; echo 'metadata: {labels: {patched: here}}' > patches/corednsdeployment.yaml");
   });
@@ -136,12 +157,66 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
     ["token create --usages sign", "invalid bootstrap token usage string: sign"],
     ["token create --groups admins", 'bootstrap group "admins" is invalid'],
     ["version -o table", "invalid output format: table"],
-    ["version -o yaml", "  gitVersion: v1.32.4\n"],
+    ["version -o yaml", "  gitVersion: v1.36.7\n"],
     ["version --v=5", "lab: --v has no effect"],
     ["token create abcdef.0123456789abcdef more", "lab: unexpected argument: more"],
-    ["upgrade apply v1.32.4 v1.33.1", "lab: unexpected argument: v1.33.1"],
+    ["upgrade apply v1.36.7 v1.37.1", "lab: unexpected argument: v1.37.1"],
+    ["config validate --config old.yaml", 'uses a deprecated API spec: "kubeadm.k8s.io/v1beta3"'],
+    ["config validate --config p384.yaml", "lab: encryptionAlgorithm ECDSA-P384 is not supported"],
+    ["config images list --kubernetes-version v1.38.0", "etcd are those of kubeadm v1.36.7; kubeadm v1.38.0 may use"],
+    ["config images list --kubernetes-version v1.36.99", "lab: the lab has no kubeadm v1.36.99"],
+    ["join phase control-plane-join --help", "Available Commands:\n  all "],
     ["res", 'unknown command "res" for "kubeadm"'],
   ])("kubeadm %s", async (words, says) => expect(await typed(`kubeadm ${words}`)).toContain(says));
+
+  it("accepts v1beta3 with a note in 1.37, and knows httpEndpoints only since 1.35", async () => {
+    const external = "etcd: {external: {endpoints: [http://m2:2379], httpEndpoints: [http://m2:2382]}}";
+    await typed(`echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, ${external}}' > http.yaml`);
+    const typedIn = async (release: string, words: string): Promise<string> => {
+      const packages = new Packages(hosts.lab.machine("m1"));
+      packages.change("kubeadm", { release });
+      return typed(`kubeadm ${words}`).finally(() => packages.change("kubeadm", { release: KUBERNETES_VERSION }));
+    };
+    expect(await typed("kubeadm config validate --config old.yaml --allow-deprecated-api")).toBe("ok\n");
+    expect(await typedIn("v1.37.3", "config validate --config old.yaml")).toMatch(
+      /^lab: real kubeadm 1.37 refuses kubeadm.k8s.io\/v1beta3; use kubeadm.k8s.io\/v1beta4.*\nok\n$/,
+    );
+    expect(await typedIn("v1.32.4", "config validate --config http.yaml")).toMatch(
+      /^error unmarshaling .* unknown field "etcd.external.httpEndpoints"/,
+    );
+    expect(await typed("kubeadm init phase preflight --config http.yaml")).toMatch(
+      /occurred:\n\t\[ERROR ExternalEtcdVersion\]: Get "http:\/\/m2:2382\/version": .*refused\n\[preflight\]/,
+    );
+  });
+
+  it.each([
+    ["3.5.23", "only supports external etcd version >= 3.5.24-0. Current version: 3.5.23"],
+    ["3.5.24", "Pulling images"],
+  ])("checks the version of the external etcd %s", async (etcdserver, says) => {
+    const server = createServer((_, response) => response.end(JSON.stringify({ etcdserver })));
+    onTestFinished(() => void server.close());
+    const { address } = hosts.lab.machine("m2");
+    await once(server.listen(0, address), "listening");
+    const external = `etcd: {external: {endpoints: ["http://${address}:${(server.address() as AddressInfo).port}"]}}`;
+    await typed(`echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, ${external}}' > external.yaml`);
+    expect(await typed("kubeadm init phase preflight --config external.yaml")).toContain(says);
+  });
+
+  it("reports each component that does not become healthy", async () => {
+    await typed(
+      `echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: JoinConfiguration, controlPlane: {}, timeouts: {controlPlaneComponentHealthCheck: 1ms}}' > short.yaml
+      for phase in 'certs ca' 'kubeconfig admin' 'control-plane all'; do kubeadm init phase $phase; done`,
+      "m2",
+    );
+    expect(
+      await typed(
+        "kubeadm join phase wait-control-plane --config short.yaml; rm -r /etc/kubernetes/{admin.conf,pki,manifests/*}",
+        "m2",
+      ),
+    ).toMatch(
+      /failed while waiting for the control plane to start: \[kube-apiserver check failed at .*, kube-controller-manager check failed at .*, kube-scheduler check failed at https:\/\/127.0.0.1:10259\/livez/,
+    );
+  });
 
   describe.skipIf(!existsSync(program))(
     "beside Kubernetes' own kubeadm (PEER_KUBE_APISERVER, with kubeadm beside it)",

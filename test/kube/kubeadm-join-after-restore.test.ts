@@ -36,7 +36,7 @@ it.skipIf(!isBuilt)(
     expect(await typed(CREDENTIALS + RESTORED)).toBe("");
     const output = await typed("kubeadm join --config join.yaml", "m2");
     expect(output).toMatch(
-      /error execution phase control-plane-join\/etcd: .*can only promote a learner member which is in sync with leader[^]*\(status 1\)$/,
+      /error: error execution phase etcd-join: .*the etcd member [0-9a-f]+ is not started[^]*\(status 1\)$/,
     );
     expect(output).not.toContain("A new etcd member was added");
     const initial = await typed("sed -n 's/.*--initial-cluster=//p' /etc/kubernetes/manifests/etcd.yaml", "m2");

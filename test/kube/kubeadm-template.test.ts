@@ -23,8 +23,11 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
     expect(await typed("kubectl --kubeconfig /etc/kubernetes/super-admin.conf auth whoami")).toMatch(
       /Groups +\[system:masters system:authenticated\]/,
     );
-    expect(await typed("openssl x509 -noout -subject -in /etc/kubernetes/pki/apiserver-kubelet-client.crt")).toContain(
-      "O = kubeadm:cluster-admins",
+    expect(await typed("openssl x509 -noout -subject -in /etc/kubernetes/pki/apiserver-kubelet-client.crt")).toBe(
+      "subject=CN = kube-apiserver-kubelet-client\n",
+    );
+    expect(await typed("kubectl auth can-i --as kube-apiserver-kubelet-client get nodes --subresource proxy -A")).toBe(
+      "yes\n",
     );
     expect(await typed("cd /etc/kubernetes; echo *.conf; cd", "m2")).toBe(
       "admin.conf controller-manager.conf kubelet.conf scheduler.conf\n",
@@ -91,7 +94,7 @@ END`);
   it("upgrade diff shows the edits of a manifest that an upgrade would drop, and the new images", async () => {
     const diff = async (words: string): Promise<string> =>
       (await typed(`kubeadm upgrade diff ${words}; echo $?`, "m2")).replace(/^\[upgrade\/diff\].*\n/gm, "");
-    expect(await diff("v1.32.4")).toBe("0\n");
+    expect(await diff("v1.36.7")).toBe("0\n");
     await typed(
       "sed -i 's/^    - --leader-elect=true/&\\n    - --v=2/' /etc/kubernetes/manifests/kube-scheduler.yaml",
       "m2",
@@ -99,8 +102,8 @@ END`);
     expect(await diff("-c 0")).toMatch(
       /^--- \/etc\/kubernetes\/manifests\/kube-scheduler.yaml\n\+\+\+ new manifest\n@@ .* @@\n- {4}- --v=2\n0\n$/,
     );
-    expect((await diff("v1.32.5")).match(/^\+ +image: .*:v1.32.5$/gm)).toHaveLength(3);
-    expect(await diff("newest")).toMatch(/^1\ncould not parse "newest" as version/);
+    expect((await diff("v1.36.8")).match(/^\+ +image: .*:v1.36.8$/gm)).toHaveLength(3);
+    expect(await diff("newest")).toMatch(/^1\nerror: could not parse "newest" as version/);
   });
 
   it("kubectl exec takes the global flags, before and after the verb", async () => {
@@ -127,7 +130,7 @@ END`);
   it("kubectl's global flags take effect, or are refused by name", async () => {
     expect(await typed("kubectl --as jane --as-uid 4711 auth whoami")).toMatch(/UID +4711/);
     expect(await typed("kubectl --match-server-version get nodes")).toBe(
-      "error: server version (v1.32.4+quorum-lab) differs from client version (v1.32.5)\n",
+      "error: server version (v1.36.7+quorum-lab) differs from client version (v1.36.7)\n",
     );
     expect(await typed("kubectl --warnings-as-errors get componentstatuses > /dev/null; echo $?")).toMatch(
       /^1\nWarning: .*\nerror: 1 warning received\n$/,
@@ -156,18 +159,47 @@ END`);
     await typed("rm /etc/kubernetes/manifests/etcd.yaml; systemctl start kubelet", "m3");
     await expect.poll(() => typed("crictl ps --name etcd -q", "m3"), WAIT).toBe("");
     await typed("mkdir patches; echo 'metadata: {labels: {patched: here}}' > patches/etcd.yaml", "m3");
-    expect(
-      await typed("kubeadm join phase control-plane-join etcd --control-plane --patches patches; echo $?", "m3"),
-    ).toMatch(/^0$/m);
+    expect(await typed("kubeadm join phase etcd-join --control-plane --patches patches; echo $?", "m3")).toMatch(
+      /^0$/m,
+    );
     await expect.poll(members, WAIT).toBe(" started, m1, false\n started, m2, false\n started, m3, false\n");
     expect(await typed("grep patched /etc/kubernetes/manifests/etcd.yaml", "m3")).toBe("    patched: here\n");
+  });
+
+  it("runs the removed phase control-plane-join/etcd with a note, and skips it by that name", async () => {
+    const note = "lab: real kubeadm 1.36 refuses the phase control-plane-join/etcd; use the phase etcd-join\n";
+    const alone = await typed("kubeadm join phase control-plane-join etcd --control-plane --dry-run");
+    expect(alone).toContain("[etcd] Would add etcd member");
+    expect(alone).toContain(note);
+    const others = "preflight,control-plane-prepare,check-etcd,kubelet-start,control-plane-join";
+    const skipped = await typed(
+      `kubeadm join --discovery-file /none --control-plane --dry-run --skip-phases ${others},control-plane-join/etcd`,
+    );
+    expect(skipped).toMatch(/^\[kubelet-wait\] Would wait/);
+    expect(skipped).toContain(note);
+  });
+
+  it("keeps a newer etcd in an upgrade", async () => {
+    const manifest = "/etc/kubernetes/manifests/etcd.yaml";
+    // the stopped kubelet does not act on the edit
+    const output = await typed(
+      `systemctl stop kubelet; sed -i s/etcd:3.6.8-0/etcd:3.6.14-0/ ${manifest}
+      kubeadm upgrade node phase control-plane --dry-run --kubeconfig /etc/kubernetes/admin.conf
+      sed -i s/etcd:3.6.14-0/etcd:3.6.8-0/ ${manifest}; systemctl start kubelet`,
+    );
+    expect(output).toContain('the desired etcd version "3.6.8-0" is older than the currently installed "3.6.14-0"');
+    expect(output.match(/(?<=Would write file ".*manifests\/)[a-z-]+/g)).toEqual([
+      "kube-apiserver",
+      "kube-controller-manager",
+      "kube-scheduler",
+    ]);
   });
 
   it("keeps etcd's data when reset skips the phase that removes the member", async () => {
     expect(await typed("kubeadm reset -f --skip-phases remove-etcd-member &> /dev/null; ls /var/lib/etcd", "m3")).toBe(
       "member\n",
     );
-    expect(await typed("kubeadm join phase control-plane-join etcd --control-plane", "m3")).toContain(
+    expect(await typed("kubeadm join phase etcd-join --control-plane", "m3")).toContain(
       "File /etc/kubernetes/admin.conf does not exists.",
     );
   });

@@ -74,9 +74,16 @@ export class KubernetesPki {
   /**
    * Writes a new host's certificates and kubeconfigs.
    * @param etcd the CA that the host's etcd trusts; undefined for plaintext
-   * @param adminGroup the group of admin.conf and of the API server's kubelet client certificate
+   * @param adminGroup the group of admin.conf
+   * @param isKubeletClientAdmin whether the API server's kubelet client certificate is in that group too
    */
-  furnish(tree: HostFiles, host: HostAddress, etcd: LabPki | undefined, adminGroup: string): void {
+  furnish(
+    tree: HostFiles,
+    host: HostAddress,
+    etcd: LabPki | undefined,
+    adminGroup: string,
+    isKubeletClientAdmin: boolean,
+  ): void {
     const { ca, frontProxy, serviceAccountKey } = this.open();
     mkdirSync(tree.real(PKI_DIRECTORY), { recursive: true });
     put(tree, KUBE_PKI.ca, ca.certificate);
@@ -101,7 +108,7 @@ export class KubernetesPki {
       ca,
       KUBE_PKI.kubeletClientCert,
       KUBE_PKI.kubeletClientKey,
-      clientOf({ name: "kube-apiserver-kubelet-client", organizations: [adminGroup] }),
+      clientOf({ name: "kube-apiserver-kubelet-client", organizations: isKubeletClientAdmin ? [adminGroup] : [] }),
     );
     this.write(
       tree,

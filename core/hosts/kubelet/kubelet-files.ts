@@ -8,9 +8,11 @@ import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
-import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
+import { kubeadmHas, MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { KUBECONFIGS, kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";
 import {
+  INSTANCE_CONFIG,
+  instanceConfig,
   KUBELET_CLIENT,
   KUBELET_CONFIG,
   KUBELET_FLAGS,
@@ -80,7 +82,13 @@ export function provisionPackages(tree: HostFiles, release: string): void {
 /** Writes the files that kubeadm creates for the kubelet of a new host. */
 export function provisionKubelet(tree: HostFiles, member: MemberPlan): void {
   const plan = preparedPlan(member);
-  put(tree, KUBELET_CONFIG, kubeletConfig(plan.cluster));
+  const hasInstance = kubeadmHas(plan, "instanceConfig");
+  if (hasInstance) put(tree, INSTANCE_CONFIG, instanceConfig(plan));
+  put(
+    tree,
+    KUBELET_CONFIG,
+    kubeletConfig(plan.cluster, hasInstance ? { containerRuntimeEndpoint: plan.node.criSocket } : {}),
+  );
   put(tree, KUBELET_FLAGS, kubeletFlags(plan, plan.node.name));
 }
 

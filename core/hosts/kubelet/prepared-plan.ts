@@ -5,7 +5,7 @@ import { type HostAddress, metricsPort, sidePort } from "../addresses.ts";
 import type { MemberPlan } from "../member/member-files.ts";
 
 const argumentsOf = (flags: Readonly<Record<string, string | number>>): { extraArgs: Argument[] } => ({
-  extraArgs: Object.entries(flags).map(([name, value]) => ({ name, value: String(value) })),
+  extraArgs: Object.entries(flags).map(([name, value]) => ({ name, value: String(value), isDefault: true })),
 });
 
 /** All members are bootstrapped together. If hosts share an address, each has its own ports. */
@@ -43,6 +43,6 @@ export function preparedPlan({ own, cluster, state, etcd, real, kubernetes }: Me
       scheduler: listening(10_259),
     },
     node: { ...defaultNode(own.host, own.address), port: own.apiserverPort },
-    etcd: real ?? ETCD_RELEASES[etcd],
+    etcd: real ?? (etcd === "3.6" ? undefined : ETCD_RELEASES[etcd]),
   };
 }

@@ -105,7 +105,6 @@ contexts:
   name: ${user}@${cluster}
 current-context: ${user}@${cluster}
 kind: Config
-preferences: {}
 users:
 - name: ${user}
   user:

@@ -2,7 +2,8 @@
 import { harmless, notice, type Row, works } from "./row.ts";
 
 export const KUBEADM: readonly Row[] = [
-  works(`--apiserver-advertise-address --apiserver-bind-port --apiserver-cert-extra-sans --cert-dir --certificate-key
+  works(`--allow-deprecated-api
+    --apiserver-advertise-address --apiserver-bind-port --apiserver-cert-extra-sans --cert-dir --certificate-key
     --certificate-renewal --cleanup-tmp-dir --client-name --config --context-lines --control-plane
     --control-plane-endpoint --cri-socket --description --discovery-file --discovery-token
     --discovery-token-ca-cert-hash --discovery-token-unsafe-skip-ca-verification --dry-run --etcd-upgrade --force

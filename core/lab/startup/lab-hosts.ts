@@ -19,6 +19,7 @@ import { AddressRegister, REGISTER_FILE } from "../../base/platform/node/address
 import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { MemberMessage } from "../../base/probe/channel.ts";
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { LabShape, RealEtcdRelease } from "../../contract/labs.ts";
@@ -111,7 +112,9 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
     if (shape.empty === true) return;
     const { flavour, spare, member } = planOf(own);
     // where kubeadm does not run, nothing would bind its admin group to a role
-    kubernetes.furnish(tree, own, etcd, flavour === "kubeadm" && !rehearsal ? CLUSTER_ADMINS : "system:masters");
+    const isBound = flavour === "kubeadm" && !rehearsal;
+    const hasOwnBinding = isBound && hasChange(member.kubernetes, "kubeletApiAdminBinding");
+    kubernetes.furnish(tree, own, etcd, isBound ? CLUSTER_ADMINS : "system:masters", !hasOwnBinding);
     if (flavour !== "kubeadm") return;
     provisionKubeconfigs(tree, member, own.host === plan[0]!.host, (identity) => kubernetes.accessFor(own, identity));
     provisionKubelet(tree, member);

@@ -1,5 +1,6 @@
 /** kubeadm's cluster and node configuration (kubeadm.k8s.io/v1beta4), with its defaults. Pure. */
-import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
+import { type ChangeName, hasChange } from "../../base/platform/kubernetes-changes/index.ts";
+import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import type { JsonMap } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseDurationNs } from "../go/duration.ts";
 
@@ -12,11 +13,15 @@ export const CRI_SOCKET = "unix:///var/run/containerd/containerd.sock";
 export const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 /** The group of admin.conf, and the name of the ClusterRoleBinding that gives it its permissions. */
 export const CLUSTER_ADMINS = "kubeadm:cluster-admins";
+/** The user as whom the API server connects to kubelets. */
+export const KUBELET_CLIENT_USER = "kube-apiserver-kubelet-client";
 export const NODE_TOKEN_GROUP = "system:bootstrappers:kubeadm:default-node-token";
 
 export interface Argument {
   readonly name: string;
   readonly value: string;
+  /** The lab's own value for a prepared host. It is sorted with the default flags, as if kubeadm had chosen it. */
+  readonly isDefault?: true;
 }
 
 export interface Component {
@@ -55,6 +60,7 @@ export interface ClusterConfiguration {
       };
     readonly external?: {
       readonly endpoints: readonly string[];
+      readonly httpEndpoints?: readonly string[];
       readonly caFile?: string;
       readonly certFile?: string;
       readonly keyFile?: string;
@@ -95,9 +101,16 @@ export interface NodeConfiguration {
 export interface Plan {
   readonly cluster: ClusterConfiguration;
   readonly node: NodeConfiguration;
-  /** the lab's etcd release */
-  readonly etcd: string;
+  /** kubeadm's own release, which decides the form of the files; if absent, that of the cluster */
+  readonly kubeadm?: string;
+  /** the etcd release that replaces kubeadm's own, in a lab of etcd 3.7 or of real etcd */
+  readonly etcd?: string | undefined;
 }
+
+export const kubeadmOf = ({ kubeadm, cluster }: Omit<Plan, "node">): string => kubeadm ?? cluster.kubernetesVersion;
+
+/** Whether the kubeadm that carries out the plan has that change. */
+export const kubeadmHas = (plan: Omit<Plan, "node">, change: ChangeName): boolean => hasChange(kubeadmOf(plan), change);
 
 export const TIMEOUTS = {
   controlPlaneComponentHealthCheck: "4m0s",
@@ -157,40 +170,14 @@ export function serviceAddress({ networking }: ClusterConfiguration, nth: number
   return networking.serviceSubnet.replace(/(\d+)\/.*/, (_, last: string) => String(Number(last) + nth));
 }
 
-/** The versions of other components that ship with each minor version. */
-const COMPANIONS: Readonly<Record<number, { readonly dns: string; readonly etcd?: string }>> = {
-  32: { dns: "v1.11.3" },
-  33: { dns: "v1.12.0", etcd: "3.6.17" },
-};
-
-export function imagesOf({ cluster, etcd }: Pick<Plan, "cluster" | "etcd">): Readonly<Record<string, string>> {
-  const { imageRepository: registry, kubernetesVersion: version, dns } = cluster;
-  const companions = COMPANIONS[kubernetesMinor(version)] ?? COMPANIONS[32]!;
-  const { local } = cluster.etcd;
-  const dnsRegistry =
-    dns.imageRepository ?? (registry === DEFAULT_CLUSTER.imageRepository ? `${registry}/coredns` : registry);
-  const release = etcd.startsWith("3.6") ? (companions.etcd ?? etcd) : etcd;
-  return {
-    ...Object.fromEntries(
-      ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"].map((name) => [
-        name,
-        `${registry}/${name}:${version}`,
-      ]),
-    ),
-    coredns: `${dnsRegistry}/coredns:${dns.imageTag ?? companions.dns}`,
-    pause: `${registry}/pause:3.10`,
-    ...(local !== undefined && {
-      etcd: `${local.imageRepository ?? registry}/etcd:${local.imageTag ?? `${release}-0`}`,
-    }),
-  };
-}
-
-/** Flags as kubeadm writes them: sorted by name, with the user's values overriding the defaults. */
-export function flagsOf(own: Readonly<Record<string, string>>, extra: readonly Argument[] = []): string[] {
+/** Flags as kubeadm writes them: the defaults sorted by name, with the user's values overriding them. */
+export function flagsOf(plan: Plan, own: Readonly<Record<string, string>>, extra: readonly Argument[] = []): string[] {
   const kept = Object.entries(own).flatMap(([name, value]) =>
     extra.some((one) => one.name === name) ? [] : [{ name, value }],
   );
-  return [...kept, ...extra]
-    .sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name)))
-    .map(({ name, value }) => `--${name}=${value}`);
+  const last = kubeadmHas(plan, "extraArgsKeepOrder") ? extra.filter(({ isDefault }) => isDefault !== true) : [];
+  const sorted = [...kept, ...extra.filter((one) => !last.includes(one))].sort((a, b) =>
+    a.name < b.name ? -1 : Number(a.name > b.name),
+  );
+  return [...sorted, ...last].map(({ name, value }) => `--${name}=${value}`);
 }

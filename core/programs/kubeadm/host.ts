@@ -2,8 +2,8 @@
 import { goErrnoText } from "../../base/platform/errno-text.ts";
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { ETCD_RELEASES, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
-import { releaseIn } from "../../base/platform/kubernetes-versions.ts";
+import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { kubernetesMinor, releaseIn } from "../../base/platform/kubernetes-versions.ts";
 import {
   existsSync,
   mkdirSync,
@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from "../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../program.ts";
+import type { Plan } from "./configuration.ts";
 import { hostTime } from "../host-time.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
@@ -29,8 +30,8 @@ const HINT_MS = 15_000;
 export class KubeadmHost {
   /** this kubeadm's version */
   readonly version: string;
-  /** the release of etcd that the lab's hosts have */
-  readonly etcd: string;
+  /** the part of every plan that comes from the host's packages */
+  readonly releases: Pick<Plan, "kubeadm" | "etcd">;
   readonly hostname: string;
   readonly address: string;
   /** in a dry run, the directory that replaces /etc/kubernetes and /var/lib/kubelet */
@@ -38,7 +39,7 @@ export class KubeadmHost {
 
   constructor(readonly io: ProgramIo) {
     this.version = releaseIn(io.env);
-    this.etcd = io.env[VERSION_VARIABLE] ?? ETCD_RELEASES["3.6"];
+    this.releases = { kubeadm: this.version, etcd: io.env[VERSION_VARIABLE] || undefined };
     const named = ["/proc/sys/kernel/hostname", "/etc/hostname"].find((file) => this.has(file));
     this.hostname = (named === undefined ? "localhost" : this.read(named).trim()).toLowerCase();
     this.address = io.addressBook.resolve({ host: "127.0.0.1", port: 0 }).host;
@@ -76,6 +77,11 @@ export class KubeadmHost {
 
   warn(line: string): void {
     this.io.stderr.write(`${line}\n`);
+  }
+
+  /** Reports a form that this release has removed, and that the lab still accepts. */
+  noteRemoved(form: string, advice: string): void {
+    this.warn(`lab: real kubeadm 1.${kubernetesMinor(this.version)} refuses ${form}; ${advice}`);
   }
 
   has(path: string): boolean {

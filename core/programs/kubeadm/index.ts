@@ -2,7 +2,8 @@
  * kubeadm for lab hosts. Like upstream kubeadm, it writes files, runs systemctl, and calls the API server and etcd.
  * `files` has what it writes on a host, `cluster` what it writes to the cluster, and `commands` the command line.
  */
-import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
+import { kubernetesMinor, releaseIn } from "../../base/platform/kubernetes-versions.ts";
 import { type Command, commandName, findCommand, firstPositionalIndex } from "../cobra/command.ts";
 import { FlagError, FlagSet } from "../cobra/flags.ts";
 import { cobraUsage } from "../cobra/usage.ts";
@@ -28,7 +29,7 @@ const version = plain(
   (machine, flags) => {
     const [gitVersion, minor] = [machine.version, String(kubernetesMinor(machine.version))];
     const info = { clientVersion: { major: "1", minor, gitVersion, platform: "linux/amd64" } };
-    const long = `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", GitVersion:"${gitVersion}", GitCommit:"", GitTreeState:"clean", BuildDate:"", GoVersion:"", Compiler:"", Platform:"linux/amd64"}`;
+    const long = `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", EmulationMajor:"", EmulationMinor:"", MinCompatibilityMajor:"", MinCompatibilityMinor:"", GitVersion:"${gitVersion}", GitCommit:"", GitTreeState:"clean", BuildDate:"", GoVersion:"", Compiler:"", Platform:"linux/amd64"}`;
     const text = new Map(
       Object.entries({ "": long, short: gitVersion, json: JSON.stringify(info, null, 2), yaml: yamlText(info) }),
     ).get(flags.string("output"));
@@ -37,7 +38,7 @@ const version = plain(
   },
 );
 
-export const root: Command = {
+export const rootOf = (release: string): Command => ({
   use: "kubeadm",
   short: "kubeadm: easily bootstrap a secure Kubernetes cluster",
   inherited: [
@@ -50,10 +51,12 @@ export const root: Command = {
     },
   ],
   wholeNames: true,
-  commands: [certs, config, init, join, kubeconfig, reset, token, upgrade, version],
-};
+  commands: [certs, config, init(release), join(release), kubeconfig, reset(release), token, upgrade(release), version],
+});
 
 export const kubeadm: Program = async (io) => {
+  const release = releaseIn(io.env);
+  const root = rootOf(release);
   const asksHelp = io.argv[0] === "help";
   const { path, rest } = findCommand(root, io.argv.slice(Number(asksHelp)));
   const command = path.at(-1)!;
@@ -84,7 +87,9 @@ export const kubeadm: Program = async (io) => {
     if (io.signal.aborted) return 130;
     if (!isFailure(error) && !(error instanceof FlagError)) throw error;
     const reported = (error instanceof FlagError ? unsupportedFlag(words, error.message) : undefined) ?? error;
-    io.stderr.write(`${failureText(reported)}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
+    const text = failureText(reported);
+    const prefix = hasChange(release, "kubeadmErrorPrefix") && !text.startsWith("lab: ") ? "error: " : "";
+    io.stderr.write(`${prefix}${text}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
     return 1;
   }
 };

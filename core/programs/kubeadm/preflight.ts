@@ -1,10 +1,14 @@
 /** The pre-flight checks. Each has the name that --ignore-preflight-errors uses. */
 import { once } from "node:events";
+import { rootCertificates } from "node:tls";
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
+import { compareReleases } from "../../base/platform/kubernetes-versions.ts";
 import { currentUser } from "../../base/platform/permissions/user.ts";
-import { reach } from "./cluster/etcd.ts";
-import { CRI_SOCKET, type NodeConfiguration, type Plan } from "./configuration.ts";
+import { Api } from "./cluster/api.ts";
+import { type ClusterConfiguration, CRI_SOCKET, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { COMPONENTS, manifestPath } from "./files/manifests.ts";
 import { failureText, isFailure, KubeadmError, type KubeadmHost } from "./host.ts";
+import { plainGet } from "./plain-http.ts";
 import { connect } from "../../base/platform/confinement/sockets.ts";
 
 export interface Check {
@@ -15,6 +19,7 @@ export interface Check {
   look(machine: KubeadmHost): string | false | Promise<string | false>;
 }
 
+const OLDEST_EXTERNAL_ETCD = "3.5.24-0";
 const FORWARDING = "/proc/sys/net/ipv4/ip_forward";
 
 export const ROOT: Check = {
@@ -97,18 +102,41 @@ export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
       name: "ExternalEtcdClientCertificates",
       look: (machine) => !machine.has(path) && `${path} doesn't exist`,
     })),
-    ...external!.endpoints.map((url): Check => ({
+    ...(external!.httpEndpoints ?? external!.endpoints).map((url): Check => ({
       name: "ExternalEtcdVersion",
-      look: (machine) =>
-        reach(machine, cluster, url).then(
-          () => false,
-          (error: unknown) => {
-            if (!isFailure(error)) throw error;
-            return `Get "${url}/version": ${failureText(error)}`;
-          },
-        ),
+      look: (machine) => versionProblem(machine, external!, url),
     })),
   ];
+}
+
+async function versionProblem(
+  machine: KubeadmHost,
+  { caFile, certFile, keyFile }: NonNullable<ClusterConfiguration["etcd"]["external"]>,
+  server: string,
+): Promise<string | false> {
+  if (!URL.canParse(server)) return `failed to parse external etcd endpoint ${server}`;
+  try {
+    const access = {
+      server,
+      // without a CA file, the system's CAs verify the server
+      ca: caFile === undefined ? rootCertificates.join("\n") : machine.read(caFile),
+      ...(certFile !== undefined &&
+        keyFile !== undefined && { cert: machine.read(certFile), key: machine.read(keyFile) }),
+    };
+    const answer = server.startsWith("http:")
+      ? await plainGet(machine, new URL("/version", server).href)
+      : JSON.stringify(await Api.with(machine, access, 0, (api) => api.client.call("GET", "/version")));
+    const version = /"etcdserver": *"([^"]*)"/.exec(answer)?.[1] ?? "";
+    if (!/^\d+\.\d+\.\d+/.test(version)) return `couldn't parse external etcd version ${JSON.stringify(version)}`;
+    return (
+      hasChange(machine.version, "externalEtcdMinimum") &&
+      compareReleases(version, OLDEST_EXTERNAL_ETCD) < 0 &&
+      `this version of kubeadm only supports external etcd version >= ${OLDEST_EXTERNAL_ETCD}. Current version: ${version}`
+    );
+  } catch (error) {
+    if (!isFailure(error)) throw error;
+    return failureText(error);
+  }
 }
 
 /** @throws KubeadmError that lists all failures */

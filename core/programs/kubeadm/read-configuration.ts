@@ -3,6 +3,7 @@
  * it.
  */
 import { isIP } from "node:net";
+import { type ChangeName, hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { parseAllDocuments } from "yaml";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
@@ -27,11 +28,13 @@ import {
   type Plan,
 } from "./configuration.ts";
 import { KubeadmError, type KubeadmHost } from "./host.ts";
+import { unsupported } from "./unsupported.ts";
 
 /** The documents of a file by their kinds. */
 export type Documents = Readonly<Partial<Record<string, JsonMap>>>;
 
 const OLD_VERSION = "kubeadm.k8s.io/v1beta3";
+const HTTP_ENDPOINTS = "etcd.external.httpEndpoints";
 const SHARED = "apiVersion kind dryRun nodeRegistration patches skipPhases timeouts";
 const COMPONENT = "extraArgs extraEnvs extraVolumes";
 /** The known fields of the sections in which typos are common. */
@@ -47,11 +50,11 @@ const FIELDS: Readonly<Record<string, string>> = {
   networking: "dnsDomain podSubnet serviceSubnet",
   etcd: "external local",
   local: "dataDir extraArgs extraEnvs imageRepository imageTag peerCertSANs serverCertSANs",
-  external: "caFile certFile endpoints keyFile",
+  external: "caFile certFile endpoints httpEndpoints keyFile",
 };
 /** Flags that do not affect the configuration, and so may be combined with --config. */
 const BESIDE_CONFIG =
-  /^(client-name|config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|org|output|print-join-command|skip-.*|upload-certs|v|validity-period|yes)$/;
+  /^(allow-deprecated-api|client-name|config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|org|output|print-join-command|skip-.*|upload-certs|v|validity-period|yes)$/;
 
 function unknownFields(value: unknown, part: string, path: string): string[] {
   const known = FIELDS[part]?.split(" ");
@@ -61,8 +64,22 @@ function unknownFields(value: unknown, part: string, path: string): string[] {
   );
 }
 
-/** @param strict an unknown field is an error, not a warning @throws KubeadmError */
-export function readDocuments(text: string, warn: (line: string) => void, strict = false): Documents {
+interface Reading {
+  /** an unknown field is an error, not a warning */
+  readonly strict?: boolean;
+  /** no warning for a deprecated API version */
+  readonly allowDeprecated?: boolean;
+}
+
+/** @param machine receives the warnings; undefined for none @throws KubeadmError */
+export function readDocuments(
+  text: string,
+  machine?: KubeadmHost,
+  { strict, allowDeprecated }: Reading = {},
+): Documents {
+  const time = new Date().toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z/, "$1$2 $3000");
+  const warn = (line: string): void => machine?.warn(`W${time}       1 common.go:101] ${line}`);
+  const has = (change: ChangeName): boolean => machine !== undefined && hasChange(machine.version, change);
   const found: Record<string, JsonMap> = {};
   for (const document of parseAllDocuments(text)) {
     const [error] = document.errors;
@@ -81,19 +98,28 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
       throw new KubeadmError(`invalid configuration: kind ${JSON.stringify(kind)} is specified twice in YAML file`);
     if (apiVersion.startsWith("kubeadm.k8s.io/") && apiVersion !== API_VERSION && apiVersion !== OLD_VERSION)
       throw new KubeadmError(
-        `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm v1.22 instead and run 'kubeadm config migrate --old-config old.yaml --new-config new.yaml', which will write the new, similar spec using a newer API version.`,
+        `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm v1.22 instead and run 'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.`,
       );
-    if (apiVersion === OLD_VERSION)
+    if (apiVersion === OLD_VERSION && !has("v1beta3Removed") && allowDeprecated !== true)
       warn(
-        `your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind}"). Please use 'kubeadm config migrate --old-config old.yaml --new-config new.yaml', which will write the new, similar spec using a newer API version.`,
+        `your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind}"). Please use 'kubeadm config migrate --old-config old-config-file --new-config new-config-file', which will write the new, similar spec using a newer API version.`,
       );
-    const unknown = unknownFields(value, kind, "").map((path) => `unknown field ${JSON.stringify(path)}`);
+    const isTooNew = at(value, HTTP_ENDPOINTS) !== undefined && (apiVersion === OLD_VERSION || !has("httpEndpoints"));
+    const unknown = [...unknownFields(value, kind, ""), ...(isTooNew ? [HTTP_ENDPOINTS] : [])].map(
+      (path) => `unknown field ${JSON.stringify(path)}`,
+    );
     const [group, version] = apiVersion.split("/") as [string, string];
     const complaint = `error unmarshaling configuration schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}: strict decoding error: ${unknown.join(", ")}`;
-    if (unknown.length > 0 && strict) throw new KubeadmError(complaint);
+    if (unknown.length > 0 && strict === true) throw new KubeadmError(complaint);
     if (unknown.length > 0) warn(complaint);
+    if (isTooNew) delete (at(value, "etcd.external") as Record<string, unknown>)["httpEndpoints"];
     found[kind] = withArgumentLists(value, apiVersion === OLD_VERSION, "") as JsonMap;
   }
+  if (has("v1beta3Removed") && Object.values(found).some((one) => one["apiVersion"] === OLD_VERSION))
+    machine!.noteRemoved(
+      OLD_VERSION,
+      `use ${API_VERSION}, to which "kubeadm config migrate" of kubeadm 1.36 converts it`,
+    );
   return found;
 }
 
@@ -130,14 +156,8 @@ export function documentsOf(machine: KubeadmHost, flags: FlagSet, strict = false
     throw new KubeadmError(
       "could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: incomplete UTF-16 character",
     );
-  const documents = readDocuments(
-    machine.read(file),
-    (line) =>
-      machine.warn(
-        `W${new Date().toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z/, "$1$2 $3000")}       1 common.go:101] ${line}`,
-      ),
-    strict,
-  );
+  const allowDeprecated = flags.has("allow-deprecated-api") && flags.bool("allow-deprecated-api");
+  const documents = readDocuments(machine.read(file), machine, { strict, allowDeprecated });
   for (const [kind, document] of Object.entries(documents)) {
     // Unknown fields have had their warning, and the kubelet reports the fields of its own configuration.
     const fields = Object.hasOwn(FIELDS, kind)
@@ -159,15 +179,24 @@ export const given = (flags: FlagSet, name: string): string | undefined =>
 export function clusterOf(document: JsonMap | undefined, own: string): ClusterConfiguration {
   const { apiVersion: _, kind: __, ...output } = (document ?? {}) as JsonMap & Partial<ClusterConfiguration>;
   const version = String(output.kubernetesVersion ?? "stable");
+  const external = output.etcd?.external;
   return {
     ...DEFAULT_CLUSTER,
     ...output,
     kubernetesVersion: /^(stable|latest)/.test(version) ? own : version.replace(/^v?/, "v"),
     networking: { ...DEFAULT_CLUSTER.networking, ...output.networking },
     etcd:
-      output.etcd?.external === undefined
+      external === undefined
         ? { local: { ...DEFAULT_CLUSTER.etcd.local!, ...output.etcd?.local } }
-        : { external: output.etcd.external },
+        : {
+            external: {
+              ...external,
+              ...(hasChange(own, "httpEndpoints") &&
+                listAt(external, "httpEndpoints").length === 0 && {
+                  httpEndpoints: listAt(external, "endpoints").map(String),
+                }),
+            },
+          },
   };
 }
 
@@ -231,7 +260,7 @@ export function planOf(machine: KubeadmHost, flags: FlagSet, documents: Document
     machine.version,
   );
   check(cluster, machine.version);
-  return { cluster, node: nodeOf(machine, flags, documents["InitConfiguration"]), etcd: machine.etcd };
+  return { cluster, node: nodeOf(machine, flags, documents["InitConfiguration"]), ...machine.releases };
 }
 
 function check(
@@ -261,6 +290,7 @@ function check(
     );
   if (etcd.external !== undefined && listAt(etcd.external, "endpoints").length === 0)
     refuse('etcd.external.endpoints: Invalid value: "": at least one endpoint must be specified');
+  if (rest.encryptionAlgorithm === "ECDSA-P384") throw unsupported("encryptionAlgorithm ECDSA-P384");
   if (!/^(RSA-(2048|3072|4096)|ECDSA-P256)$/.test(rest.encryptionAlgorithm))
     refuse(
       `encryptionAlgorithm: Invalid value: "${rest.encryptionAlgorithm}": Invalid encryption algorithm "${rest.encryptionAlgorithm}". Must be one of [ECDSA-P256 RSA-2048 RSA-3072 RSA-4096]`,

@@ -4,19 +4,11 @@
  */
 import { KubeadmError } from "./host.ts";
 
-const COMMANDS = [
-  "certs generate-csr",
-  "completion",
-  "config print reset-defaults",
-  "config print upgrade-defaults",
-  "join phase wait-control-plane",
-  "upgrade apply phase post-upgrade",
-  "upgrade node phase post-upgrade",
-];
+const COMMANDS = ["certs generate-csr", "completion", "config print reset-defaults", "config print upgrade-defaults"];
 const TEMPLATES = "allow-missing-template-keys show-managed-fields";
 /** By command prefix. */
 const FLAGS: Readonly<Record<string, string>> = {
-  "": "add-dir-header rootfs skip-headers",
+  "": "add-dir-header rootfs skip-headers vmodule",
   "certs check-expiration": TEMPLATES,
   config: "allow-experimental-api component-configs feature-gates kubeconfig",
   "config images list": `output ${TEMPLATES}`,

@@ -6,13 +6,14 @@ import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {
   clusterServer,
   CONTROL_PLANE,
-  imagesOf,
+  kubeadmHas,
   NODE_TOKEN_GROUP,
   type Plan,
   serviceAddress,
 } from "../configuration.ts";
 import { patched } from "../files/patches.ts";
 import type { KubeadmHost } from "../host.ts";
+import { imagesOf } from "../images.ts";
 import { type Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
 
 const LINUX = { "kubernetes.io/os": "linux" };
@@ -53,15 +54,17 @@ export async function applyDns(machine: KubeadmHost, api: Api, plan: Plan): Prom
     image: imagesOf(plan)["coredns"],
     imagePullPolicy: "IfNotPresent",
     args: ["-conf", "/etc/coredns/Corefile"],
-    ports: ports.map(([name, containerPort, protocol]) => ({ name, containerPort, protocol })),
+    ports: [...ports, ["liveness-probe", 8080, "TCP"], ["readiness-probe", 8181, "TCP"]].map(
+      ([name, containerPort, protocol]) => ({ name, containerPort, protocol }),
+    ),
     livenessProbe: {
-      httpGet: { path: "/health", port: 8080, scheme: "HTTP" },
+      httpGet: { path: "/health", port: "liveness-probe", scheme: "HTTP" },
       initialDelaySeconds: 60,
       timeoutSeconds: 5,
       successThreshold: 1,
       failureThreshold: 5,
     },
-    readinessProbe: { httpGet: { path: "/ready", port: 8181, scheme: "HTTP" } },
+    readinessProbe: { httpGet: { path: "/ready", port: "readiness-probe", scheme: "HTTP" } },
     resources: { limits: { memory: "170Mi" }, requests: { cpu: "100m", memory: "70Mi" } },
     securityContext: {
       allowPrivilegeEscalation: false,
@@ -148,7 +151,7 @@ export async function applyProxy(machine: KubeadmHost, api: Api, plan: Plan): Pr
       apiVersion: "kubeproxy.config.k8s.io/v1alpha1",
       kind: "KubeProxyConfiguration",
       bindAddress: "0.0.0.0",
-      mode: "",
+      mode: kubeadmHas(plan, "explicitProxyMode") ? "iptables" : "",
     },
     ...{
       clientConnection: { kubeconfig: `${directory}/kubeconfig.conf` },
@@ -193,17 +196,18 @@ export async function applyProxy(machine: KubeadmHost, api: Api, plan: Plan): Pr
       { name: "lib-modules", hostPath: { path: "/lib/modules" } },
     ],
   };
+  const daemonSet = objectOf("DaemonSet", SYSTEM, "kube-proxy", {
+    metadata: { labels },
+    spec: {
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: pod },
+      updateStrategy: { type: "RollingUpdate" },
+    },
+  });
   await api.put(
     map,
     objectOf("ServiceAccount", SYSTEM, "kube-proxy"),
-    objectOf("DaemonSet", SYSTEM, "kube-proxy", {
-      metadata: { labels },
-      spec: {
-        selector: { matchLabels: labels },
-        template: { metadata: { labels }, spec: pod },
-        updateStrategy: { type: "RollingUpdate" },
-      },
-    }),
+    parse(patched(machine, plan.node.patches, "kubeproxydaemonset", yamlText(daemonSet))) as KubeObject,
     clusterBinding("kubeadm:node-proxier", "system:node-proxier", account("kube-proxy")),
     ...readers("kube-proxy", map, groups(NODE_TOKEN_GROUP)),
   );

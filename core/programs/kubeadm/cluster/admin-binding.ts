@@ -6,13 +6,13 @@ import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { CLUSTER_ADMINS } from "../configuration.ts";
 import { ADMIN_CONFIG, kubeconfigPath } from "../files/certificates.ts";
 import { KubeadmError, type KubeadmHost } from "../host.ts";
-import { Api, clusterBinding, groups } from "./api.ts";
+import { Api, clusterBinding, groups, loadAccess } from "./api.ts";
 
-/** @throws KubeadmError */
-export async function ensureAdminBinding(machine: KubeadmHost, patienceMs: number): Promise<void> {
+/** @param server replaces the server of both kubeconfigs @throws KubeadmError */
+export async function ensureAdminBinding(machine: KubeadmHost, patienceMs: number, server: string): Promise<void> {
   const isBoundBy = async (kubeconfig: string): Promise<boolean> => {
     try {
-      await Api.with(machine, kubeconfig, patienceMs, (api) =>
+      await Api.with(machine, { ...(await loadAccess(machine, kubeconfig)), server }, patienceMs, (api) =>
         api.create(clusterBinding(CLUSTER_ADMINS, "cluster-admin", groups(CLUSTER_ADMINS))),
       );
       return true;

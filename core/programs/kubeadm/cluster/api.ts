@@ -42,6 +42,12 @@ export function readers(role: string, { kind, metadata }: KubeObject, subjects: 
   ];
 }
 
+/** @throws KubeadmError */
+export function loadAccess(machine: KubeadmHost, kubeconfig: string): Promise<Access> {
+  const read = async (): Promise<Access> => readAccess(kubeconfig, (path) => machine.read(path));
+  return wrapped("failed to load admin kubeconfig", read());
+}
+
 export class Api {
   readonly client: KubeClient;
 
@@ -61,9 +67,7 @@ export class Api {
     patienceMs: number,
     work: (api: Api) => Promise<T>,
   ): Promise<T> {
-    const read = async (): Promise<Access> =>
-      typeof from === "string" ? readAccess(from, (path) => machine.read(path)) : from;
-    const api = new Api(machine, await wrapped("failed to load admin kubeconfig", read()), patienceMs);
+    const api = new Api(machine, typeof from === "string" ? await loadAccess(machine, from) : from, patienceMs);
     const end = (): void => api.client.close();
     machine.io.signal.addEventListener("abort", end);
     try {

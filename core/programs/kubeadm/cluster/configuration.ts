@@ -2,6 +2,7 @@
  * Uploads and downloads the cluster and kubelet configuration, for joins and upgrades; also annotates, labels and
  * taints the node.
  */
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { type JsonMap, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {
@@ -48,13 +49,9 @@ async function mapValue(api: Api, name: string, key: string): Promise<string> {
 /** @param who the message prefix, such as "preflight" */
 export async function downloadCluster(machine: KubeadmHost, api: Api, who: string): Promise<ClusterConfiguration> {
   machine.say(`[${who}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
-  machine.say(`[${who}] Use 'kubeadm init phase upload-config --config your-config.yaml' to re-upload it.`);
-  const cluster = clusterOf(
-    readDocuments(await mapValue(api, "kubeadm-config", "ClusterConfiguration"), (line) => machine.warn(line))[
-      "ClusterConfiguration"
-    ],
-    machine.version,
-  );
+  machine.say(`[${who}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`);
+  const documents = readDocuments(await mapValue(api, "kubeadm-config", "ClusterConfiguration"), machine);
+  const cluster = clusterOf(documents["ClusterConfiguration"], machine.version);
   checkStored(machine, endpointsIn(cluster));
   return cluster;
 }
@@ -81,8 +78,9 @@ async function patchNode(
   });
 }
 
-export function annotateCriSocket(machine: KubeadmHost, api: Api, node: NodeConfiguration): Promise<void> {
-  return patchNode(machine, api, node, () => ({
+export async function annotateCriSocket(machine: KubeadmHost, api: Api, node: NodeConfiguration): Promise<void> {
+  if (hasChange(machine.version, "instanceConfig")) return;
+  await patchNode(machine, api, node, () => ({
     metadata: { annotations: { "kubeadm.alpha.kubernetes.io/cri-socket": node.criSocket } },
   }));
 }

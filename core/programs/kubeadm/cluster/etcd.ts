@@ -4,10 +4,10 @@ import { StatusError } from "../../../base/proto/errors.ts";
 import { ClusterService, MaintenanceService, type Member } from "../../../base/proto/gen/etcdserverpb.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { noTls } from "../../../base/tls/tls-info.ts";
-import { type ClusterConfiguration, durationMs, type Plan } from "../configuration.ts";
+import { type ClusterConfiguration, durationMs, kubeadmHas, type Plan } from "../configuration.ts";
 import { manifestOf, manifestPath } from "../files/manifests.ts";
 import { patched } from "../files/patches.ts";
-import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
+import { isFailure, KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
 import { type Api, SYSTEM } from "./api.ts";
 import { hostTime } from "../../host-time.ts";
 import { checkStored } from "./stored-endpoints.ts";
@@ -18,30 +18,19 @@ const DEADLINE_EXCEEDED = 4;
 
 async function ask<T>(
   machine: KubeadmHost,
-  { certificatesDir, etcd }: ClusterConfiguration,
+  { certificatesDir }: ClusterConfiguration,
   urls: readonly string[],
   work: (client: Client) => Promise<T>,
 ): Promise<T> {
   const { io } = machine;
   const pki = `${certificatesDir}/etcd`;
-  const { caFile, certFile, keyFile } = etcd.external ?? {
-    caFile: `${pki}/ca.crt`,
-    certFile: `${pki}/healthcheck-client.crt`,
-    keyFile: `${pki}/healthcheck-client.key`,
+  const files = {
+    trustedCaFile: machine.located(`${pki}/ca.crt`),
+    certFile: machine.located(`${pki}/healthcheck-client.crt`),
+    keyFile: machine.located(`${pki}/healthcheck-client.key`),
   };
-  const real = (path: string | undefined): string => (path === undefined ? "" : machine.located(path));
-  const tls =
-    caFile === undefined
-      ? {}
-      : {
-          tls: new TlsDialer(
-            { ...noTls, trustedCaFile: real(caFile), certFile: real(certFile), keyFile: real(keyFile) },
-            ["h2"],
-            undefined,
-            () => hostTime(io),
-          ),
-        };
-  const channel = connectWaitForReady(urls, { addressBook: io.addressBook, dialTimeoutMs: CALL_MS, ...tls });
+  const tls = new TlsDialer({ ...noTls, ...files }, ["h2"], undefined, () => hostTime(io));
+  const channel = connectWaitForReady(urls, { addressBook: io.addressBook, dialTimeoutMs: CALL_MS, tls });
   try {
     return await work(new Client(channel));
   } catch (error) {
@@ -57,11 +46,6 @@ const within = ({ io }: KubeadmHost): { timeoutMs: number; signal: AbortSignal }
   timeoutMs: CALL_MS,
   signal: io.signal,
 });
-
-/** @throws if the member at that URL does not respond */
-export async function reach(machine: KubeadmHost, cluster: ClusterConfiguration, url: string): Promise<void> {
-  await ask(machine, cluster, [url], (client) => client.call(MaintenanceService.Status, {}, within(machine)));
-}
 
 /** The etcd members on the control-plane nodes. */
 export class StackedEtcd {
@@ -82,13 +66,23 @@ export class StackedEtcd {
     return new StackedEtcd(machine, plan, urls);
   }
 
-  /** Every member must respond: a dead one must be removed before another joins. */
+  /** Checks that a majority of the voting members responds; in older releases, every voting member. */
   async check(): Promise<void> {
-    for (const url of (await this.members()).flatMap((one) => (one.isLearner ? [] : one.clientURLs)))
+    const { machine, plan } = this;
+    const urls = (await this.members()).flatMap((one) => (one.isLearner ? [] : one.clientURLs));
+    const byQuorum = kubeadmHas(plan, "etcdCheckByQuorum");
+    let tolerated = byQuorum ? Math.floor((urls.length - 1) / 2) : 0;
+    for (const url of urls) {
+      const failure = byQuorum
+        ? `the status of member ${url} is not available`
+        : `failed to dial endpoint ${url} with maintenance client`;
       await wrapped(
-        `etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client`,
-        reach(this.machine, this.plan.cluster, url),
-      );
+        `etcd cluster is not healthy: ${failure}`,
+        ask(machine, plan.cluster, [url], (client) => client.call(MaintenanceService.Status, {}, within(machine))),
+      ).catch((error: unknown) => {
+        if (!isFailure(error) || tolerated-- === 0) throw error;
+      });
+    }
   }
 
   async join(): Promise<void> {
@@ -117,6 +111,9 @@ export class StackedEtcd {
     await machine.until(patience, async () => {
       const own = (await this.members()).find((one) => this.isOwn(one));
       if (own === undefined) throw new KubeadmError("no member id found for peer URL");
+      // a member has no name until it has started
+      if (own.isLearner && own.name === "" && kubeadmHas(plan, "waitsForLearnerStart"))
+        throw new KubeadmError(`the etcd member ${own.ID.toString(16)} is not started`);
       if (own.isLearner)
         await this.ask((client) => client.call(ClusterService.MemberPromote, { ID: own.ID }, within(machine)));
     });

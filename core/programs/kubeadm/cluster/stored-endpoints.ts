@@ -4,7 +4,11 @@ import { KubeadmError, type KubeadmHost } from "../host.ts";
 
 export function endpointsIn({ controlPlaneEndpoint = "", etcd }: ClusterConfiguration): string[] {
   const withPort = /:\d+$/.test(controlPlaneEndpoint) ? controlPlaneEndpoint : `${controlPlaneEndpoint}:6443`;
-  return [...(controlPlaneEndpoint === "" ? [] : [`https://${withPort}`]), ...(etcd.external?.endpoints ?? [])];
+  const { endpoints = [], httpEndpoints = [] } = etcd.external ?? {};
+  return [
+    ...(controlPlaneEndpoint === "" ? [] : [`https://${withPort}`]),
+    ...new Set([...endpoints, ...httpEndpoints]),
+  ];
 }
 
 /**

@@ -3,13 +3,14 @@
  * and validates the cluster.
  */
 import { createHash, randomInt, X509Certificate } from "node:crypto";
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { SIGNATURE_KEY, signatureOf, TOKEN_FORM, TOKEN_TYPE } from "../../../kubernetes/client/bootstrap-tokens.ts";
 import type { Access } from "../../../kubernetes/client/kubeconfig.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { type JsonMap, listAt, textAt, timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import { parse } from "yaml";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { type BootstrapToken, durationMs, NODE_TOKEN_GROUP } from "../configuration.ts";
+import { type BootstrapToken, durationMs, KUBELET_CLIENT_USER, NODE_TOKEN_GROUP } from "../configuration.ts";
 import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { checkStored } from "./stored-endpoints.ts";
@@ -57,7 +58,7 @@ export function tokenSecret(
 
 export async function allowJoining(machine: KubeadmHost, api: Api): Promise<void> {
   const joiners = groups(NODE_TOKEN_GROUP);
-  const steps: readonly (readonly [string, ...KubeObject[]])[] = [
+  const steps: (readonly [string, ...KubeObject[]])[] = [
     [
       "Node Bootstrap tokens to get nodes",
       objectOf("ClusterRole", "", "kubeadm:get-nodes", {
@@ -82,14 +83,20 @@ export async function allowJoining(machine: KubeadmHost, api: Api): Promise<void
       ),
     ],
   ];
+  if (hasChange(machine.version, "kubeletApiAdminBinding"))
+    steps.push([
+      "the API server kubelet client certificate to access the kubelet API",
+      clusterBinding("kubeadm:apiserver-kubelet-client", "system:kubelet-api-admin", [
+        { kind: "User", name: KUBELET_CLIENT_USER },
+      ]),
+    ]);
   for (const [words, ...objects] of steps) {
     machine.say(`[bootstrap-token] Configured RBAC rules to allow ${words}`);
     await api.put(...objects);
   }
 }
 
-export async function publishCluster(machine: KubeadmHost, api: Api): Promise<void> {
-  const { server, ca = "" } = api.client.access;
+export async function publishCluster(machine: KubeadmHost, api: Api, { server, ca = "" }: Access): Promise<void> {
   const cluster = { "certificate-authority-data": Buffer.from(ca).toString("base64"), server };
   const kubeconfig = yamlText({
     apiVersion: "v1",
@@ -97,7 +104,6 @@ export async function publishCluster(machine: KubeadmHost, api: Api): Promise<vo
     contexts: null,
     "current-context": "",
     kind: "Config",
-    preferences: {},
     users: null,
   });
   const map = objectOf("ConfigMap", "kube-public", "cluster-info", { data: { kubeconfig } });

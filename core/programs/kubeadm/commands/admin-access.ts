@@ -19,10 +19,7 @@ export function adminAccess(machine: KubeadmHost, node: NodeConfiguration, addsM
     );
   const access = readAccess(ADMIN_CONFIG, (path) => machine.read(path));
   if (!addsMember || access.server !== localServer(node) || !machine.has(TEMPLATE_CONFIG)) return access;
-  const endpoint = textAt(
-    readDocuments(machine.read(TEMPLATE_CONFIG), () => undefined)["ClusterConfiguration"],
-    "controlPlaneEndpoint",
-  );
+  const endpoint = textAt(readDocuments(machine.read(TEMPLATE_CONFIG))["ClusterConfiguration"], "controlPlaneEndpoint");
   if (endpoint === "" || `https://${endpoint}` === access.server) return access;
   machine.warn(
     `lab: admin.conf names this host's API server, which needs the etcd member; using the control plane endpoint ${endpoint}`,

@@ -160,7 +160,7 @@ export const kubeconfig: Command = {
       const plan = {
         cluster: await clusterFor(machine, flags, "", true),
         node: nodeOf(machine, flags, undefined),
-        etcd: machine.etcd,
+        ...machine.releases,
       };
       const subject = { name: flags.string("client-name"), organizations: flags.strings("org") };
       machine.io.stdout.write(

@@ -1,11 +1,13 @@
 /** `kubeadm config`: prints defaults, validates and migrates configuration files, and lists and pulls images. */
+import { KUBERNETES_RELEASES, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import type { JsonMap } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { clusterText } from "../cluster/configuration.ts";
-import { API_VERSION, CRI_SOCKET, DEFAULT_CLUSTER, imagesOf, NODE_TOKEN_GROUP, TIMEOUTS } from "../configuration.ts";
+import { API_VERSION, CRI_SOCKET, DEFAULT_CLUSTER, NODE_TOKEN_GROUP, TIMEOUTS } from "../configuration.ts";
 import { KubeadmError, type KubeadmHost } from "../host.ts";
+import { imagesOf } from "../images.ts";
 import { runtimeProblem } from "../preflight.ts";
 import { documentsOf, planOf, readDocuments } from "../read-configuration.ts";
 import { CONFIG, flag, plain } from "./phases.ts";
@@ -52,7 +54,9 @@ function validate(machine: KubeadmHost, flags: FlagSet): void {
 
 function migrate(machine: KubeadmHost, flags: FlagSet): void {
   if (!flags.changed("old-config")) throw new KubeadmError("the --old-config flag is mandatory");
-  const documents = Object.values(readDocuments(machine.read(flags.string("old-config")), () => undefined));
+  const documents = Object.values(
+    readDocuments(machine.read(flags.string("old-config")), machine, { allowDeprecated: true }),
+  );
   const text = documents
     .map((one) =>
       yamlText(String(one!["apiVersion"]).startsWith("kubeadm.") ? { ...one, apiVersion: API_VERSION } : one),
@@ -69,7 +73,18 @@ const IMAGE_FLAGS = [
 ];
 
 function listImages(machine: KubeadmHost, flags: FlagSet): void {
-  for (const image of Object.values(imagesOf(planOf(machine, flags, documentsOf(machine, flags))))) machine.say(image);
+  const plan = planOf(machine, flags, documentsOf(machine, flags));
+  for (const image of Object.values(imagesOf(plan))) machine.say(image);
+  const wanted = plan.cluster.kubernetesVersion;
+  // Upstream kubeadm answers in the same way, without saying so.
+  if (kubernetesMinor(wanted) !== kubernetesMinor(machine.version))
+    machine.warn(
+      `lab: the versions of CoreDNS, pause and etcd are those of kubeadm ${machine.version}; kubeadm ${wanted} may use other versions`,
+    );
+  else if (!KUBERNETES_RELEASES.includes(wanted))
+    machine.warn(
+      `lab: the lab has no kubeadm ${wanted}; the versions of CoreDNS, pause and etcd are those of kubeadm ${machine.version}`,
+    );
 }
 
 async function pullImages(machine: KubeadmHost, flags: FlagSet): Promise<void> {
@@ -113,6 +128,11 @@ export const config: Command = {
         plain("join-defaults", "Print the defaults for kubeadm join", [], joinDefaults),
       ],
     },
-    plain("validate", "Validate a configuration file", [CONFIG], validate),
+    plain(
+      "validate",
+      "Validate a configuration file",
+      [CONFIG, flag.bool("allow-deprecated-api", "do not warn about a deprecated API version")],
+      validate,
+    ),
   ],
 };

@@ -1,10 +1,10 @@
 /** `kubeadm init`: sets up the first control-plane node of a cluster. */
-import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
+import { type Access, kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import { at, listAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { applyDns, applyProxy } from "../cluster/addons.ts";
 import { ensureAdminBinding } from "../cluster/admin-binding.ts";
-import { Api } from "../cluster/api.ts";
+import { Api, loadAccess } from "../cluster/api.ts";
 import { markControlPlane, annotateCriSocket, uploadCluster, uploadKubelet } from "../cluster/configuration.ts";
 import { newCertificateKey, uploadCertificates } from "../cluster/shared-certificates.ts";
 import {
@@ -15,7 +15,15 @@ import {
   publishCluster,
   tokenSecret,
 } from "../cluster/tokens.ts";
-import { type BootstrapToken, durationMs, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
+import {
+  type BootstrapToken,
+  durationMs,
+  kubeadmHas,
+  KUBERNETES_DIRECTORY,
+  localServer,
+  MANIFESTS,
+  type Plan,
+} from "../configuration.ts";
 import {
   ADMIN_CONFIG,
   CERTIFICATES,
@@ -26,18 +34,11 @@ import {
 } from "../files/certificates.ts";
 import { KUBELET_CLIENT, KUBELET_KUBECONFIG, kubeletConfig } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
-import {
-  awaitHealth,
-  awaitKubelet,
-  restartKubelet,
-  troubleshooting,
-  writeKubeletConfig,
-  writeKubeletFlags,
-  writeManifest,
-} from "../kubelet.ts";
+import { restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
 import { type KubeadmHost, wrapped } from "../host.ts";
 import { controlPlaneChecks, etcdChecks, nodeChecks, ROOT, runChecks, printImagePull } from "../preflight.ts";
 import { documentsOf, given, planOf } from "../read-configuration.ts";
+import { awaitApiserver, awaitComponents, awaitKubelet } from "../wait.ts";
 import { INIT_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, flag, KUBECONFIG, NODE_FLAGS, type Phase } from "./phases.ts";
 
@@ -54,26 +55,37 @@ interface Run {
   isAdmin: boolean;
 }
 
+/** A load balancer may not work until the first API server runs, so current releases do not use it. */
+async function accessOf({ machine, flags, plan }: Run): Promise<Access> {
+  const kubeconfig = flags.string("kubeconfig");
+  const access = await loadAccess(machine, kubeconfig);
+  return kubeconfig === ADMIN_CONFIG && kubeadmHas(plan, "initUsesLocalApiserver")
+    ? { ...access, server: localServer(plan.node) }
+    : access;
+}
+
 async function asAdmin(run: Run, work: (api: Api) => Promise<void>): Promise<void> {
   const { machine, flags, plan } = run;
   const patience = durationMs(plan.node.timeouts.kubernetesAPICall);
+  const access = await accessOf(run);
   if (!run.isAdmin && !machine.isDry && flags.string("kubeconfig") === ADMIN_CONFIG)
-    await wrapped("could not bootstrap the admin user in file admin.conf", ensureAdminBinding(machine, patience));
+    await wrapped(
+      "could not bootstrap the admin user in file admin.conf",
+      ensureAdminBinding(machine, patience, access.server),
+    );
   run.isAdmin = true;
-  await Api.with(machine, flags.string("kubeconfig"), patience, work);
+  await Api.with(machine, access, patience, work);
 }
 
-async function awaitControlPlane({ machine, plan: { node } }: Run): Promise<void> {
+async function awaitControlPlane(run: Run): Promise<void> {
+  const { machine, plan } = run;
   machine.say(
     `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${machine.placed(MANIFESTS)}"`,
   );
   if (machine.isDry) return;
-  await awaitKubelet(machine, node);
-  const limit = node.timeouts.controlPlaneComponentHealthCheck;
-  machine.say(`[api-check] Waiting for a healthy API server. This can take up to ${limit}`);
-  await Api.with(machine, ADMIN_CONFIG, 0, (api) =>
-    awaitHealth(machine, "api-check", "API server", limit, () => api.client.call("GET", "/healthz"), troubleshooting),
-  );
+  const access = await accessOf(run);
+  await awaitKubelet(machine, plan.node);
+  await (kubeadmHas(plan, "waitsForAllComponents") ? awaitComponents : awaitApiserver)(machine, plan.node, access);
 }
 
 async function finalizeKubelet({ machine, plan }: Run): Promise<void> {
@@ -216,17 +228,12 @@ const PHASES: readonly Phase<Run>[] = [
     short: "Write the kubelet configuration and start the kubelet",
     async run({ machine, plan, kubelet }) {
       writeKubeletFlags(machine, plan);
-      writeKubeletConfig(machine, plan.node, kubelet);
+      writeKubeletConfig(machine, plan, kubelet);
       if (!machine.isDry) machine.say("[kubelet-start] Starting the kubelet");
       await restartKubelet(machine);
     },
   },
-  {
-    name: "wait-control-plane",
-    short: "",
-    hidden: true,
-    run: (run) => wrapped("could not initialize a Kubernetes cluster", awaitControlPlane(run)),
-  },
+  { name: "wait-control-plane", short: "Wait for the control plane to start", run: awaitControlPlane },
   {
     name: "upload-config",
     short: "Upload the configuration to ConfigMaps",
@@ -277,7 +284,7 @@ const PHASES: readonly Phase<Run>[] = [
         machine.say("[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles");
         await api.put(...tokens.map((one) => tokenSecret(one.token, one, machine.now())));
         await allowJoining(machine, api);
-        await publishCluster(machine, api);
+        await publishCluster(machine, api, await loadAccess(machine, flags.string("kubeconfig")));
       }),
   },
   {

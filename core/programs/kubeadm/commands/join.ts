@@ -1,14 +1,13 @@
 /** `kubeadm join`: adds a worker or control-plane node. */
-import { type Access, kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
+import { kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
 import { isReady } from "../../../kubernetes/server/objects/conditions.ts";
-import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import type { FlagSet } from "../../cobra/flags.ts";
-import { Api } from "../cluster/api.ts";
-import { downloadCluster, downloadKubelet, markControlPlane, annotateCriSocket } from "../cluster/configuration.ts";
+import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { loadAccess } from "../cluster/api.ts";
+import { downloadKubelet, markControlPlane, annotateCriSocket } from "../cluster/configuration.ts";
 import { StackedEtcd } from "../cluster/etcd.ts";
 import { downloadCertificates, sharedFiles } from "../cluster/shared-certificates.ts";
-import { clusterIn, discover, partsOfToken } from "../cluster/tokens.ts";
-import { durationMs, KUBERNETES_DIRECTORY, MANIFESTS, type NodeConfiguration, type Plan } from "../configuration.ts";
+import { kubeadmHas, KUBERNETES_DIRECTORY, localServer, MANIFESTS, type Plan } from "../configuration.ts";
 import {
   ADMIN_CONFIG,
   CERTIFICATES,
@@ -19,8 +18,8 @@ import {
 } from "../files/certificates.ts";
 import { BOOTSTRAP_KUBECONFIG, KUBELET_KUBECONFIG } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
-import { awaitKubelet, restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
-import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
+import { restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
+import { KubeadmError, wrapped } from "../host.ts";
 import {
   controlPlaneChecks,
   etcdChecks,
@@ -30,119 +29,12 @@ import {
   runChecks,
   printImagePull,
 } from "../preflight.ts";
-import { documentsOf, given, nodeOf } from "../read-configuration.ts";
-import { adminAccess } from "./admin-access.ts";
+import { awaitBootstrap, awaitComponents, awaitKubelet } from "../wait.ts";
+import { Joining } from "./joining.ts";
 import { JOIN_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, flag, NODE_FLAGS, type Phase } from "./phases.ts";
 
 const CA = `${KUBERNETES_DIRECTORY}/pki/ca.crt`;
-/** Phases that run after admin.conf has been written, and need no token. */
-const WITHOUT_DISCOVERY = /^control-plane-(join|prepare\/control-plane)/;
-const ADDS_MEMBER = /^control-plane-join(\/etcd)?$/;
-
-/** The state of a joining node, loaded on first use. */
-class Joining {
-  readonly node: NodeConfiguration;
-  readonly isControlPlane: boolean;
-  readonly skipPhases: readonly string[];
-  readonly dryRun: boolean;
-  readonly admin: string | Access;
-  private readonly find: () => Promise<Access>;
-  private found: Promise<Access> | undefined;
-  private planned: Promise<Plan> | undefined;
-
-  constructor(
-    readonly machine: KubeadmHost,
-    flags: FlagSet,
-    phase = "",
-  ) {
-    const document = documentsOf(machine, flags)["JoinConfiguration"];
-    this.node = nodeOf(machine, flags, document);
-    this.isControlPlane = flags.bool("control-plane") || at(document, "controlPlane") !== undefined;
-    this.skipPhases = listAt(document, "skipPhases").map(String);
-    this.dryRun = at(document, "dryRun") === true;
-    const isDiscoveryGiven =
-      flags.args.length > 0 ||
-      [...flags.names()].some((name) => /discovery|token/.test(name) && flags.changed(name)) ||
-      at(document, "discovery") !== undefined;
-    const admin =
-      WITHOUT_DISCOVERY.test(phase) && !isDiscoveryGiven
-        ? adminAccess(machine, this.node, ADDS_MEMBER.test(phase))
-        : undefined;
-    this.admin = admin ?? ADMIN_CONFIG;
-    this.find =
-      admin === undefined
-        ? discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery))
-        : async () => admin;
-  }
-
-  /** The cluster's address and CA, with the bootstrap token. */
-  access(): Promise<Access> {
-    return (this.found ??= wrapped("couldn't validate the identity of the API Server", this.find()));
-  }
-
-  plan(): Promise<Plan> {
-    const { machine, node } = this;
-    return (this.planned ??= this.ask(undefined, async (api) => ({
-      cluster: await wrapped(
-        "unable to fetch the kubeadm-config ConfigMap",
-        downloadCluster(machine, api, "preflight"),
-      ),
-      node,
-      etcd: machine.etcd,
-    })));
-  }
-
-  /** @param kubeconfig undefined to use the token */
-  async ask<T>(kubeconfig: string | Access | undefined, work: (api: Api) => Promise<T>): Promise<T> {
-    return Api.with(
-      this.machine,
-      kubeconfig ?? (await this.access()),
-      durationMs(this.node.timeouts.kubernetesAPICall),
-      work,
-    );
-  }
-}
-
-/** @throws KubeadmError if the discovery options are incomplete */
-function discoveryOf(
-  machine: KubeadmHost,
-  flags: FlagSet,
-  document: JsonMap | undefined,
-  timeoutMs: number,
-): () => Promise<Access> {
-  const output = at(document, "discovery.bootstrapToken");
-  const endpoint = flags.args[0] ?? textAt(output, "apiServerEndpoint");
-  const token = given(flags, "discovery-token") ?? given(flags, "token") ?? textAt(output, "token");
-  const ownToken =
-    given(flags, "tls-bootstrap-token") ??
-    (textAt(document, "discovery.tlsBootstrapToken") || (given(flags, "token") ?? token));
-  const file = given(flags, "discovery-file") ?? textAt(document, "discovery.file.kubeConfigPath");
-  if (file !== "") return async () => ({ ...clusterIn(machine.read(file)), token: ownToken });
-  if (token === "") throw new KubeadmError('discovery: Invalid value: "": bootstrapToken or file must be set');
-  partsOfToken(token);
-  if (!/^[^:/]+:\d+$/.test(endpoint))
-    throw new KubeadmError(
-      `discovery.bootstrapToken.apiServerEndpoint: Invalid value: "${endpoint}": address ${endpoint}: ${endpoint.includes("/") ? "too many colons" : "missing port"} in address`,
-    );
-  const pins = [...flags.strings("discovery-token-ca-cert-hash"), ...listAt(output, "caCertHashes").map(String)];
-  if (
-    pins.length === 0 &&
-    !flags.bool("discovery-token-unsafe-skip-ca-verification") &&
-    at(output, "unsafeSkipCAVerification") !== true
-  )
-    throw new KubeadmError(
-      'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
-    );
-  return async () => {
-    const odd = pins.find((pin) => !/^sha256:[0-9a-f]{64}$/i.test(pin));
-    if (odd !== undefined)
-      throw new KubeadmError(
-        `invalid discovery token CA certificate hash: invalid hash "${odd}", expected "sha256:" and a 32 byte SHA-256 hash`,
-      );
-    return { ...(await discover(machine, endpoint, token, pins, timeoutMs)), token: ownToken };
-  };
-}
 
 async function preflight(run: Joining): Promise<void> {
   const { machine, node } = run;
@@ -189,36 +81,33 @@ async function startKubelet(run: Joining): Promise<void> {
       );
     return downloadKubelet(api);
   });
+  const isLocalMode = kubeadmHas(plan, "kubeletLocalMode");
+  const server = isLocalMode && run.isControlPlane ? localServer(node) : access.server;
+  if (!machine.has(CA)) machine.write(CA, access.ca!);
+  writeKubeletConfig(machine, plan, config);
+  const taints = run.isControlPlane
+    ? []
+    : (node.taints ?? []).map((one) => `${textAt(one, "key")}=${textAt(one, "value")}:${textAt(one, "effect")}`);
+  const tainting = taints.length > 0 ? [{ name: "register-with-taints", value: taints.join(",") }] : [];
+  writeKubeletFlags(machine, { ...plan, node: { ...node, kubeletArgs: [...tainting, ...node.kubeletArgs] } });
   machine.write(
     BOOTSTRAP_KUBECONFIG,
-    kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", access),
+    kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", { ...access, server }),
     0o600,
   );
+  if (machine.isDry) return;
+  machine.say("[kubelet-start] Starting the kubelet");
+  await restartKubelet(machine);
+  // The local API server cannot issue a certificate before the node has its etcd member.
+  if (!isLocalMode) await finishBootstrap(run);
+}
+
+async function finishBootstrap(run: Joining): Promise<void> {
+  const { machine, node } = run;
+  if (machine.isDry) return machine.say("[kubelet-wait] Would wait for the kubelet to be bootstrapped");
   try {
-    if (!machine.has(CA)) machine.write(CA, access.ca!);
-    writeKubeletConfig(machine, node, config);
-    const taints = run.isControlPlane
-      ? []
-      : (node.taints ?? []).map((one) => `${textAt(one, "key")}=${textAt(one, "value")}:${textAt(one, "effect")}`);
-    writeKubeletFlags(machine, {
-      ...plan,
-      node: {
-        ...node,
-        kubeletArgs: [
-          ...node.kubeletArgs,
-          ...(taints.length > 0 ? [{ name: "register-with-taints", value: taints.join(",") }] : []),
-        ],
-      },
-    });
-    if (machine.isDry) return;
-    machine.say("[kubelet-start] Starting the kubelet");
-    await restartKubelet(machine);
     await awaitKubelet(machine, node);
-    machine.say("[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap");
-    await machine.until(durationMs(node.timeouts.tlsBootstrap), async () => {
-      if (!machine.has(KUBELET_KUBECONFIG))
-        throw new KubeadmError("the kubelet has no certificate yet: context deadline exceeded");
-    });
+    await awaitBootstrap(machine, node, KUBELET_KUBECONFIG);
     await wrapped(
       "error uploading crisocket",
       run.ask(KUBELET_KUBECONFIG, (api) => annotateCriSocket(machine, api, node)),
@@ -226,6 +115,11 @@ async function startKubelet(run: Joining): Promise<void> {
   } finally {
     machine.remove(BOOTSTRAP_KUBECONFIG);
   }
+}
+
+async function awaitControlPlane({ machine, node, isControlPlane }: Joining): Promise<void> {
+  if (isControlPlane && !machine.isDry && hasChange(machine.version, "waitsForAllComponents"))
+    await awaitComponents(machine, node, { ...(await loadAccess(machine, ADMIN_CONFIG)), server: localServer(node) });
 }
 
 /** A phase that is skipped on workers. */
@@ -239,6 +133,17 @@ function ofControlPlane(
 
 const withEtcd = (run: Joining, plan: Plan, work: (etcd: StackedEtcd) => Promise<void>): Promise<void> =>
   run.ask(run.admin, async (api) => work(await StackedEtcd.find(run.machine, api, plan)));
+
+const ETCD_JOIN = ofControlPlane("etcd-join", "Add a local etcd member", async (run, plan) => {
+  if (plan.cluster.etcd.external !== undefined)
+    run.machine.say("[control-plane-join] Using external etcd - no local stacked instance added");
+  else if (run.machine.isDry) run.machine.say(`[etcd] Would add etcd member: https://${plan.node.address}:2380`);
+  else
+    await wrapped(
+      "error creating local etcd static pod manifest file",
+      withEtcd(run, plan, (etcd) => etcd.join()),
+    );
+});
 
 const PHASES: readonly Phase<Joining>[] = [
   { name: "preflight", short: "Run pre-flight checks and discover the cluster", run: preflight },
@@ -290,25 +195,24 @@ const PHASES: readonly Phase<Joining>[] = [
     hidden: true,
   },
   { name: "kubelet-start", short: "Write the kubelet configuration and start the kubelet", run: startKubelet },
+  { ...ETCD_JOIN, since: "kubeletLocalMode" },
+  {
+    name: "kubelet-wait-bootstrap",
+    short: "Wait for the kubelet to bootstrap itself",
+    since: "kubeletLocalMode",
+    run: finishBootstrap,
+  },
   {
     name: "control-plane-join",
     short: "Join as a control-plane node",
     phases: [
-      ofControlPlane("etcd", "Add a local etcd member", async (run, plan) => {
-        if (plan.cluster.etcd.external !== undefined)
-          run.machine.say("[control-plane-join] Using external etcd - no local stacked instance added");
-        else if (run.machine.isDry) run.machine.say(`[etcd] Would add etcd member: https://${plan.node.address}:2380`);
-        else
-          await wrapped(
-            "error creating local etcd static pod manifest file",
-            withEtcd(run, plan, (etcd) => etcd.join()),
-          );
-      }),
+      { ...ETCD_JOIN, name: "etcd", removed: { by: "kubeletLocalMode", use: ETCD_JOIN.name } },
       ofControlPlane("mark-control-plane", "Label and taint the node as a control-plane node", (run) =>
         run.ask(run.admin, (api) => markControlPlane(run.machine, api, run.node)),
       ),
     ],
   },
+  { name: "wait-control-plane", short: "Wait for the control plane to start", run: awaitControlPlane },
 ];
 
 const WORKER = `

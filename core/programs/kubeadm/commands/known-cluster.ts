@@ -1,24 +1,13 @@
 /** Loads the cluster's configuration on a node that has joined, for the maintenance commands. */
-import { parse } from "yaml";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import type { Api } from "../cluster/api.ts";
 import { downloadCluster } from "../cluster/configuration.ts";
 import type { Plan } from "../configuration.ts";
 import { KUBELET_FLAGS } from "../files/kubelet.ts";
-import { manifestPath } from "../files/manifests.ts";
+import { ownManifest } from "../files/manifests.ts";
 import type { KubeadmHost } from "../host.ts";
 import { nodeOf } from "../read-configuration.ts";
-
-/** The manifest of a static pod on this host; undefined if it is missing or unreadable. */
-export function ownManifest(machine: KubeadmHost, name: Parameters<typeof manifestPath>[0]): unknown {
-  try {
-    return parse(machine.read(manifestPath(name)));
-  } catch {
-    // missing or malformed; the kubelet reports which
-    return undefined;
-  }
-}
 
 export const imageIn = (pod: unknown): string => textAt(listAt(pod, "spec.containers")[0], "image");
 
@@ -32,5 +21,5 @@ export async function knownPlan(machine: KubeadmHost, api: Api, flags: FlagSet, 
   const annotations = JSON.stringify(ownManifest(machine, "kube-apiserver") ?? "");
   const [, address = usual.address, port = usual.port] =
     /advertise-address\.endpoint":"([^"]+):(\d+)"/.exec(annotations) ?? [];
-  return { cluster, node: { ...usual, name, address, port: Number(port) }, etcd: machine.etcd };
+  return { cluster, node: { ...usual, name, address, port: Number(port) }, ...machine.releases };
 }

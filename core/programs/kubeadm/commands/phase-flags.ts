@@ -34,7 +34,7 @@ export const INIT_PHASE_FLAGS: PhaseFlags = {
   "kubelet-finalize": "cert-dir node-name",
   addon: `${IMAGES} kubeconfig`,
   "addon/coredns": `patches ${SERVICES}`,
-  "addon/kube-proxy": `${ENDPOINT} control-plane-endpoint pod-network-cidr`,
+  "addon/kube-proxy": `${ENDPOINT} control-plane-endpoint patches pod-network-cidr`,
   "show-join-command":
     "certificate-key control-plane-endpoint skip-certificate-key-print skip-token-print token upload-certs",
 };
@@ -47,8 +47,11 @@ export const JOIN_PHASE_FLAGS: PhaseFlags = {
   "control-plane-prepare/kubeconfig": `${ENDPOINT} certificate-key`,
   "control-plane-prepare/control-plane": `${ENDPOINT} patches`,
   "kubelet-start": "cri-socket node-name patches",
+  "etcd-join": `${ADDRESS} node-name patches`,
+  "kubelet-wait-bootstrap": "cri-socket",
   "control-plane-join": "node-name",
   "control-plane-join/etcd": `${ADDRESS} patches`,
+  "wait-control-plane": ENDPOINT,
 };
 
 export const RESET_PHASE_FLAGS: PhaseFlags = {
@@ -63,7 +66,7 @@ export const UPGRADE_PHASE_FLAGS: PhaseFlags = {
   preflight: "force ignore-preflight-errors yes",
   "control-plane": "certificate-renewal etcd-upgrade patches",
   "kubelet-config": "patches",
-  "addon/coredns": "patches",
+  addon: "patches",
 };
 
 export const isBelow = (path: string, other: string): boolean => `${path}/`.startsWith(`${other}/`);

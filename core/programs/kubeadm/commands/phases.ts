@@ -1,4 +1,5 @@
 /** Commands that consist of phases, which run in order, can be skipped, or can be run individually. */
+import { type ChangeName, hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { Command } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { KubeadmError, KubeadmHost, wrapped } from "../host.ts";
@@ -9,6 +10,10 @@ export interface Phase<Run> {
   readonly short: string;
   /** runs with the whole command, but has no subcommand */
   readonly hidden?: true;
+  /** the change that adds the phase */
+  readonly since?: ChangeName;
+  /** the change that removes the phase, and the path of the phase that then does its work */
+  readonly removed?: { readonly by: ChangeName; readonly use: string };
   readonly phases?: readonly Phase<Run>[];
   run?(run: Run): Promise<void> | void;
 }
@@ -99,10 +104,42 @@ function pathsOf<Run>(phases: readonly Phase<Run>[], above = ""): string[] {
   return phases.flatMap(({ name, phases: below = [] }) => [above + name, ...pathsOf(below, `${above}${name}/`)]);
 }
 
-export function commandOf<Run extends { readonly skipPhases?: readonly string[]; readonly dryRun?: boolean }>(
-  workflow: Workflow<Run>,
-): Command {
-  const { use, short, flags, phases } = workflow;
+function phasesIn<Run>(release: string, phases: readonly Phase<Run>[]): Phase<Run>[] {
+  return phases
+    .filter(({ since }) => since === undefined || hasChange(release, since))
+    .filter(({ removed }) => removed === undefined || !hasChange(release, removed.by))
+    .map((one) => (one.phases === undefined ? one : { ...one, phases: phasesIn(release, one.phases) }));
+}
+
+/** The paths of the phases that a release has removed, each with the path of its replacement. */
+function replacementsIn<Run>(release: string, phases: readonly Phase<Run>[], above = ""): [string, string][] {
+  return phases.flatMap(({ name, removed, phases: below = [] }): [string, string][] =>
+    removed !== undefined && hasChange(release, removed.by)
+      ? [[above + name, removed.use]]
+      : replacementsIn(release, below, `${above}${name}/`),
+  );
+}
+
+interface Configured {
+  readonly skipPhases?: readonly string[];
+  readonly dryRun?: boolean;
+}
+
+/** @returns the command of each release */
+export function commandOf<Run extends Configured>(workflow: Workflow<Run>): (release: string) => Command {
+  return (release) => commandIn(release, workflow);
+}
+
+function commandIn<Run extends Configured>(release: string, workflow: Workflow<Run>): Command {
+  const { use, short, flags } = workflow;
+  const phases = phasesIn(release, workflow.phases);
+  const replacements = new Map(replacementsIn(release, workflow.phases));
+  /** @returns the path of the phase that does the work in this release */
+  const current = (machine: KubeadmHost, path: string): string => {
+    const replacement = replacements.get(path);
+    if (replacement !== undefined) machine.noteRemoved(`the phase ${path}`, `use the phase ${replacement}`);
+    return replacement ?? path;
+  };
   const walk = async (
     run: Run,
     some: readonly Phase<Run>[],
@@ -124,9 +161,10 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[];
     const taken = flagsOfPhase(workflow.phaseFlags, wanted);
     // the others stay defined, because `begin` reads their defaults
     const own = flags.map((one) => ({ ...one, hidden: !taken.has(one.name) }));
-    return plain(name, words, own, async (machine, given) =>
-      walk(await begin(machine, given, wanted), phases, "", (path) => isBelow(path, wanted)),
-    );
+    return plain(name, words, own, async (machine, given) => {
+      const phase = current(machine, wanted);
+      await walk(await begin(machine, given, phase), phases, "", (path) => isBelow(path, phase));
+    });
   };
   const ofPhase = ({ name, short: words, phases: below }: Phase<Run>): Command =>
     below === undefined
@@ -137,11 +175,15 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[];
           commands: [
             single("all", "Run all of these phases", name),
             ...below.map((one) => single(one.name, one.short, `${name}/${one.name}`)),
+            ...[...replacements.keys()]
+              .filter((path) => isBelow(path, name))
+              .map((path) => ({ ...single(path.slice(name.length + 1), "A removed phase", path), hidden: true })),
           ],
         };
   const whole = plain(use, short, [...flags, flag.strings("skip-phases", "phases to skip")], async (machine, given) => {
     const run = await begin(machine, given);
-    const skipped = given.changed("skip-phases") ? given.strings("skip-phases") : (run.skipPhases ?? []);
+    const named = given.changed("skip-phases") ? given.strings("skip-phases") : (run.skipPhases ?? []);
+    const skipped = named.map((path) => current(machine, path));
     const unknown = skipped.find((one) => !pathsOf(phases).includes(one));
     if (unknown !== undefined) throw new KubeadmError(`invalid phase name: ${unknown}`);
     await walk(run, phases, "", (path) => !skipped.some((one) => isBelow(path, one)));

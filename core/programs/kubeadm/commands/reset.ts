@@ -5,10 +5,10 @@ import { Api } from "../cluster/api.ts";
 import { StackedEtcd } from "../cluster/etcd.ts";
 import { CRI_SOCKET, DEFAULT_CLUSTER, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 import { kubeconfigPath } from "../files/certificates.ts";
-import { manifestPath } from "../files/manifests.ts";
+import { manifestPath, ownManifest } from "../files/manifests.ts";
 import { isFailure, type KubeadmHost } from "../host.ts";
 import { ROOT, runChecks, runtimeProblem } from "../preflight.ts";
-import { knownPlan, ownManifest } from "./known-cluster.ts";
+import { knownPlan } from "./known-cluster.ts";
 import { RESET_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG } from "./phases.ts";
 
@@ -147,11 +147,10 @@ export const reset = commandOf<Run>({
   ],
   end: ({ machine }) =>
     machine.say(`
-The reset process does not clean CNI configuration. To do so, you must remove /etc/cni/net.d
+The reset process does not perform cleanup of CNI plugin configuration,
+network filtering rules and kubeconfig files.
 
-The reset process does not reset or clean up iptables rules or IPVS tables.
-If you wish to reset iptables, you must do so manually by using the "iptables" command.
-
-The reset process does not clean your kubeconfig files and you must remove them manually.
-Please, check the contents of the $HOME/.kube/config file.`),
+For information on how to perform this cleanup manually, please see:
+    https://k8s.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/
+`),
 });

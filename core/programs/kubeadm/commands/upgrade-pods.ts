@@ -1,12 +1,15 @@
 /** Upgrades the static Pods of one control-plane node one at a time. If one fails to restart, all are rolled back. */
+import { compareReleases } from "../../../base/platform/kubernetes-versions.ts";
 import { isReady } from "../../../kubernetes/server/objects/conditions.ts";
 import { type Api, SYSTEM } from "../cluster/api.ts";
 import { durationMs, KUBERNETES_DIRECTORY, type Plan } from "../configuration.ts";
-import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../files/manifests.ts";
+import { COMPONENTS, manifestOf, manifestPath, ownManifest, type StaticPodName } from "../files/manifests.ts";
 import { certificateOf, renewalTargets, renew } from "../files/renewal.ts";
 import { writeManifest } from "../kubelet.ts";
 import { isFailure, KubeadmError, type KubeadmHost } from "../host.ts";
 import { patched } from "../files/patches.ts";
+import { imagesOf, tagOf } from "../images.ts";
+import { imageIn } from "./known-cluster.ts";
 
 const CERTIFICATES: Readonly<Record<StaticPodName, readonly string[]>> = {
   etcd: ["etcd-server", "etcd-peer", "etcd-healthcheck-client"],
@@ -15,6 +18,17 @@ const CERTIFICATES: Readonly<Record<StaticPodName, readonly string[]>> = {
   "kube-scheduler": ["scheduler.conf"],
 };
 const HASH = "kubernetes.io/config.hash";
+
+/** kubeadm never installs an older etcd, which may not be able to read the data. */
+function canUpgradeEtcd(machine: KubeadmHost, plan: Plan): boolean {
+  if (plan.cluster.etcd.local === undefined) return false;
+  const [desired, installed] = [tagOf(imagesOf(plan)["etcd"]!), tagOf(imageIn(ownManifest(machine, "etcd")))];
+  if (compareReleases(desired, installed) >= 0) return true;
+  machine.say(
+    `[upgrade/etcd] Non fatal issue encountered during upgrade: the desired etcd version "${desired}" is older than the currently installed "${installed}". Skipping etcd upgrade`,
+  );
+  return false;
+}
 
 export async function upgradePods(
   machine: KubeadmHost,
@@ -25,7 +39,7 @@ export async function upgradePods(
   const { cluster, node } = plan;
   const stamp = new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-");
   const backups = `${KUBERNETES_DIRECTORY}/tmp/kubeadm-backup-manifests-${stamp}`;
-  const names = [...(wishes.etcd && cluster.etcd.local !== undefined ? ["etcd" as const] : []), ...COMPONENTS];
+  const names = [...(wishes.etcd && canUpgradeEtcd(machine, plan) ? ["etcd" as const] : []), ...COMPONENTS];
   const say = (line: string): void => machine.say(`[upgrade/staticpods] ${line}`);
   const renewAll = async (wanted: readonly string[]): Promise<void> => {
     for (const held of renewalTargets(cluster).filter(({ name }) => wishes.renewal && wanted.includes(name))) {

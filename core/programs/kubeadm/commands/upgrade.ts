@@ -2,86 +2,23 @@
  * `kubeadm upgrade`: `plan` lists the available versions, `apply` upgrades the first control-plane node, and `node`
  * each other node.
  */
-import { compareReleases, KUBERNETES_RELEASES, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
-import { isReady } from "../../../kubernetes/server/objects/conditions.ts";
-import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { compareReleases, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import type { Command } from "../../cobra/command.ts";
-import type { FlagSet } from "../../cobra/flags.ts";
 import { applyDns, applyProxy } from "../cluster/addons.ts";
-import { Api, SYSTEM } from "../cluster/api.ts";
+import { loadAccess } from "../cluster/api.ts";
 import { downloadKubelet, uploadCluster, uploadKubelet } from "../cluster/configuration.ts";
 import { allowJoining } from "../cluster/tokens.ts";
-import { CONTROL_PLANE, durationMs, imagesOf, type Plan, TIMEOUTS } from "../configuration.ts";
+import { clusterServer, localServer, TIMEOUTS } from "../configuration.ts";
 import { KUBELET_KUBECONFIG } from "../files/kubelet.ts";
-import { manifestPath } from "../files/manifests.ts";
-import { writeKubeletConfig } from "../kubelet.ts";
-import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
-import { ROOT, runChecks, printImagePull } from "../preflight.ts";
-import { columns } from "./columns.ts";
-import { imageIn, knownPlan } from "./known-cluster.ts";
+import { restartKubelet, writeKubeletConfig } from "../kubelet.ts";
+import { KubeadmError } from "../host.ts";
+import { printImagePull } from "../preflight.ts";
 import { UPGRADE_PHASE_FLAGS } from "./phase-flags.ts";
-import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG, PATCHES, type Phase, plain } from "./phases.ts";
+import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG, PATCHES, type Phase } from "./phases.ts";
 import { diff } from "./upgrade-diff.ts";
+import { ETCD_UPGRADE, upgradePlan } from "./upgrade-plan.ts";
 import { upgradePods } from "./upgrade-pods.ts";
-
-interface Run {
-  readonly machine: KubeadmHost;
-  readonly flags: FlagSet;
-  readonly skipPhases?: never;
-  /** with the target version */
-  readonly plan: Plan;
-  /** the version that the cluster's configuration names */
-  readonly from: string;
-  readonly isControlPlane: boolean;
-  ask<T>(work: (api: Api) => Promise<T>): Promise<T>;
-}
-
-const tagOf = (image: string): string => image.split(":").at(-1)!;
-
-async function begin(machine: KubeadmHost, flags: FlagSet, who: string, version?: string): Promise<Run> {
-  await runChecks(machine, [ROOT], flags.strings("ignore-preflight-errors"));
-  const isControlPlane = machine.has(manifestPath("kube-apiserver"));
-  const kubeconfig = isControlPlane || flags.changed("kubeconfig") ? flags.string("kubeconfig") : KUBELET_KUBECONFIG;
-  const known = await wrapped(
-    `[${who}] FATAL`,
-    Api.with(machine, kubeconfig, 0, (api) => knownPlan(machine, api, flags, who)),
-  );
-  const from = known.cluster.kubernetesVersion;
-  const plan = { ...known, cluster: { ...known.cluster, kubernetesVersion: version ?? from } };
-  return {
-    machine,
-    flags,
-    plan,
-    from,
-    isControlPlane,
-    ask: (work) => Api.with(machine, kubeconfig, durationMs(TIMEOUTS.kubernetesAPICall), work),
-  };
-}
-
-/** The image tags of a component's pods, by node. */
-async function versionsOf(api: Api, component: string): Promise<(readonly [node: string, tag: string])[]> {
-  return (await api.list("Pod", SYSTEM, `labelSelector=component%3D${component}`)).map((pod) => [
-    textAt(pod, "spec.nodeName"),
-    tagOf(imageIn(pod)),
-  ]);
-}
-
-async function checkHealth({ machine, plan, ask }: Run): Promise<void> {
-  machine.say("[upgrade] Running cluster health checks");
-  const away = (await ask((api) => api.list("Node", "", `labelSelector=${CONTROL_PLANE}`)))
-    .filter((node) => !isReady(node))
-    .map(({ metadata }) => metadata.name!);
-  await runChecks(
-    machine,
-    [
-      {
-        name: "ControlPlaneNodesReady",
-        look: () => away.length > 0 && `there are NotReady control-planes in the cluster: [${away.join(" ")}]`,
-      },
-    ],
-    plan.node.ignoredChecks,
-  );
-}
+import { begin, checkHealth, type Run, versionsOf } from "./upgrade-run.ts";
 
 /** Kubernetes' version skew policy. @returns the errors that can be forced, and those that cannot */
 function skew(from: string, to: string, own: string): { readonly mandatory: string[]; readonly skippable: string[] } {
@@ -145,11 +82,32 @@ const CONTROL_PLANE_PHASE: Phase<Run> = {
   },
 };
 
+/** A control-plane kubelet that uses the control plane endpoint is switched to the local API server. */
+const KUBECONFIG_PHASE: Phase<Run> = {
+  name: "kubeconfig",
+  short: "",
+  hidden: true,
+  since: "kubeletLocalMode",
+  async run({ machine, plan, isControlPlane }) {
+    if (!isControlPlane) return machine.say("[upgrade/kubeconfig] Skipping phase. Not a control plane node.");
+    const [endpoint, local] = [clusterServer(plan), localServer(plan.node)];
+    const current = machine.has(KUBELET_KUBECONFIG) ? await loadAccess(machine, KUBELET_KUBECONFIG) : undefined;
+    if (current?.server === endpoint && endpoint !== local) {
+      machine.write(KUBELET_KUBECONFIG, machine.read(KUBELET_KUBECONFIG).replaceAll(endpoint, local), 0o600);
+      await restartKubelet(machine);
+    }
+    machine.say("[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!");
+  },
+};
+
+/** Upstream kubeadm has no such task in any of the lab's releases. */
+const POST_UPGRADE_PHASE: Phase<Run> = { name: "post-upgrade", short: "Run post-upgrade tasks" };
+
 const KUBELET_PHASE: Phase<Run> = {
   name: "kubelet-config",
   short: "Upgrade this node's kubelet configuration",
   async run({ machine, plan, ask }) {
-    writeKubeletConfig(machine, plan.node, await ask(downloadKubelet));
+    writeKubeletConfig(machine, plan, await ask(downloadKubelet), true);
     machine.say("[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!");
   },
 };
@@ -184,7 +142,7 @@ const FLAGS = [
   KUBECONFIG,
   PATCHES,
   flag.bool("certificate-renewal", "renew the certificates of the upgraded components", { default: "true" }),
-  flag.bool("etcd-upgrade", "also upgrade etcd", { default: "true" }),
+  ETCD_UPGRADE,
 ];
 
 const apply = commandOf<Run>({
@@ -225,6 +183,7 @@ const apply = commandOf<Run>({
         },
       ],
     },
+    KUBECONFIG_PHASE,
     KUBELET_PHASE,
     {
       name: "bootstrap-token",
@@ -232,6 +191,7 @@ const apply = commandOf<Run>({
       run: ({ machine, ask }) => ask((api) => allowJoining(machine, api)),
     },
     ADDON_PHASE,
+    POST_UPGRADE_PHASE,
   ],
   end: ({ machine, plan }) =>
     machine.say(
@@ -251,62 +211,22 @@ const node = commandOf<Run>({
     {
       name: "preflight",
       short: "Run pre-flight checks",
-      run: ({ machine }) => machine.say("[upgrade/preflight] Running pre-flight checks"),
+      run({ machine, isControlPlane }) {
+        machine.say("[upgrade/preflight] Running pre-flight checks");
+        if (isControlPlane) printImagePull(machine, "upgrade/preflight");
+        else machine.say("[upgrade/preflight] Skipping prepull. Not a control plane node.");
+      },
     },
     CONTROL_PLANE_PHASE,
+    KUBECONFIG_PHASE,
     KUBELET_PHASE,
     ADDON_PHASE,
+    POST_UPGRADE_PHASE,
   ],
 });
 
-const plan = plain(
-  "plan [version]",
-  "Show the versions that the cluster can be upgraded to",
-  [IGNORE, KUBECONFIG],
-  async (machine, flags) => {
-    machine.say("[preflight] Running pre-flight checks.");
-    const run = await begin(machine, flags, "upgrade/config");
-    await checkHealth(run);
-    // a kubeadm knows the releases of its own minor version, and those before
-    const newest = KUBERNETES_RELEASES.findLast((one) => compareReleases(one, machine.version) <= 0)!;
-    const to = flags.args[0]?.replace(/^v?/, "v") ?? newest;
-    machine.say(
-      `[upgrade] Fetching available versions to upgrade to\n[upgrade/versions] Cluster version: ${run.from.slice(1)}\n[upgrade/versions] kubeadm version: ${machine.version}`,
-    );
-    if (compareReleases(to, run.from) <= 0) return machine.say("Awesome, you're up-to-date! Enjoy!");
-    const [now, then] = [
-      imagesOf(run.plan),
-      imagesOf({ ...run.plan, cluster: { ...run.plan.cluster, kubernetesVersion: to } }),
-    ];
-    const head = ["COMPONENT", "NODE", "CURRENT", "TARGET"];
-    const kubelets = (await run.ask((api) => api.list("Node", ""))).map((one) => [
-      "kubelet",
-      one.metadata.name!,
-      textAt(one, "status.nodeInfo.kubeletVersion"),
-      to,
-    ]);
-    const rows: string[][] = [];
-    for (const [name, image] of Object.entries(then).filter(([one]) => one !== "pause")) {
-      const running = await run.ask((api) => versionsOf(api, name));
-      for (const [where, tag] of running.length > 0 ? running : [["", tagOf(now[name]!)]])
-        rows.push([name === "coredns" ? "CoreDNS" : name, where, tag, tagOf(image)]);
-    }
-    machine.say(`[upgrade/versions] Target version: ${to}
-
-Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
-${columns([head, ...kubelets])}
-Upgrade to the latest stable version:
-
-${columns([head, ...rows])}
-You can now apply the upgrade by executing the following command:
-
-\tkubeadm upgrade apply ${to}
-${compareReleases(to, machine.version) > 0 ? `\nNote: Before you can perform this upgrade, you have to update kubeadm to ${to}.\n` : ""}`);
-  },
-);
-
-export const upgrade: Command = {
+export const upgrade = (release: string): Command => ({
   use: "upgrade",
   short: "Upgrade a cluster to a newer version",
-  commands: [plan, diff, apply, node],
-};
+  commands: [upgradePlan, diff, apply(release), node(release)],
+});

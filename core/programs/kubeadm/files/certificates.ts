@@ -15,6 +15,8 @@ import {
   type ClusterConfiguration,
   clusterServer,
   durationMs,
+  kubeadmHas,
+  KUBELET_CLIENT_USER,
   KUBERNETES_DIRECTORY,
   localServer,
   type Plan,
@@ -92,12 +94,10 @@ export const CERTIFICATES: readonly Certificate[] = [
       ],
     ],
   },
-  client(
-    "apiserver-kubelet-client",
-    "ca",
-    "certificate for the API server to connect to kubelet",
-    is("kube-apiserver-kubelet-client", CLUSTER_ADMINS),
-  ),
+  client("apiserver-kubelet-client", "ca", "certificate for the API server to connect to kubelet", (plan) => ({
+    name: KUBELET_CLIENT_USER,
+    organizations: kubeadmHas(plan, "kubeletApiAdminBinding") ? [] : [CLUSTER_ADMINS],
+  })),
   {
     name: "front-proxy-ca",
     file: "front-proxy-ca",
@@ -126,8 +126,8 @@ const embedded = (whom: string): string => `certificate embedded in the kubeconf
 const local = ({ node }: Plan): string => localServer(node);
 
 /**
- * The controller manager and scheduler use the local API server, because they must not be newer than their API server,
- * and the others may be older.
+ * The components use the local API server, because they must not be newer than their API server, and the others may be
+ * older.
  */
 export const KUBECONFIGS: readonly Kubeconfig[] = [
   {
@@ -146,7 +146,7 @@ export const KUBECONFIGS: readonly Kubeconfig[] = [
     name: "kubelet",
     title: embedded("kubelet"),
     subject: ({ node }) => is(`system:node:${node.name}`, "system:nodes")(),
-    server: clusterServer,
+    server: (plan) => (kubeadmHas(plan, "kubeletLocalMode") ? local(plan) : clusterServer(plan)),
   },
   {
     name: "controller-manager",

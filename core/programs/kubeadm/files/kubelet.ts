@@ -4,14 +4,17 @@ import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {
   type ClusterConfiguration,
   flagsOf,
-  imagesOf,
+  kubeadmHas,
   KUBERNETES_DIRECTORY,
   MANIFESTS,
   type Plan,
   serviceAddress,
 } from "../configuration.ts";
+import { imagesOf } from "../images.ts";
 
 export const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
+/** The settings of one node. The kubelet does not read it: kubeadm merges it into config.yaml. */
+export const INSTANCE_CONFIG = "/var/lib/kubelet/instance-config.yaml";
 export const KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
 export const KUBELET_KUBECONFIG = `${KUBERNETES_DIRECTORY}/kubelet.conf`;
 export const BOOTSTRAP_KUBECONFIG = `${KUBERNETES_DIRECTORY}/bootstrap-kubelet.conf`;
@@ -56,12 +59,15 @@ export function kubeletConfig(cluster: ClusterConfiguration, output?: JsonMap): 
   return yamlText(merged(usual, output));
 }
 
+export const instanceConfig = ({ node }: Plan): string =>
+  `containerRuntimeEndpoint: ${JSON.stringify(node.criSocket)}\n`;
+
 export function kubeletFlags(plan: Plan, hostname: string): string {
   const { name, criSocket, kubeletArgs } = plan.node;
   const own = {
-    "container-runtime-endpoint": criSocket,
+    ...(!kubeadmHas(plan, "instanceConfig") && { "container-runtime-endpoint": criSocket }),
     ...(name !== hostname && { "hostname-override": name }),
-    "pod-infra-container-image": imagesOf(plan)["pause"]!,
+    ...(!kubeadmHas(plan, "kubeadmOmitsPauseFlag") && { "pod-infra-container-image": imagesOf(plan)["pause"]! }),
   };
-  return `KUBELET_KUBEADM_ARGS="${flagsOf(own, kubeletArgs).join(" ")}"\n`;
+  return `KUBELET_KUBEADM_ARGS="${flagsOf(plan, own, kubeletArgs).join(" ")}"\n`;
 }

@@ -1,15 +1,27 @@
 /**
- * The static Pod manifests of the control plane. Tests compare them with upstream kubeadm byte for byte, except for
- * etcd's image and the names of two of its flags. Pure.
+ * The static Pod manifests of the control plane. Tests compare them with those of upstream kubeadm.
  */
+import { parse } from "yaml";
 import type { JsonMap } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { type Component, flagsOf, imagesOf, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
+import { type Component, flagsOf, kubeadmHas, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
+import type { KubeadmHost } from "../host.ts";
+import { imagesOf } from "../images.ts";
 
 export const COMPONENTS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
 export type StaticPodName = (typeof COMPONENTS)[number] | "etcd";
 
 export const manifestPath = (name: StaticPodName): string => `${MANIFESTS}/${name}.yaml`;
+
+/** The manifest of a static pod on this host; undefined if it is missing or unreadable. */
+export function ownManifest(machine: KubeadmHost, name: StaticPodName): unknown {
+  try {
+    return parse(machine.read(manifestPath(name)));
+  } catch {
+    // missing or malformed; the kubelet reports which
+    return undefined;
+  }
+}
 
 type Volume = NonNullable<Component["extraVolumes"]>[number];
 
@@ -31,7 +43,7 @@ const directory = (name: string, path: string, readOnly = true): Volume => ({
   pathType: "DirectoryOrCreate",
 });
 const kubeconfig = (path: string): Volume => ({ ...directory("kubeconfig", path), pathType: "FileOrCreate" });
-const valueOf = (flags: readonly string[], name: string): string | undefined =>
+export const valueOf = (flags: readonly string[], name: string): string | undefined =>
   flags.findLast((one) => one.startsWith(`--${name}=`))?.slice(name.length + 3);
 /** Directories of trusted CAs that every host has. */
 const TRUSTED = [
@@ -42,12 +54,13 @@ const TRUSTED = [
 ];
 
 /** @param members name=URL of all members, when joining an existing cluster */
-function etcd({ cluster, node, etcd: release }: Plan, members: readonly string[]): Parts {
+function etcd(plan: Plan, members: readonly string[]): Parts {
+  const { cluster, node } = plan;
   const local = cluster.etcd.local!;
   const pki = `${cluster.certificatesDir}/etcd`;
   const [client, peer] = [`https://${node.address}:2379`, `https://${node.address}:2380`];
   // Only a host with real etcd has 3.5, in which two flags still had experimental names.
-  const isOld = release.startsWith("3.5.");
+  const isOld = plan.etcd?.startsWith("3.5.") === true;
   const own = {
     "advertise-client-urls": client,
     "cert-file": `${pki}/server.crt`,
@@ -70,7 +83,7 @@ function etcd({ cluster, node, etcd: release }: Plan, members: readonly string[]
     "trusted-ca-file": `${pki}/ca.crt`,
     [`${isOld ? "experimental-" : ""}watch-progress-notify-interval`]: "5s",
   };
-  const flags = flagsOf(own, local.extraArgs);
+  const flags = flagsOf(plan, own, local.extraArgs);
   return {
     flags,
     annotations: { "kubeadm.kubernetes.io/etcd.advertise-client-urls": valueOf(flags, "advertise-client-urls") },
@@ -81,11 +94,12 @@ function etcd({ cluster, node, etcd: release }: Plan, members: readonly string[]
   };
 }
 
-export function apiserverFlags({ cluster, node }: Pick<Plan, "cluster" | "node">): string[] {
+export function apiserverFlags(plan: Plan): string[] {
+  const { cluster, node } = plan;
   const pki = cluster.certificatesDir;
   const { endpoints, caFile, certFile, keyFile } = cluster.etcd.external ?? {
     endpoints: [
-      valueOf(flagsOf({}, cluster.etcd.local?.extraArgs), "advertise-client-urls") ?? "https://127.0.0.1:2379",
+      valueOf(flagsOf(plan, {}, cluster.etcd.local?.extraArgs), "advertise-client-urls") ?? "https://127.0.0.1:2379",
     ],
     caFile: `${pki}/etcd/ca.crt`,
     certFile: `${pki}/apiserver-etcd-client.crt`,
@@ -119,7 +133,7 @@ export function apiserverFlags({ cluster, node }: Pick<Plan, "cluster" | "node">
     "tls-cert-file": `${pki}/apiserver.crt`,
     "tls-private-key-file": `${pki}/apiserver.key`,
   };
-  return flagsOf(own, cluster.apiServer.extraArgs);
+  return flagsOf(plan, own, cluster.apiServer.extraArgs);
 }
 
 function apiserver(plan: Plan): Parts {
@@ -143,6 +157,7 @@ function apiserver(plan: Plan): Parts {
 
 /** The flags and URL that the controller manager and scheduler have in common. */
 function elected(
+  plan: Plan,
   config: string,
   own: Readonly<Record<string, string>>,
   extra: Component,
@@ -155,7 +170,7 @@ function elected(
     kubeconfig: config,
     "leader-elect": "true",
   };
-  const flags = flagsOf({ ...common, ...own }, extra.extraArgs);
+  const flags = flagsOf(plan, { ...common, ...own }, extra.extraArgs);
   const address = valueOf(flags, "bind-address")!;
   return {
     flags,
@@ -163,7 +178,8 @@ function elected(
   };
 }
 
-function controllerManager({ cluster }: Plan): Parts {
+function controllerManager(plan: Plan): Parts {
+  const { cluster } = plan;
   const { certificatesDir: pki, networking, controllerManager: extra } = cluster;
   const config = `${KUBERNETES_DIRECTORY}/controller-manager.conf`;
   const own = {
@@ -182,19 +198,22 @@ function controllerManager({ cluster }: Plan): Parts {
     "service-account-private-key-file": `${pki}/sa.key`,
     "use-service-account-credentials": "true",
   };
-  const { flags, url } = elected(config, own, extra, 10_257);
+  const { flags, url } = elected(plan, config, own, extra, 10_257);
   const volumes = [
     ...TRUSTED,
-    directory("flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", false),
+    ...(kubeadmHas(plan, "noFlexVolumeMount")
+      ? []
+      : [directory("flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", false)]),
     directory("k8s-certs", pki),
     kubeconfig(config),
   ];
   return { flags, requests: { cpu: "200m" }, probed: [url, "/healthz", "", "/healthz"], volumes, extra };
 }
 
-function scheduler({ cluster: { scheduler: extra } }: Plan): Parts {
+function scheduler(plan: Plan): Parts {
+  const extra = plan.cluster.scheduler;
   const config = `${KUBERNETES_DIRECTORY}/scheduler.conf`;
-  const { flags, url } = elected(config, {}, extra, 10_259);
+  const { flags, url } = elected(plan, config, {}, extra, 10_259);
   return {
     flags,
     requests: { cpu: "100m" },
@@ -215,9 +234,11 @@ export function manifestOf(name: StaticPodName, plan: Plan, members: readonly st
   const { flags, annotations, requests, probed, volumes: own, extra } = make(plan, members);
   const [url, live, ready, startup] = probed;
   const { hostname, port, protocol } = new URL(url);
+  const containerPort = Number(port || 443);
+  const portName = kubeadmHas(plan, "probePort") ? "probe-port" : undefined;
   const probe = (path: string, failureThreshold: number, periodSeconds: number): JsonMap => ({
     failureThreshold,
-    httpGet: { host: hostname, path, port: Number(port || 443), scheme: protocol.slice(0, -1).toUpperCase() },
+    httpGet: { host: hostname, path, port: portName ?? containerPort, scheme: protocol.slice(0, -1).toUpperCase() },
     ...(periodSeconds > 1 && { initialDelaySeconds: 10 }),
     periodSeconds,
     timeoutSeconds: 15,
@@ -231,6 +252,7 @@ export function manifestOf(name: StaticPodName, plan: Plan, members: readonly st
     imagePullPolicy: "IfNotPresent",
     livenessProbe: probe(live, 8, 10),
     name,
+    ...(portName !== undefined && { ports: [{ containerPort, name: portName, protocol: "TCP" }] }),
     ...(ready !== "" && { readinessProbe: probe(ready, 3, 1) }),
     resources: { requests },
     startupProbe: probe(startup, 24, 10),
@@ -245,7 +267,7 @@ export function manifestOf(name: StaticPodName, plan: Plan, members: readonly st
     kind: "Pod",
     metadata: {
       ...(annotations !== undefined && { annotations }),
-      creationTimestamp: null,
+      ...(!kubeadmHas(plan, "manifestsWithoutTimestamp") && { creationTimestamp: null }),
       labels: { component: name, tier: "control-plane" },
       name,
       namespace: "kube-system",

@@ -1,14 +1,18 @@
 /**
  * `--patches`: files named `target[suffix][+type].yaml`, applied in the order of their names to what kubeadm writes.
  */
+import { posix } from "node:path";
 import { parse, parseAllDocuments } from "yaml";
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { yamlValue } from "../../../base/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
 import { type JsonMap, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { KubeadmError, type KubeadmHost } from "../host.ts";
+import { COMPONENTS } from "./manifests.ts";
 
 const TYPES = { strategic: "strategic-merge-patch", merge: "merge-patch", json: "json-patch" } as const;
+const TARGETS = ["etcd", ...COMPONENTS, "kubeletconfiguration", "corednsdeployment"];
 
 /** The runs that have already listed the patch files. */
 const reported = new WeakSet<KubeadmHost>();
@@ -20,38 +24,55 @@ export function patched(machine: KubeadmHost, directory: string, target: string,
     throw new KubeadmError(
       `could not list patch files for path "${directory}": lstat ${directory}: no such file or directory`,
     );
-  const all = machine
+  const targets = [...TARGETS, ...(hasChange(machine.version, "proxyPatchTarget") ? ["kubeproxydaemonset"] : [])];
+  const files = machine
     .entries(directory)
     .filter((name) => /\.(yaml|json)$/.test(name))
     .sort();
-  if (!reported.has(machine))
-    machine.say(
-      `[patches] Reading patches from path "${directory}"\n[patches] Found the following patch files: [${all.join(" ")}]`,
-    );
+  const all = files.filter((name) => targets.some((known) => name.startsWith(known)));
+  if (!reported.has(machine)) {
+    const ignored = files.filter((name) => !all.includes(name));
+    machine.say(`[patches] Reading patches from path "${directory}"`);
+    for (const name of ignored)
+      machine.say(`[patches] Ignoring file "${name}": unknown target, must be one of [${targets.join(" ")}]`);
+    if (all.length > 0) machine.say(`[patches] Found the following patch files: [${all.join(" ")}]`);
+    if (ignored.length > 0) machine.say(`[patches] Ignored the following files: [${ignored.join(" ")}]`);
+  }
   reported.add(machine);
   const names = all.filter((name) => name.startsWith(target));
-  let object = parse(text) as JsonMap;
-  for (const name of names) {
+  return names.reduce((current, name) => {
     const kind = /\+(.*)\.\w+$/.exec(name)?.[1] ?? "strategic";
     if (!Object.hasOwn(TYPES, kind))
       throw new KubeadmError(
         `file "${name}" has an unknown patch type "${kind}", must be one of [json merge strategic]`,
       );
-    const type = `application/${TYPES[kind as keyof typeof TYPES]}+json`;
-    try {
-      for (const document of parseAllDocuments(machine.read(`${directory}/${name}`))) {
-        if (document.errors[0] !== undefined) throw document.errors[0];
-        object = applied(object, kind, yamlValue(document, (words) => new Error(words)) ?? {});
-        machine.say(`[patches] Applied patch of type "${type}" to target "${target}"`);
-      }
-    } catch (error) {
-      throw new KubeadmError(
-        `could not apply the patch ${name} of type "${type}" to target "${target}": ${(error as Error).message}`,
-        { cause: error },
-      );
+    return withPatchFile(machine, `${directory}/${name}`, kind as keyof typeof TYPES, target, current);
+  }, text);
+}
+
+/** @throws KubeadmError */
+export function withPatchFile(
+  machine: KubeadmHost,
+  path: string,
+  kind: keyof typeof TYPES,
+  target: string,
+  text: string,
+): string {
+  const type = `application/${TYPES[kind]}+json`;
+  let object = parse(text) as JsonMap;
+  try {
+    for (const document of parseAllDocuments(machine.read(path))) {
+      if (document.errors[0] !== undefined) throw document.errors[0];
+      object = applied(object, kind, yamlValue(document, (words) => new Error(words)) ?? {});
+      machine.say(`[patches] Applied patch of type "${type}" to target "${target}"`);
     }
+  } catch (error) {
+    throw new KubeadmError(
+      `could not apply the patch ${posix.basename(path)} of type "${type}" to target "${target}": ${(error as Error).message}`,
+      { cause: error },
+    );
   }
-  return names.length === 0 ? text : yamlText(object);
+  return yamlText(object);
 }
 
 function applied(object: JsonMap, kind: string, patch: unknown): JsonMap {

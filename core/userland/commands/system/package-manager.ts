@@ -5,7 +5,7 @@
 import { MACHINE } from "../../kernel/machine.ts";
 import { compareReleases } from "../../../base/platform/kubernetes-versions.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { KUBERNETES_PACKAGES, Packages, packageVersion } from "../../packages.ts";
+import { KUBERNETES_MINORS, KUBERNETES_PACKAGES, Packages, packageVersion } from "../../packages.ts";
 import { installService, missingService } from "../../service-packages.ts";
 import type { ShellControl } from "../command.ts";
 
@@ -99,12 +99,11 @@ export async function manage(io: ProgramIo, shell: ShellControl, isDebian: boole
   const [verb, ...names] = operandsOf(io);
   if (verb === "install") return install(io, shell, names, isDebian);
   if (verb === "update" && shell.host.containers !== undefined) {
-    io.stdout.write(
-      `${new Packages(shell.host)
-        .update()
-        .map((archive, at) => `Get:${at + 1} ${archive}  InRelease\n`)
-        .join("")}Reading package lists... Done\n`,
-    );
+    const { archives, missing } = new Packages(shell.host).update();
+    for (const [at, archive] of archives.entries()) io.stdout.write(`Get:${at + 1} ${archive}  InRelease\n`);
+    io.stdout.write("Reading package lists... Done\n");
+    const known = KUBERNETES_MINORS.map((minor) => `1.${minor}`).join(", ");
+    for (const version of missing) shell.remark(`the lab has no packages of Kubernetes ${version}; it has ${known}`);
     return 0;
   }
   shell.remark(

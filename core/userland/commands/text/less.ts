@@ -20,4 +20,4 @@ const less: ShellCommand = async (io, shell) => {
   return 0;
 };
 
-export const commands: Commands = { less, more: less };
+export const commands: Commands = { less, more: less, pager: less };
