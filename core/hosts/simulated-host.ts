@@ -205,7 +205,7 @@ export class SimulatedHost implements ShellHost {
       scheme: "HTTPS",
       host: this.address,
       port: this.options.own.apiserverPort,
-      path: "/readyz?exclude=informer-sync",
+      path: "/readyz?exclude=informer-sync&exclude=poststarthook/storage-readiness",
     } as const;
     return (await probeFrom(this.addressBook, this.kubernetesRelease)(target, timeoutMs)).ok;
   }

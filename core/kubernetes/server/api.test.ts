@@ -23,6 +23,7 @@ beforeEach(async () => {
   let draw = 0;
   api = new Api({
     storeFor: () => store,
+    compacted: () => store.compacted,
     root: "/registry",
     kinds: plainKinds,
     transformerFor: noEncryption,

@@ -2,6 +2,7 @@
  * All resources of one API server, built-in and custom, each with its store, reads and writes. This is the entry point
  * for both HTTP requests and in-process controllers.
  */
+import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { type AdmissionDependencies, StandardAdmission, DEFAULT_PLUGINS } from "./admission/index.ts";
@@ -18,6 +19,8 @@ import { ResourceStore } from "./storage/resource-store.ts";
 import { BUILT_IN, customTypes, isEvent, type ServedType, typeName } from "./served-type.ts";
 import { ApiServices } from "./registry/api-services.ts";
 import { StorageMeters } from "./metrics/storage-meters.ts";
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
+import { ConsistencyCheck } from "./storage/consistency-check.ts";
 import { WatchCache } from "./storage/watch-cache.ts";
 import { Trace } from "./tracing/trace.ts";
 import { controllerTraceStart } from "./tracing/request-trace.ts";
@@ -29,9 +32,13 @@ import { registerExisting, registerWritten } from "./registry/object-addresses.t
 export interface ApiOptions {
   /** the same for all types, unless --etcd-servers-overrides is set */
   readonly storeFor: (type: ServedType) => KeyValueStore;
+  /** the revision to which the API servers have compacted that store; if absent, they never do */
+  readonly compacted?: (type: ServedType) => number;
   /** --etcd-prefix */
   readonly root: string;
   readonly kinds: Kinds;
+  /** the Kubernetes release, such as "v1.36.7"; defaults to the current release */
+  readonly release?: string;
   readonly transformerFor: TransformerFor;
   /** --event-ttl, s */
   readonly eventTtl: number;
@@ -73,11 +80,13 @@ const AGAIN_MS = 1000;
 export class Api {
   /** counts changes to the set of served resources */
   revision = 1;
+  readonly release: string;
   readonly trace: Trace;
   readonly meters: StorageMeters;
   readonly apiServices: ApiServices;
   private readonly resources = new Map<string, Resource>();
   private readonly caches = new Map<string, WatchCache>();
+  private readonly consistency: ConsistencyCheck;
   private readonly crds = new Map<string, KubeObject>();
   /** the UIDs of the definitions that clients have written through this server */
   private readonly applied = new Set<string | undefined>();
@@ -88,8 +97,10 @@ export class Api {
 
   constructor(private readonly options: ApiOptions) {
     const { clock, draw, kinds, newUid } = options;
+    this.release = options.release ?? KUBERNETES_VERSION;
     this.trace = options.trace ?? new Trace(clock);
-    this.meters = new StorageMeters(clock);
+    this.meters = new StorageMeters(clock, this.release);
+    this.consistency = new ConsistencyCheck(() => this.caches.values(), this.meters, options);
     this.apiServices = new ApiServices(this, clock);
     // most caches are empty and idle
     this.trace.caches = () =>
@@ -212,6 +223,7 @@ export class Api {
    */
   start(): Promise<void> {
     for (const cache of this.caches.values()) cache.start();
+    if (this.caches.size > 0 && hasChange(this.release, "cacheConsistencyCheck")) this.consistency.start();
     const attempt = this.followDefinitions();
     if (this.options.rehearsal === true) return attempt;
     this.apiServices.start();
@@ -225,6 +237,7 @@ export class Api {
     this.closed = true;
     this.endWatch?.();
     this.apiServices.close();
+    this.consistency.close();
     for (const cache of this.caches.values()) cache.close();
   }
 
@@ -252,12 +265,13 @@ export class Api {
       meters: this.meters,
     });
     const id = `${type.group}/${type.version}/${type.plural}`;
-    const cache =
-      options.watchCache && !brief ? new WatchCache(store, options.clock, (text) => options.log(text, "E")) : undefined;
+    const { clock, log } = options;
+    const compacted = (): number => options.compacted?.(type) ?? 0;
+    const cache = options.watchCache && !brief ? new WatchCache(store, { clock, log, compacted }) : undefined;
     if (cache !== undefined) this.caches.set(id, cache);
     this.resources.set(id, {
       type,
-      reads: new Reads(store, cache, () => this.trace.current?.readCache()),
+      reads: new Reads(store, cache, () => this.trace.current?.readCache(), hasChange(this.release, "cacheSnapshots")),
       writes: new Writes(store, this.around),
     });
     return cache;

@@ -66,7 +66,7 @@ export const APISERVER: readonly Row[] = [
   notice(
     "its timeouts are fixed",
     `--request-timeout=1m0s|1m|60s --min-request-timeout=1800 --kubelet-timeout=5s --livez-grace-period=0s
-    --storage-initialization-timeout=1m0s|1m|60s --shutdown-send-retry-after=false
+    --shutdown-send-retry-after=false
     --shutdown-watch-termination-grace-period=0s`,
   ),
   notice(

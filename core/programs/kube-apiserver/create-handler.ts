@@ -5,27 +5,25 @@ import type { Api } from "../../kubernetes/server/api.ts";
 import { Audit } from "../../kubernetes/server/http/audit.ts";
 import { Authentication } from "../../kubernetes/server/auth/authentication.ts";
 import { Handler } from "../../kubernetes/server/http/handler.ts";
-import { EtcdHealth } from "../../kubernetes/server/http/health.ts";
 import { alwaysAllow, type Authorize, rbac, type RoleSource, rulesFor } from "../../kubernetes/server/auth/identity.ts";
-import { informerSyncFailure } from "../../kubernetes/server/http/informer-sync.ts";
-import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
 import { KubeletClient } from "../../kubernetes/server/registry/kubelet-client.ts";
 import { EVERYTHING } from "../../kubernetes/server/http/list-options.ts";
 import { nodeAuthorizer } from "../../kubernetes/server/auth/node-authorizer.ts";
 import type { RequestMeters } from "../../kubernetes/server/metrics/request-meters.ts";
 import { type Find, ServiceAccountTokens } from "../../kubernetes/server/auth/service-account-tokens.ts";
+import { shownPath } from "../../base/platform/confinement/server-process.ts";
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ProgramIo } from "../program.ts";
 import type { auditWriter } from "./audit-writer.ts";
 import { components } from "./component-probes.ts";
+import { healthChecks } from "./health-checks.ts";
 import { kinds } from "./kinds.ts";
 import type { Log } from "./log.ts";
 import { rehearsalAuthorizer, withoutKubelets } from "./rehearsal.ts";
 import { fingerprints, type Settings } from "./settings.ts";
 import { processTime } from "../../base/platform/node/process-time.ts";
 import type { Storage } from "./create-api.ts";
-
-const READY_ONLY = ["etcd-readiness", "informer-sync", "shutdown"];
 
 /** Changes while the server runs. */
 export interface ServerState {
@@ -44,7 +42,7 @@ interface HandlerParts {
 
 export function createHandler(settings: Settings, io: ProgramIo, log: Log, parts: HandlerParts): Handler {
   const { storage, state, meters, audit, startedAt } = parts;
-  const { api, store, etcds } = storage;
+  const { api, etcds } = storage;
   const find = finder(api);
   const accounts =
     settings.accounts === undefined
@@ -85,17 +83,19 @@ export function createHandler(settings: Settings, io: ProgramIo, log: Log, parts
     audit: new Audit(settings.audit.policy, audit.write),
     meters,
     metrics: async () =>
-      (storage.reload?.metrics() ?? "") +
-      api.meters.text(await Promise.all(etcds.map((etcd) => etcd.databaseSize()))) +
-      meters.text(
-        new Map(
-          api
-            .cacheFacts()
-            .map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects]),
-        ),
-        startedAt,
-      ),
-    health: healthChecks(settings, api, store, state, (text) => log(text, "W")),
+      storage.encryptionMetrics() +
+      api.meters.text(await Promise.all(etcds.map((etcd) => etcd.databaseSize())), api.cacheFacts()) +
+      meters.text(startedAt),
+    health: { checks: healthChecks(settings, storage, state), log: (text) => log(text, "W") },
+    process: hasChange(api.release, "zPages")
+      ? {
+          release: api.release,
+          startedAt,
+          now: () => nodeClock.now(),
+          flags: shownFlags(settings, io),
+          draw: Math.random,
+        }
+      : undefined,
     components: components(
       settings,
       etcds.map((etcd) => etcd.store),
@@ -112,6 +112,13 @@ export function createHandler(settings: Settings, io: ProgramIo, log: Log, parts
         );
     },
   });
+}
+
+/** A host passes real paths to its API server, and /flagz must show the paths of the manifest or unit. */
+function shownFlags({ flags }: Settings, { env }: ProgramIo): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(flags).map(([name, value]) => [name, value.replace(/[^[\],]+/g, (part) => shownPath(env, part))]),
+  );
 }
 
 /** Reads from the watch cache, and then from etcd, because the object may have just been created. */
@@ -146,38 +153,5 @@ function authorizer(modes: readonly string[], api: Api, roles: RoleSource): Auth
   return async (user, attributes, by) => {
     for (const one of all) if (await one(user, attributes, by)) return true;
     return false;
-  };
-}
-
-function healthChecks(
-  settings: Settings,
-  api: Api,
-  store: KeyValueStore,
-  state: Readonly<ServerState>,
-  log: (text: string) => void,
-): ConstructorParameters<typeof Handler>[0]["health"] {
-  const key = `${settings.etcd.root}/health`;
-  const { healthMs, readyMs } = settings.etcd;
-  const health = new EtcdHealth(store, key, nodeClock, healthMs);
-  // /readyz runs both checks every second, and with the same timeout one read answers both.
-  const readiness = readyMs === healthMs ? health : new EtcdHealth(store, key, nodeClock, readyMs);
-  const healthy = (): Promise<string> => Promise.resolve("");
-  const bootstrapped = (): Promise<string> => Promise.resolve(state.bootstrapped ? "" : "not finished");
-  return {
-    checks: {
-      ping: healthy,
-      log: healthy,
-      etcd: () => health.failure(),
-      "etcd-readiness": () => readiness.failure(),
-      ...(settings.reloadsEncryption && { "kms-providers": healthy }),
-      "informer-sync": () => Promise.resolve(informerSyncFailure(api)),
-      ...(settings.reloadsEncryption && { "poststarthook/start-encryption-provider-config-automatic-reload": healthy }),
-      "poststarthook/start-system-namespaces-controller": bootstrapped,
-      "poststarthook/rbac/bootstrap-roles": bootstrapped,
-      "poststarthook/start-quorum-lab-controllers": healthy,
-      shutdown: () => Promise.resolve(state.ending ? "process is shutting down" : ""),
-    },
-    leftOut: { healthz: READY_ONLY, livez: [...READY_ONLY, "kms-providers"] },
-    log,
   };
 }

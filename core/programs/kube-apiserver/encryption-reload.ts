@@ -34,6 +34,16 @@ export function readEncryptionFile(path: string): EncryptionFile {
   return { path, hash: hashLabel(content), transformerFor: parseEncryptionConfig(decodeYaml(content)) };
 }
 
+/** Kubernetes has it since 1.34. Only this metric shows which content is loaded, so drills need it in every release. */
+export function loadedConfigMetric({ hash }: EncryptionFile, identity: string): string {
+  return metricText(
+    `${METRIC}_last_config_info`,
+    "gauge",
+    "[ALPHA] Information about the last applied encryption configuration with hash as label, split by apiserver identity.",
+    [[`apiserver_id_hash="${hashLabel(identity)}",hash="${hash}"`, 1]],
+  );
+}
+
 interface ReloadOptions {
   readonly clock: Pick<Clock, "after">;
   readonly log: Log;
@@ -109,13 +119,7 @@ export class EncryptionReload {
         "Total number of reload successes and failures of encryption configuration",
         "count",
       ) +
-      // From k8s.io/apiserver v0.34. Only this metric shows which content is loaded, and drills need to know that.
-      metricText(
-        `${METRIC}_last_config_info`,
-        "gauge",
-        "[ALPHA] Information about the last applied encryption configuration with hash as label, split by apiserver identity.",
-        [[`${id},hash="${this.loaded.hash}"`, 1]],
-      )
+      loadedConfigMetric(this.loaded, this.options.identity)
     );
   }
 

@@ -20,6 +20,8 @@ export interface EtcdLink {
   readonly store: KeyValueStore;
   /** In bytes; undefined if etcd does not respond. */
   databaseSize(): Promise<number | undefined>;
+  /** The revision to which the API servers have compacted this cluster. */
+  compacted(): number;
   stopCompacting(): void;
   close(): void;
 }
@@ -55,6 +57,7 @@ export function linkEtcd(
         ({ dbSize }) => Number(dbSize),
         () => undefined,
       ),
+    compacted: () => compactor.compacted,
     stopCompacting: () => compactor.close(),
     close: () => {
       compactor.close();

@@ -6,6 +6,7 @@
 import { DEFAULT_NODE_PORTS } from "../../kubernetes/server/registry/node-ports.ts";
 import { isBoolean, namesOf, settingOf } from "../../kubernetes/settings/index.ts";
 import { flagNotices } from "../../kubernetes/settings/notices.ts";
+import { formatDuration, parseDurationNs } from "../go/duration.ts";
 
 /** An invalid command line, with pflag's message if pflag has one. */
 export class FlagError extends Error {
@@ -51,6 +52,11 @@ const FLAGS = {
     "The media type to use to store objects in storage.",
   ),
   "watch-cache": flag("boolean", "true", "Enable watch caching in the apiserver"),
+  "storage-initialization-timeout": flag(
+    "duration",
+    "1m0s",
+    "Maximum amount of time to wait for storage initialization before declaring apiserver ready.",
+  ),
   "event-ttl": flag("duration", "1h0m0s", "Amount of time to retain events."),
   "encryption-provider-config": flag(
     "text",
@@ -219,6 +225,8 @@ export type FlagValues = Readonly<Record<FlagName, string>> & {
   readonly unheeded: readonly string[];
   /** the files that those flags name; kube-apiserver does not start without them */
   readonly unheededFiles: readonly string[];
+  /** the values of those flags by name */
+  readonly unheededValues: ReadonlyMap<string, string>;
 };
 
 function isFlag(name: string): name is FlagName {
@@ -265,7 +273,12 @@ export function parseFlags(argv: readonly string[], release?: string): FlagValue
     if (!isFlag(name)) unheededFiles.push(...filesOf(name, text));
     given.add(name);
   }
-  return { ...values, unheeded: flagNotices("kube-apiserver", idleOnes, release), unheededFiles };
+  return {
+    ...values,
+    unheeded: flagNotices("kube-apiserver", idleOnes, release),
+    unheededFiles,
+    unheededValues: idleOnes,
+  };
 }
 
 function filesOf(name: string, text: string): string[] {
@@ -275,6 +288,17 @@ function filesOf(name: string, text: string): string[] {
 }
 
 export const isTrue = (text: string): boolean => /^(true|1|t)$/i.test(text);
+
+/** The values of the implemented flags as Go prints them, and of the other given flags as they were given. */
+export function printedFlags(values: FlagValues): Record<string, string> {
+  const printed = Object.entries(FLAGS).map(([name, { kind, list: isList }]): [string, string] => {
+    const text = values[name as FlagName];
+    if (isList === true || name === "etcd-servers" || name === "authorization-mode") return [name, `[${text}]`];
+    if (kind === "duration") return [name, formatDuration(parseDurationNs(text))];
+    return [name, kind === "boolean" ? String(isTrue(text)) : text];
+  });
+  return Object.fromEntries([...printed, ...values.unheededValues]);
+}
 
 export function usage(): string {
   const lines = Object.entries(ALL)

@@ -62,6 +62,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   });
   trace.start();
   storage.reload?.start();
+  storage.readiness?.start();
   const files = followServingFiles(
     settings.servingFiles,
     clock,
@@ -96,6 +97,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   for (const etcd of etcds) etcd.stopCompacting();
   files.close();
   storage.reload?.close();
+  storage.readiness?.close();
   await drain(server, api, meters);
   trace.close();
   for (const etcd of etcds) etcd.close();

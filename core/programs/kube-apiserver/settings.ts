@@ -14,7 +14,7 @@ import { noTls, readPair, readTlsFile, type TlsInfo } from "../../base/tls/tls-i
 import { parseDurationNs } from "../go/duration.ts";
 import { type EncryptionFile, readEncryptionFile } from "./encryption-reload.ts";
 import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
-import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
+import { FlagError, type FlagName, type FlagValues, isTrue, printedFlags } from "./flags.ts";
 import { pluginsOf } from "./admission.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
@@ -61,11 +61,14 @@ export interface Settings {
   readonly encryption: EncryptionFile | undefined;
   readonly reloadsEncryption: boolean;
   readonly watchCache: boolean;
+  readonly storageInitializationMs: number;
   readonly controllers: boolean;
   /** see rehearsal.ts */
   readonly rehearsal: boolean;
   readonly node: string;
   readonly verbosity: number;
+  /** for /flagz */
+  readonly flags: Readonly<Record<string, string>>;
 }
 
 /** @param path resolves a path from the command line @throws FlagError, TlsError, EncryptionConfigError */
@@ -171,10 +174,13 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
     encryption: encryption === "" ? undefined : readEncryptionFile(encryption),
     reloadsEncryption,
     watchCache: isTrue(flags["watch-cache"]),
+    storageInitializationMs: duration(flags, "storage-initialization-timeout"),
     controllers: isTrue(flags["quorum-lab-controllers"]),
     rehearsal: false,
     node: flags["quorum-lab-node"] === "" ? hostname().toLowerCase() : flags["quorum-lab-node"],
     verbosity: Number(flags.v),
+    // last, because the lines above reject invalid durations
+    flags: { ...printedFlags(flags), "advertise-address": advertise },
   };
 }
 

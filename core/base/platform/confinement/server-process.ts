@@ -1,4 +1,5 @@
 /** How a lab gives a server's process the root of its host. */
+import { posix, sep } from "node:path";
 import { followLinks, type Mount, pathMappingUnder, pathMappingWith } from "../node/follow-links.ts";
 import { addHostRoot, confine, grantFile } from "./roots.ts";
 
@@ -37,6 +38,16 @@ export function translatorOf(env: Environment): ((name: string) => string) | und
   if (given === undefined) return undefined;
   const places = pathMappingWith(given.root, given.mounts, pathMappingUnder(given.host).shown);
   return (name) => followLinks(name, given.cwd, places);
+}
+
+/** The path as the process sees it, for a real path under its root. Any other text is returned unchanged. */
+export function shownPath(env: Environment, text: string): string {
+  const given = rootIn(env);
+  const mounts = given === undefined ? [] : [...given.mounts, { path: "/", real: given.root }];
+  const mount = mounts
+    .sort((a, b) => b.real.length - a.real.length)
+    .find(({ real }) => `${text}${sep}`.startsWith(`${real}${sep}`));
+  return mount === undefined ? text : posix.resolve(mount.path, `./${pathMappingUnder(mount.real).shown(text)}`);
 }
 
 /** Undefined outside a lab. */

@@ -8,15 +8,17 @@ import type { Changes } from "./change.ts";
 import { KUBEADM } from "./kubeadm.ts";
 import { KUBECTL } from "./kubectl.ts";
 import { NODES } from "./nodes.ts";
+import { STORAGE } from "./storage.ts";
 
 export const CHANGES_BY_PART: Readonly<Record<string, Changes>> = {
   kubeadm: KUBEADM,
   "Control plane": APISERVER,
+  "Storage and health of the API server": STORAGE,
   "Nodes and images": NODES,
   kubectl: KUBECTL,
 };
 
-const CHANGES = { ...KUBEADM, ...APISERVER, ...NODES, ...KUBECTL };
+const CHANGES = { ...KUBEADM, ...APISERVER, ...STORAGE, ...NODES, ...KUBECTL };
 
 export type ChangeName = keyof typeof CHANGES;
 

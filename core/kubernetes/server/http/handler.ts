@@ -22,7 +22,7 @@ import type { KubeletClient } from "../registry/kubelet-client.ts";
 import type { Kinds } from "../kinds.ts";
 import { timeText } from "../objects/kube-object.ts";
 import { listOptions, type ListOptions, revisionText } from "./list-options.ts";
-import { NonResourceEndpoints } from "./non-resource-endpoints.ts";
+import { NonResourceEndpoints, type NonResourceOptions } from "./non-resource-endpoints.ts";
 import { ReadTimeout, withTimeout } from "./request-timeout.ts";
 import { requestInfo } from "./request-info.ts";
 import type { RequestMeters } from "../metrics/request-meters.ts";
@@ -45,6 +45,7 @@ export interface HandlerOptions {
   readonly meters: RequestMeters;
   readonly metrics: () => Promise<string>;
   readonly health: HealthChecks;
+  readonly process: NonResourceOptions["process"];
   readonly components: Components;
   /** "127.0.1.1:6443" */
   readonly address: () => string;

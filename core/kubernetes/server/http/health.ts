@@ -29,11 +29,13 @@ export class EtcdHealth {
   private async ask(): Promise<string> {
     let timer: Timer | undefined;
     const late = new Promise<string>((resolve) => {
-      timer = this.clock.after(this.timeoutMs, () => resolve("context deadline exceeded"));
+      timer = this.clock.after(this.timeoutMs, () =>
+        resolve("error getting data from etcd: context deadline exceeded"),
+      );
     });
     const answer = this.store.get(this.key).then(
       () => "",
-      (error: unknown) => (error as Error).message,
+      (error: unknown) => `error getting data from etcd: ${(error as Error).message}`,
     );
     const failure = await Promise.race([answer, late]);
     timer?.cancel();
@@ -47,12 +49,23 @@ export interface HealthPage {
   readonly text: string;
 }
 
+export interface HealthCheck {
+  readonly name: string;
+  /** excluding this name excludes the check too */
+  readonly group?: string;
+  /** the pages that run it; all of them if absent */
+  readonly pages?: readonly string[];
+  /** the failure reason, or "" */
+  failure(): string | Promise<string>;
+}
+
 export interface HealthChecks {
-  /** by name; each returns its failure reason, or "" */
-  readonly checks: Readonly<Record<string, () => Promise<string>>>;
-  /** by page: the checks that it does not run */
-  readonly leftOut?: Readonly<Record<string, readonly string[]>>;
+  readonly checks: readonly HealthCheck[];
   readonly log: (text: string) => void;
+}
+
+export function checksOf(page: string, { checks }: HealthChecks): readonly HealthCheck[] {
+  return checks.filter(({ pages }) => pages?.includes(page) ?? true);
 }
 
 /**
@@ -63,36 +76,38 @@ export async function healthPage(
   page: string,
   only: string,
   query: URLSearchParams,
-  { checks: all, leftOut, log }: HealthChecks,
+  health: HealthChecks,
 ): Promise<HealthPage | undefined> {
-  const checks = Object.fromEntries(Object.entries(all).filter(([name]) => leftOut?.[page]?.includes(name) !== true));
+  const checks = checksOf(page, health);
   if (only !== "") {
-    const check = checks[only];
+    const check = checks.find(({ name }) => name === only);
     if (check === undefined) return undefined;
-    const failure = await check();
+    const failure = await check.failure();
     return failure === "" ? { code: 200, text: "ok" } : { code: 500, text: `internal server error: ${failure}\n` };
   }
   const excluded = new Set(query.getAll("exclude"));
   const lines: string[] = [];
   const failed: string[] = [];
-  for (const [name, check] of Object.entries(checks)) {
-    if (excluded.delete(name)) {
-      lines.push(`[+]${name} excluded: ok`);
+  for (const check of checks) {
+    const { name, group = name } = check;
+    if (excluded.has(name) || excluded.has(group)) {
+      lines.push(`[+]${name} excluded${excluded.has(name) ? "" : ` with ${group}`}: ok`);
       continue;
     }
-    const failure = await check();
+    const failure = await check.failure();
     if (failure === "") lines.push(`[+]${name} ok`);
     else {
       lines.push(`[-]${name} failed: reason withheld`);
       failed.push(`[-]${name} failed: ${failure}`);
     }
   }
-  if (excluded.size > 0)
+  const unknown = [...excluded].filter((name) => !checks.some((check) => check.name === name)).sort();
+  if (unknown.length > 0)
     lines.push(
-      `warn: some health checks cannot be excluded: no matches for ${[...excluded].map((name) => `"${name}"`).join(",")}`,
+      `warn: some health checks cannot be excluded: no matches for ${unknown.map((name) => `"${name}"`).join(",")}`,
     );
   if (failed.length > 0) {
-    log(
+    health.log(
       `${failed.map((line) => line.slice(3).replace(/ failed:.*/, "")).join(",")} check failed: ${page}\n${failed.join("\n")}`,
     );
     return { code: 500, text: `${lines.join("\n")}\n${page} check failed\n` };

@@ -9,7 +9,8 @@ import { sendIndented, sendJson, sendText } from "./responses.ts";
 import type { Api } from "../api.ts";
 import type { Call } from "./call.ts";
 import * as discovery from "./discovery.ts";
-import { healthPage, type HealthChecks } from "./health.ts";
+import { checksOf, healthPage, type HealthChecks } from "./health.ts";
+import { type ProcessFacts, Z_PAGES, zPage } from "./z-pages.ts";
 import type { Kinds } from "../kinds.ts";
 import type { JsonMap } from "../objects/kube-object.ts";
 import { accepted } from "./request-info.ts";
@@ -22,6 +23,8 @@ export interface NonResourceOptions {
   };
   readonly kinds: Pick<Kinds, "openapiV2" | "openapiV2Json" | "openapiV3" | "openapiV3Index">;
   readonly health: HealthChecks;
+  /** undefined in a release without /statusz and /flagz */
+  readonly process: ProcessFacts | undefined;
   readonly accounts: ServiceAccountTokens | undefined;
   /** "127.0.1.1:6443" */
   readonly address: () => string;
@@ -54,7 +57,7 @@ export class NonResourceEndpoints {
   /** @throws ApiError 404, 405 */
   async answer(call: Call): Promise<void> {
     const { response, info, query, request } = call;
-    const { api, health, accounts, metrics } = this.options;
+    const { api, health, accounts, metrics, process } = this.options;
     const parts = info.path.split("/").filter((part) => part !== "");
     const [first = "", second = "", third = ""] = parts;
     if (CHECKS.includes(first)) {
@@ -64,6 +67,8 @@ export class NonResourceEndpoints {
       return;
     }
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed();
+    if (process !== undefined && Z_PAGES.includes(info.path))
+      return sendText(response, 200, zPage(info.path, request.headers.accept ?? "", process));
     const { unavailable } = api.apiServices;
     let answer: unknown;
     if (parts.length === 0) answer = { paths: this.paths() };
@@ -107,15 +112,13 @@ export class NonResourceEndpoints {
   }
 
   private paths(): string[] {
-    const { api, health } = this.options;
+    const { api, health, process } = this.options;
     const groups = api.types
       .filter(({ group }) => group !== "")
       .flatMap(({ group, version }) => [`/apis/${group}`, `/apis/${group}/${version}`]);
     const checks = CHECKS.flatMap((page) => [
       `/${page}`,
-      ...Object.keys(health.checks)
-        .filter((name) => health.leftOut?.[page]?.includes(name) !== true)
-        .map((name) => `/${page}/${name}`),
+      ...checksOf(page, health).map(({ name }) => `/${page}/${name}`),
     ]);
     return [
       ...new Set([
@@ -126,6 +129,7 @@ export class NonResourceEndpoints {
         "/apis/",
         ...groups,
         ...checks,
+        ...(process === undefined ? [] : Z_PAGES),
         "/metrics",
         "/openapi/v2",
         "/openapi/v3",

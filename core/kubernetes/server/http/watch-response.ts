@@ -58,9 +58,9 @@ export async function serveWatch(
       stream.sent(type, Number(object.metadata.resourceVersion ?? 0));
       send(type, object);
     },
-    error: (status: Status) => {
+    error: (status, isSilent) => {
       why = status.message ?? "the server closed the watch";
-      send("ERROR", status);
+      if (isSilent !== true) send("ERROR", status);
       finish();
     },
   };

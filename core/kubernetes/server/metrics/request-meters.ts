@@ -59,8 +59,8 @@ export class RequestMeters {
     this.lifetimes.observe(seconds);
   }
 
-  /** @param objects the known object counts by resource @param startedAt ms */
-  text(objects: ReadonlyMap<string, number>, startedAt: number): string {
+  /** @param startedAt ms */
+  text(startedAt: number): string {
     const { user, system } = process.cpuUsage();
     return [
       histogramText(
@@ -93,12 +93,6 @@ export class RequestMeters {
         "counter",
         "[STABLE] Counter of apiserver requests broken out for each verb, dry run value, group, version, resource, scope, component, and HTTP response code.",
         this.totals,
-      ),
-      metricText(
-        "apiserver_storage_objects",
-        "gauge",
-        "[STABLE] Number of stored objects at the time of last check split by kind.",
-        [...objects].map(([resource, count]) => [`resource="${resource}"`, count] as const),
       ),
       metricText(
         "kubernetes_build_info",

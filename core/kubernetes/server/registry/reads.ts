@@ -2,7 +2,7 @@
  * Get, list and watch for one resource, with Kubernetes' resourceVersion semantics (Kubernetes documentation, "API
  * concepts, resource versions"; apiserver pkg/storage/cacher). A consistent get reads from etcd. A consistent list
  * fetches only the current revision from etcd, and is served from the watch cache once that has caught up
- * (ConsistentListFromCache, since 1.31).
+ * (ConsistentListFromCache, since 1.31). Later pages and exact revisions come from the cache's snapshots, if it has them.
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { ApiError, notFound, type Status, tooLargeResourceVersion } from "../api-error.ts";
@@ -25,8 +25,11 @@ export interface ObjectList {
 
 export interface WatchSink {
   event(type: "ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK", object: KubeObject): void;
-  /** the last call to the listener */
-  error(status: Status): void;
+  /**
+   * The last call to the listener. @param isSilent the cache is being filled again: the client is not told why its watch
+   * has closed, and gets the error when it resumes
+   */
+  error(status: Status, isSilent?: boolean): void;
 }
 
 export class Reads {
@@ -36,6 +39,7 @@ export class Reads {
     private readonly cache: WatchCache | undefined,
     /** called when a read is served from the cache */
     private readonly onCacheRead: () => void,
+    private readonly usesSnapshots: boolean,
   ) {}
 
   /** @throws ApiError */
@@ -59,11 +63,23 @@ export class Reads {
     if (cache !== undefined && !exact && from === undefined) {
       if (resourceVersion !== "") await cache.upTo(revision);
       if (resourceVersion !== "" || (await cache.catchesUp(await this.store.revision())))
-        return this.fromCache(cache, namespace, options, resourceVersion === "0" ? 0 : limit);
+        return this.fromCache(
+          cache.list(namespace),
+          cache.seen,
+          namespace,
+          options,
+          resourceVersion === "0" ? 0 : limit,
+        );
     }
     const name = nameOf(options.fields);
     if (name !== "" && from === undefined && (namespace !== "" || !this.store.type.namespaced))
       return this.listOne(namespace, name, options, exact ? revision : 0);
+    const past = from?.revision ?? (exact ? revision : 0);
+    const snapshot = this.usesSnapshots && past > 0 ? await cache?.listAt(namespace, past) : undefined;
+    if (snapshot !== undefined) {
+      const rest = snapshot.filter((object) => this.keyWithin(namespace, object) >= (from?.start ?? ""));
+      return this.fromCache(rest, past, namespace, options, limit);
+    }
     return this.pages(namespace, options, exact ? revision : 0);
   }
 
@@ -102,7 +118,7 @@ export class Reads {
         if (options.bookmarks && revision > reported.revision)
           sink.event("BOOKMARK", this.bookmark((reported.revision = revision), undefined));
       },
-      failed: (error) => sink.error(error.status),
+      failed: (error) => sink.error(error.status, this.cache !== undefined && error.code === 410),
     };
     try {
       const watcher =
@@ -124,19 +140,24 @@ export class Reads {
     // a streaming list without a resourceVersion is as consistent as a list from etcd
     if (options.initialEvents && options.resourceVersion === "") revision = await this.store.revision();
     await cache.upTo(revision);
-    return this.fromCache(cache, namespace, options, 0);
+    return this.fromCache(cache.list(namespace), cache.seen, namespace, options, 0);
   }
 
-  /** Further pages are read from etcd, at the revision of the first. */
-  private fromCache(cache: WatchCache, namespace: string, options: ListOptions, limit: number): ObjectList {
+  /** The first page of `all`, the cached objects at that revision. */
+  private fromCache(
+    all: readonly KubeObject[],
+    revision: number,
+    namespace: string,
+    options: ListOptions,
+    limit: number,
+  ): ObjectList {
     this.onCacheRead();
-    const all = cache.list(namespace);
     const selected = all.filter((object) => selects(options, object));
     const items = limit > 0 ? selected.slice(0, limit) : selected;
-    const list = { items, resourceVersion: String(cache.seen), continue: "", remaining: undefined };
+    const list = { items, resourceVersion: String(revision), continue: "", remaining: undefined };
     if (limit === 0 || items.length < limit || items.at(-1) === all.at(-1)) return list;
     const remaining = selectsAll(options) ? all.length - limit : undefined;
-    return { ...list, continue: continueToken(cache.seen, this.keyWithin(namespace, items.at(-1)!)), remaining };
+    return { ...list, continue: continueToken(revision, this.keyWithin(namespace, items.at(-1)!)), remaining };
   }
 
   /** An object's key without the prefix of the list. */

@@ -20,6 +20,8 @@ const CALL_MS = 10_000;
 const COMPACTED = new EtcdError("Compacted").message;
 
 export class Compactor {
+  /** the highest revision to which an API server is known to have compacted */
+  compacted = 0;
   /** the key's last known version, and the revision of the last transaction */
   private version = 0;
   private revision = 0;
@@ -74,7 +76,9 @@ export class Compactor {
     this.revision = answer.header?.revision ?? 0;
     if (!answer.succeeded) {
       // another API server compacted: adopt the key's version
-      this.version = answer.responses[0]?.responseRange?.kvs[0]?.version ?? 0;
+      const found = answer.responses[0]?.responseRange?.kvs[0];
+      this.version = found?.version ?? 0;
+      this.compacted = Math.max(this.compacted, Number(found?.value.toString()) || 0);
       return;
     }
     this.version++;
@@ -84,6 +88,7 @@ export class Compactor {
     } catch (error) {
       if (!(error instanceof StatusError) || error.message !== COMPACTED) throw error;
     }
+    this.compacted = Math.max(this.compacted, seen);
     this.log(`etcd: compacted rev (${seen})`);
   }
 }

@@ -25,7 +25,7 @@ import {
 } from "./key-value-store.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import type { Kinds } from "../kinds.ts";
-import { type ServedType, typeName } from "../served-type.ts";
+import type { ServedType } from "../served-type.ts";
 import type { StorageMeters, StorageOperation } from "../metrics/storage-meters.ts";
 
 export interface ObjectPage {
@@ -294,13 +294,13 @@ export class ResourceStore {
       if (transformer.isStale(value)) this.stale.add(object);
       return object;
     } catch (error) {
-      meters.decodeFailed(typeName(this.type));
+      meters.decodeFailed(this.type);
       throw internal(decodeFailure(plain, error as Error), { cause: error });
     }
   }
 
   private async ask<T>(operation: StorageOperation, call: Promise<T>, revision = 0, from?: ContinueToken): Promise<T> {
-    const ended = this.options.meters.begin(operation, typeName(this.type));
+    const ended = this.options.meters.begin(operation, this.type);
     try {
       return await call;
     } catch (error) {
@@ -309,7 +309,7 @@ export class ResourceStore {
         throw from === undefined
           ? expired("The resourceVersion for the provided list is too old.")
           : expired(LIST_EXPIRED, continueToken(-1, from.start.replace(/\0$/, "")));
-      if (error.code === "future") throw tooLargeResourceVersion(revision, 0);
+      if (error.code === "future") throw tooLargeResourceVersion(revision, await this.revision());
       throw error instanceof StoreTimeout ? writeTimeout({ cause: error }) : internal(error.message, { cause: error });
     } finally {
       ended();

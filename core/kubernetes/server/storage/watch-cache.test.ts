@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { nodeClock } from "../../../base/platform/node/clock.ts";
-import type { Api } from "../api.ts";
+import type { Api, ApiOptions } from "../api.ts";
 import { parseContinue } from "./continue-token.ts";
 import { EVERYTHING } from "../http/list-options.ts";
 import { memoryApi, TESTER } from "../testing/memory-api.ts";
@@ -10,8 +10,8 @@ import { plainKinds } from "../testing/plain-kinds.ts";
 let store: MemoryStore;
 let api: Api;
 
-async function startServer(watchCache = true): Promise<Api> {
-  const started = memoryApi(nodeClock, plainKinds, { storeFor: () => store, watchCache });
+async function startServer(options: Partial<ApiOptions> = {}): Promise<Api> {
+  const started = memoryApi(nodeClock, plainKinds, { storeFor: () => store, watchCache: true, ...options });
   onTestFinished(() => started.close());
   void started.start();
   await expect.poll(() => started.cacheFacts().some(({ state }) => state === "filling"), { interval: 1 }).toBe(false);
@@ -56,7 +56,7 @@ describe("the first list of a resource after a restore", () => {
   });
 
   it("is correct after a restart, and with --watch-cache=false", async () => {
-    const uncached = await startServer(false);
+    const uncached = await startServer({ watchCache: false });
     await restore(0);
     expect(await listed(await startServer())).toEqual(["fresh", "kept"]);
     expect(await listed(uncached)).toEqual(["fresh", "kept"]);
@@ -65,6 +65,27 @@ describe("the first list of a resource after a restore", () => {
   it("is correct with --bump-revision and --mark-compacted", async () => {
     await restore(1_000_000);
     expect(await listed()).toEqual(["fresh", "kept"]);
+  });
+});
+
+describe("a list at a past revision", () => {
+  const dataAt = async (server: Api, revision: number): Promise<unknown[]> => {
+    const options = { ...EVERYTHING, resourceVersion: String(revision), match: "Exact" } as const;
+    return (await server.named("", "configmaps")!.reads.list("default", options)).items.map(({ data }) => data);
+  };
+
+  it("comes from the cache until the API servers have compacted that revision", async () => {
+    let compacted = 0;
+    const server = await startServer({ compacted: () => compacted });
+    const first = store.revision;
+    const { writes } = api.named("", "configmaps")!;
+    for (const n of ["1", "2"])
+      await writes.update("default", "kept", "", { metadata: { name: "kept" }, data: { n } }, TESTER);
+    store.compact(store.revision);
+    expect([await dataAt(server, first), await dataAt(server, first + 1)]).toEqual([[undefined], [{ n: "1" }]]);
+    await expect(dataAt(server, first - 1)).rejects.toMatchObject({ code: 410 });
+    compacted = store.revision;
+    await expect(dataAt(server, first + 1)).rejects.toMatchObject({ code: 410 });
   });
 });
 
@@ -96,7 +117,7 @@ describe("a consistent list", () => {
     expect(await listed(server)).toEqual(["kept", "new"]);
   });
 
-  it("continues in etcd after a first page from the cache, across namespaces", async () => {
+  it("continues after its first page, across namespaces", async () => {
     await create("more");
     const { reads } = api.named("", "configmaps")!;
     const first = await reads.list("", { ...EVERYTHING, limit: 1 });

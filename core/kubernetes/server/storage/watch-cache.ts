@@ -6,13 +6,12 @@
 import type { Clock, Timer } from "../../../base/platform/clock.ts";
 import type { CacheFact } from "../../../base/probe/apiserver-channel.ts";
 import { ApiError, expired, internal, tooLargeResourceVersion } from "../api-error.ts";
+import { EventWindow } from "./event-window.ts";
 import { StoreError } from "./key-value-store.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import type { ObjectEvent, ObjectWatchListener, ResourceStore } from "./resource-store.ts";
 import { groupVersion, type ServedType, typeName } from "../served-type.ts";
 
-/** How many events are kept for watches that begin in the past. */
-const WINDOW = 200;
 /** How long a read waits for a revision that the cache has not seen, ms. */
 const FRESH_MS = 3000;
 /**
@@ -31,17 +30,24 @@ interface Waiter {
   done(reached: boolean): void;
 }
 
+interface CacheOptions {
+  readonly clock: Clock;
+  readonly log: (text: string, severity?: "E") => void;
+  /** the revision to which the API servers have compacted etcd */
+  readonly compacted: () => number;
+}
+
 export class WatchCache {
   private readonly objects = new Map<string, KubeObject>();
   /** `objects` in key order, until one changes. Authorization lists the roles and bindings for each request. */
   private ordered: readonly KubeObject[] | undefined;
-  private readonly events: ObjectEvent[] = [];
+  private readonly window = new EventWindow((object) => this.keyOf(object));
   private readonly listeners = new Set<ObjectWatchListener>();
   private readonly waiters = new Set<Waiter>();
   /** the newest revision known to be complete */
   private revision = 0;
-  /** the revision of the last event dropped from the window, or of the initial list */
-  private floor = 0;
+  /** the consistency check has discarded the snapshots before this revision */
+  private snapshotsFrom = 0;
   private onReady: () => void = () => undefined;
   private readonly filled = new Promise<void>((resolve) => (this.onReady = resolve));
   private ready = false;
@@ -54,9 +60,8 @@ export class WatchCache {
   private asking: Timer | undefined;
 
   constructor(
-    private readonly store: ResourceStore,
-    private readonly clock: Clock,
-    private readonly log: (text: string) => void,
+    readonly store: ResourceStore,
+    private readonly options: CacheOptions,
   ) {}
 
   /** Every cache is filled at startup. A cache filled by its first reader would not show the effect of a restore. */
@@ -95,6 +100,10 @@ export class WatchCache {
     return this.revision;
   }
 
+  get isWatching(): boolean {
+    return this.watcher !== undefined;
+  }
+
   private waitFor(revision: number, canFallBack: boolean): Promise<boolean> {
     return new Promise((resolve) => {
       const waiter: Waiter = {
@@ -102,7 +111,7 @@ export class WatchCache {
         canFallBack,
         done: (reached) => (timer.cancel(), this.waiters.delete(waiter), resolve(reached)),
       };
-      const timer = this.clock.after(FRESH_MS, () => waiter.done(false));
+      const timer = this.options.clock.after(FRESH_MS, () => waiter.done(false));
       this.waiters.add(waiter);
       this.ask();
     });
@@ -112,7 +121,7 @@ export class WatchCache {
     this.asking?.cancel();
     if (this.waiters.size === 0 || this.closed) return;
     if (this.watcher !== undefined) this.store.askProgress();
-    this.asking = this.clock.after(ASK_MS, () => this.ask());
+    this.asking = this.options.clock.after(ASK_MS, () => this.ask());
   }
 
   get(namespace: string, name: string): KubeObject | undefined {
@@ -121,8 +130,25 @@ export class WatchCache {
 
   /** Ordered as in etcd. @param namespace "": all */
   list(namespace: string): readonly KubeObject[] {
-    this.ordered ??= [...this.objects].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
-    return namespace === "" ? this.ordered : this.ordered.filter(({ metadata }) => metadata.namespace === namespace);
+    this.ordered ??= inOrder(this.objects);
+    return inNamespace(namespace, this.ordered);
+  }
+
+  /** @returns undefined if the cache has no snapshot of that revision @throws ApiError 504 */
+  async listAt(namespace: string, revision: number): Promise<readonly KubeObject[] | undefined> {
+    if (!this.isWatching) return undefined;
+    await this.upTo(revision);
+    const objects = this.window.snapshot(
+      this.objects,
+      revision,
+      Math.max(this.snapshotsFrom, this.options.compacted()),
+    );
+    return objects && inNamespace(namespace, inOrder(objects));
+  }
+
+  /** A cache that differs from etcd keeps no snapshots until it has passed a later check. */
+  markConsistent(isConsistent: boolean): void {
+    this.snapshotsFrom = isConsistent ? Math.min(this.snapshotsFrom, this.revision + 1) : Infinity;
   }
 
   /** The cache's progress, for the trace. */
@@ -142,8 +168,7 @@ export class WatchCache {
 
   /** Events after `revision`, including past ones. @throws ApiError 410 */
   watch(revision: number, listener: ObjectWatchListener): { cancel(): void } {
-    if (revision < this.floor) throw expired(`too old resource version: ${revision} (${this.floor})`);
-    const missed = this.events.filter((event) => event.revision > revision);
+    const missed = this.window.after(revision);
     if (missed.length > 0) listener.events(missed);
     this.listeners.add(listener);
     return { cancel: () => void this.listeners.delete(listener) };
@@ -151,7 +176,7 @@ export class WatchCache {
 
   /** Requests progress from etcd, so that watchers get bookmarks. */
   private beat(): void {
-    this.heartbeat = this.clock.after(BOOKMARK_MS, () => {
+    this.heartbeat = this.options.clock.after(BOOKMARK_MS, () => {
       if (this.listeners.size > 0 && this.watcher !== undefined) this.store.askProgress();
       this.beat();
     });
@@ -160,7 +185,7 @@ export class WatchCache {
   private async within(work: Promise<void>): Promise<void> {
     let timer: Timer | undefined;
     const late = new Promise<never>((_, reject) => {
-      timer = this.clock.after(10_000, () =>
+      timer = this.options.clock.after(10_000, () =>
         reject(new ApiError(429, "TooManyRequests", "storage is (re)initializing", { retryAfterSeconds: 1 })),
       );
     });
@@ -185,7 +210,7 @@ export class WatchCache {
         if (this.failures === 0 || !(error.cause instanceof StoreError))
           this.report(`failed to list ${goType(this.store.type)}: ${this.failure}`);
         const pause = RELIST_MS[Math.min(this.failures++, RELIST_MS.length - 1)]!;
-        await new Promise<void>((resolve) => (this.timer = this.clock.after(pause, resolve)));
+        await new Promise<void>((resolve) => (this.timer = this.options.clock.after(pause, resolve)));
       }
     }
   }
@@ -195,20 +220,20 @@ export class WatchCache {
     let page = await this.store.list("", LIST_PAGE, 0);
     const { revision } = page;
     for (;;) {
-      for (const object of page.items)
-        found.set(this.store.keyOf(object.metadata.namespace ?? "", object.metadata.name ?? ""), object);
+      for (const object of page.items) found.set(this.keyOf(object), object);
       if (page.last === undefined) break;
       page = await this.store.list("", LIST_PAGE, revision, { revision, start: `${page.last}\0` });
     }
     if (this.closed) return;
+    // a watch that began after the cache was cut off would miss the difference
+    this.drop(expired("the watch cache was filled again"));
     this.failures = 0;
     this.failure = "";
     this.objects.clear();
     this.ordered = undefined;
     for (const [key, object] of found) this.objects.set(key, object);
-    this.events.length = 0;
+    this.window.reset(revision);
     this.revision = revision;
-    this.floor = revision;
     this.ready = true;
     this.onReady();
     this.wake();
@@ -219,16 +244,22 @@ export class WatchCache {
     });
   }
 
-  private apply(events: readonly ObjectEvent[]): void {
+  private keyOf({ metadata }: KubeObject): string {
+    return this.store.keyOf(metadata.namespace ?? "", metadata.name ?? "");
+  }
+
+  private apply(stored: readonly ObjectEvent[]): void {
     this.ordered = undefined;
-    for (const event of events) {
-      const key = this.store.keyOf(event.object.metadata.namespace ?? "", event.object.metadata.name ?? "");
-      if (event.type === "DELETED") this.objects.delete(key);
-      else this.objects.set(key, event.object);
-      this.events.push(event);
-      this.revision = event.revision;
-    }
-    if (this.events.length > WINDOW) this.floor = this.events.splice(0, this.events.length - WINDOW).at(-1)!.revision;
+    const events = stored.map(({ type, object, revision }) => {
+      const key = this.keyOf(object);
+      // after a restore, the cache's previous object may not be etcd's
+      const event = { type, object, revision, previous: this.objects.get(key) };
+      if (type === "DELETED") this.objects.delete(key);
+      else this.objects.set(key, object);
+      this.window.add(event);
+      this.revision = revision;
+      return event;
+    });
     for (const listener of [...this.listeners]) listener.events(events);
     this.wake();
   }
@@ -253,7 +284,12 @@ export class WatchCache {
     this.watcher = undefined;
     if (this.closed) return;
     this.failure = reasonOf(error);
-    this.report(this.failure);
+    if (error.code !== 410) this.report(this.failure);
+    else {
+      this.options.log("watch chan error: etcdserver: mvcc: required revision has been compacted");
+      if (this.listeners.size > 0)
+        this.options.log(`Terminating all watchers from cacher ${typeName(this.store.type)}`);
+    }
     this.drop(error);
     this.wake();
     this.failures++;
@@ -261,7 +297,10 @@ export class WatchCache {
   }
 
   private report(reason: string): void {
-    this.log(`cacher (${typeName(this.store.type)}): unexpected ListAndWatch error: ${reason}; reinitializing...`);
+    this.options.log(
+      `cacher (${typeName(this.store.type)}): unexpected ListAndWatch error: ${reason}; reinitializing...`,
+      "E",
+    );
   }
 
   private drop(error: ApiError): void {
@@ -269,6 +308,14 @@ export class WatchCache {
     this.listeners.clear();
     for (const listener of listeners) listener.failed(error);
   }
+}
+
+function inOrder(objects: ReadonlyMap<string, KubeObject>): KubeObject[] {
+  return [...objects].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, object]) => object);
+}
+
+function inNamespace(namespace: string, objects: readonly KubeObject[]): readonly KubeObject[] {
+  return namespace === "" ? objects : objects.filter(({ metadata }) => metadata.namespace === namespace);
 }
 
 /** The storage layer's message, without the additions for a client response. */
