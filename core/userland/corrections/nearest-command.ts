@@ -32,6 +32,7 @@ const SAME_WORK: Readonly<Record<string, string>> = {
   last: "journalctl --list-boots",
   tcpdump: "ss -tnp, or the Raft messages in the UI",
   benchmark: "etcdctl check perf",
+  "etcd-defrag": "etcdctl defrag --cluster",
   htop: "top",
   btop: "top",
   atop: "top",
