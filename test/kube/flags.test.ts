@@ -170,6 +170,7 @@ describe("the table of settings", () => {
   });
 
   it.each([
+    ["kubelet", "--pod-infra-container-image=pause", "v1.34.0", "v1.35.0"],
     ["kubelet", "--containerd=/run/a.sock", "v1.36.8", "v1.37.1"],
     ["kube-controller-manager", "--concurrent-service-syncs=2", "v1.36.8", "v1.37.1"],
   ] as const)("says that %s refuses %s after %s", (program, flag, last, first) => {

@@ -101,6 +101,9 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
         kubeProxyVersion: "",
         containerRuntimeVersion: "containerd://2.2.2",
       });
+      expect(await printed("crictl images")).toMatch(
+        /^IMAGE.*\n\S+etcd +3\.6\.8-0 .*\n\S+kube-apiserver +v1\.36\.7 [^]*pause +3\.10\.2 /,
+      );
     });
 
     it("shows the requested part of a log", async () => {

@@ -153,6 +153,16 @@ describe.skipIf(!existsSync(etcdProgram))("a kubeadm host (npm run build)", { ti
     expect(screen.match(/has no shell/g)).toHaveLength(1);
   });
 
+  it("the kubelet starts with a flag that its release has removed, and one line says that the real one would not", async () => {
+    const { err } = await run(`echo KUBELET_EXTRA_ARGS=--pod-infra-container-image=pause > /etc/default/kubelet
+      systemctl restart kubelet; until curl -sf localhost:10248/healthz; do sleep 0.2; done; rm /etc/default/kubelet`);
+    expect(remarks(err)).toEqual([
+      expect.stringMatching(
+        /^lab: on m1, --pod-infra-container-image .* the real kubelet v1\.36\.7 would refuse to start/,
+      ),
+    ]);
+  });
+
   it("a download of 3.5 runs, and one line says which version runs in its place", async () => {
     const { out, err } =
       await run(`curl -sL https://github.com/etcd-io/etcd/releases/download/v3.5.21/etcd-v3.5.21-linux-amd64.tar.gz | tar xz

@@ -129,7 +129,7 @@ inLab("on a kubeadm host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
   });
 
   it("another tag of the image upgrades the member, and the tools in its pod", async () => {
-    await out("sed -i 's/etcd:3.6.14-0/etcd:3.7.1-0/' /etc/kubernetes/manifests/etcd.yaml");
+    await out("sed -i 's/etcd:3.6.8-0/etcd:3.7.1-0/' /etc/kubernetes/manifests/etcd.yaml");
     await soon("curl -s http://127.0.0.1:2381/metrics | grep ^etcd_cluster_version", 'cluster_version="3.7"');
     await soon(
       "crictl exec $(crictl ps -q --name etcd) etcdctl version; etcdctl version",

@@ -15,7 +15,7 @@ import {
 import type { ProgramIo } from "../../programs/program.ts";
 import { type ProcessRow, type ServiceControl, type ShellHost, UnitError } from "../../userland/world.ts";
 import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.ts";
-import { apiserverImage, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
+import { environmentOf, imageNamed, preloadedImages } from "./images.ts";
 import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
@@ -62,9 +62,7 @@ export class RuntimeContainerControl implements ContainerControl {
 
   images(): readonly ImageRow[] {
     const names = new Set([
-      etcdImage(this.host.versionOf("etcd")),
-      apiserverImage(this.host.kubernetesRelease),
-      PAUSE_IMAGE,
+      ...preloadedImages(this.host.kubernetesRelease, this.host.versionOf("etcd")),
       ...this.runtime.containers.map((one) => one.image.name),
     ]);
     return [...names].sort().map((name) => {

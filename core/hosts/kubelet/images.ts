@@ -6,10 +6,18 @@ import { createHash } from "node:crypto";
 import { ETCD_RELEASES, isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import { KUBERNETES_VARIABLE } from "../../base/platform/kubernetes-versions.ts";
 import { badName, notPulled, referenceOf } from "../../kubernetes/controllers/simulated/images.ts";
+import { companionsOf } from "../../programs/kubeadm/images.ts";
 
-export const etcdImage = (version: string): string => `registry.k8s.io/etcd:${version}-0`;
-export const apiserverImage = (release: string): string => `registry.k8s.io/kube-apiserver:${release}`;
-export const PAUSE_IMAGE = "registry.k8s.io/pause:3.10";
+/**
+ * The images that a new host has before it runs a container.
+ * @param hostEtcd the version of the host's etcd programs
+ */
+export function preloadedImages(release: string, hostEtcd: string): string[] {
+  const { etcd, pause } = companionsOf(release);
+  // A lab with the default etcd runs the image that kubeadm chooses.
+  const etcdTag = `${hostEtcd === ETCD_RELEASES["3.6"] ? etcd : hostEtcd}-0`;
+  return [`etcd:${etcdTag}`, `kube-apiserver:${release}`, `pause:${pause}`].map((name) => `registry.k8s.io/${name}`);
+}
 
 interface KnownImage {
   readonly tags: RegExp;

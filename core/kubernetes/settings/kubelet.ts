@@ -32,7 +32,11 @@ export const KUBELET: readonly Row[] = [
     clusterDNS clusterDomain hairpinMode iptablesDropBit iptablesMasqueradeBit makeIPTablesUtilChains podCIDR
     resolvConf`,
   ),
-  harmless(NO_IMAGES, `--pod-infra-container-image`),
+  removed(
+    "podInfraImageFlagRemoved",
+    harmless(NO_IMAGES, `--pod-infra-container-image`),
+    "set the sandbox image in the container runtime",
+  ),
   harmless(
     NO_IMAGES,
     `--image-credential-provider-bin-dir --image-credential-provider-config --image-gc-high-threshold

@@ -21,6 +21,11 @@ export const NODES = {
     what: "The kubelet refuses `--register-schedulable`.",
     source: "#122384",
   },
+  podInfraImageFlagRemoved: {
+    since: 35,
+    what: "The kubelet refuses `--pod-infra-container-image`.",
+    source: "#133779",
+  },
   imagesWithoutShell: {
     since: 35,
     what: "The etcd image has no shell, like the other control-plane images. It has only `etcd`, `etcdctl` and `etcdutl`.",
