@@ -275,7 +275,7 @@ describe("without a member", { timeout: PATIENCE.timeout }, () => {
     const header = "apiVersion: kubeadm.k8s.io/v1beta4, kind:";
     const documents = [
       `{${header} InitConfiguration, localAPIEndpoint: {advertiseAddress: 192.0.2.1}, nodeRegistration: {name: a}}`,
-      `{${header} ClusterConfiguration, kubernetesVersion: v1.32.0}`,
+      `{${header} ClusterConfiguration, kubernetesVersion: v1.36.0}`,
     ];
     checks.file(documents.map((one) => `# kubeadm\n${one}`).join("\n---\n"), "kubeadm.yaml");
     const programs = dirname(process.env["PEER_KUBE_APISERVER"]!);
