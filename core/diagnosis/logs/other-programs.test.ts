@@ -191,6 +191,7 @@ it.each<[string[], RegExp]>([
     ),
     /^No cause found/,
   ],
+  [["[+]etcd ok", "[-]etcd-override-0 failed: reason withheld"], /^The API server cannot use etcd/],
   [["[+]ping ok", "[-]etcd failed: reason withheld"], /^The API server cannot use etcd/],
   [["192.0.2.2   etcd   Preparing   ?   14m ago   Running pre state"], /^Talos has not started etcd/],
   [['etcd cluster "kube-etcd": insufficient members (0).'], /^An alert .* only their metrics/],

@@ -77,7 +77,12 @@ export const PODS = [
 
 /** See the reports kubernetes/kubernetes#71287 and #104786, and k3s-io/k3s#8672. */
 export const API_SERVER = [
-  report("api-server-without-etcd", ["[-]etcd failed", "[-]etcd-readiness failed", "check failed: etcd"]),
+  report("api-server-without-etcd", [
+    "[-]etcd failed",
+    "[-]etcd-readiness failed",
+    "[-]etcd-override-* failed",
+    "check failed: etcd",
+  ]),
   report("api-server-without-etcd", ["error creating storage factory", "Unable to create storage backend"]),
   report("api-server-timeout", "Timeout: request did not complete within requested timeout"),
 ];
