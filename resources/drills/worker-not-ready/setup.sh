@@ -1,5 +1,7 @@
 ssh m2 'rm /etc/kubernetes/admin.conf /root/.kube/config; kubeadm reset -f; systemctl enable kubelet' > /dev/null
 ssh m2 "$(kubeadm token create --print-join-command)" > /dev/null
+# kubeadm join does not wait until the kubelet has registered its node
+until kubectl get node m2 > /dev/null 2>&1; do sleep 0.2; done
 kubectl wait --for=condition=Ready node/m2 --timeout=300s > /dev/null
 case {{cause}} in
   swap) ssh m2 'echo "/swapfile none swap sw 0 0" >> /etc/fstab; swapon -a' ;;
