@@ -6,8 +6,13 @@ for host in m1 m2 m3; do ssh $host <<'ON_EACH'; done
 cat << EOF > /etc/systemd/system/kubelet.service.d/kubelet.conf
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
-authentication: {anonymous: {enabled: false}, webhook: {enabled: false}}
-authorization: {mode: AlwaysAllow}
+authentication:
+  anonymous:
+    enabled: false
+  webhook:
+    enabled: false
+authorization:
+  mode: AlwaysAllow
 cgroupDriver: systemd
 address: 127.0.0.1
 containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock
@@ -21,6 +26,7 @@ Restart=always
 EOF
 systemctl daemon-reload
 systemctl restart kubelet
+systemctl status kubelet
 ON_EACH
 
 export HOST0=$(address m1) HOST1=$(address m2) HOST2=$(address m3)
@@ -34,24 +40,34 @@ cat << EOF > /tmp/${HOST}/kubeadmcfg.yaml
 ---
 apiVersion: "kubeadm.k8s.io/v1beta4"
 kind: InitConfiguration
-nodeRegistration: {name: ${NAME}}
-localAPIEndpoint: {advertiseAddress: ${HOST}}
+nodeRegistration:
+    name: ${NAME}
+localAPIEndpoint:
+    advertiseAddress: ${HOST}
 ---
 apiVersion: "kubeadm.k8s.io/v1beta4"
 kind: ClusterConfiguration
 etcd:
     local:
-        serverCertSANs: ["${HOST}"]
-        peerCertSANs: ["${HOST}"]
+        serverCertSANs:
+        - "${HOST}"
+        peerCertSANs:
+        - "${HOST}"
         extraArgs:
         - name: initial-cluster
           value: ${NAMES[0]}=https://${HOSTS[0]}:2380,${NAMES[1]}=https://${HOSTS[1]}:2380,${NAMES[2]}=https://${HOSTS[2]}:2380
-        - {name: initial-cluster-state, value: new}
-        - {name: name, value: ${NAME}}
-        - {name: listen-peer-urls, value: "https://${HOST}:2380"}
-        - {name: listen-client-urls, value: "https://${HOST}:2379"}
-        - {name: advertise-client-urls, value: "https://${HOST}:2379"}
-        - {name: initial-advertise-peer-urls, value: "https://${HOST}:2380"}
+        - name: initial-cluster-state
+          value: new
+        - name: name
+          value: ${NAME}
+        - name: listen-peer-urls
+          value: https://${HOST}:2380
+        - name: listen-client-urls
+          value: https://${HOST}:2379
+        - name: advertise-client-urls
+          value: https://${HOST}:2379
+        - name: initial-advertise-peer-urls
+          value: https://${HOST}:2380
 EOF
 done
 
@@ -98,13 +114,17 @@ sudo mkdir -p /etc/kubernetes/pki/etcd
 sudo mv ca.crt /etc/kubernetes/pki/etcd
 sudo mv apiserver-etcd-client.* /etc/kubernetes/pki
 cat > kubeadm-config.yaml <<EOF
+---
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: stable
 controlPlaneEndpoint: "cluster-endpoint:6443"
 etcd:
   external:
-    endpoints: ["https://$HOST0:2379", "https://$HOST1:2379", "https://$HOST2:2379"]
+    endpoints:
+      - https://$HOST0:2379
+      - https://$HOST1:2379
+      - https://$HOST2:2379
     caFile: /etc/kubernetes/pki/etcd/ca.crt
     certFile: /etc/kubernetes/pki/apiserver-etcd-client.crt
     keyFile: /etc/kubernetes/pki/apiserver-etcd-client.key

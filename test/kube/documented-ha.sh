@@ -35,6 +35,7 @@ backend apiserverbackend
     server m3 $(address m3):6443 check verify none
 CFG
 ssh m5 'haproxy -c -f /etc/haproxy/haproxy.cfg && systemctl restart haproxy'
+nc -zv -w 2 $(address m5) 6443
 
 sudo kubeadm init --control-plane-endpoint "cluster-endpoint:6443" --upload-certs --pod-network-cidr 10.244.0.0/16 | tee init.txt
 mkdir -p $HOME/.kube
@@ -42,8 +43,10 @@ sudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
 sudo chown $(id -u):$(id -g) $HOME/.kube/config
 kubectl get nodes > before-network.txt
 kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml
+kubectl get pod -n kube-system
 
 grep -A2 '^  kubeadm join' init.txt | ssh m2
 grep -A2 '^  kubeadm join' init.txt | ssh m3
+kubectl -n kube-system rollout restart deployment coredns
 grep -A1 '^kubeadm join' init.txt | ssh m4
 kubectl wait --for=condition=Ready node --all --timeout=120s

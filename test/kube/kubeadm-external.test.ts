@@ -28,6 +28,11 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
   });
 
   it("survives the loss of a member, and a partitioned control-plane node", async () => {
+    // A cut link does not affect a kubelet that uses its local API server, so this kubelet uses the load balancer.
+    await typed(
+      "sed -i 's|server: .*|server: https://cluster-endpoint:6443|' /etc/kubernetes/kubelet.conf; systemctl restart kubelet",
+      "m4",
+    );
     await hosts.lab.faults.powerOff("m1");
     await hosts.lab.execute("fault.isolate", { host: "m4" });
     await expect

@@ -49,6 +49,12 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("kubectl get nodes --no-headers | awk '{print $1, $2, $3}'")).toBe(
       "m1 Ready control-plane\nm2 Ready control-plane\nm3 Ready control-plane\nm4 Ready <none>\n",
     );
+    const servers = await typed("for host in m1 m2 m4; do ssh $host grep server: /etc/kubernetes/kubelet.conf; done");
+    expect(servers.match(/(?<=https:\/\/).*(?=:6443)/g)).toEqual([
+      hosts.lab.machine("m1").address,
+      hosts.lab.machine("m2").address,
+      "cluster-endpoint",
+    ]);
     await typed("kubectl create deployment web --image nginx --replicas 2; kubectl rollout status deployment web");
     expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName}'")).toBe("m4 m4");
   });
@@ -66,13 +72,17 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("kubectl get node m2 -o jsonpath='{.spec.taints[*].key}'")).toBe(
       "node-role.kubernetes.io/control-plane",
     );
-    await typed("sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list; apt-get update", "m5");
+    const sources = "/etc/apt/sources.list.d/kubernetes.list";
+    expect(await typed(`sed -i s/v1.36/v1.38/ ${sources}; apt-get update; false`, "m5")).toContain(
+      "lab: the lab has no packages of Kubernetes 1.38; it has 1.32, 1.33, 1.36, 1.37",
+    );
+    await typed(`sed -i s/v1.38/v1.37/ ${sources}; apt-get update`, "m5");
     expect(await typed("apt-cache madison kubeadm; apt-mark hold kubeadm; apt-mark showhold", "m5")).toMatch(
-      /kubeadm \| 1\.33\.[^]*\nkubeadm\n/,
+      /kubeadm \| 1\.37\.[^]*\nkubeadm\n/,
     );
     expect(
       await typed("dpkg -l 'kube*' | grep kubeadm; apt-cache show kubeadm; ls -d /etc/apt/keyrings", "m5"),
-    ).toMatch(/^hi {2}kubeadm +1\.32\.[^]*Version: 1\.33\.[^]*keyrings\n$/);
+    ).toMatch(/^hi {2}kubeadm +1\.36\.[^]*Version: 1\.37\.[^]*keyrings\n$/);
     expect(await typed("kubectl api-resources -o name")).toMatch(
       /\napiservices.apiregistration.k8s.io\n[^]*\nruntimeclasses.node.k8s.io\n/,
     );
@@ -173,7 +183,7 @@ END
       kubectl delete secret lasting
       until [ "$(asked -H "Authorization: Bearer $token")" = Unauthorized ]; do sleep 0.2; done`);
     expect(output).toBe(
-      `certificatesigningrequest.certificates.k8s.io/jane approved\njane\nsystem:serviceaccount:default:default\nsecret "lasting" deleted\n`,
+      `certificatesigningrequest.certificates.k8s.io/jane approved\njane\nsystem:serviceaccount:default:default\nsecret "lasting" deleted from default namespace\n`,
     );
   });
 
@@ -218,7 +228,7 @@ END
     await typed(`cp ${damaged} /root/good.crt; echo damaged > ${damaged}`, "m2");
     expect(await map()).toEqual([
       "kubelet: O=system:nodes, CN=system:node:m2 by /etc/kubernetes/pki/ca.crt for 365 days",
-      "to-kubelet: O=kubeadm:cluster-admins, CN=kube-apiserver-kubelet-client by /etc/kubernetes/pki/ca.crt for 365 days",
+      "to-kubelet: CN=kube-apiserver-kubelet-client by /etc/kubernetes/pki/ca.crt for 365 days",
       "to-etcd: CN=kube-apiserver-etcd-client by /etc/kubernetes/pki/etcd/ca.crt for 365 days",
       "front-proxy:  by  for no days",
     ]);
@@ -279,6 +289,22 @@ END
       .toContain("x509: certificate has expired");
     hosts.lab.faults.heal();
     await expect.poll(() => typed("kubectl --server https://m3:6443 get node m3 -o name"), WAIT).toBe("node/m3\n");
+  });
+
+  it("is upgraded to 1.37 as documented, and etcd's cluster version follows its last member to 3.7", async () => {
+    // kubectl drain refuses the pods of the tests above, which have no controller
+    await typed("kubectl delete pods --all --now --wait=false");
+    expect(await typed(readFileSync(join(import.meta.dirname, "documented-upgrade.sh"), "utf8"))).toMatch(
+      /\nm4 +\S+ +<none> +\S+ +v1\.3[67]\.\d\n$/,
+    );
+    expect(await typed("cat plan.txt")).toMatch(/\nCoreDNS +v1.14.2 +v1.14.6\netcd +m1 +3.6.8-0 +3.7.0-0\n/);
+    expect(await typed("cat etcd-versions.txt")).toBe(
+      "3.7.0 3.6.8 3.6.8 in 3.6.0\n3.7.0 3.7.0 3.6.8 in 3.6.0\n3.7.0 3.7.0 3.7.0 in 3.7.0\n",
+    );
+    await expect
+      .poll(() => typed("kubectl get nodes --no-headers | awk '{print $2, $5}' | uniq"), WAIT)
+      .toBe("Ready v1.37.3\n");
+    expect(await typed("kubectl -n kube-system get ds kube-proxy -o wide")).toContain("kube-proxy:v1.37.3");
   });
 
   it("survives the loss of the control-plane node that runs the active controllers", async () => {

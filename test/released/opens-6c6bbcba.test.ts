@@ -21,6 +21,18 @@ const KUBE: readonly Check[] = [
   ["kubectl -n shop get secret pass -o jsonpath='{.data.word}' | base64 -d; echo", "correct-horse"],
 ];
 
+const UPGRADE: readonly Check[] = [
+  ["sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list; apt-get update > /dev/null"],
+  ["apt-get install -y kubeadm='1.33.2-*' > /dev/null"],
+  ["kubectl wait --for=condition=Ready node/m1 --timeout=300s > /dev/null"],
+  ["kubeadm upgrade apply -y v1.33.2 | grep -o SUCCESS", "SUCCESS"],
+  [
+    "grep -ho 'k8s.io/[a-z-]*:.*\\|probe-port' /etc/kubernetes/manifests/{etcd,kube-apiserver}.yaml",
+    "k8s.io/etcd:3.6.17-0",
+    "k8s.io/kube-apiserver:v1.33.2",
+  ],
+];
+
 const CLASS = {
   name: "etcd-201",
   title: "Übung 201",
@@ -37,9 +49,9 @@ describe.skipIf(!canUseSets)("data stored by 6c6bbcba (Linux; npm run build)", {
   const output = (line: string): Promise<string> => set.perform({ args: line.split(" ") });
   const json = async (line: string): Promise<unknown> => JSON.parse(await output(line));
 
-  it("the library, and the kubeadm lab", async () => {
+  it("the library, and the kubeadm lab, which still upgrades to 1.33", async () => {
     expect(await json("lab list --json")).toMatchObject([{ id: "kube", problem: "" }]);
-    await expectInLab(set, "kube", KUBE);
+    await expectInLab(set, "kube", [...KUBE, ...UPGRADE]);
   });
 
   it("the class, with its drill and its exam", async () => {

@@ -4,7 +4,7 @@ kubectl get nodes
 export ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
 # etcd still lists {{victim}} too. `started` means only that the member has run at some time.
 etcdctl member list -w table
-# The member on {{victim}} does not respond. `kubeadm join` checks the health of etcd first, and would stop here.
+# The member on {{victim}} does not respond. `kubeadm join` would not stop here, because it only checks that a majority is healthy.
 etcdctl --endpoints=https://{{{{victim}}.address}}:2379 endpoint health
 # Allow for slow responses, so that the membership change below does not time out with an unknown result.
 export ETCDCTL_DIAL_TIMEOUT=30s ETCDCTL_COMMAND_TIMEOUT=30s
