@@ -49,4 +49,6 @@ grep -A2 '^  kubeadm join' init.txt | ssh m2
 grep -A2 '^  kubeadm join' init.txt | ssh m3
 kubectl -n kube-system rollout restart deployment coredns
 grep -A1 '^kubeadm join' init.txt | ssh m4
+# a worker's join can return before its kubelet has registered the node
+until kubectl get node m4; do sleep 0.2; done
 kubectl wait --for=condition=Ready node --all --timeout=120s

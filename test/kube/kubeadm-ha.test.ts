@@ -294,9 +294,11 @@ END
   it("is upgraded to 1.37 as documented, and etcd's cluster version follows its last member to 3.7", async () => {
     // kubectl drain refuses the pods of the tests above, which have no controller
     await typed("kubectl delete pods --all --now --wait=false");
+    await typed("sed -i 's|server: .*|server: https://cluster-endpoint:6443|' /etc/kubernetes/kubelet.conf", "m2");
     expect(await typed(readFileSync(join(import.meta.dirname, "documented-upgrade.sh"), "utf8"))).toMatch(
       /\nm4 +\S+ +<none> +\S+ +v1\.3[67]\.\d\n$/,
     );
+    expect(await typed("grep server: /etc/kubernetes/kubelet.conf", "m2")).toContain(hosts.lab.machine("m2").address);
     expect(await typed("cat plan.txt")).toMatch(/\nCoreDNS +v1.14.2 +v1.14.6\netcd +m1 +3.6.8-0 +3.7.0-0\n/);
     expect(await typed("cat etcd-versions.txt")).toBe(
       "3.7.0 3.6.8 3.6.8 in 3.6.0\n3.7.0 3.7.0 3.6.8 in 3.6.0\n3.7.0 3.7.0 3.7.0 in 3.7.0\n",

@@ -1,5 +1,6 @@
 /** The `kubeadm` template matches what kubeadm creates, and kubeadm's runbooks work on it. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { Packages } from "../../core/userland/packages.ts";
 import { PagesLab } from "../shell/pages.ts";
 import { isBuilt } from "./empty-hosts.ts";
 
@@ -195,6 +196,25 @@ END`);
     ]);
   });
 
+  it("does not roll etcd back when a later component fails, and keeps a copy of its data", async () => {
+    const output = await typed(
+      `mkdir failing; echo 'metadata: {labels: {patched: again}}' > failing/etcd.yaml; echo '[' > failing/kube-apiserver.yaml
+      kubeadm upgrade node phase control-plane --patches failing --certificate-renewal=false
+      grep patched /etc/kubernetes/manifests/etcd.yaml; ls /etc/kubernetes/tmp/kubeadm-backup-etcd-*`,
+      "m3",
+    );
+    expect(output).toContain('Component "etcd" upgraded successfully!\n    patched: again\nmember\n');
+    expect(output).toContain("could not apply the patch kube-apiserver.yaml");
+  });
+
+  it("runs the phases of init without the server that admin.conf names", async () => {
+    const admin = "/etc/kubernetes/admin.conf";
+    const phase = "kubeadm init phase mark-control-plane --config /etc/kubernetes/kubeadm-config.yaml";
+    expect(
+      await typed(`sed -i.good s/:6443/:6444/ ${admin}; ${phase} > /dev/null; echo $?; mv ${admin}.good ${admin}`),
+    ).toBe("0\n");
+  });
+
   it("keeps etcd's data when reset skips the phase that removes the member", async () => {
     expect(await typed("kubeadm reset -f --skip-phases remove-etcd-member &> /dev/null; ls /var/lib/etcd", "m3")).toBe(
       "member\n",
@@ -202,5 +222,13 @@ END`);
     expect(await typed("kubeadm join phase etcd-join --control-plane", "m3")).toContain(
       "File /etc/kubernetes/admin.conf does not exists.",
     );
+  });
+
+  it("passes the etcd check of join although that member is down, unlike kubeadm 1.32", async () => {
+    const others = "preflight,control-plane-prepare,kubelet-start,control-plane-join,wait-control-plane";
+    const check = `$(kubeadm token create --print-join-command) --control-plane --dry-run --skip-phases ${others}`;
+    expect(await typed(check)).toMatch(/\[check-etcd\] Checking[^]*This node has joined/);
+    new Packages(hosts.lab.machine("m1")).change("kubeadm", { release: "v1.32.4" });
+    expect(await typed(check)).toMatch(/^error execution phase check-etcd: etcd cluster is not healthy/m);
   });
 });

@@ -7,4 +7,4 @@ kubectl delete node {{victim}} --ignore-not-found
 id=$(etcdctl member list | awk -F', ' '$3 == "{{victim}}" { print $1 }')
 until etcdctl member remove $id; do sleep 1; done
 ssh {{victim}} "$(kubeadm token create --print-join-command)"
-kubectl label node {{victim}} node-role.kubernetes.io/control-plane=
+until kubectl label node {{victim}} node-role.kubernetes.io/control-plane=; do sleep 0.5; done

@@ -72,6 +72,11 @@ export const KUBEADM = {
     what: "`apiserver-kubelet-client.crt` is not in `kubeadm:cluster-admins`. The ClusterRoleBinding `kubeadm:apiserver-kubelet-client` gives it access to kubelets (added in a patch release).",
     source: "#138958",
   },
+  etcdBackupLayout: {
+    since: 36,
+    what: "The `kubeadm-backup-etcd` directory of an upgrade has the contents of the data directory, instead of that directory itself (added in a patch release).",
+    source: "#143433",
+  },
   v1beta3Removed: { since: 37, what: "The configuration API `kubeadm.k8s.io/v1beta3` is removed.", source: "#136016" },
   explicitProxyMode: { since: 37, what: "The kube-proxy configuration has `mode: iptables`.", source: "#139777" },
   proxyPatchTarget: { since: 37, what: "`--patches` has the target `kubeproxydaemonset`.", source: "#138090" },

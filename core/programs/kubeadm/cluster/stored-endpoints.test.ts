@@ -18,7 +18,7 @@ const addressBook = hostAddressBook({
 });
 const machine = {
   io: { addressBook },
-  version: "v1.32.4",
+  version: "v1.36.7",
   say: () => undefined,
   warn: () => undefined,
 } as unknown as KubeadmHost;
@@ -33,6 +33,10 @@ it.each([
   ["controlPlaneEndpoint: 127.0.0.2", "https://127.0.0.2:6443"],
   ['controlPlaneEndpoint: "localhost:9443"', "https://localhost:9443"],
   ['etcd: {external: {endpoints: ["https://m2:2379", "https://127.0.0.2:2379"]}}', "https://127.0.0.2:2379"],
+  [
+    'etcd: {external: {endpoints: ["https://m2:2379"], httpEndpoints: ["http://127.0.0.2:2382"]}}',
+    "http://127.0.0.2:2382",
+  ],
 ])("refuses a stored configuration with %s", async (fields, url) => {
   await expect(download(fields)).rejects.toThrow(
     `Quorum Lab does not connect to ${url}: this address comes from stored data`,

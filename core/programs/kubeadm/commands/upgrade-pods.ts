@@ -1,8 +1,8 @@
-/** Upgrades the static Pods of one control-plane node one at a time. If one fails to restart, all are rolled back. */
+/** Upgrades the static Pods of one control-plane node one at a time. If one fails, all but an upgraded etcd are rolled back. */
 import { compareReleases } from "../../../base/platform/kubernetes-versions.ts";
 import { isReady } from "../../../kubernetes/server/objects/conditions.ts";
 import { type Api, SYSTEM } from "../cluster/api.ts";
-import { durationMs, KUBERNETES_DIRECTORY, type Plan } from "../configuration.ts";
+import { durationMs, kubeadmHas, KUBERNETES_DIRECTORY, type Plan } from "../configuration.ts";
 import { COMPONENTS, manifestOf, manifestPath, ownManifest, type StaticPodName } from "../files/manifests.ts";
 import { certificateOf, renewalTargets, renew } from "../files/renewal.ts";
 import { writeManifest } from "../kubelet.ts";
@@ -66,7 +66,8 @@ export async function upgradePods(
       if (name === "etcd") {
         const copy = `${KUBERNETES_DIRECTORY}/tmp/kubeadm-backup-etcd-${stamp}`;
         machine.makeDirectory(copy, 0o700);
-        await machine.run("cp", "-r", cluster.etcd.local!.dataDir, copy);
+        const { dataDir } = cluster.etcd.local!;
+        await machine.run("cp", "-r", kubeadmHas(plan, "etcdBackupLayout") ? `${dataDir}/.` : dataDir, copy);
       }
       machine.write(`${backups}/${name}.yaml`, old, 0o600);
       machine.write(path, next, 0o600);
@@ -81,6 +82,8 @@ export async function upgradePods(
           throw new KubeadmError(`static Pod hash for component ${name} on Node ${node.name} did not change`);
         if (name === "etcd" && !isReady(now)) throw new KubeadmError("etcd is not available yet");
       });
+      // The cluster version may have risen, and then the old etcd would not start.
+      if (name === "etcd") replaced.delete(path);
       say(`Component "${name}" upgraded successfully!`);
     }
   } catch (error) {
