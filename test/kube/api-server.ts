@@ -155,7 +155,7 @@ export class ApiServer {
   };
 
   /** @param until interrupts the command once its output matches */
-  readonly own = async (argv: readonly string[], until?: RegExp): Promise<KubectlResult> => {
+  readonly own = async (argv: readonly string[], until?: RegExp, env: object = {}): Promise<KubectlResult> => {
     const { directory } = this;
     const interrupt = new AbortController();
     const output = { stdout: "", stderr: "" };
@@ -168,7 +168,7 @@ export class ApiServer {
     });
     const code = await ownKubectl({
       argv,
-      env: { KUBECONFIG: join(directory, "config"), HOME: directory },
+      env: { KUBECONFIG: join(directory, "config"), HOME: directory, ...env },
       cwd: directory,
       stdin: Readable.from([]),
       stdinIsTerminal: false,

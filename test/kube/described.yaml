@@ -86,7 +86,7 @@ spec:
     - { name: vault, csi: { driver: secrets.example.com, readOnly: true, volumeAttributes: { class: a, role: b } } }
     - { name: ebs, awsElasticBlockStore: { volumeID: vol-1, fsType: ext4 } }
     - { name: scratch, ephemeral: { volumeClaimTemplate: { metadata: { labels: { a: b } }, spec: { accessModes: [ReadWriteOnce], storageClassName: fast, resources: { requests: { storage: 1Gi } } } } } }
-    - { name: all, projected: { sources: [{ secret: { name: s } }, { configMap: { name: c } }] } }
+    - { name: all, projected: { sources: [{ secret: { name: s } }, { configMap: { name: c, optional: true } }] } }
     - { name: memory, emptyDir: { medium: Memory, sizeLimit: 64Mi } }
 status:
   phase: Running
@@ -128,7 +128,7 @@ spec: { nodeName: other, containers: [{ name: etcd, image: etcd }] }
 apiVersion: v1
 kind: Event
 metadata: { name: etcd-other.1, namespace: field }
-involvedObject: { kind: Pod, name: etcd-other, namespace: field, uid: abc123 }
+involvedObject: { kind: Pod, name: etcd-other, namespace: field, uid: abc123, fieldPath: "spec.containers{etcd}" }
 type: Warning
 reason: BackOff
 message: Back-off restarting failed container etcd
@@ -178,6 +178,7 @@ kind: CronJob
 metadata: { name: backup, namespace: field }
 spec:
   schedule: "0 3 * * *"
+  timeZone: Etc/UTC
   startingDeadlineSeconds: 60
   jobTemplate: { spec: { activeDeadlineSeconds: 600, template: { spec: { restartPolicy: Never, containers: [{ name: save, image: etcd }] } } } }
 ---
@@ -207,7 +208,7 @@ endpoints:
 apiVersion: v1
 kind: Service
 metadata: { name: nobody, namespace: field }
-spec: { selector: { app: nobody }, ports: [{ port: 80 }] }
+spec: { selector: { app: nobody }, trafficDistribution: PreferClose, ports: [{ port: 80 }] }
 ---
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice

@@ -5,12 +5,10 @@ import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { leaveToNightly } from "../nightly.ts";
 import { ApiServer } from "./api-server.ts";
 import { BUDGETS, COUNTED, GET_BUDGETS } from "./budgets.ts";
-import { NO_KUBECTL, realKubectls } from "./real-kubectl.ts";
+import { NEEDS_OUR_MINOR, NO_KUBECTL, OUR_MINOR, realKubectls } from "./real-kubectl.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-/** The version whose output our kubectl matches. */
-const OUR_MINOR = 32;
 const hasOurs = realKubectls.some(({ minor }) => minor === OUR_MINOR);
 /** Each poll starts a kubectl, which takes CPU time from the processes that it waits for. */
 const WAIT = { timeout: 60_000, interval: 300 };
@@ -40,7 +38,7 @@ describe
     // not counted as skipped if another kubectl has that version
     const comparison = minor === OUR_MINOR || !hasOurs ? it.skipIf(minor !== OUR_MINOR) : undefined;
 
-    comparison?.("our kubectl prints the same as the real one (KUBECTL: one of version 1.32)", async () => {
+    comparison?.(`our kubectl prints the same as the real one ${NEEDS_OUR_MINOR}`, async () => {
       const lines = [
         ...[
           "get nodes",
@@ -302,7 +300,7 @@ describe
       if (minor >= 26) expect(await run("-n", "shop", "events")).toMatch(/Normal +Noted +Pod\/single +written by hand/);
     });
 
-    comparison?.("our kubectl describes running objects identically (KUBECTL: one of version 1.32)", async () => {
+    comparison?.(`our kubectl describes running objects identically ${NEEDS_OUR_MINOR}`, async () => {
       for (const what of [
         "pod single",
         "pods web",
@@ -404,7 +402,7 @@ describe
       expect(await run("apply", "-f", crontab("2 * * * *"))).toBe("crontab.stable.example.com/twice configured\n");
     });
 
-    comparison?.("counts disruption budgets, and a drain waits for them (KUBECTL: one of version 1.32)", async () => {
+    comparison?.(`counts disruption budgets, and a drain waits for them ${NEEDS_OUR_MINOR}`, async () => {
       await run("create", "-f", BUDGETS);
       await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe(COUNTED);
       const evict = file("eviction", { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: "bare" } });
@@ -457,7 +455,7 @@ describe
     });
 
     comparison?.(
-      "debugs a pod with a simulated container, and explains why port forwarding is unavailable (KUBECTL: one of version 1.32)",
+      `debugs a pod with a simulated container, and explains why port forwarding is unavailable ${NEEDS_OUR_MINOR}`,
       async () => {
         await run(
           "-n",

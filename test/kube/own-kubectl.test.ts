@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sorted } from "../../core/programs/kubectl/objects/json.ts";
 import { ApiServer, type KubectlResult, withoutTimes } from "./api-server.ts";
-import { NO_KUBECTL, realKubectls } from "./real-kubectl.ts";
+import { NEEDS_OUR_MINOR, NO_KUBECTL, OUR_MINOR, realKubectls } from "./real-kubectl.ts";
 
-const kubectl = realKubectls.find(({ minor }) => minor === 32);
+const kubectl = realKubectls.find(({ minor }) => minor === OUR_MINOR);
 const lines = readFileSync(join(import.meta.dirname, "typed-lines.txt"), "utf8")
   .split("\n")
   .filter((line) => /^\w/.test(line));
@@ -21,10 +21,9 @@ const wordsOf = (line: string): string[] => line.match(/(?:'[^']*'|\S)+/g)!.map(
 const steady = (server: ApiServer, output: KubectlResult): string =>
   withoutTimes(output)
     // the real kubectl prints the fields of generated objects in the order of their Go types
-    .replace(/^\{\n[^]*^\}$|(?<=^ +)\{".*\}$/gm, (json) => JSON.stringify(sorted(JSON.parse(json))))
+    .replace(/^\{\n +"[^]*^\}$|(?<=^ +)\{".*\}$/gm, (json) => JSON.stringify(sorted(JSON.parse(json))))
     .replaceAll('"annotations":{},', "")
-    // a typo in 1.32, and an object in Go syntax
-    .replaceAll("cannot delete cannot", "cannot")
+    // an object in Go syntax
     .replace(/ Printing more information for debugging[^]*/, "\n")
     .replace(/CLUSTER-IP +/, "CLUSTER-IP ")
     .replace(/(resource version to be 1, was) \d+/, "$1")
@@ -55,50 +54,47 @@ async function left(server: ApiServer): Promise<string[]> {
   ];
 }
 
-describe.skipIf(kubectl === undefined)(
-  "our own kubectl does what the real one does (KUBECTL: one of version 1.32)",
-  () => {
-    const servers = [new ApiServer(kubectl ?? NO_KUBECTL), new ApiServer(kubectl ?? NO_KUBECTL)] as const;
-    const [real, own] = servers;
-    beforeAll(async () => {
-      for (const { directory } of servers) {
-        cpSync(join(import.meta.dirname, "typed"), directory, { recursive: true });
-        writeFileSync(join(directory, "ca.der"), Buffer.of(0x30, 0x82, 0xff));
-      }
-      await Promise.all(servers.map((server) => server.serve("--quorum-lab-controllers=false")));
-    });
-    afterAll(() => Promise.all(servers.map((server) => server.close())));
+describe.skipIf(kubectl === undefined)(`our own kubectl does what the real one does ${NEEDS_OUR_MINOR}`, () => {
+  const servers = [new ApiServer(kubectl ?? NO_KUBECTL), new ApiServer(kubectl ?? NO_KUBECTL)] as const;
+  const [real, own] = servers;
+  beforeAll(async () => {
+    for (const { directory } of servers) {
+      cpSync(join(import.meta.dirname, "typed"), directory, { recursive: true });
+      writeFileSync(join(directory, "ca.der"), Buffer.of(0x30, 0x82, 0xff));
+    }
+    await Promise.all(servers.map((server) => server.serve("--quorum-lab-controllers=false")));
+  });
+  afterAll(() => Promise.all(servers.map((server) => server.close())));
 
-    it.each(["apply -k .", "get --kustomize=.", "kustomize ."])(
-      "except for %s, which reports that it needs the real kubectl",
-      async (line) => {
-        expect(await own.own(wordsOf(line))).toMatchObject({
-          stderr: expect.stringContaining("needs Kubernetes' own kubectl"),
-          code: 1,
-        });
-      },
+  it.each(["apply -k .", "get --kustomize=.", "kustomize ."])(
+    "except for %s, which reports that it needs the real kubectl",
+    async (line) => {
+      expect(await own.own(wordsOf(line))).toMatchObject({
+        stderr: expect.stringContaining("needs Kubernetes' own kubectl"),
+        code: 1,
+      });
+    },
+  );
+
+  it("get --raw streams a watch", async () => {
+    const argv = ["get", "--raw", "/api/v1/namespaces?watch=1"];
+    const added = /^\{"type":"ADDED".*"name":"default".*\n/m;
+    await expect.poll(real.follow(...argv), { timeout: 30_000 }).toMatch(added);
+    expect(await own.own(argv, added)).toMatchObject({ stdout: expect.stringMatching(added), stderr: "" });
+  });
+
+  let before: readonly string[][] = [[], []];
+  it.each(lines)("%s", async (line) => {
+    const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
+    const after = await Promise.all(servers.map(left));
+    // compare only what this line changed, so that one failure does not fail all later lines
+    const [wanted, changed] = after.map((objects, side) => [
+      ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
+      ...objects.filter((one) => !before[side]!.includes(one)),
+    ]);
+    before = after;
+    expect([steady(own, ours), ours.code, ...changed!].join("\n")).toBe(
+      [steady(real, theirs), theirs.code, ...wanted!].join("\n"),
     );
-
-    it("get --raw streams a watch", async () => {
-      const argv = ["get", "--raw", "/api/v1/namespaces?watch=1"];
-      const added = /^\{"type":"ADDED".*"name":"default".*\n/m;
-      await expect.poll(real.follow(...argv), { timeout: 30_000 }).toMatch(added);
-      expect(await own.own(argv, added)).toMatchObject({ stdout: expect.stringMatching(added), stderr: "" });
-    });
-
-    let before: readonly string[][] = [[], []];
-    it.each(lines)("%s", async (line) => {
-      const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
-      const after = await Promise.all(servers.map(left));
-      // compare only what this line changed, so that one failure does not fail all later lines
-      const [wanted, changed] = after.map((objects, side) => [
-        ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
-        ...objects.filter((one) => !before[side]!.includes(one)),
-      ]);
-      before = after;
-      expect([steady(own, ours), ours.code, ...changed!].join("\n")).toBe(
-        [steady(real, theirs), theirs.code, ...wanted!].join("\n"),
-      );
-    });
-  },
-);
+  });
+});

@@ -4,6 +4,7 @@
  */
 import { execFileSync } from "node:child_process";
 import { delimiter } from "node:path";
+import { KUBERNETES_VERSION, kubernetesMinor } from "../../core/base/platform/kubernetes-versions.ts";
 
 export interface RealKubectl {
   readonly name: string;
@@ -32,6 +33,11 @@ export const NO_KUBECTL: RealKubectl = {
   program: "kubectl",
   minor: 0,
 };
+
+/** The version whose output our kubectl matches in a new lab. */
+export const OUR_MINOR = kubernetesMinor(KUBERNETES_VERSION);
+/** For the titles of the tests that compare the two. */
+export const NEEDS_OUR_MINOR = `(KUBECTL: one of version 1.${OUR_MINOR})`;
 
 /** The first available kubectl. */
 export const realKubectl = realKubectls[0] ?? NO_KUBECTL;

@@ -47,6 +47,7 @@ export const GLOBAL: readonly FlagDefinition[] = [
   string("as", "user to impersonate"),
   flag.strings("as-group", "group to impersonate"),
   string("as-uid", "UID to impersonate"),
+  flag.strings("as-user-extra", "extra attribute of the impersonated user, as key=value", { whole: true }),
   string("cache-dir", "discovery cache directory; this kubectl keeps no cache", { default: "$HOME/.kube/cache" }),
   string("certificate-authority", "path of the CA certificate used to verify the server"),
   string("client-certificate", "path of the client certificate"),
@@ -56,6 +57,7 @@ export const GLOBAL: readonly FlagDefinition[] = [
   bool("disable-compression", "request uncompressed responses, as this kubectl always does"),
   bool("insecure-skip-tls-verify", "do not verify the server's certificate"),
   string("kubeconfig", "path of the kubeconfig file"),
+  string("kuberc", "path of the preferences file; not supported"),
   flag.duration(
     "log-flush-frequency",
     "5s",
@@ -66,6 +68,7 @@ export const GLOBAL: readonly FlagDefinition[] = [
   string("password", "password for basic authentication"),
   string("profile", "profile to capture; only none is supported", { default: "none" }),
   string("profile-output", "file to write the profile to", { default: "profile.pprof" }),
+  string("proxy-url", "proxy for requests to the API server; not supported"),
   string("request-timeout", "timeout for a single request; 0 means no timeout", { default: "0" }),
   string("server", "address and port of the API server", { shorthand: "s" }),
   string("tls-server-name", "server name used to verify the server's certificate"),
@@ -85,9 +88,12 @@ export const EXEC_FLAGS: readonly FlagDefinition[] = [
   bool("tty", "stdin is a TTY", { shorthand: "t" }),
 ];
 
-/** The error for a flag that concerns the Go runtime itself. */
+/** The error for a flag that is defined only so that it is not reported as unknown. */
 export function unsupportedFlag(flags: FlagSet): KubectlError | undefined {
-  const name = flags.string("profile") !== "none" ? "profile" : flags.string("vmodule") !== "" ? "vmodule" : undefined;
+  const name =
+    flags.string("profile") !== "none"
+      ? "profile"
+      : ["kuberc", "proxy-url", "vmodule"].find((one) => flags.string(one) !== "");
   return name === undefined ? undefined : new KubectlError(`--${name} is not supported by the lab's own kubectl`);
 }
 

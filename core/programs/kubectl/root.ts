@@ -1,8 +1,9 @@
 /** All commands of our kubectl. */
 import type { KubectlCommand } from "./command.ts";
 import { aboutCommands } from "./verbs/about.ts";
-import { absentCommands } from "./verbs/absent.ts";
+import { absentCommands, kuberc } from "./verbs/absent.ts";
 import { apply } from "./verbs/apply.ts";
+import { autoscale } from "./verbs/autoscale.ts";
 import { changeCommands } from "./verbs/change.ts";
 import { auth } from "./verbs/auth.ts";
 import { config } from "./verbs/config/index.ts";
@@ -17,7 +18,8 @@ import { explain } from "./verbs/explain.ts";
 import { get } from "./verbs/get.ts";
 import { metadataCommands } from "./verbs/metadata.ts";
 import { podCommands } from "./verbs/pods.ts";
-import { rollout, wait } from "./verbs/rollout.ts";
+import { rollout } from "./verbs/rollout.ts";
+import { wait } from "./verbs/wait.ts";
 import { containerCommands } from "./verbs/containers.ts";
 import { certificate } from "./verbs/certificate.ts";
 import { completion } from "./verbs/completion.ts";
@@ -34,6 +36,7 @@ export const root: KubectlCommand = {
     explain,
     ...podCommands,
     ...changeCommands,
+    autoscale,
     edit,
     set,
     ...nodeCommands,
@@ -52,5 +55,6 @@ export const root: KubectlCommand = {
     completion(() => root),
     ...containerCommands,
     ...absentCommands,
+    kuberc,
   ],
 };

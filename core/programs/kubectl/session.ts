@@ -60,7 +60,8 @@ export class Session {
         this.io.stderr.write(klogLine("I", "loader.go:402", `Config loaded from file:  ${config.shownPath(file)}`));
     const target = targetOf(this.io, config, this.flags);
     const client = new ApiClient(this.io, target, verbosity, this.command);
-    this.made = { config, target, client, discovery: new Discovery(client, (text) => this.io.stderr.write(text)) };
+    const discovery = new Discovery(client, (text) => this.warn(text), this.has("unknownTypeNamesGroup"));
+    this.made = { config, target, client, discovery };
     return this.made;
   }
 

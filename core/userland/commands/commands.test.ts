@@ -409,6 +409,12 @@ describe("between hosts", () => {
     expect(ran.out).toBe("m2\n1\n1\n");
     expect(ran.err).toContain('pods "nosuch" not found');
     expect(ran.err).toContain("was refused");
+    expect(ran.err).not.toContain("lab:");
+  });
+  it("kubectl exec works without --, and the lab says that the real kubectl refuses that form", async () => {
+    const { out, err } = await runLines(world, "kubectl exec etcd-m2 -n kube-system hostname");
+    expect(out).toBe("m2\n");
+    expect(err).toMatch(/^lab: the real kubectl v1\.\S+ refuses exec POD COMMAND; use exec POD -- COMMAND\n$/);
   });
 });
 

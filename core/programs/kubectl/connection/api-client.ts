@@ -179,6 +179,12 @@ export class ApiClient {
     if (target.asUser !== "") headers["Impersonate-User"] = target.asUser;
     if (target.asUid !== "") headers["Impersonate-Uid"] = target.asUid;
     if (target.asGroups.length > 0) headers["Impersonate-Group"] = [...target.asGroups];
+    for (const extra of target.asExtras) {
+      const [, key, value] = /^([^=]*)=(.*)$/s.exec(extra) ?? [];
+      if (key === undefined) continue;
+      const name = `Impersonate-Extra-${encodeURIComponent(key)}`;
+      headers[name] = [...(headers[name] ?? []), value!];
+    }
     const identity = target.serverName === "" ? host : target.serverName;
     const tls = !secure
       ? {}

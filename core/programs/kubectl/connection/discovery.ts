@@ -52,6 +52,8 @@ export class Discovery {
   constructor(
     private readonly client: ApiClient,
     private readonly warn: (text: string) => void,
+    /** whether the error for an unknown type names its group separately */
+    private readonly namesGroup: boolean,
   ) {}
 
   /** All resources, the core group first. */
@@ -98,8 +100,10 @@ export class Discovery {
   /** Resolves names such as "po", "pods", "Pod", "deployments.apps" and "deployments.v1.apps". @throws KubectlError */
   async resolve(word: string): Promise<Mapping> {
     const found = await this.lookUp(word);
-    if (found === undefined) throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(word)}`);
-    return found;
+    if (found !== undefined) return found;
+    const [, type = word, group] = /^([^.]*)\.(.+)$/s.exec(word) ?? [];
+    const where = group !== undefined && this.namesGroup ? ` in group ${JSON.stringify(group)}` : "";
+    throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(type)}${where}`);
   }
 
   async lookUp(word: string): Promise<Mapping | undefined> {

@@ -4,9 +4,11 @@
  */
 import { dirname, posix } from "node:path";
 import { parse } from "yaml";
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
+import { releaseIn } from "../../../base/platform/kubernetes-versions.ts";
 import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
-import { byText, isPlainObject, type Json, textAt } from "../objects/json.ts";
+import { byText, isPlainObject, type Json, mapAt, textAt } from "../objects/json.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { goErrnoText, readErrorText } from "../../../base/platform/errno-text.ts";
@@ -38,6 +40,8 @@ export class Kubeconfig {
     /** resolved paths, in order of precedence */
     readonly files: readonly string[],
     private readonly shown: ReadonlyMap<string, string>,
+    /** whether an empty `preferences` field is printed and written */
+    private readonly hasPreferences: boolean,
   ) {
     for (const file of files) if (existsSync(file)) this.take(file);
   }
@@ -128,6 +132,8 @@ export class Kubeconfig {
       users: null,
       ...(this.documents.get(file) ?? {}),
     };
+    if (!this.hasPreferences && Object.keys(mapAt(document, "preferences")).length === 0)
+      delete document["preferences"];
     edit(document);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, yamlText(document), { mode: 0o600 });
@@ -149,7 +155,7 @@ export class Kubeconfig {
       contexts: list("contexts"),
       "current-context": this.currentContext,
       kind: "Config",
-      preferences: {},
+      ...(this.hasPreferences && { preferences: {} }),
       users: list("users"),
     };
   }
@@ -167,5 +173,5 @@ export function readKubeconfig(io: ProgramIo, explicit: string, toWrite = false)
   const shown = new Map(typed.map((name) => [io.path(name), name]));
   if (explicit !== "" && !toWrite && !existsSync(io.path(explicit)))
     throw new KubectlError(`stat ${explicit}: ${missingFileReason(io, explicit).toLowerCase()}`);
-  return new Kubeconfig([...shown.keys()], shown);
+  return new Kubeconfig([...shown.keys()], shown, !hasChange(releaseIn(io.env), "kubeconfigWithoutPreferences"));
 }

@@ -25,6 +25,8 @@ export interface Target {
   readonly asUser: string;
   readonly asUid: string;
   readonly asGroups: readonly string[];
+  /** each as key=value */
+  readonly asExtras: readonly string[];
   /** 0 for no timeout */
   readonly timeoutMs: number;
 }
@@ -87,6 +89,7 @@ export function targetOf(io: ProgramIo, config: Kubeconfig, flags: FlagSet): Tar
     asUser: flags.string("as") || textOf(user?.value["as"]),
     asUid: flags.string("as-uid"),
     asGroups: flags.strings("as-group"),
+    asExtras: flags.strings("as-user-extra"),
     timeoutMs: timeout === "" || timeout === "0" ? 0 : duration(timeout),
   };
 }

@@ -12,7 +12,7 @@ function counts(page: Page, spec: unknown): void {
   page.line(0, "Completions:", textAt(spec, "completions") || "<unset>");
 }
 
-export const describeJob: Describer = async (page, info, session) => {
+export const describeJob: Describer = async (page, info) => {
   const { object } = info;
   const text = (path: string): string => textAt(object, path);
   page.line(0, "Name:", info.name);
@@ -44,16 +44,17 @@ export const describeJob: Describer = async (page, info, session) => {
   if (text("spec.completionMode") === "Indexed")
     page.line(0, "Completed Indexes:", text("status.completedIndexes") || "<none>");
   describeTemplate(page, at(object, "spec.template"));
-  await page.events(session, info);
+  await page.events(info);
 };
 
-export const describeCronJob: Describer = async (page, info, session) => {
+export const describeCronJob: Describer = async (page, info) => {
   const { object } = info;
   const text = (path: string, otherwise = "<unset>"): string => textAt(object, path) || otherwise;
   page.head(info);
   page.line(0, "Schedule:", text("spec.schedule"));
   page.line(0, "Concurrency Policy:", text("spec.concurrencyPolicy"));
   page.line(0, "Suspend:", go(at(object, "spec.suspend")));
+  page.line(0, "Time Zone:", text("spec.timeZone"));
   page.line(0, "Successful Job History Limit:", text("spec.successfulJobsHistoryLimit"));
   page.line(0, "Failed Job History Limit:", text("spec.failedJobsHistoryLimit"));
   page.line(
@@ -71,5 +72,5 @@ export const describeCronJob: Describer = async (page, info, session) => {
   page.line(0, "Last Schedule Time:", last === "" ? "<unset>" : timeText(last));
   const active: readonly Json[] = mapsAt(object, "status.active");
   page.line(0, "Active Jobs:", active.map((one) => textAt(one, "name")).join(", ") || "<none>");
-  await page.events(session, info);
+  await page.events(info);
 };

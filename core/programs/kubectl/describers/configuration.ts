@@ -7,14 +7,14 @@ const byName = <T>(map: Readonly<Record<string, T>>): [string, T][] =>
   Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1));
 const bytes = (value: unknown): number => Buffer.from(textOf(value), "base64").length;
 
-export const describeConfigMap: Describer = async (page, info, session) => {
+export const describeConfigMap: Describer = async (page, info) => {
   page.head(info);
   page.line(0, "\nData\n====");
   for (const [name, value] of byName(mapAt(info.object, "data"))) page.line(0, `${name}:\n----\n${textOf(value)}\n`);
   page.line(0, "\nBinaryData\n====");
   for (const [name, value] of byName(mapAt(info.object, "binaryData"))) page.line(0, `${name}: ${bytes(value)} bytes`);
   page.line(0);
-  await page.events(session, info);
+  await page.events(info);
 };
 
 export const describeSecret: Describer = (page, info) => {
@@ -34,12 +34,15 @@ export const describeSecret: Describer = (page, info) => {
 
 export const describeServiceAccount: Describer = async (page, info, session) => {
   const { object, namespace, name } = info;
+  const named = (field: string): string[] => mapsAt(object, field).map((one) => textAt(one, "name"));
+  page.head(info);
+  if (session.has("describedAccountWithoutSecrets")) {
+    page.list("Image pull secrets", named("imagePullSecrets"));
+    return page.events(info);
+  }
   const secrets = await listAll(session, await session.discovery.resolve("secrets"), namespace);
   const names = (field: string): string[] =>
-    mapsAt(object, field)
-      .map((one) => textAt(one, "name"))
-      .map((one) => (secrets.some((secret) => secret.metadata.name === one) ? one : `${one} (not found)`));
-  page.head(info);
+    named(field).map((one) => (secrets.some((secret) => secret.metadata.name === one) ? one : `${one} (not found)`));
   page.list("Image pull secrets", names("imagePullSecrets"));
   page.list("Mountable secrets", names("secrets"));
   page.list(
@@ -52,7 +55,7 @@ export const describeServiceAccount: Describer = async (page, info, session) => 
       )
       .map((secret) => secret.metadata.name ?? ""),
   );
-  await page.events(session, info);
+  await page.events(info);
 };
 
 interface Rule {

@@ -24,8 +24,10 @@ function state(page: Page, title: string, value: Json): void {
   }
 }
 
-function probe(value: Json): string {
-  const times = `delay=${numberAt(value, "initialDelaySeconds")}s timeout=${numberAt(value, "timeoutSeconds")}s period=${numberAt(value, "periodSeconds")}s #success=${numberAt(value, "successThreshold")} #failure=${numberAt(value, "failureThreshold")}`;
+function probe({ session }: Page, value: Json): string {
+  const threshold = (name: string): string =>
+    `${session.has("describedProbeThresholds") ? `${name}Threshold` : `#${name}`}=${numberAt(value, `${name}Threshold`)}`;
+  const times = `delay=${numberAt(value, "initialDelaySeconds")}s timeout=${numberAt(value, "timeoutSeconds")}s period=${numberAt(value, "periodSeconds")}s ${threshold("success")} ${threshold("failure")}`;
   const of = (name: string): string => textAt(value, name);
   if (isPlainObject(value["exec"])) return `exec [${listAt(value, "exec.command").map(textOf).join(" ")}] ${times}`;
   if (isPlainObject(value["httpGet"])) {
@@ -132,6 +134,8 @@ export function describeContainers(
     page.line(2, "Image:", textAt(container, "image"));
     if (status !== undefined) page.line(2, "Image ID:", textAt(status, "imageID"));
     const ports = mapsAt(container, "ports");
+    const named = (port: Json): string =>
+      textAt(port, "name") !== "" && page.session.has("describedPortNames") ? ` (${textAt(port, "name")})` : "";
     const several = ports.length > 1 ? "s" : "";
     for (const [name, field] of [
       ["Port", "containerPort"],
@@ -140,7 +144,8 @@ export function describeContainers(
       page.line(
         2,
         `${name}${several}:`,
-        ports.map((port) => `${numberAt(port, field)}/${textAt(port, "protocol") || "TCP"}`).join(", ") || "<none>",
+        ports.map((port) => `${numberAt(port, field)}/${textAt(port, "protocol") || "TCP"}${named(port)}`).join(", ") ||
+          "<none>",
       );
     }
     describeSeccomp(page, 2, container);
@@ -168,7 +173,7 @@ export function describeContainers(
     }
     for (const name of ["Liveness", "Readiness", "Startup"]) {
       const found = container[`${name.toLowerCase()}Probe`];
-      if (isPlainObject(found)) page.line(2, `${name}:`, probe(found));
+      if (isPlainObject(found)) page.line(2, `${name}:`, probe(page, found));
     }
     environment(page, container, pod);
     const mounts = [...mapsAt(container, "volumeMounts")].sort((a, b) =>

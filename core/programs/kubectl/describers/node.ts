@@ -62,7 +62,6 @@ const SYSTEM = {
   Architecture: "architecture",
   "Container Runtime Version": "containerRuntimeVersion",
   "Kubelet Version": "kubeletVersion",
-  "Kube-Proxy Version": "kubeProxyVersion",
 };
 const ROLE = "node-role.kubernetes.io/";
 
@@ -116,6 +115,8 @@ export const describeNode: Describer = async (page, info, session) => {
   page.line(0, "System Info:");
   for (const [title, field] of Object.entries(SYSTEM))
     page.line(1, `${title}:`, textAt(node, `status.nodeInfo.${field}`));
+  if (!session.has("describedNodeWithoutProxy"))
+    page.line(1, "Kube-Proxy Version:", textAt(node, "status.nodeInfo.kubeProxyVersion"));
   if (textAt(node, "spec.podCIDR") !== "") page.line(0, "PodCIDR:", textAt(node, "spec.podCIDR"));
   const cidrs = at(node, "spec.podCIDRs");
   if (Array.isArray(cidrs) && cidrs.length > 0) page.line(0, "PodCIDRs:", cidrs.map(textOf).join(","));
@@ -132,5 +133,5 @@ export const describeNode: Describer = async (page, info, session) => {
     if (!isReason(error, "Forbidden")) throw error;
     page.line(0, "Pods:", "not authorized");
   }
-  await page.events(session, info);
+  await page.events(info);
 };

@@ -20,6 +20,11 @@ export type Describer = (page: Page, info: Info, session: Session) => Promise<vo
 export class Page {
   text = "";
 
+  constructor(
+    readonly session: Session,
+    private readonly showsEvents = false,
+  ) {}
+
   /** @param level each is two spaces */
   line(level: number, ...cells: readonly string[]): void {
     this.text += `${"  ".repeat(level)}${cells.join("\t")}\n`;
@@ -105,8 +110,9 @@ export class Page {
     this.table(1, [titles, ...conditions.map((one) => titles.map((title) => cell(one, title)))], dashes);
   }
 
-  async events(session: Session, { object, namespace, name, mapping }: Info): Promise<void> {
-    if (!session.flags.bool("show-events")) return;
+  async events({ object, namespace, name, mapping }: Info): Promise<void> {
+    if (!this.showsEvents) return;
+    const { session } = this;
     const events = await session.discovery.resolve("events");
     // kubelets refer to their node by name and controllers by UID; a static pod is identified by its hash
     const uid = object.metadata.annotations?.[MIRROR] ?? textAt(object, "metadata.uid");
@@ -124,6 +130,10 @@ export class Page {
       this.line(0, "Events:", "<none>");
       return;
     }
+    const about = (event: unknown): string => {
+      const path = textAt(event, "involvedObject.fieldPath");
+      return path !== "" && session.has("describedEventFieldPath") ? `${path}: ` : "";
+    };
     const rows = found
       .toSorted((a, b) => byText(textAt(a, "lastTimestamp"), textAt(b, "lastTimestamp")))
       .map((event) => [
@@ -131,7 +141,7 @@ export class Page {
         textAt(event, "reason"),
         seenText(event, Date.now()),
         textAt(event, "source.component") || textAt(event, "reportingComponent"),
-        textAt(event, "message").trim(),
+        about(event) + textAt(event, "message").trim(),
       ]);
     this.line(0, "Events:");
     this.table(

@@ -44,7 +44,7 @@ export function describeTemplate(page: Page, template: unknown): void {
   tolerations(page, "  Tolerations", mapsAt(spec, "tolerations"));
 }
 
-export const describePod: Describer = async (page, info, session) => {
+export const describePod: Describer = async (page, info) => {
   const { object: pod } = info;
   const { metadata } = pod;
   const text = (path: string): string => textAt(pod, path);
@@ -109,5 +109,5 @@ export const describePod: Describer = async (page, info, session) => {
   page.labels("Node-Selectors", at(pod, "spec.nodeSelector"));
   tolerations(page, "Tolerations", mapsAt(pod, "spec.tolerations"));
   spread(page, "Topology Spread Constraints", at(pod, "spec"));
-  await page.events(session, info);
+  await page.events(info);
 };

@@ -60,7 +60,7 @@ const BUDGET = {
   Total: "expectedPods",
 };
 
-export const describeBudget: Describer = async (page, info, session) => {
+export const describeBudget: Describer = async (page, info) => {
   const { object } = info;
   page.line(0, "Name:", info.name);
   page.line(0, "Namespace:", info.namespace);
@@ -74,10 +74,10 @@ export const describeBudget: Describer = async (page, info, session) => {
   page.line(0, "Status:");
   for (const [title, field] of Object.entries(BUDGET))
     page.line(2, `${title}:`, String(numberAt(object, `status.${field}`)));
-  await page.events(session, info);
+  await page.events(info);
 };
 
-export const describePriorityClass: Describer = async (page, info, session) => {
+export const describePriorityClass: Describer = async (page, info) => {
   const { object } = info;
   page.line(0, "Name:", info.name);
   page.line(0, "Value:", String(numberAt(object, "value")));
@@ -85,5 +85,5 @@ export const describePriorityClass: Describer = async (page, info, session) => {
   page.line(0, "PreemptionPolicy:", textAt(object, "preemptionPolicy"));
   page.line(0, "Description:", textAt(object, "description"));
   page.line(0, "Annotations:", pairsText(object.metadata.annotations));
-  await page.events(session, info);
+  await page.events(info);
 };

@@ -50,6 +50,7 @@ export const describeService: Describer = async (page, info, session) => {
     const protocol = textAt(port, "protocol");
     page.line(0, "Port:", name || "<unset>", `${textAt(port, "port")}/${protocol}`);
     page.line(0, "TargetPort:", `${textAt(port, "targetPort")}/${protocol}`);
+    if (port["appProtocol"] !== undefined) page.line(0, "AppProtocol:", textAt(port, "appProtocol"));
     if (numberAt(port, "nodePort") !== 0)
       page.line(0, "NodePort:", name || "<unset>", `${textAt(port, "nodePort")}/${protocol}`);
     page.line(0, "Endpoints:", await endpointsOf(session, info.namespace, info.name, name));
@@ -62,10 +63,11 @@ export const describeService: Describer = async (page, info, session) => {
   if (text("spec.healthCheckNodePort") !== "") page.line(0, "HealthCheck NodePort:", text("spec.healthCheckNodePort"));
   if (list("spec.loadBalancerSourceRanges") !== "")
     page.line(0, "LoadBalancer Source Ranges:", list("spec.loadBalancerSourceRanges"));
-  await page.events(session, info);
+  if (text("spec.trafficDistribution") !== "") page.line(0, "Traffic Distribution:", text("spec.trafficDistribution"));
+  await page.events(info);
 };
 
-export const describeEndpoints: Describer = async (page, info, session) => {
+export const describeEndpoints: Describer = async (page, info) => {
   page.head(info);
   page.line(0, "Subsets:");
   for (const subset of mapsAt(info.object, "subsets")) {
@@ -85,10 +87,10 @@ export const describeEndpoints: Describer = async (page, info, session) => {
     }
     page.line(0);
   }
-  await page.events(session, info);
+  await page.events(info);
 };
 
-export const describeSlice: Describer = async (page, info, session) => {
+export const describeSlice: Describer = async (page, info) => {
   const { object } = info;
   const ports = mapsAt(object, "ports");
   const endpoints = mapsAt(object, "endpoints");
@@ -115,7 +117,7 @@ export const describeSlice: Describer = async (page, info, session) => {
     page.line(2, "NodeName:", textAt(endpoint, "nodeName") || "<unset>");
     page.line(2, "Zone:", textAt(endpoint, "zone") || "<unset>");
   }
-  await page.events(session, info);
+  await page.events(info);
 };
 
 async function backend(session: Session, namespace: string, target: Json): Promise<string> {
@@ -140,7 +142,7 @@ async function backend(session: Session, namespace: string, target: Json): Promi
   return `${name}:${port} (${behind === "<none>" ? "" : behind})`;
 }
 
-export const describeIngressClass: Describer = async (page, info, session) => {
+export const describeIngressClass: Describer = async (page, info) => {
   const { object } = info;
   page.head(info, { namespace: false });
   page.line(0, "Controller:", textAt(object, "spec.controller"));
@@ -154,7 +156,7 @@ export const describeIngressClass: Describer = async (page, info, session) => {
     ] as const)
       if (textAt(parameters, field) !== "") page.line(1, `${title}:`, textAt(parameters, field));
   }
-  await page.events(session, info);
+  await page.events(info);
 };
 
 export const describeIngress: Describer = async (page, info, session) => {
@@ -193,5 +195,5 @@ export const describeIngress: Describer = async (page, info, session) => {
       page.line(2, "", `${textAt(path, "path")} `, await backend(session, namespace, mapAt(path, "backend")));
   }
   page.annotations("Annotations", object.metadata.annotations);
-  await page.events(session, info);
+  await page.events(info);
 };

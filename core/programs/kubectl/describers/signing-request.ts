@@ -53,7 +53,7 @@ function names(page: Page, { subject, extensions }: ReadRequest): void {
     );
 }
 
-export const describeSigningRequest: Describer = async (page, info, session) => {
+export const describeSigningRequest: Describer = async (page, info) => {
   const { object } = info;
   const seconds = textAt(object, "spec.expirationSeconds");
   page.line(0, "Name:", info.name);
@@ -65,5 +65,5 @@ export const describeSigningRequest: Describer = async (page, info, session) => 
   if (seconds !== "") page.line(0, "Requested Duration:", humanDuration(Number(seconds)));
   page.line(0, "Status:", requestState(object));
   names(page, requestIn(object));
-  await page.events(session, info);
+  await page.events(info);
 };

@@ -60,10 +60,10 @@ export const describeClaim: Describer = async (page, info, session) => {
       .map((pod) => pod.metadata.name ?? ""),
   );
   page.timedConditions(object, "LastProbeTime");
-  await page.events(session, info);
+  await page.events(info);
 };
 
-export const describeVolume: Describer = async (page, info, session) => {
+export const describeVolume: Describer = async (page, info) => {
   const { object } = info;
   page.line(0, "Name:", info.name);
   page.labels("Labels", object.metadata.labels);
@@ -90,7 +90,7 @@ export const describeVolume: Describer = async (page, info, session) => {
   page.line(0, "Message:", textAt(object, "status.message"));
   page.line(0, "Source:");
   describeVolumeSource(page, at(object, "spec"));
-  await page.events(session, info);
+  await page.events(info);
 };
 
 const DEFAULT_CLASS = [
@@ -98,7 +98,7 @@ const DEFAULT_CLASS = [
   "storageclass.beta.kubernetes.io/is-default-class",
 ];
 
-export const describeStorageClass: Describer = async (page, info, session) => {
+export const describeStorageClass: Describer = async (page, info) => {
   const { object } = info;
   const { annotations } = object.metadata;
   const expands = at(object, "allowVolumeExpansion");
@@ -124,10 +124,10 @@ export const describeStorageClass: Describer = async (page, info, session) => {
       ),
     );
   }
-  await page.events(session, info);
+  await page.events(info);
 };
 
-export const describeDriversOfNode: Describer = async (page, info, session) => {
+export const describeDriversOfNode: Describer = async (page, info) => {
   const { object } = info;
   page.line(0, "Name:", info.name);
   page.labels("Labels", object.metadata.labels);
@@ -145,5 +145,5 @@ export const describeDriversOfNode: Describer = async (page, info, session) => {
     }
     page.line(3, "Topology Keys:", `[${listAt(driver, "topologyKeys").map(textOf).join(" ")}]`);
   }
-  await page.events(session, info);
+  await page.events(info);
 };

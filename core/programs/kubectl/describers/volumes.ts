@@ -24,7 +24,9 @@ function projected(page: Page, volume: Json): void {
     ] as const) {
       if (!isPlainObject(source[field])) continue;
       page.line(2, `${title}:`, textAt(source, `${field}.name`));
-      page.line(2, `${optional}:`, textAt(source, `${field}.optional`) || "<nil>");
+      const value = textAt(source, `${field}.optional`);
+      if (page.session.has("describedOptionalSource")) page.line(2, "Optional:", value || "false");
+      else page.line(2, `${optional}:`, value || "<nil>");
     }
     if (isPlainObject(source["downwardAPI"])) page.line(2, "DownwardAPI:", "true");
     else if (isPlainObject(source["serviceAccountToken"]))

@@ -71,7 +71,7 @@ export const describeDeployment: Describer = async (page, info, session) => {
     page.line(0, "OldReplicaSets:", reported(sets.filter((set) => !isNew(set))));
     page.line(0, "NewReplicaSet:", reported(sets.filter(isNew)));
   }
-  await page.events(session, info);
+  await page.events(info);
 };
 
 export const describeReplicaSet: Describer = async (page, info, session) => {
@@ -100,12 +100,13 @@ export const describeReplicaSet: Describer = async (page, info, session) => {
     ["Status", "status"],
     ["Reason", "reason"],
   ]);
-  await page.events(session, info);
+  await page.events(info);
 };
 
 export const describeDaemonSet: Describer = async (page, info, session) => {
   const { object, namespace } = info;
   page.line(0, "Name:", info.name);
+  page.line(0, "Namespace:", namespace);
   page.line(0, "Selector:", selectorText(at(object, "spec.selector")));
   page.labels("Node-Selector", at(object, "spec.template.spec.nodeSelector"));
   page.labels("Labels", object.metadata.labels);
@@ -120,7 +121,7 @@ export const describeDaemonSet: Describer = async (page, info, session) => {
   for (const [title, field] of Object.entries(counts)) page.line(0, `${title}: ${number(object, `status.${field}`)}`);
   page.line(0, "Pods Status:", await podPhases(session, namespace, object.metadata.uid ?? ""));
   describeTemplate(page, at(object, "spec.template"));
-  await page.events(session, info);
+  await page.events(info);
 };
 
 export const describeStatefulSet: Describer = async (page, info, session) => {
@@ -131,11 +132,21 @@ export const describeStatefulSet: Describer = async (page, info, session) => {
   page.line(0, "Selector:", selectorText(at(object, "spec.selector")));
   page.labels("Labels", object.metadata.labels);
   page.annotations("Annotations", object.metadata.annotations);
+  const showsPolicies = session.has("describedStatefulSetPolicies");
+  const [service, order] = [textAt(object, "spec.serviceName"), textAt(object, "spec.podManagementPolicy")];
+  if (showsPolicies && service !== "") page.line(0, "Service Name:", service);
+  if (showsPolicies && order !== "") page.line(0, "Pod Management Policy:", order);
   page.line(0, "Replicas:", `${number(object, "spec.replicas")} desired | ${number(object, "status.replicas")} total`);
   page.line(0, "Update Strategy:", textAt(object, "spec.updateStrategy.type"));
   const rolling = at(object, "spec.updateStrategy.rollingUpdate");
   if (at(rolling, "partition") !== undefined) page.line(1, "Partition:", number(rolling, "partition"));
   if (at(rolling, "maxUnavailable") !== undefined) page.line(1, "MaxUnavailable:", textAt(rolling, "maxUnavailable"));
+  const retention = at(object, "spec.persistentVolumeClaimRetentionPolicy");
+  if (showsPolicies && retention !== undefined) {
+    page.line(0, "Persistent Volume Claim Retention Policy:");
+    page.line(1, "WhenDeleted:", textAt(retention, "whenDeleted"));
+    page.line(1, "WhenScaled:", textAt(retention, "whenScaled"));
+  }
   page.line(0, "Pods Status:", await podPhases(session, namespace, object.metadata.uid ?? ""));
   describeTemplate(page, at(object, "spec.template"));
   const claims = mapsAt(object, "spec.volumeClaimTemplates");
@@ -148,7 +159,7 @@ export const describeStatefulSet: Describer = async (page, info, session) => {
     page.line(1, "Capacity:", textAt(claim, "spec.resources.requests.storage") || "<default>");
     page.line(1, "Access Modes:", `[${((at(claim, "spec.accessModes") as string[] | undefined) ?? []).join(" ")}]`);
   }
-  await page.events(session, info);
+  await page.events(info);
 };
 
 /** An autoscaler's metric: its description, and its current and target values. */
@@ -175,7 +186,7 @@ function metricLine(metric: Json, current: Json | undefined): readonly [string, 
   ];
 }
 
-export const describeAutoscaler: Describer = async (page, info, session) => {
+export const describeAutoscaler: Describer = async (page, info) => {
   const { object } = info;
   const target = at(object, "spec.scaleTargetRef");
   page.head(info);
@@ -223,5 +234,5 @@ export const describeAutoscaler: Describer = async (page, info, session) => {
       ...conditions.map((one) => ["type", "status", "reason", "message"].map((field) => textAt(one, field))),
     ]);
   }
-  await page.events(session, info);
+  await page.events(info);
 };

@@ -8,16 +8,18 @@ import { isPlainObject, type Json, mapsAt, nameOf, sorted } from "../objects/jso
 import type { Session } from "../session.ts";
 import { GoTemplate } from "./go-template.ts";
 import { JsonPath } from "./jsonpath.ts";
+import { kyamlText } from "./kyaml.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 
+export const MANAGED_FIELDS_FLAG = flag.bool("show-managed-fields", "include managedFields in the output");
 export const OUTPUT_FLAGS = [
   flag.string(
     "output",
-    "json, yaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=",
+    "json, yaml, kyaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=",
     { shorthand: "o" },
   ),
   flag.string("template", "template for -o go-template and -o jsonpath"),
-  flag.bool("show-managed-fields", "include managedFields in the output"),
+  MANAGED_FIELDS_FLAG,
   flag.bool("allow-missing-template-keys", "ignore fields and keys that a template names but the object lacks", {
     default: "true",
   }),
@@ -30,6 +32,7 @@ const FORMATS = [
   "jsonpath",
   "jsonpath-as-json",
   "jsonpath-file",
+  "kyaml",
   "name",
   "template",
   "templatefile",
@@ -63,9 +66,9 @@ export function formatOf(session: Session): { readonly format: string; readonly 
   return match === null ? { format: output, template: given } : { format: match[1]!, template: match[2]! };
 }
 
-function unknownFormat(format: string, more: readonly string[] = []): KubectlError {
+export function unknownFormat(format: string, allowed: readonly string[]): KubectlError {
   return new KubectlError(
-    `unable to match a printer suitable for the output format ${JSON.stringify(format)}, allowed formats are: ${[...FORMATS, ...more].sort().join(",")}`,
+    `unable to match a printer suitable for the output format ${JSON.stringify(format)}, allowed formats are: ${allowed.toSorted().join(",")}`,
   );
 }
 
@@ -87,6 +90,8 @@ export function printerOf(session: Session, more: readonly string[] = []): Objec
       let printed = 0;
       return (object) => `${printed++ > 0 ? "---\n" : ""}${yamlText(clean(object))}`;
     }
+    case "kyaml":
+      return (object) => kyamlText(clean(object));
     case "name":
       return (object, mapping) => {
         const items = Array.isArray(object["items"]) ? mapsAt(object, "items") : [object];
@@ -114,7 +119,7 @@ export function printerOf(session: Session, more: readonly string[] = []): Objec
       return (object) => made.text(clean(object));
     }
     default:
-      throw unknownFormat(format, more);
+      throw unknownFormat(format, [...FORMATS, ...more]);
   }
 }
 

@@ -3,9 +3,31 @@ import { kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { apiVersionOf, type Mapping, qualified } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
-import { byText, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
+import { byText, filled, type Json, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
+import { MANAGED_FIELDS_FLAG, printerOf, unknownFormat } from "../output/printer.ts";
 import { tableText } from "../output/tabwriter.ts";
+import type { Session } from "../session.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
+
+const RESOURCE_FORMATS = ["json", "yaml", "kyaml", "name", "wide"];
+
+/** An item of an APIResourceList. */
+const resourceOf = ({
+  plural,
+  singular,
+  namespaced,
+  group,
+  version,
+  kind,
+  verbs,
+  shortNames,
+  categories,
+}: Mapping): Json => ({
+  name: plural,
+  singularName: singular,
+  namespaced,
+  ...filled({ group, version, kind, verbs, shortNames, categories }),
+});
 
 const apiResources: KubectlCommand = {
   name: "api-resources",
@@ -14,7 +36,8 @@ const apiResources: KubectlCommand = {
     flag.string("api-group", "only resources in this API group"),
     flag.bool("namespaced", "only namespaced resources (true) or cluster-scoped ones (false)", { default: "true" }),
     flag.bool("no-headers", "do not print headers"),
-    flag.string("output", "name or wide", { shorthand: "o" }),
+    flag.string("output", RESOURCE_FORMATS.join(", "), { shorthand: "o" }),
+    MANAGED_FIELDS_FLAG,
     flag.string("sort-by", "name or kind"),
     flag.strings("verbs", "only resources that support these verbs"),
     flag.strings("categories", "only resources in these categories"),
@@ -29,7 +52,7 @@ const apiResources: KubectlCommand = {
       flags.strings("categories").every((category) => one.categories.includes(category)) &&
       one.verbs.length > 0;
     const [output, order] = [flags.string("output"), flags.string("sort-by")];
-    if (!["", "name", "wide"].includes(output)) throw new KubectlError(`--output ${output} is not available`);
+    if (output !== "" && !RESOURCE_FORMATS.includes(output)) throw unknownFormat(output, RESOURCE_FORMATS);
     if (!["", "name", "kind"].includes(order)) throw new KubectlError("--sort-by accepts only name or kind");
     const first = (one: Mapping): string => (order === "" ? one.group : order === "kind" ? one.kind : "");
     const all = (await session.discovery.preferred())
@@ -40,6 +63,11 @@ const apiResources: KubectlCommand = {
       return undefined;
     }
     const wide = output === "wide";
+    if (output !== "" && !wide) {
+      const resources = all.length === 0 ? null : all.map(resourceOf);
+      session.print(printerOf(session)!({ kind: "APIResourceList", apiVersion: "v1", groupVersion: "", resources }));
+      return undefined;
+    }
     const rows = all.map((one) => [
       one.plural,
       one.shortNames.join(","),
@@ -76,6 +104,15 @@ const apiVersions: KubectlCommand = {
   },
 };
 
+/** Kubernetes supports a kubectl within one minor version of the API server. @param server NaN if it is not known */
+function checkSkew(session: Session, server: number): void {
+  const client = kubernetesMinor(session.release);
+  if (Number.isNaN(server) || Math.abs(client - server) <= 1) return;
+  const message = `version difference between client (1.${client}) and server (1.${server}) exceeds the supported minor version skew of +/-1`;
+  if (session.flags.bool("warnings-as-errors")) throw new KubectlError(message);
+  session.warn(`Warning: ${message}\n`);
+}
+
 const version: KubectlCommand = {
   name: "version",
   short: "Print the client and server versions",
@@ -102,6 +139,7 @@ const version: KubectlCommand = {
     else if (output === "yaml") session.print(yamlText(all));
     else if (output !== "") throw new KubectlError(`--output must be 'yaml' or 'json'`);
     else if (server !== undefined) session.print(`Server Version: ${textAt(server, "gitVersion")}\n`);
+    checkSkew(session, kubernetesMinor(textAt(server, "gitVersion")));
     return undefined;
   },
 };

@@ -1,6 +1,6 @@
-/** Verbs that only upstream kubectl implements. */
+/** Verbs that the built-in kubectl does not implement. */
 import type { KubectlCommand } from "../command.ts";
-import { needsRealKubectl } from "../failures.ts";
+import { KubectlError, needsRealKubectl } from "../failures.ts";
 
 const SHORT = {
   attach: "Attach to a running container",
@@ -15,3 +15,10 @@ export const absentCommands: readonly KubectlCommand[] = Object.entries(SHORT).m
   short: `${short} (needs Kubernetes' own kubectl)`,
   refusal: needsRealKubectl(name),
 }));
+
+/** The installed kubectl is not given a kuberc file either, so installing it would not help. */
+export const kuberc: KubectlCommand = {
+  name: "kuberc",
+  short: "Manage the preferences file (not supported in a lab)",
+  refusal: new KubectlError("kuberc is not supported on a lab's hosts; use the shell's aliases instead"),
+};

@@ -4,7 +4,7 @@ import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
-import { type Json, type KubeObject } from "../objects/json.ts";
+import { type Json, type KubeObject, mapAt, withAt } from "../objects/json.ts";
 import { eachOfFiles, selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
@@ -12,8 +12,13 @@ import type { Session } from "../session.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { annotated, LAST_APPLIED, recorded } from "./last-applied.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
-import { create, patch, validationOf } from "./write.ts";
+import { create, patch, patched, validationOf } from "./write.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
+
+function withoutNullAnnotations(object: KubeObject): KubeObject {
+  const annotations = Object.entries(mapAt(object, "metadata.annotations")).map(([key, value]) => [key, value ?? ""]);
+  return withAt(object, ["metadata", "annotations"], Object.fromEntries(annotations));
+}
 
 async function applyOne(
   session: Session,
@@ -39,7 +44,7 @@ async function applyOne(
     }
     return;
   }
-  const wanted = annotated(info.object);
+  const wanted = annotated(session.has("nullAnnotationIsEmpty") ? withoutNullAnnotations(info.object) : info.object);
   let live: KubeObject;
   try {
     live = await client.get<KubeObject>(path);
@@ -56,12 +61,12 @@ async function applyOne(
   }
   const made = threeWayPatch(last === undefined ? {} : (jsonValue(last) as Json), wanted, live);
   if (Object.keys(made.patch).length === 0) print(info, live, "unchanged");
+  else if (dry === "client")
+    print(info, session.has("applyDryRunMerges") ? patched(live, made.kind, made.patch) : live, "configured");
   else
     print(
       info,
-      dry === "client"
-        ? live
-        : await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) }),
+      await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) }),
       "configured",
     );
 }

@@ -1,18 +1,15 @@
-/** Verbs that modify existing objects: scale, autoscale, patch and replace. */
+/** Verbs that modify existing objects: scale, patch and replace. */
 import { isDeepStrictEqual } from "node:util";
-import { jsonMerge, jsonPatch } from "../../../kubernetes/schema/json-patches.ts";
-import { strategicMerge } from "../../../kubernetes/schema/strategic-merge.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
 import { isPlainObject, type Json, numberAt, textAt, withAt } from "../objects/json.ts";
 import { eachOfFiles, selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
-import { emptyMetadata } from "./create/generator.ts";
 import { deletedText, untilGone } from "./delete.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded, saved } from "./last-applied.ts";
-import { change, create, patch, type PatchKind, validationOf, writeQuery } from "./write.ts";
+import { change, create, patch, patched, type PatchKind, validationOf, writeQuery } from "./write.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { parseObjectYaml } from "../../../kubernetes/server/objects/yaml-object.ts";
 
@@ -52,64 +49,8 @@ const scale: KubectlCommand = {
       if (dryRunOf(session) !== "client")
         await patch(session, info, "merge", { metadata, spec: { replicas } }, {}, "scale");
       await change(session, info, info.object);
-      print(info.mapping, info.object, "scaled");
-    }
-    throwAll(errors);
-    return undefined;
-  },
-};
-
-const autoscale: KubectlCommand = {
-  name: "autoscale",
-  use: "(-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu-percent=CPU]",
-  short: "Scale the number of pods automatically with the load",
-  examples: [
-    "kubectl autoscale deployment web --min=2 --max=10",
-    "kubectl autoscale deployment web --max=5 --cpu-percent=80",
-  ],
-  required: ["max"],
-  flags: [
-    ...FILE_FLAGS,
-    ...OUTPUT_FLAGS,
-    DRY_RUN_FLAG,
-    manager("kubectl-autoscale"),
-    flag.int("min", -1, "the minimum number of pods"),
-    flag.int("max", -1, "the maximum number of pods"),
-    flag.int("cpu-percent", -1, "the target CPU utilization, as a percentage of the requested CPU"),
-    flag.string("name", "the autoscaler's name; defaults to the name of the target"),
-  ],
-  run: async (session) => {
-    const { flags } = session;
-    const [min, max, busy] = [flags.int("min"), flags.int("max"), flags.int("cpu-percent")];
-    if (max < 1) throw new KubectlError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
-    if (max < min)
-      throw new KubectlError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-    const { infos, errors } = await selectedObjects(session);
-    const print = resultPrinter(session);
-    const mapping = await session.discovery.kind("autoscaling/v1", "HorizontalPodAutoscaler", "");
-    for (const { mapping: scaled, namespace, name, object } of infos) {
-      if (!scaled.subresources.includes("scale"))
-        throw new KubectlError(
-          `cannot autoscale a ${scaled.kind}: could not find scale subresource for ${scaled.group}/${scaled.version}, Resource=${scaled.plural} in discovery information`,
-        );
-      const spec = {
-        maxReplicas: max,
-        ...(min > 0 ? { minReplicas: min } : {}),
-        scaleTargetRef: { apiVersion: object.apiVersion, kind: scaled.kind, name },
-        ...(busy >= 0 ? { targetCPUUtilizationPercentage: busy } : {}),
-      };
-      const made = {
-        apiVersion: "autoscaling/v1",
-        kind: "HorizontalPodAutoscaler",
-        metadata: { ...emptyMetadata(session), name: flags.string("name") || name },
-        spec,
-        status: { currentReplicas: 0, desiredReplicas: 0 },
-      };
-      print(
-        mapping,
-        dryRunOf(session) === "client" ? made : await create(session, mapping, namespace, made),
-        "autoscaled",
-      );
+      const showsNew = session.has("scalePrintsNewReplicas") && ["", "apps"].includes(info.mapping.group);
+      print(info.mapping, showsNew ? withAt(info.object, ["spec", "replicas"], replicas) : info.object, "scaled");
     }
     throwAll(errors);
     return undefined;
@@ -119,21 +60,6 @@ const autoscale: KubectlCommand = {
 /** An object without the fields that every write changes. */
 const bare = (object: Json): Json =>
   ["managedFields", "resourceVersion"].reduce((one, name) => withAt(one, ["metadata", name], undefined), object);
-
-/** Applies the patch locally, as the server would. */
-function patched(object: Json, kind: string, body: unknown): Json {
-  try {
-    if (kind === "strategic")
-      return strategicMerge(
-        { apiVersion: textAt(object, "apiVersion"), kind: textAt(object, "kind") },
-        object,
-        body as Json,
-      );
-    return (kind === "json" ? jsonPatch(object, body as unknown[]) : jsonMerge(object, body)) as Json;
-  } catch (error) {
-    throw new KubectlError((error as Error).message);
-  }
-}
 
 const patchVerb: KubectlCommand = {
   name: "patch",
@@ -241,4 +167,4 @@ const replace: KubectlCommand = {
   },
 };
 
-export const changeCommands: readonly KubectlCommand[] = [scale, autoscale, patchVerb, replace];
+export const changeCommands: readonly KubectlCommand[] = [scale, patchVerb, replace];

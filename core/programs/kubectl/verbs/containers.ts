@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
+import { setTimeout as pause } from "node:timers/promises";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { KubectlError, StatusError } from "../failures.ts";
@@ -57,23 +58,35 @@ async function loggedPods(session: Session): Promise<readonly Json[]> {
 /** The default number of lines per pod with a selector. */
 const SELECTOR_TAIL = 10;
 
+const namesIn = (pod: Json, list: string): string[] => mapsAt(pod, `spec.${list}`).map((one) => textAt(one, "name"));
+const allContainers = (pod: Json): string[] =>
+  ["initContainers", "containers", "ephemeralContainers"].flatMap((list) => namesIn(pod, list));
+
+/** The containers as messages list them, with the default container first. */
+const listedContainers = (pod: Json): string[] => [
+  ...namesIn(pod, "containers"),
+  ...namesIn(pod, "ephemeralContainers").map((name) => `${name} (ephem)`),
+  ...namesIn(pod, "initContainers").map((name) => `${name} (init)`),
+];
+
+/** @throws KubectlError if the pod has no such container */
+function checkContainer(session: Session, pod: Json, name: string): void {
+  if (name === "" || allContainers(pod).includes(name)) return;
+  const valid = session.has("validContainersListed") ? ` out of: ${listedContainers(pod).join(", ")}` : "";
+  throw new KubectlError(`container ${name} is not valid for pod ${nameOf(pod)}${valid}`);
+}
+
 /** The containers whose logs were requested. */
 function loggedContainers(session: Session, pod: Json): string[] {
-  const names = (list: string): string[] => mapsAt(pod, `spec.${list}`).map((one) => textAt(one, "name"));
-  const all = ["initContainers", "containers", "ephemeralContainers"].flatMap(names);
+  const all = allContainers(pod);
   if (session.flags.bool("all-containers")) return all;
   const asked =
     session.flags.string("container") ||
     session.args[1] ||
     textOf(mapAt(pod, "metadata.annotations")["kubectl.kubernetes.io/default-container"]);
-  if (asked !== "" && !all.includes(asked))
-    throw new KubectlError(`container ${asked} is not valid for pod ${nameOf(pod)}`);
+  checkContainer(session, pod, asked);
   if (asked !== "") return [asked];
-  const shown = [
-    ...names("containers"),
-    ...names("ephemeralContainers").map((name) => `${name} (ephem)`),
-    ...names("initContainers").map((name) => `${name} (init)`),
-  ];
+  const shown = listedContainers(pod);
   if (all.length > 1) session.warn(`Defaulted container "${shown[0]!}" out of: ${shown.join(", ")}\n`);
   return shown.slice(0, 1);
 }
@@ -98,6 +111,24 @@ async function printLog(session: Session, pod: Json, name: string): Promise<void
       session.print(`[pod/${nameOf(pod)}/${name}] ${line}\n`);
 }
 
+const RETRY_MS = 1000;
+
+/** The server refuses the log of a container that has not started, so the request is repeated. */
+async function followLog(session: Session, pod: Json, name: string): Promise<void> {
+  const deadline = Date.now() + session.flags.durationMs("pod-running-timeout");
+  for (;;) {
+    try {
+      return await printLog(session, pod, name);
+    } catch (error) {
+      if (!(error instanceof StatusError) || !session.has("followWaitsForContainer")) throw error;
+      session.warn(`${error.message}\n`);
+    }
+    const leftMs = deadline - Date.now();
+    await pause(Math.max(0, Math.min(RETRY_MS, leftMs)), undefined, { signal: session.io.signal });
+    if (leftMs <= RETRY_MS) throw new KubectlError("context deadline exceeded");
+  }
+}
+
 const logs: KubectlCommand = {
   name: "logs",
   use: "[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]",
@@ -111,16 +142,15 @@ const logs: KubectlCommand = {
     flag.bool("all-containers", "print the logs of all containers in the pod"),
     flag.bool("prefix", "prefix each line with the pod and container name"),
     flag.bool("timestamps", "include timestamps"),
+    flag.duration("pod-running-timeout", "20s", "how long --follow waits for a container to start"),
     flag.duration("since", "0s", "only logs newer than this duration"),
   ],
   run: async (session) => {
     const pods = await loggedPods(session);
     if (pods.length === 0) session.warn(`No resources found in ${session.namespace} namespace.\n`);
-    const printers = pods.flatMap((pod) =>
-      loggedContainers(session, pod).map((name) => () => printLog(session, pod, name)),
-    );
-    if (session.flags.bool("follow")) await Promise.all(printers.map((print) => print()));
-    else for (const print of printers) await print();
+    const sources = pods.flatMap((pod) => loggedContainers(session, pod).map((name) => ({ pod, name })));
+    if (session.flags.bool("follow")) await Promise.all(sources.map(({ pod, name }) => followLog(session, pod, name)));
+    else for (const { pod, name } of sources) await printLog(session, pod, name);
     return undefined;
   },
 };
@@ -138,6 +168,7 @@ const exec: KubectlCommand = {
     const [word, command] = session.args;
     if (word === undefined) throw new KubectlError("pod, type/name or --filename must be specified");
     const [pod] = await podsOf(session, word);
+    if (session.has("validContainersListed")) checkContainer(session, pod!, session.flags.string("container"));
     await session.client.get(await podsPath(session, pod, "exec"), {
       query: { command, stdout: "true", container: session.flags.string("container") || undefined },
     });

@@ -40,11 +40,11 @@ import { ALL_NAMESPACES_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
 const ACRONYMS = new Set(["API", "URL", "UID", "OSB", "GUID"]);
 
 /** "creationTimestamp" as "Creation Timestamp", "apiVersion" as "API Version", "max-age" as "Max - Age". */
-function heading(name: string): string {
+function heading(session: Session, name: string): string {
   if (!/^[a-zA-Z-]+$/.test(name)) return name;
   const words = name
     .replace(/([a-z])([A-Z])/g, "$1 $2")
-    .replace(/([A-Z])([A-Z][a-z])/g, "$1 $2")
+    .replace(session.has("describedAcronyms") ? /\b([A-Z])([A-Z][a-z])/g : /([A-Z])([A-Z][a-z])/g, "$1 $2")
     .replace(/-+/g, " $& ")
     .trim()
     .split(" ");
@@ -53,17 +53,17 @@ function heading(name: string): string {
     .join(" ");
 }
 
-function outline(value: Json, level: number): string {
+function outline(session: Session, value: Json, level: number): string {
   const indent = "  ".repeat(level);
   const reported = (one: unknown): string => (one === null ? "<nil>" : textOf(one));
   return Object.keys(value)
     .sort()
     .map((name) => {
       const one = value[name];
-      const head = `${indent}${heading(name)}:`;
-      if (isPlainObject(one)) return `${head}\n${outline(one, level + 1)}`;
+      const head = `${indent}${heading(session, name)}:`;
+      if (isPlainObject(one)) return `${head}\n${outline(session, one, level + 1)}`;
       if (Array.isArray(one))
-        return `${head}\n${one.map((item) => (isPlainObject(item) ? outline(item, level + 1) : `${indent}  ${reported(item)}\n`)).join("")}`;
+        return `${head}\n${one.map((item) => (isPlainObject(item) ? outline(session, item, level + 1) : `${indent}  ${reported(item)}\n`)).join("")}`;
       return `${head}\t${reported(one)}\n`;
     })
     .join("");
@@ -107,7 +107,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
 };
 
 /** The generic describer, which prints all fields. */
-const describeAnything: Describer = async (page, info, session) => {
+const describeAnything: Describer = async (page, info) => {
   const {
     name: _,
     namespace: __,
@@ -117,13 +117,16 @@ const describeAnything: Describer = async (page, info, session) => {
     ...metadata
   } = info.object.metadata;
   page.head(info);
-  page.text += outline({ ...info.object, metadata }, 0);
-  await page.events(session, info);
+  page.text += outline(page.session, { ...info.object, metadata }, 0);
+  await page.events(info);
 };
 
-async function describeOne(session: Session, info: Info): Promise<string> {
+/** @param isAlone whether the command selected exactly this object, and not by a prefix */
+async function describeOne(session: Session, info: Info, isAlone: boolean): Promise<string> {
+  const { flags } = session;
   const { kind, group } = info.mapping;
-  const page = new Page();
+  const byDefault = isAlone || !session.has("describedEventsOfOneObject");
+  const page = new Page(session, flags.changed("show-events") ? flags.bool("show-events") : byDefault);
   await (DESCRIBERS[group === "" ? kind : `${kind}.${group}`] ?? describeAnything)(page, info, session);
   return tabbed(page.text);
 }
@@ -136,7 +139,7 @@ async function describeByBeginning(session: Session, errors: readonly unknown[])
   const infos = (await infosOf(session, [type], { namesNeeded: false })).infos.filter((info) =>
     info.name.startsWith(name),
   );
-  for (const info of infos) session.print(`${await describeOne(session, info)}\n`);
+  for (const info of infos) session.print(`${await describeOne(session, info, false)}\n`);
   return infos.length > 0;
 }
 
@@ -148,7 +151,7 @@ export const describe: KubectlCommand = {
     ...FILE_FLAGS,
     SELECTOR_FLAG,
     ALL_NAMESPACES_FLAG,
-    flag.bool("show-events", "show related events", { default: "true" }),
+    flag.bool("show-events", "show related events; since 1.36, several objects need this flag", { default: "true" }),
     flag.int("chunk-size", 500, "number of objects per list request"),
   ],
   run: async (session) => {
@@ -160,7 +163,9 @@ export const describe: KubectlCommand = {
     });
     if (await describeByBeginning(session, errors)) return undefined;
     for (const [index, info] of infos.entries())
-      session.print(`${index > 0 ? "\n\n" : ""}${await describeOne(session, info)}`);
+      session.print(
+        `${index > 0 ? "\n\n" : ""}${await describeOne(session, info, infos.length === 1 && errors.length === 0)}`,
+      );
     if (infos.length === 0 && errors.length === 0)
       session.warn(`No resources found${flags.bool("all-namespaces") ? "" : ` in ${session.namespace} namespace.`}\n`);
     if (args.length === 0 && infos.length === 0) throw new KubectlError("required resource not specified");

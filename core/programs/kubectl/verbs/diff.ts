@@ -1,5 +1,5 @@
 /** `kubectl diff`: what `apply` would change, by the server's dry run and the host's `diff`. */
-import type { KubectlCommand } from "../command.ts";
+import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { failureText, isReason, KubectlError } from "../failures.ts";
 import { ensureNamespace, type Info } from "../objects/infos.ts";
@@ -29,10 +29,11 @@ async function liveAndMerged(session: Session, info: Info): Promise<[KubeObject 
   }
 }
 
-/** The values of a Secret are not shown, only whether they differ. */
-function shown(object: KubeObject, other: KubeObject | undefined, when: string): string {
+/** By default, the values of a Secret are not shown, only whether they differ. */
+function shown({ flags }: Session, object: KubeObject, other: KubeObject | undefined, when: string): string {
   const { managedFields: _, ...metadata } = object.metadata as Json;
-  if (object.kind !== "Secret" || object["data"] === undefined) return yamlText({ ...object, metadata });
+  if (flags.bool("show-secrets") || object.kind !== "Secret" || object["data"] === undefined)
+    return yamlText({ ...object, metadata });
   const others = (other?.["data"] ?? {}) as Json;
   const data = Object.entries(object["data"] as Json).map(([key, value]) => [
     key,
@@ -45,7 +46,7 @@ export const diff: KubectlCommand = {
   name: "diff",
   use: "-f FILENAME",
   short: "Show what apply would change; exits with 1 if there are differences",
-  flags: FILE_FLAGS,
+  flags: [...FILE_FLAGS, flag.bool("show-secrets", "do not mask the values of Secrets")],
   run: async (session) => {
     const { flags, io } = session;
     if (flags.strings("filename").length === 0) throw new KubectlError("must specify one of -f and -k", 2);
@@ -56,8 +57,11 @@ export const diff: KubectlCommand = {
         const info = await ensureNamespace(session, manifest);
         const [live, merged] = await liveAndMerged(session, info);
         const name = `${merged.apiVersion!.replace("/", ".")}.${merged.kind}.${info.namespace}.${info.name}`;
-        writeFileSync(io.path(`${directories[0]!}/${name}`), live === undefined ? "" : shown(live, merged, "before"));
-        writeFileSync(io.path(`${directories[1]!}/${name}`), shown(merged, live, "after"));
+        writeFileSync(
+          io.path(`${directories[0]!}/${name}`),
+          live === undefined ? "" : shown(session, live, merged, "before"),
+        );
+        writeFileSync(io.path(`${directories[1]!}/${name}`), shown(session, merged, live, "after"));
       }
       return (await io.spawn?.(["diff", "-u", "-N", ...directories], {})) ?? 2;
     } catch (error) {

@@ -5,7 +5,7 @@ import { KubectlError } from "../failures.ts";
 import { at, isPlainObject, type Json, listAt, mapAt, mapsAt, textAt } from "../objects/json.ts";
 
 const WIDTH = 76;
-const DEPTH_MAX = 12;
+const DEPTH_MAX = 13;
 
 type Schemas = Json;
 
@@ -61,7 +61,7 @@ function fieldLine(schemas: Schemas, name: string, property: Json, parent: Json,
   return `${" ".repeat(indent)}${name}\t<${typeOf(schemas, property)}>${listAt(parent, "required").includes(name) ? " -required-" : ""}\n`;
 }
 
-function allFields(schemas: Schemas, schema: Json, indent: number, seen: readonly Json[]): string {
+function allFields(schemas: Schemas, schema: Json, indent: number, seen: readonly Json[], depth: number): string {
   const properties = mapAt(schema, "properties");
   return Object.keys(properties)
     .sort()
@@ -69,7 +69,9 @@ function allFields(schemas: Schemas, schema: Json, indent: number, seen: readonl
       const property = properties[name] as Json;
       const inner = target(schemas, property);
       const below =
-        seen.includes(inner) || seen.length > DEPTH_MAX ? "" : allFields(schemas, inner, indent + 2, [...seen, inner]);
+        seen.includes(inner) || seen.length >= depth
+          ? ""
+          : allFields(schemas, inner, indent + 2, [...seen, inner], depth);
       return fieldLine(schemas, name, property, schema, indent) + below;
     })
     .join("");
@@ -81,9 +83,10 @@ export const explain: KubectlCommand = {
   short: "Show the documentation of a resource and its fields",
   examples: ["kubectl explain pods", "kubectl explain deployment.spec.replicas"],
   flags: [
-    flag.bool("recursive", "also list nested fields"),
+    flag.bool("recursive", "also list nested fields", { shorthand: "R" }),
+    flag.int("max-depth", 0, "how many levels --recursive lists; 0 means all"),
     flag.string("api-version", "the API group and version to explain"),
-    flag.string("output", "plaintext", { default: "plaintext" }),
+    flag.string("output", "plaintext", { shorthand: "o", default: "plaintext" }),
   ],
   run: async (session) => {
     const [word] = session.args;
@@ -92,6 +95,9 @@ export const explain: KubectlCommand = {
         'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
       );
     if (session.args.length > 1) throw new KubectlError("We accept only this format: explain RESOURCE");
+    const depth = session.flags.int("max-depth");
+    if (depth > 0 && !session.flags.bool("recursive")) throw new KubectlError("--max-depth requires --recursive");
+    if (depth < 0) throw new KubectlError("--max-depth must be non-negative");
     const [type = "", ...fields] = word.split(".");
     const wanted = session.flags.string("api-version");
     const named = await session.discovery.lookUp(type);
@@ -137,7 +143,7 @@ export const explain: KubectlCommand = {
     if (names.length > 0) {
       text += "FIELDS:\n";
       text += session.flags.bool("recursive")
-        ? allFields(schemas, schema, 2, [schema])
+        ? allFields(schemas, schema, 2, [schema], Math.min(depth || DEPTH_MAX, DEPTH_MAX))
         : names
             .map(
               (name) =>

@@ -107,7 +107,8 @@ class Getter {
     }
     if (this.session.flags.bool("watch") || this.session.flags.bool("watch-only")) {
       throwAll(this.errors);
-      await this.watchTable(wanted[0]!, pages[0]!);
+      // --ignore-not-found leaves no page for a missing object
+      if (pages[0] !== undefined) await this.watchTable(wanted[0]!, pages[0]);
       return;
     }
     let printed = false;
@@ -319,7 +320,12 @@ class Getter {
       ...this.query(),
       ...(wanted.name === undefined ? {} : { fieldSelector: `metadata.name=${wanted.name}` }),
     };
-    if (wanted.name !== undefined) await client.get(this.path(wanted));
+    try {
+      if (wanted.name !== undefined) await client.get(this.path(wanted));
+    } catch (error) {
+      if (isReason(error, "NotFound") && flags.bool("ignore-not-found")) return;
+      throw error;
+    }
     const list = await client.get(path, { query });
     if (!flags.bool("watch-only"))
       for (const item of mapsAt(list, "items"))
@@ -389,6 +395,10 @@ async function run(session: Session): Promise<undefined> {
     objectPrinter(session);
     if (flags.bool("show-labels"))
       throw new KubectlError(`--show-labels option cannot be used with ${flags.string("output")} printer`);
+    if (format.startsWith("custom-columns") && flags.changed("label-columns") && session.has("labelColumnsRefused"))
+      session.warn(
+        `lab: the real kubectl ${session.release} refuses --label-columns with ${format}, where it has no effect; add a column such as APP:.metadata.labels.app instead\n`,
+      );
   }
   const filenames = flags.strings("filename");
   if (args.length === 0 && filenames.length === 0) {

@@ -18,7 +18,14 @@ import {
 import { recorded } from "./last-applied.ts";
 import { patch } from "./write.ts";
 
-function verb(name: "label" | "annotate", field: "labels" | "annotations", done: string): KubectlCommand {
+/** @param changes those that had an effect; null removes a label */
+function labelResult(session: Session, changes: readonly (readonly [string, string | null])[]): string {
+  const removed = changes.filter(([, value]) => value === null).length;
+  if (removed === changes.length) return removed === 0 ? "not labeled" : "unlabeled";
+  return removed > 0 && session.has("labelsModified") ? "modified" : "labeled";
+}
+
+function verb(name: "label" | "annotate", field: "labels" | "annotations"): KubectlCommand {
   const run = async (session: Session): Promise<undefined> => {
     const { flags, args } = session;
     const changes = new Map<string, string | null>();
@@ -87,12 +94,7 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
                 }),
               }),
             );
-      const removed = effective.length > 0 && effective.every(([, value]) => value === null);
-      print(
-        info.mapping,
-        object,
-        name === "annotate" ? done : effective.length === 0 ? "not labeled" : removed ? "unlabeled" : done,
-      );
+      print(info.mapping, object, name === "annotate" ? "annotated" : labelResult(session, effective));
     }
     throwAll(errors);
     return undefined;
@@ -119,7 +121,4 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
   };
 }
 
-export const metadataCommands: readonly KubectlCommand[] = [
-  verb("label", "labels", "labeled"),
-  verb("annotate", "annotations", "annotated"),
-];
+export const metadataCommands: readonly KubectlCommand[] = [verb("label", "labels"), verb("annotate", "annotations")];

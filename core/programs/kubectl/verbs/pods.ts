@@ -33,6 +33,8 @@ const MAKING_FLAGS = [
   flag.string("overrides", "JSON to merge into the generated object"),
 ];
 
+const RESTART_POLICIES = ["Always", "OnFailure", "Never"];
+
 const metadataOf = (session: Session, more: Json): Json => ({
   ...emptyMetadata(session),
   ...filled({ ...more, namespace: session.namespaceGiven && session.namespace }),
@@ -68,6 +70,9 @@ function maker(session: Session, done: string): (object: Json, namespace?: strin
   };
 }
 
+const runError = (session: Session, message: string): KubectlError =>
+  session.has("runErrorsListValues") ? new KubectlError(message) : session.usage(message);
+
 function portOf(text: string): number {
   if (!/^\d+$/.test(text)) throw new KubectlError(`strconv.Atoi: parsing "${text}": invalid syntax`);
   return Number(text);
@@ -76,10 +81,11 @@ function portOf(text: string): number {
 function containerOf(session: Session, name: string): Json {
   const { flags, args } = session;
   const [stdin, tty] = [flags.bool("stdin"), flags.bool("tty")];
-  if (tty && !stdin) throw session.usage("-i/--stdin is required for containers with -t/--tty=true");
-  if (flags.bool("rm") && !stdin) throw session.usage("--rm should only be used for attached containers");
+  if (tty && !stdin) throw runError(session, "-i/--stdin is required for containers with -t/--tty=true");
+  if (flags.bool("rm") && !stdin) throw runError(session, "--rm should only be used for attached containers");
   if (stdin && dryRunOf(session) !== "none")
-    throw session.usage(
+    throw runError(
+      session,
       "--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)",
     );
   const odd = flags.strings("env").find((word) => word.indexOf("=") < 1);
@@ -124,26 +130,28 @@ const run: KubectlCommand = {
   run: async (session) => {
     const { flags, args } = session;
     const [name] = args;
-    if (name === undefined || flags.dashIndex === 0) throw session.usage("NAME is required for run");
+    if (name === undefined || flags.dashIndex === 0) throw runError(session, "NAME is required for run");
     const restartPolicy = flags.string("restart");
-    if (!["Always", "OnFailure", "Never"].includes(restartPolicy))
-      throw session.usage(`invalid restart policy: ${restartPolicy}`);
+    const valid = session.has("runErrorsListValues") ? `, valid values are: ${RESTART_POLICIES.join(", ")}` : "";
+    if (!RESTART_POLICIES.includes(restartPolicy))
+      throw runError(session, `invalid restart policy: ${restartPolicy}${valid}`);
     const spec = { containers: [containerOf(session, name)], dnsPolicy: "ClusterFirst", restartPolicy };
     const given = pairsOf(flags.string("labels").split(","));
     const labels = flags.string("labels") === "" ? { run: name } : given;
     const make = maker(session, "created");
+    const metadata = metadataOf(session, { name, labels, annotations: pairsOf(flags.strings("annotations")) });
+    const objects = [overridden(session, { apiVersion: "v1", kind: "Pod", metadata, spec, status: {} })];
     if (flags.bool("expose")) {
-      if (flags.string("port") === "") throw session.usage("--port must be set when exposing a service");
+      if (flags.string("port") === "") throw runError(session, "--port must be set when exposing a service");
       const port = portOf(flags.string("port"));
-      await make(
+      objects.push(
         serviceOf(metadataOf(session, { name, labels: given }), {
           ports: [{ port, protocol: "TCP", targetPort: port }],
           selector: labels,
         }),
       );
     }
-    const metadata = metadataOf(session, { name, labels, annotations: pairsOf(flags.strings("annotations")) });
-    await make(overridden(session, { apiVersion: "v1", kind: "Pod", metadata, spec, status: {} }));
+    for (const object of session.has("runPrintsPodFirst") ? objects : objects.toReversed()) await make(object);
     if (flags.bool("stdin")) session.warn(`lab: no container runs in pod ${name}, so there is nothing to attach to\n`);
     if (flags.bool("rm")) {
       const [mapping, { namespace }] = [await session.discovery.resolve("pods"), session];
@@ -243,6 +251,7 @@ async function noMetrics(session: Session): Promise<undefined> {
 const TOP_FLAGS = [
   SELECTOR_FLAG,
   flag.string("sort-by", "cpu or memory"),
+  flag.bool("show-swap", "also show the swap usage"),
   flag.bool("no-headers", "do not print headers"),
 ];
 const POD_FLAGS = [

@@ -81,7 +81,7 @@ const history: KubectlCommand = {
       if (one > 0) {
         const found = revisions.find(({ number }) => number === one);
         if (found === undefined) throw new KubectlError(`unable to find the specified revision`);
-        const page = new Page();
+        const page = new Page(session);
         describeTemplate(page, found.template);
         session.print(`${objectName(info.mapping, info.name)} with revision #${one}\n${page.text}\n`);
         continue;
@@ -116,6 +116,10 @@ const undo: KubectlCommand = {
   ],
   run: async (session) => {
     for (const info of await rolling(session)) {
+      if (info.object.metadata.annotations?.[LAST_APPLIED] !== undefined && session.has("undoWarnsAboutApply"))
+        session.warn(
+          `Warning: resource ${info.mapping.plural}/${info.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
+        );
       const to = session.flags.int("to-revision");
       const revisions = await revisionsOf(session, info);
       const found = to > 0 ? revisions.find(({ number }) => number === to) : revisions.at(-2);
@@ -145,7 +149,7 @@ const undo: KubectlCommand = {
           : []),
       ];
       if (dryRunOf(session) === "client") {
-        const page = new Page();
+        const page = new Page(session);
         describeTemplate(page, found.template);
         resultPrinter(session)(info.mapping, info.object, page.text);
         continue;

@@ -1,50 +1,14 @@
-/** `kubectl rollout status|restart` and `kubectl wait`. */
-import { setTimeout as pause } from "node:timers/promises";
+/** `kubectl rollout status|restart`. */
 import { flag, type KubectlCommand } from "../command.ts";
-import { pathOf, qualified } from "../connection/discovery.ts";
-import { isReason, KubectlError, throwAll } from "../failures.ts";
-import type { Info } from "../objects/infos.ts";
+import { qualified } from "../connection/discovery.ts";
+import { KubectlError, throwAll } from "../failures.ts";
 import { at, type Json, mapAt, mapsAt, numberAt, textAt } from "../objects/json.ts";
 import { selectedObjects } from "../objects/targets.ts";
-import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
-import type { Session } from "../session.ts";
-import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
+import { FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
 import { rollbackCommands } from "./rollback.ts";
+import { until } from "./wait.ts";
 import { patch } from "./write.ts";
-
-/**
- * Calls `done` with the object and each update until it returns true; `undefined` means deleted. @throws KubectlError
- * on timeout
- */
-async function until(
-  session: Session,
-  info: Info,
-  timeoutMs: number,
-  done: (object: Json | undefined) => boolean,
-): Promise<void> {
-  const { client } = session;
-  const { mapping, namespace, name } = info;
-  let there: Json;
-  try {
-    there = await client.get(pathOf(mapping, namespace, name));
-  } catch (error) {
-    if (!isReason(error, "NotFound") || !done(undefined)) throw error;
-    return;
-  }
-  if (done(there)) return;
-  const query: Record<string, string | undefined> = {
-    watch: "true",
-    fieldSelector: `metadata.name=${name}`,
-    resourceVersion: textAt(there, "metadata.resourceVersion"),
-    timeoutSeconds: timeoutMs > 0 ? String(Math.max(1, Math.ceil(timeoutMs / 1000))) : undefined,
-  };
-  for await (const event of client.watch(pathOf(mapping, namespace), { query })) {
-    if (event.type === "ERROR") throw new KubectlError(textAt(event.object, "message"));
-    if (event.type !== "BOOKMARK" && done(event.type === "DELETED" ? undefined : event.object)) return;
-  }
-  throw new KubectlError(`timed out waiting for the condition on ${mapping.plural}/${name}`);
-}
 
 /** The message of `rollout status`, and whether the rollout is finished (polymorphichelpers/rollout_status.go). */
 interface Progress {
@@ -209,64 +173,4 @@ export const rollout: KubectlCommand = {
       },
     },
   ],
-};
-
-const LOOK_MS = 500;
-
-export const wait: KubectlCommand = {
-  name: "wait",
-  use: "([-f FILENAME] | resource.group/resource.name) --for=(create|delete|condition=NAME[=VALUE]|jsonpath='{PATH}'=VALUE)",
-  short: "Wait for a condition on objects",
-  flags: [
-    ...FILE_FLAGS,
-    SELECTOR_FLAG,
-    FIELD_SELECTOR_FLAG,
-    ALL_FLAG,
-    ALL_NAMESPACES_FLAG,
-    flag.string("for", "the condition to wait for"),
-    flag.duration("timeout", "30s", "how long to wait"),
-    ...OUTPUT_FLAGS,
-  ],
-  run: async (session) => {
-    const wanted = session.flags.string("for");
-    const condition = /^condition=([^=]+)(?:=(.+))?$/.exec(wanted);
-    const path = /^jsonpath=(\{.*?\}|[^=]+)(?:=(.+))?$/s.exec(wanted);
-    const isAboutBeing = wanted === "create" || wanted === "delete";
-    if (!isAboutBeing && condition === null && path === null)
-      throw new KubectlError(`unrecognized condition: ${JSON.stringify(wanted)}`);
-    const timeoutMs = session.flags.durationMs("timeout");
-    const deadline = Date.now() + timeoutMs;
-    const look = (): ReturnType<typeof selectedObjects> =>
-      selectedObjects(session, session.args, { ignoreNotFound: isAboutBeing });
-    let { infos, errors } = await look();
-    while (wanted === "create" && infos.length === 0 && errors.length === 0) {
-      if (Date.now() >= deadline) throw new KubectlError("timed out waiting for the condition");
-      await pause(LOOK_MS, undefined, { signal: session.io.signal });
-      ({ infos, errors } = await look());
-    }
-    throwAll(errors);
-    if (infos.length === 0 && wanted !== "delete") throw new KubectlError("no matching resources found");
-    const template = path === null ? undefined : new JsonPath(relaxed(path[1]!));
-    const met = (object: Json | undefined): boolean => {
-      if (isAboutBeing) return (object === undefined) === (wanted === "delete");
-      if (object === undefined) return false;
-      if (condition !== null) {
-        const found = mapsAt(object, "status.conditions").find(
-          (one) => String(one["type"]).toLowerCase() === condition[1]!.toLowerCase(),
-        );
-        return String(found?.["status"] ?? "").toLowerCase() === (condition[2] ?? "true").toLowerCase();
-      }
-      const values = template!.find(object);
-      return values.length > 0 && (path![2] === undefined || values.map(String).join(" ") === path![2]);
-    };
-    const print = resultPrinter(session);
-    for (const info of infos) {
-      // a timeout of 0 checks once here, but means no limit in `rollout status`
-      if (timeoutMs === 0 && !met(info.object))
-        throw new KubectlError(`condition not met for ${info.mapping.plural}/${info.name}`);
-      await until(session, info, timeoutMs, met);
-      print(info.mapping, info.object, "condition met");
-    }
-    return undefined;
-  },
 };

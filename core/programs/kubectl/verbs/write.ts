@@ -1,8 +1,10 @@
 /** The write requests that verbs send: create, patch by content type, and their dry-run options. */
+import { jsonMerge, jsonPatch } from "../../../kubernetes/schema/json-patches.ts";
+import { strategicMerge } from "../../../kubernetes/schema/strategic-merge.ts";
 import { type Mapping, pathOf } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
-import type { KubeObject } from "../objects/json.ts";
+import { type Json, type KubeObject, textAt } from "../objects/json.ts";
 import { dryRunOf } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { recorded } from "./last-applied.ts";
@@ -74,4 +76,19 @@ export function create(
     body: object,
     query: { ...writeQuery(session), fieldValidation: validationOf(session), ...more },
   });
+}
+
+/** Applies the patch locally, as the server would. */
+export function patched(object: Json, kind: string, body: unknown): Json {
+  try {
+    if (kind === "strategic")
+      return strategicMerge(
+        { apiVersion: textAt(object, "apiVersion"), kind: textAt(object, "kind") },
+        object,
+        body as Json,
+      );
+    return (kind === "json" ? jsonPatch(object, body as unknown[]) : jsonMerge(object, body)) as Json;
+  } catch (error) {
+    throw new KubectlError((error as Error).message);
+  }
 }

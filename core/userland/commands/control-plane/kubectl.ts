@@ -2,7 +2,9 @@
  * kubectl as a command. The shell handles `exec` into an etcd pod itself, so that it also works while the API server is
  * down. Everything else goes to core/programs/kubectl.
  */
-import { KUBERNETES_VARIABLE } from "../../../base/platform/kubernetes-versions.ts";
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
+import { KUBERNETES_VARIABLE, releaseIn } from "../../../base/platform/kubernetes-versions.ts";
+import { existsSync } from "../../../base/platform/permissions/fs.ts";
 import { Packages } from "../../packages.ts";
 import { quote } from "../../shell/quote.ts";
 import type { ShellHost, ShellWorld } from "../../world.ts";
@@ -31,6 +33,14 @@ function commandStart(argv: readonly string[]): number {
   return at;
 }
 
+/** The preferences file that the real kubectl would read, if there is one. */
+function kubercOf(io: ProgramIo): string | undefined {
+  const { env } = io;
+  if (env["KUBERC"] === "off" || env["KUBECTL_KUBERC"] === "false") return undefined;
+  const file = env["KUBERC"] || `${env["HOME"] ?? "/root"}/.kube/kuberc`;
+  return existsSync(io.path(file)) ? file : undefined;
+}
+
 const kubectl: ShellCommand = async (typed, shell) => {
   const { release } = new Packages(shell.host).installed("kubectl");
   const io = { ...typed, env: { ...typed.env, [KUBERNETES_VARIABLE]: release } };
@@ -40,6 +50,8 @@ const kubectl: ShellCommand = async (typed, shell) => {
     io.stderr.write(`${text}\n`);
     return 1;
   };
+  const kuberc = hasChange(release, "kuberc") ? kubercOf(io) : undefined;
+  if (kuberc !== undefined) shell.remark(`${kuberc} has no effect: kubectl on a lab's hosts reads no kuberc file`);
   if (argv[firstPositionalIndex(argv, FLAGS)] !== "exec")
     return (
       run?.(io) ??
@@ -62,11 +74,8 @@ const kubectl: ShellCommand = async (typed, shell) => {
   if (host === undefined && run !== undefined) return run(io);
   if (host === undefined || flags.string("namespace") !== "kube-system")
     return fail(`Error from server (NotFound): pods "${pod}" not found`);
-  if (!argv.includes("--")) {
-    io.stderr.write(
-      "kubectl exec [POD] [COMMAND] is DEPRECATED and will be removed in a future version. Use kubectl exec [POD] -- [COMMAND] instead.\n",
-    );
-  }
+  if (!argv.includes("--"))
+    shell.remark(`the real kubectl ${release} refuses exec POD COMMAND; use exec POD -- COMMAND`);
   if (host.containers === undefined) return shell.runOn(host, command.map(quote).join(" "), terminalOf(io), io.signal);
   const name = pod.replace(/^pods?\//, "");
   const given = givenGlobalFlags(flags);
@@ -91,10 +100,13 @@ async function execInPod(
 ): Promise<number> {
   const found = containerOf(host, pod, "kube-system", container);
   if (found === undefined) {
-    const known = host.containers?.containers().some((one) => one.podName === pod && one.state === "running") === true;
+    const running = host.containers?.containers().filter((one) => one.podName === pod && one.state === "running") ?? [];
+    const invalid = `container ${container ?? ""} is not valid for pod ${pod}`;
     io.stderr.write(
-      known
-        ? `Error from server (BadRequest): container ${container ?? ""} is not valid for pod ${pod}\n`
+      running.length > 0
+        ? hasChange(releaseIn(io.env), "validContainersListed")
+          ? `error: ${invalid} out of: ${running.map(({ name }) => name).join(", ")}\n`
+          : `Error from server (BadRequest): ${invalid}\n`
         : `error: Internal error occurred: unable to upgrade connection: container not found (${JSON.stringify(container ?? pod.replace(/^(etcd|kube-apiserver)-.*/, "$1"))})\n`,
     );
     return 1;
