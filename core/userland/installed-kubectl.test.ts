@@ -44,6 +44,9 @@ describe.skipIf(process.platform === "win32")("the installed kubectl on a host",
     ],
     ["create cm a --from-env-file a,/b", "create cm a --from-env-file=COPY/root/a,COPY/b"],
     ["create secret tls a --cert c --key=/k", "create secret tls a --cert=COPY/root/c --key=COPY/k"],
+    ["explain po -R --max-depth 2", "explain po --recursive=true --max-depth=2"],
+    ["get po --as a --as-user-extra b=c -o kyaml", "get po --as=a --as-user-extra=b=c --output=kyaml"],
+    ["attach a --detach-keys ctrl-x", "attach a --detach-keys=ctrl-x"],
     ["logs -fp a", "logs a --follow=true --previous=true"],
     ["apply -n -- -f /x --dry-run", "apply --namespace=-- --filename=COPY/x --dry-run=unchanged"],
     ["create rolebinding a --user jane --server m1:1", "create rolebinding a --user=jane"],
@@ -76,6 +79,30 @@ describe.skipIf(process.platform === "win32")("the installed kubectl on a host",
     install(32);
     const before = "mkdir folder over; ln -s / folder/link; echo 'resources: [../../../m2]' > over/kustomization.yaml";
     expect(await typed("cd /root", before, `kubectl ${line}`)).not.toContain("given:");
+  });
+
+  it.each([
+    ["get po --kuberc /x", "--kuberc is not supported by the lab's own kubectl"],
+    ["get po --proxy-url http://m2", "--proxy-url is not supported by the lab's own kubectl"],
+    ["kuberc set --section defaults", "kuberc is not supported on a lab's hosts; use the shell's aliases instead"],
+  ])("is not given %s, which the built-in one refuses too", async (line, reason) => {
+    install(37);
+    expect(await typed(`kubectl ${line}; echo $?`)).toBe(`1\nerror: ${reason}`);
+  });
+
+  it("reads no kuberc file, and the lab says so if the host has one", async () => {
+    install(37, 'echo "$KUBERC $KUBECTL_KUBERC"');
+    const given = "given: api-versions\noff false";
+    expect(await typed("kubectl api-versions")).toBe(given);
+    expect(await typed("mkdir -p ~/.kube; touch ~/.kube/kuberc; kubectl api-versions")).toBe(
+      `${given}\nlab: /root/.kube/kuberc has no effect: kubectl on a lab's hosts reads no kuberc file`,
+    );
+    expect(await typed("KUBERC=off kubectl api-versions")).toBe(given);
+  });
+
+  it.each([31, 37])("is used in version 1.%i, whatever the release of the lab", async (minor) => {
+    install(minor);
+    expect(await typed("kubectl api-versions")).toBe("given: api-versions");
   });
 
   it.each([
@@ -185,7 +212,7 @@ describe.skipIf(process.platform === "win32")("the installed kubectl on a host",
 
   it.each([
     [undefined, "none is installed on your computer"],
-    [20, "the one on your computer is 1.20, too old for this cluster"],
+    [20, "the one on your computer is 1.20, and the lab needs 1.31 or later"],
   ])("of version %s is replaced by the built-in one, with a single notice on a terminal", async (minor, why) => {
     if (minor !== undefined) install(minor);
     const inner = world.programs["kubectl"]!;

@@ -36,6 +36,12 @@ const ARGUMENTS: Readonly<Record<string, string>> = {
 
 const FILE_FLAG = / --[\w-]*(?:file|dir|cert|key|config|kustomize|output|template|server|www|socket|path|root)[\w-]*=/;
 
+/** The commands and flags up to 1.37 that the lab does not pass. A new one must be added here or to KNOWN_COMMANDS. */
+const WITHHELD = `alpha cluster-info completion config cp diff edit exec kuberc plugin
+  --cache-dir --edit --kuberc --profile-output --proxy-url --unix-socket --windows-line-endings --www --www-prefix`.split(
+  /\s+/,
+);
+
 describe.skipIf(realKubectl.minor < 31 || !strace)(
   "the real kubectl on a host (needs kubectl 1.31 or later, and strace)",
   () => {
@@ -101,10 +107,14 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
     it("opens no outside path that is given to any flag in its help", async () => {
       /** Each flag with the first command that has it. Those of kustomize mean something else than elsewhere. */
       const lines = new Map<string, string>();
+      const unknown = new Set<string>();
       const collect = (help: string, command: readonly string[]): void => {
         const base = `kubectl ${command.join(" ")} ${ARGUMENTS[command.join(" ")] ?? "a"}`;
         for (const [, flag, initial] of help.matchAll(/^ +(?:-\w, )?(--[\w-]+)=(.*):$/gm)) {
           const key = command[0] === "kustomize" ? `kustomize ${flag}` : flag!;
+          const isKnown = KNOWN_COMMANDS.get(command[0]!)!.flags.some(({ name }) => `--${name}` === flag);
+          // No flag of kustomize is passed.
+          if (!isKnown && command[0] !== "kustomize") unknown.add(flag!);
           // Behind a switch, the path is an argument.
           if (!lines.has(key))
             lines.set(key, `${base} ${flag}${/^(?:true|false)$/.test(initial!) ? " " : "="}${outside}`);
@@ -119,6 +129,10 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
       collect(await direct(kubectl!, "options"), ["get"]);
       // The lab passes no other command.
       for (const verb of KNOWN_COMMANDS.keys()) await walk([verb]);
+      for (const [, verb] of (await direct(kubectl!, "--help")).matchAll(/^ {2}([a-z-]+) {2,}[A-Z]/gm))
+        if (!KNOWN_COMMANDS.has(verb!)) unknown.add(verb!);
+      expect([...unknown]).toEqual(expect.arrayContaining(["cp", "--cache-dir"]));
+      expect([...unknown].filter((name) => !WITHHELD.includes(name))).toEqual([]);
       // A path alone would be taken for the name of a server, and looked up.
       lines.set("--server", `kubectl get pods --server=${url}${outside}`);
       expect([...lines.keys()]).toEqual(expect.arrayContaining(["--cache-dir", "--cert", "kustomize --output"]));
@@ -128,6 +142,14 @@ describe.skipIf(realKubectl.minor < 31 || !strace)(
       expect(escapes()).toEqual([]);
       expect(readFileSync(trace, "utf8").includes(`openat(AT_FDCWD, "copied-from-host${outside}"`)).toBe(true);
     }, 900_000);
+
+    it("takes no value of another flag for the path of a kuberc file", async () => {
+      const value = `${outside}/map.yaml=--kuberc=x`;
+      expect(
+        await typed(`kubectl patch --local -f /map.yaml --type=merge -p {} -o name --field-manager=${value}`),
+      ).toBe("configmap/a\n");
+      expect(escapes()).toEqual([]);
+    });
 
     it.each(["file://OUTSIDE", "OUTSIDE", "../../../../../../../..OUTSIDE", "link"])(
       "does not follow a kustomization to %s",

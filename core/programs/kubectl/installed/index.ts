@@ -16,7 +16,10 @@ import { KustomizationError } from "./kustomization.ts";
 import { type DelegatedCommand, delegateCommand } from "./command-line.ts";
 import { runInstalled } from "./run.ts";
 
-/** The oldest that Kubernetes supports with an API server of 1.32. */
+/**
+ * The oldest that Kubernetes supports with the oldest lab, 1.32. The limit is the same for newer labs: the lab's API
+ * server still answers such a kubectl, which has commands that the built-in kubectl lacks.
+ */
 const OLDEST_MINOR = 31;
 
 export function installedKubectl(search: Search): Program {
@@ -32,7 +35,7 @@ export function installedKubectl(search: Search): Program {
         ? "none is installed on your computer"
         : minor === undefined
           ? `${program} does not run without your PATH and home directory`
-          : `the one on your computer is 1.${minor}, too old for this cluster`;
+          : `the one on your computer is 1.${minor}, and the lab needs 1.${OLDEST_MINOR} or later`;
     unsaid = `lab: using the lab's built-in kubectl, because ${why}. It supports the common commands; set ${VARIABLE} to use another one.\n`;
     return undefined;
   };

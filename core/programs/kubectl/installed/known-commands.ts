@@ -2,6 +2,7 @@
  * The commands and flags that the installed kubectl may be given. What is not listed is not passed, so a flag of a later
  * release cannot open a file or start a program. Left out on purpose: config, cp, diff, edit and exec, which need the
  * host's files or programs; cluster-info, which would show the computer's addresses; and plugins.
+ * Also kuberc and --kuberc, whose aliases and defaults could add any flag, and --proxy-url, which connects elsewhere.
  */
 
 export interface KnownFlag {
@@ -17,9 +18,10 @@ export interface KnownCommand {
 }
 
 // In these lists, `o|output=` is --output or -o, and takes a value.
-const GLOBAL = `as= as-group= as-uid= certificate-authority= client-certificate= client-key= cluster= context=
-  disable-compression h|help insecure-skip-tls-verify kubeconfig= log-flush-frequency= match-server-version n|namespace=
-  password= profile= request-timeout= s|server= tls-server-name= token= user= username= v|v= vmodule= warnings-as-errors`;
+const GLOBAL = `as= as-group= as-uid= as-user-extra= certificate-authority= client-certificate= client-key= cluster=
+  context= disable-compression h|help insecure-skip-tls-verify kubeconfig= log-flush-frequency= match-server-version
+  n|namespace= password= profile= request-timeout= s|server= tls-server-name= token= user= username= v|v= vmodule=
+  warnings-as-errors`;
 const PRINTS = "allow-missing-template-keys o|output= show-managed-fields template=";
 const READS = "f|filename= k|kustomize= R|recursive";
 const WRITES = `${PRINTS} dry-run field-manager= record`;
@@ -42,14 +44,16 @@ function command(flags: string, subcommands?: string): KnownCommand {
 export const KNOWN_COMMANDS: ReadonlyMap<string, KnownCommand> = new Map(
   Object.entries({
     annotate: command(METADATA),
-    "api-resources": command("api-group= cached categories= namespaced no-headers o|output= sort-by= verbs="),
+    "api-resources": command(
+      "api-group= cached categories= namespaced no-headers o|output= show-managed-fields sort-by= verbs=",
+    ),
     "api-versions": command(""),
     apply: command(
       `${READS} ${WRITES} ${DELETES} all applyset= create-annotation force-conflicts openapi-patch overwrite prune
       prune-allowlist= l|selector= server-side subresource= validate`,
       "set-last-applied view-last-applied",
     ),
-    attach: command("c|container= pod-running-timeout= q|quiet i|stdin t|tty"),
+    attach: command("c|container= detach-keys= pod-running-timeout= q|quiet i|stdin t|tty"),
     auth: command(
       `${READS} ${PRINTS} A|all-namespaces dry-run list no-headers q|quiet remove-extra-permissions
       remove-extra-subjects subresource=`,
@@ -81,7 +85,7 @@ export const KNOWN_COMMANDS: ReadonlyMap<string, KnownCommand> = new Map(
       l|selector= skip-wait-for-delete-timeout= timeout=`,
     ),
     events: command(`${PRINTS} A|all-namespaces chunk-size= for= no-headers types= w|watch`),
-    explain: command("api-version= o|output= recursive"),
+    explain: command("api-version= max-depth= o|output= R|recursive"),
     expose: command(
       `${READS} ${WRITES} cluster-ip= external-ip= l|labels= load-balancer-ip= name= override-type= overrides= port=
       protocol= save-config selector= session-affinity= target-port= type=`,
@@ -109,9 +113,9 @@ export const KNOWN_COMMANDS: ReadonlyMap<string, KnownCommand> = new Map(
       "history pause restart resume status undo",
     ),
     run: command(
-      `${READS} ${WRITES} ${DELETES} annotations= attach command env= expose image= image-pull-policy= l|labels=
-      leave-stdin-open override-type= overrides= pod-running-timeout= port= privileged q|quiet restart= rm save-config
-      i|stdin t|tty`,
+      `${READS} ${WRITES} ${DELETES} annotations= attach command detach-keys= env= expose image= image-pull-policy=
+      l|labels= leave-stdin-open override-type= overrides= pod-running-timeout= port= privileged q|quiet restart= rm
+      save-config i|stdin t|tty`,
     ),
     scale: command(`${READS} ${WRITES} all current-replicas= replicas= resource-version= l|selector= timeout=`),
     set: command(

@@ -19,6 +19,8 @@ function environmentIn(directory: string): NodeJS.ProcessEnv {
     KUBECONFIG: join(directory, "config"),
     KUBECACHEDIR: join(directory, "cache"),
     KUBERC: "off",
+    // Otherwise kubectl takes any argument that contains "--kuberc=", even as a value, for that flag.
+    KUBECTL_KUBERC: "false",
     // Windows needs it to load its socket library.
     SystemRoot: process.env["SystemRoot"],
     TZ: process.env["TZ"],
