@@ -361,7 +361,7 @@ apiVersion: node.k8s.io/v1
 kind: RuntimeClass
 metadata: { name: boxed }
 handler: boxed
-scheduling: { nodeSelector: { sandbox-api: "yes", kind--ofDisk: fast, example.com/boxed: "yes" } }
+scheduling: { nodeSelector: { sandbox-api: "yes", kind--ofDisk: fast, podCIDRs: two, useHTTPProxy: "no", isAFlag: "no", example.com/boxed: "yes" } }
 ---
 apiVersion: apps/v1
 kind: ReplicaSet

@@ -125,7 +125,16 @@ END`);
       "context was not found for specified context: other",
     );
     expect(await typed("kubectl --as jane cp kube-system/etcd-m1:/etc/hosts copy")).toContain('User "jane"');
+    expect(await typed(`kubectl ${exec} -c other -- etcdctl version`)).toContain(
+      "error: container other is not valid for pod etcd-m1 out of: etcd\n",
+    );
     expect(await typed(`kubectl ${exec} --bogus -- true`)).toContain("unknown flag: --bogus");
+  });
+
+  it("kubectl diff masks the values of a Secret unless --show-secrets is given", async () => {
+    const diff = "kubectl create secret generic a --from-literal=b=c --dry-run=client -o kyaml | kubectl diff -f -";
+    expect(await typed(diff)).toContain("+  b: '***'\n");
+    expect(await typed(`${diff} --show-secrets`)).toContain("+  b: Yw==\n");
   });
 
   it("kubectl's global flags take effect, or are refused by name", async () => {
