@@ -72,6 +72,16 @@ export class ApiServer {
     while ((await this.own(["get", "--raw", "/readyz"])).stdout !== "ok") await pause(300);
   }
 
+  /**
+   * Starts the server without its own controllers. The upstream scheduler waits until it can list the kinds of dynamic
+   * resource allocation. The lab does not have those kinds, so they are defined as custom resources.
+   */
+  async serveUpstreamControllers(): Promise<void> {
+    await this.serve("--quorum-lab-controllers=false");
+    const { stderr, code } = await this.own(["create", "-f", join(import.meta.dirname, "device-kinds.yaml")]);
+    if (code !== 0) throw new Error(stderr);
+  }
+
   /** Runs a control-plane component against this cluster, with the administrator's kubeconfig. */
   employ(program: string, ...args: string[]): void {
     this.servers.run(program, [

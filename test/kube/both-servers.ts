@@ -76,7 +76,12 @@ export class BothApiServers {
         "--allow-privileged",
       ],
     ];
-    servers.run(this.kubernetesOwn, flags("own", own));
+    servers.run(this.kubernetesOwn, [
+      ...flags("own", own),
+      // without an address, it fails to start on a computer that has no default route
+      "--advertise-address=127.0.0.1",
+      "--endpoint-reconciler-type=none",
+    ]);
     servers.run(ownProgram("kube-apiserver"), [...flags("ours", ours), "--quorum-lab-controllers=false"]);
     for (const port of this.ports)
       while ((await this.ask(port, { method: "GET", path: "/readyz" }).catch(() => undefined))?.status !== 200)
@@ -150,6 +155,7 @@ function withoutLabNotices(header: string): string[] {
 
 /** One document, or the events of a watch, each on its line. */
 function read(answer: string): unknown {
+  if (answer === "") return [];
   return answer.includes("}\n{")
     ? answer
         .trimEnd()

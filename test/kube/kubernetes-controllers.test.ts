@@ -11,6 +11,7 @@ import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
 import { BUDGETS, COUNTED, GET_BUDGETS } from "./budgets.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
+import { KUBERNETES_VERSION } from "../../core/base/platform/kubernetes-versions.ts";
 import { decide } from "../../core/kubernetes/controllers/scheduling/decision.ts";
 import type { KubeObject } from "../../core/kubernetes/schema/index.ts";
 
@@ -37,7 +38,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
     const inShop = (...what: string[]): Promise<string> => run("-n", "shop", "get", ...what);
 
     beforeAll(async () => {
-      await server.serve("--quorum-lab-controllers=false");
+      await server.serveUpstreamControllers();
       const [manager, scheduler] = (await freePorts(2)) as [number, number];
       const program = (name: string): string => join(dirname(apiserver!), name);
       server.employ(
@@ -94,7 +95,9 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       await run("create", "-f", join(directory, "waiting.json"));
       const nodes = (JSON.parse(await run("get", "nodes", "-o", "json")) as { items: KubeObject[] }).items;
       const places = nodes.map((node) => ({ node, pods: [] }));
-      const ours = items.map((pod) => (decide(pod as KubeObject, places, []) as { why: string }).why);
+      const ours = items.map(
+        (pod) => (decide(pod as KubeObject, places, [], KUBERNETES_VERSION) as { why: string }).why,
+      );
       await expect
         .poll(() => run("get", "pods", "-o", "jsonpath={range .items[*]}{.status.conditions[0].message}|{end}"), WAIT)
         .toBe(`${ours.join("|")}|`);

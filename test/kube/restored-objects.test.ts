@@ -66,12 +66,12 @@ const stored = async (key: string): Promise<Buffer> => (await store.get(key)).fo
 
 it("a field that the schema lacks survives a patch and a replace, and is removed with its parent", async () => {
   const key = "/registry/horizontalpodautoscalers/shop/a";
-  const tolerance = field(4, field(1, "50m"));
+  const later = field(99, field(1, "50m"));
   const spec = field(
     2,
     field(1, field(1, "Deployment"), field(2, "web")),
     Buffer.from([0x18, 2]),
-    field(5, field(1, tolerance)),
+    field(5, field(1, later)),
   );
   await store.put(key, 0, envelope("autoscaling/v2", "HorizontalPodAutoscaler", spec));
   await merge("autoscaling", "horizontalpodautoscalers", "shop", "a", { spec: { maxReplicas: 7 } });
@@ -80,8 +80,8 @@ it("a field that the schema lacks survives a patch and a replace, and is removed
     const seen = await reads.get("shop", "a");
     expect(seen).toMatchObject({ spec: { maxReplicas: 7 } });
     await writes.update("shop", "a", "", { ...seen, metadata: { ...seen.metadata, labels: { version } } }, TESTER);
-    expect(unknownFields(await stored(key))).toEqual(["spec.behavior.scaleUp.#4"]);
-    expect((await stored(key)).includes(tolerance)).toBe(true);
+    expect(unknownFields(await stored(key))).toEqual(["spec.behavior.scaleUp.#99"]);
+    expect((await stored(key)).includes(later)).toBe(true);
   }
   await api
     .resource("autoscaling", "v2", "horizontalpodautoscalers")!
@@ -108,50 +108,69 @@ it("an unknown field stays with its list element when that is changed and moved"
   expect(unknownFields(await stored(key))).toEqual(["spec.template.spec.containers[2].#99"]);
 });
 
-it("the controllers recognise the revisions and ReplicaSets of Kubernetes 1.34, and still roll out a change", async () => {
-  for (const line of readFileSync(join(import.meta.dirname, "workloads-1.34.jsonl"), "utf8")
-    .trim()
-    .split("\n")) {
-    // a revision keeps its template as JSON, and so also the fields that the schema lacks
-    const object = JSON.parse(line.replace('"$patch":"replace"', '$&,"later":true')) as KubeObject;
-    const path = [
-      api.byKind(object.apiVersion, object.kind)!.type.storagePrefix,
-      object.metadata.namespace,
-      object.metadata.name,
-    ];
-    await store.put(`/registry/${path.filter(Boolean).join("/")}`, 0, encodeStored(object));
-  }
-  const state = (): Promise<string[][]> =>
-    Promise.all([names("", "pods"), names("apps", "controllerrevisions"), names("apps", "replicasets")]);
-  const before = await state();
-  expect(before.map((list) => list.length)).toEqual([2, 2, 1]);
-  const sync = async (): Promise<void> => {
-    for (const controller of [syncDaemonSets, syncStatefulSets, syncDeployments]) {
-      await controller(cluster);
-      await cluster.settle();
+it.each([
+  ["1.34", '"metadata":{'],
+  ["1.33 and earlier", '"metadata":{"creationTimestamp":null,'],
+])(
+  "the controllers recognise the revisions and ReplicaSets of Kubernetes %s, and still roll out a change",
+  async (_, metadata) => {
+    for (const line of readFileSync(join(import.meta.dirname, "workloads-1.34.jsonl"), "utf8")
+      .trim()
+      .split("\n")) {
+      // a revision keeps its template as JSON, and so also the fields that the schema lacks
+      const object = JSON.parse(
+        line.replace(/("\$patch":"replace"),"metadata":\{/, `$1,"later":true,${metadata}`),
+      ) as KubeObject;
+      const path = [
+        api.byKind(object.apiVersion, object.kind)!.type.storagePrefix,
+        object.metadata.namespace,
+        object.metadata.name,
+      ];
+      await store.put(`/registry/${path.filter(Boolean).join("/")}`, 0, encodeStored(object));
     }
-  };
-  cluster.start();
-  await expect
-    .poll(
-      () =>
-        (
-          ["pods", "nodes", "controllerrevisions", "statefulsets", "daemonsets", "deployments", "replicasets"] as const
-        ).every((one) => cluster.all(one).length > 0),
-      { timeout: 20_000 },
-    )
-    .toBe(true);
-  await sync();
-  await sync();
-  expect(await state()).toEqual(before);
-  expect((await all("apps", "statefulsets"))[0]).toMatchObject({
-    status: { updateRevision: "pg-6ff549fb6", updatedReplicas: 1 },
-  });
-  expect((await all("apps", "daemonsets"))[0]).toMatchObject({ status: { updatedNumberScheduled: 1 } });
+    const state = (): Promise<string[][]> =>
+      Promise.all([names("", "pods"), names("apps", "controllerrevisions"), names("apps", "replicasets")]);
+    const before = await state();
+    expect(before.map((list) => list.length)).toEqual([2, 2, 1]);
+    const sync = async (): Promise<void> => {
+      for (const controller of [syncDaemonSets, syncStatefulSets, syncDeployments]) {
+        await controller(cluster);
+        await cluster.settle();
+      }
+    };
+    cluster.start();
+    await expect
+      .poll(
+        () =>
+          (
+            [
+              "pods",
+              "nodes",
+              "controllerrevisions",
+              "statefulsets",
+              "daemonsets",
+              "deployments",
+              "replicasets",
+            ] as const
+          ).every((one) => cluster.all(one).length > 0),
+        { timeout: 20_000 },
+      )
+      .toBe(true);
+    await sync();
+    await sync();
+    expect(await state()).toEqual(before);
+    expect((await all("apps", "statefulsets"))[0]).toMatchObject({
+      status: { updateRevision: "pg-6ff549fb6", updatedReplicas: 1 },
+    });
+    expect((await all("apps", "daemonsets"))[0]).toMatchObject({ status: { updatedNumberScheduled: 1 } });
 
-  await merge("apps", "statefulsets", "shop", "pg", { spec: { template: { metadata: { annotations: { a: "b" } } } } });
-  await expect.poll(() => sync().then(() => names("", "pods")), { timeout: 20_000 }).toContain("pg-0 deleted");
-}, 60_000);
+    await merge("apps", "statefulsets", "shop", "pg", {
+      spec: { template: { metadata: { annotations: { a: "b" } } } },
+    });
+    await expect.poll(() => sync().then(() => names("", "pods")), { timeout: 20_000 }).toContain("pg-0 deleted");
+  },
+  60_000,
+);
 
 it("bootstrap adds only the permissions that a role lacks, and none without controllers", async () => {
   const run = (updatesRoles: boolean): Promise<void> =>

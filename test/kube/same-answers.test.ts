@@ -18,6 +18,7 @@ import { CHANGES, CHANGES_SETUP } from "./requests/changes.ts";
 import { EVICTIONS } from "./requests/evictions.ts";
 import { commonRequests, creationRequest, WATCHES, withStatus } from "./requests/objects.ts";
 import { collectionPathOf, type Manifest, MERGE, type ApiRequest } from "./requests/api-request.ts";
+import { RECENT } from "./requests/recent.ts";
 import { REFUSALS } from "./requests/refusals.ts";
 import { RULES, SHARING } from "./requests/rules.ts";
 import { KNOWN_UPDATE_DIFFERENCES, patchBetween, mutationsOf, KNOWN_CREATE_DIFFERENCES } from "./requests/mutations.ts";
@@ -31,7 +32,7 @@ const objectsOf = (file: string): Manifest[] =>
   );
 const objects = ["custom-type.yaml", "all-types.yaml"].flatMap(objectsOf);
 
-/** Random values, counters and timestamps; and Go's dump of a whole struct at the end of some errors. */
+/** Random values, counters and timestamps; and the dump or diff of Kubernetes' internal struct at the end of some errors. */
 const CHANCE: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, "UID"],
   [/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g, "TIME"],
@@ -41,11 +42,13 @@ const CHANCE: readonly (readonly [RegExp, string])[] = [
   [/in record \(\d+\)/g, "in record (REVISION)"],
   [/^(patch: |.*is invalid: patch: )?Invalid value: "\{(?:[^"\\]|\\.)*"/, "$1Invalid value: OUTCOME"],
   [
-    /Invalid value: (?:core\.PodTemplateSpec\{|\{"metadata").*: field is immutable/s,
+    /Invalid value: \{"(?:labels|metadata|Volumes|volumes|containers)".*: field is immutable/s,
     "Invalid value: TEMPLATE: field is immutable",
   ],
-  [/\n\s*core\.[^]*/, ""],
-  [/^\d+s$/, "AGE"],
+  [/\n@@ -\d[^]*/, ""],
+  // Kubernetes names a scheme after its caller's source file, and a build from versioned Go modules picks another file
+  [/(?<=in scheme )"pkg\/[\w/]+\.go:\d+"/, "SCHEME"],
+  [/^(\d+m)?\d+s$/, "AGE"],
 ];
 const ORDERED: Readonly<Record<string, (value: unknown) => string>> = {
   // entries with the same timestamp are ordered by manager
@@ -91,6 +94,26 @@ function apart(own: unknown, ours: unknown, path = ""): string[] {
 function verdict({ status, body }: Answer): string {
   const causes = (body as { details?: { causes?: { field: string; reason: string }[] } }).details?.causes ?? [];
   return [status, ...new Set(causes.map(({ field, reason }) => `${field} ${reason}`).sort())].join(", ");
+}
+
+/** Each role, verb and target as one line. No controller aggregates roles here, so this function does. */
+function grantsOf(roles: readonly Manifest[]): Set<string> {
+  const aggregated: Readonly<Record<string, readonly string[]>> = {
+    "system:aggregate-to-admin": ["admin"],
+    "system:aggregate-to-edit": ["admin", "edit"],
+    "system:aggregate-to-view": ["admin", "edit", "view"],
+  };
+  const lines = roles.flatMap(({ metadata: { name }, rules }) =>
+    ((rules ?? []) as Record<string, string[]>[]).flatMap(
+      ({ verbs = [], apiGroups = [], resources = [], nonResourceURLs }) => {
+        const targets = nonResourceURLs ?? apiGroups.flatMap((group) => resources.map((one) => `${one}.${group}`));
+        return (aggregated[name] ?? [name]).flatMap((role) =>
+          verbs.flatMap((verb) => targets.map((one) => `${role} ${verb} ${one}`)),
+        );
+      },
+    ),
+  );
+  return new Set(lines);
 }
 
 describe.skipIf(program === undefined)(
@@ -203,6 +226,23 @@ describe.skipIf(program === undefined)(
       expect(names[1]).toEqual(names[0]);
     });
 
+    it("/version has the same fields, and the same versions except for the patch level", async () => {
+      const [own, ours] = (await servers.both({ method: "GET", path: "/version" })).map(({ body }) =>
+        Object.entries(body as object).map(([name, value]) => (/major|minor/i.test(name) ? `${name} ${value}` : name)),
+      );
+      expect(ours).toEqual(own);
+    });
+
+    it("our default cluster roles grant nothing that the upstream roles do not", async () => {
+      const path = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
+      const [own, ours] = (await servers.both({ method: "GET", path })).map(({ body }) =>
+        grantsOf((body as { items: Manifest[] }).items),
+      ) as [Set<string>, Set<string>];
+      const isGranted = (grant: string): boolean => own.has(grant) || own.has(grant.replace(/ [^/]\S*$/, " *.*"));
+      // the roles of single controllers are simplified: they share their rules for events and for their own kind
+      expect([...ours].filter((grant) => !isGranted(grant) && !grant.startsWith("system:controller:"))).toEqual([]);
+    });
+
     it("watches start with the same events", async () => {
       expect(await differences(WATCHES)).toEqual([]);
     });
@@ -270,7 +310,7 @@ describe.skipIf(program === undefined)(
         "/api/v1/namespaces?pretty=true",
         "/apis?pretty=0",
       ])
-        for (const program of ["curl/8.5.0", "kubectl/v1.32.3"]) {
+        for (const program of ["curl/8.5.0", "kubectl/v1.36.8"]) {
           const [own, ours] = (await servers.texts(path, program)).map(shape);
           expect.soft(ours, `${program} ${path}`).toBe(own);
         }
@@ -278,6 +318,10 @@ describe.skipIf(program === undefined)(
 
     it("validation rules and the effects of updates are the same", async () => {
       expect(await differences(RULES)).toEqual([]);
+    });
+
+    it("recent fields, rules and warnings are handled alike", async () => {
+      expect(await differences(RECENT)).toEqual([]);
     });
 
     it("fields that two managers apply are shared alike", async () => {

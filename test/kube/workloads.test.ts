@@ -108,7 +108,7 @@ describe.skipIf(!canRun || !existsSync(theirs("kube-controller-manager")))(
   "Kubernetes' own controllers (PEER_KUBE_APISERVER, with the others beside it)",
   () =>
     playAll(async (server) => {
-      await server.serve("--quorum-lab-controllers=false");
+      await server.serveUpstreamControllers();
       const [manager, scheduler] = (await freePorts(2)).map(String) as [string, string];
       server.employ(
         theirs("kube-controller-manager"),

@@ -57,7 +57,7 @@ export function generalName(host: string): Buffer {
   return kind === 0 ? der(0x82, Buffer.from(host)) : der(0x87, addressBytes(host));
 }
 
-function addressBytes(address: string): Buffer {
+export function addressBytes(address: string): Buffer {
   if (isIPv4(address)) return Buffer.from(address.split(".").map(Number));
   // the URL parser writes an IPv6 address in its shortest form, without dotted quads
   const [head = "", tail] = new URL(`http://[${address.split("%")[0]!}]`).hostname.slice(1, -1).split("::");

@@ -126,6 +126,7 @@ export class ElectedComponent implements RunningService {
       const log = (text: string): void => this.log.error("reflector.go:166", "Unhandled Error", text);
       const cluster = (this.cluster = new Cluster({
         api,
+        release: this.options.version,
         mirrored: settings === undefined ? SCHEDULED : CACHED_RESOURCES,
         clock,
         draw: Math.random,

@@ -215,6 +215,7 @@ export class Kubelet implements RunningService {
     const mirrored = { pods: { "spec.nodeName": node }, nodes: { "metadata.name": node } };
     this.cluster = new Cluster({
       api: new RemoteApiAccess(client),
+      release: version,
       mirrored,
       clock,
       draw: Math.random,

@@ -112,11 +112,7 @@ function parseManifest(source: string, file: string, node: string): StaticPod {
   const object = decoded(json ?? {}, JSON.stringify(json), unparsed);
   const given = text(object.metadata.name);
   if (given === "") throw new ManifestError("invalid pod: name is needed for the pod");
-  const uid = createHash("md5")
-    .update(JSON.stringify(object))
-    .update(`host:${node}`)
-    .update(`file:${file}`)
-    .digest("hex");
+  const uid = createHash("md5").update(hashedText(object)).update(`host:${node}`).update(`file:${file}`).digest("hex");
   object.metadata.name = `${given}-${node.toLowerCase()}`;
   object.metadata.namespace ??= "default";
   object.metadata.uid = object.metadata.uid ?? uid;
@@ -145,6 +141,16 @@ function parseManifest(source: string, file: string, node: string): StaticPod {
     hostNetwork: spec["hostNetwork"] === true,
     object,
   };
+}
+
+/**
+ * The text from which a pod's UID is computed. The UIDs in stored labs cover `creationTimestamp: null` at this position,
+ * and another UID would replace their mirror pods.
+ */
+function hashedText(object: KubeObject): string {
+  const { name, generateName, namespace, selfLink, uid, resourceVersion, generation } = object.metadata;
+  const first = { name, generateName, namespace, selfLink, uid, resourceVersion, generation, creationTimestamp: null };
+  return JSON.stringify({ ...object, metadata: { ...first, ...object.metadata } });
 }
 
 /** Decodes the object like the Kubernetes universal decoder. */

@@ -2,6 +2,7 @@
  * The default RBAC roles and bindings, for the users and components that exist in a lab (kubernetes
  * plugin/pkg/auth/authorizer/rbac/bootstrappolicy).
  */
+import { type ChangeName, hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import type { JsonMap } from "../server/objects/kube-object.ts";
 
 const words = (text: string): string[] => text.split(" ");
@@ -148,8 +149,8 @@ const ofControllers = <T>(make: (name: string, rules: readonly JsonMap[]) => T):
     Object.entries(CONTROLLERS).map(([name, rules]) => [`system:controller:${name}`, make(name, rules)]),
   );
 
-/** Cluster roles by name. */
-export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
+/** The rules that all releases have, by cluster role. */
+const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
   "cluster-admin": [rule("*", "*", "*"), paths("*", "*")],
   admin: [
     ...SEEN,
@@ -227,6 +228,22 @@ export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
     rule("create", "authorization.k8s.io", "subjectaccessreviews"),
   ],
 };
+
+/** The rules that later releases added. */
+const ADDED_RULES: readonly (readonly [change: ChangeName, roles: string, rule: JsonMap])[] = [
+  ["fineGrainedKubeletRole", "system:kubelet-api-admin", rule("*", "core", "nodes/configz nodes/healthz nodes/pods")],
+  ["zPages", "system:monitoring", paths("get", "/flagz /statusz")],
+  ["monitoringNodeMetrics", "system:monitoring", rule("get", "core", "nodes/metrics")],
+  ["eventsGroupInRoles", "admin edit view", rule(READ, "events.k8s.io", "events")],
+  ["eventsGroupInRoles", "admin edit", rule(WRITE, "events.k8s.io", "events")],
+];
+
+export function clusterRolesOf(release: string): (readonly [name: string, rules: readonly JsonMap[]])[] {
+  return Object.entries(CLUSTER_ROLES).map(([name, rules]) => {
+    const added = ADDED_RULES.filter(([change, roles]) => words(roles).includes(name) && hasChange(release, change));
+    return [name, [...rules, ...added.map(([, , one]) => one)]];
+  });
+}
 
 const group = (name: string): JsonMap => ({ apiGroup: "rbac.authorization.k8s.io", kind: "Group", name });
 const user = (name: string): JsonMap => ({ apiGroup: "rbac.authorization.k8s.io", kind: "User", name });

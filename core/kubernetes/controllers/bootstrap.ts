@@ -4,7 +4,7 @@
  */
 import { type JsonMap, listAt } from "../server/objects/kube-object.ts";
 import { SYSTEM_CLASSES } from "../server/admission/pod-priority.ts";
-import { CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES } from "./bootstrap-policy.ts";
+import { CLUSTER_BINDINGS, clusterRolesOf, ROLES } from "./bootstrap-policy.ts";
 import type { Cluster } from "./cluster.ts";
 import { registerLocalApiServices } from "./local-api-services.ts";
 
@@ -132,7 +132,7 @@ async function bootstrapRoles(cluster: Cluster, updates: boolean): Promise<void>
   });
   await reconcile(
     "ClusterRole",
-    Object.entries(CLUSTER_ROLES).map(([name, rules]) => [name, { rules }]),
+    clusterRolesOf(cluster.release).map(([name, rules]) => [name, { rules }]),
   );
   await reconcile(
     "ClusterRoleBinding",

@@ -2,6 +2,7 @@
  * The controllers' view of the cluster: a watch-fed cache per resource, and methods to write. Controllers reconcile
  * against the whole cache. After a write, the next sync waits until the cache has caught up with it.
  */
+import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
@@ -45,6 +46,8 @@ export type CachedResource = keyof typeof CACHED_RESOURCES;
 
 export interface ClusterOptions {
   readonly api: ApiAccess;
+  /** the Kubernetes release of the program that runs the controllers; defaults to the current release */
+  readonly release?: string;
   readonly mirrored: Partial<Readonly<Record<CachedResource, Fields>>>;
   readonly clock: Clock;
   /** a random number from 0 up to 1 */
@@ -77,6 +80,7 @@ class WatchedMirror extends ObjectCache {
 
 export class Cluster {
   readonly api: ApiAccess;
+  readonly release: string;
   readonly clock: Clock;
   /** counts objects that were deleted or marked for deletion */
   deletions = 0;
@@ -90,7 +94,7 @@ export class Cluster {
   private events = 0;
 
   constructor(private readonly options: ClusterOptions) {
-    ({ api: this.api, clock: this.clock } = options);
+    ({ api: this.api, clock: this.clock, release: this.release = KUBERNETES_VERSION } = options);
     this.mirrors = new Map(
       Object.entries(options.mirrored).map(([plural, fields]) => [plural, new WatchedMirror(groupOf(plural), fields)]),
     );

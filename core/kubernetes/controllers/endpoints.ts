@@ -1,4 +1,5 @@
 /** Endpoints of services: the addresses of the ready pods that they select (kubernetes pkg/controller/endpoint). */
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
@@ -8,6 +9,7 @@ import { isPodTerminal, ownerOf } from "./pods.ts";
 
 const NAME = "endpoint-controller";
 const SLICES = "endpointslice-controller";
+const MANAGED_BY = "endpoints.kubernetes.io/managed-by";
 
 /** Resolves a Service's targetPort, which is a number or a name. */
 function targetPort(pod: KubeObject, port: JsonMap): number | undefined {
@@ -138,7 +140,10 @@ export async function syncEndpoints(cluster: Cluster, served: Set<string>): Prom
     const found = behind(service, cluster.labelled("pods", namespace, selector as Labels));
     const subsets = subsetsOf(found);
     const known = cluster.get("endpoints", namespace, name);
-    const labels = labelsOf(service);
+    const labels = {
+      ...labelsOf(service),
+      ...(hasChange(cluster.release, "endpointsManagedBy") && { [MANAGED_BY]: NAME }),
+    };
     if (known === undefined)
       await cluster.create(
         "",

@@ -49,6 +49,7 @@ export class Controllers {
     const { api, clock, draw, log } = options;
     const shared = {
       api: new InProcessApiAccess(api),
+      release: api.release,
       clock,
       draw,
       log: (text: string) => log(`controllers: ${text}`),

@@ -51,12 +51,14 @@ function tagOf(image: string): string {
   return last.includes(":") ? last.slice(last.indexOf(":") + 1) : "latest";
 }
 
+const pullPolicyOf = (image: unknown): string =>
+  typeof image === "string" && tagOf(image) === "latest" ? "Always" : "IfNotPresent";
+
 function container(object: Json): void {
-  const image = object["image"];
   set(object, {
     terminationMessagePath: "/dev/termination-log",
     terminationMessagePolicy: "File",
-    imagePullPolicy: typeof image === "string" && tagOf(image) === "latest" ? "Always" : "IfNotPresent",
+    imagePullPolicy: pullPolicyOf(object["image"]),
     resources: {},
   });
 }
@@ -162,6 +164,8 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   },
   "core.HTTPGetAction": (action) => set(action, { path: "/", scheme: "HTTP" }),
   "core.Volume": volume,
+  "core.ImageVolumeSource": (source) => set(source, { pullPolicy: pullPolicyOf(source["reference"]) }),
+  "core.FileKeySelector": (selector) => set(selector, { optional: false }),
   "core.ObjectFieldSelector": (selector) => set(selector, { apiVersion: "v1" }),
   "core.ServiceSpec": serviceSpec,
   "core.EndpointSubset": (subset) => {

@@ -28,10 +28,6 @@ export function goSource(value: unknown): string {
   return jsonText(value);
 }
 
-/** With %#v: `[]byte{0x2d, 0xa}` */
-export const goBytes = (bytes: Uint8Array): string =>
-  `[]byte{${Array.from(bytes, (byte) => `0x${byte.toString(16)}`).join(", ")}}`;
-
 /** As Go's encoding/json writes it: `<`, `>` and `&` escaped. */
 export function goJson(value: unknown, indent = "", escaped = /[<>&\u2028\u2029]/g): string {
   const text = jsonText(value, indent);

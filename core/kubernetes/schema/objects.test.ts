@@ -138,7 +138,7 @@ describe("validation rules", () => {
       },
     });
     expect(problems(object)).toEqual([
-      'spec.template.metadata.labels: Invalid value: map[string]string{"a":"c"}: `selector` does not match template `labels`',
+      'spec.template.metadata.labels: Invalid value: {"a":"c"}: `selector` does not match template `labels`',
     ]);
   });
 

@@ -158,6 +158,7 @@ export class Api {
     });
     this.around = {
       kinds,
+      release: this.release,
       admission,
       now: () => timeText(clock.now()),
       newUid,

@@ -33,7 +33,7 @@ export interface Kinds {
    */
   readObject(json: Json, schema?: KindSchema): { readonly object: KubeObject; readonly unknown: readonly string[] };
   applyDefaults(object: KubeObject, schema?: KindSchema): void;
-  validate(object: KubeObject, schema?: KindSchema): readonly FieldError[];
+  validate(object: KubeObject, schema: KindSchema | undefined, release: string): readonly FieldError[];
   validateUpdate(object: KubeObject, old: KubeObject): readonly FieldError[];
   fieldErrorText(error: FieldError): string;
   schemaOfCrd(openAPIV3Schema: Json | undefined): KindSchema;

@@ -7,7 +7,7 @@ import { APIS } from "../schema/table/registry.ts";
 import { groupVersion, typeName } from "../server/served-type.ts";
 import { PACKAGES } from "./gen/table.ts";
 import { upstreamResources } from "./index.ts";
-import { typesOf, upstreamMessage, upstreamTypes } from "./types.ts";
+import { upstreamMessage, upstreamTypes } from "./types.ts";
 
 const shortName = (name: string): string => name.slice(name.lastIndexOf(".") + 1);
 
@@ -34,8 +34,7 @@ it("agrees with every field of the lab's own table", () => {
   for (const [apiVersion, messages] of [...packages, ["meta.k8s.io/v1", meta] as const]) {
     // The generated table has no lists, because they are never stored.
     for (const { name, fields } of messages.filter((message) => !message.name.endsWith("List"))) {
-      // The lab's API server prints as Kubernetes 1.33 and earlier do.
-      const generated = typesOf(33)(`${apiVersion}.${shortName(name)}`).fields.map(facts);
+      const generated = upstreamTypes(`${apiVersion}.${shortName(name)}`).fields.map(facts);
       for (const field of fields) {
         // A field that only some releases have is marked as a pointer.
         const forms = field.always ? [field, { ...field, pointer: true, always: false }] : [field];

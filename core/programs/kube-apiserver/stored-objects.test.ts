@@ -17,7 +17,7 @@ beforeEach(async () => {
   api = memoryApi(nodeClock, {
     ...kinds,
     applyDefaults: (object, schema) => void (hasDefaults && kinds.applyDefaults(object, schema)),
-    validate: (object, schema) => (hasRules ? kinds.validate(object, schema) : []),
+    validate: (object, schema, release) => (hasRules ? kinds.validate(object, schema, release) : []),
   });
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);
 });

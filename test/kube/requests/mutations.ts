@@ -11,10 +11,6 @@ export interface Mutation {
 /** Mutations that the two servers handle differently, and why. */
 export const KNOWN_CREATE_DIFFERENCES: readonly (readonly [what: RegExp, why: string])[] = [
   [
-    /^StatefulSet spec( |\.template|\.volumeClaimTemplates)/,
-    "ours refuses a wrong template at once; Kubernetes 1.32 stores it",
-  ],
-  [
     /(protocol|volumeMode|scope|(failure|match|reinvocation)Policy) = ""$/,
     "ours takes an empty text for one that is left out, and fills in the default",
   ],
@@ -33,6 +29,10 @@ export const KNOWN_CREATE_DIFFERENCES: readonly (readonly [what: RegExp, why: st
     "Kubernetes asks for the name where the namespace is missing, and the other way round",
   ],
   [/matchConditions\[0\]\.expression = "./, "ours compiles a condition when it is first needed"],
+  [
+    /^PersistentVolume spec\.nodeAffinity.*values\[0\] = "Not/,
+    "ours accepts node selector values that are not label values",
+  ],
   [/^Service spec\.ports = \[\{/, "ours gives out ports of nodes before it looks at the rules"],
   [
     /^StorageClass allowedTopologies\[0\](\.matchLabelExpressions)? (left out|= (null|\{\}|\[\])$)/,

@@ -18,7 +18,7 @@ const METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,a
 const START =
   "/api/v1/namespaces/shop/configmaps?watch=1&allowWatchBookmarks=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1";
 
-/** A watch with initial events, as client-go's informers use. Its bookmark carries an empty list. */
+/** A watch with initial events, as client-go's informers use. */
 export const WATCHES: readonly ApiRequest[] = [
   { method: "GET", path: START },
   { method: "GET", path: START, accept: METADATA },
@@ -103,7 +103,12 @@ export function commonRequests(object: Manifest): readonly ApiRequest[] {
     { method: "GET", path: `${path}x` },
     { method: "DELETE", path: `${path}x` },
     post(named("Bad_Name")),
-    post(named(undefined)),
+    {
+      ...post(named(undefined)),
+      ...(kind === "Service" && {
+        except: "Kubernetes first fails to create the IPAddress object of a nameless Service",
+      }),
+    },
     post(named("ok", { labels: { "-x": "b" }, annotations: { "a b": "x" } })),
     post({ ...object, kind: "Frob" }),
     post({ ...object, apiVersion: "v9" }),

@@ -184,11 +184,7 @@ const MADE: readonly ApiRequest[] = [
     { template: { ...template, spec: { ...template.spec, restartPolicy: "Never" } } },
     { template: { spec: template.spec } },
   ]),
-  trying(
-    `${APPS}/statefulsets`,
-    { spec: {} },
-    "the pods of a stateful set are judged with it, not one by one when they are made",
-  ),
+  trying(`${APPS}/statefulsets`, { spec: {} }),
   ...all(`${APPS}/deployments`, ROLLOUTS),
   ...all(`${SHOP}/services`, SERVICES),
   ...[
@@ -306,9 +302,12 @@ const CHANGED: readonly ApiRequest[] = [
   ].map((spec) => merge(`${SHOP}/pods/single`, { spec })),
   ...[{ selector: { matchLabels: { app: "z" } } }, { replicas: 5 }].map((spec) => merge(WEB, { spec })),
   ...[{ serviceName: "x" }, { replicas: 1 }].map((spec) => merge(`${APPS}/statefulsets/db`, { spec })),
-  ...[{ selector: { matchLabels: { app: "z" } } }, { template: { metadata: { annotations: { a: "1" } } } }].map(
-    (spec) => merge(`${APPS}/daemonsets/agent`, { spec }),
-  ),
+  {
+    ...merge(`${APPS}/daemonsets/agent`, { spec: { selector: { matchLabels: { app: "z" } } } }),
+    except: "for this kind only, Kubernetes lists the error for the immutable field before the others",
+  },
+  merge(`${APPS}/daemonsets/agent`, { spec: { selector: { matchExpressions: [{ key: "app", operator: "Exists" }] } } }),
+  merge(`${APPS}/daemonsets/agent`, { spec: { template: { metadata: { annotations: { a: "1" } } } } }),
   ...[{ clusterIP: "10.96.7.7" }, { type: "NodePort" }, { type: "ClusterIP" }].map((spec) =>
     merge(`${SHOP}/services/web`, { spec }),
   ),

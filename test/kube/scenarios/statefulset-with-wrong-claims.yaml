@@ -12,7 +12,9 @@ spec:
     spec:
       containers: [{ name: c, image: "nginx:1.27" }]
   volumeClaimTemplates:
-    - metadata: { name: data }
+    # only the spec of a template is validated with the StatefulSet
+    - metadata: { name: data, labels: { tier: "not valid" } }
       spec:
+        accessModes: [ReadWriteOnce]
         resources:
           requests: { storage: 1Gi }

@@ -2,6 +2,7 @@
  * The scheduling decision for one pod: a node, pods to preempt, or the message that explains why it stays pending.
  * Pure.
  */
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { isMirror } from "../../server/registry/strategies.ts";
@@ -20,16 +21,22 @@ function tally(nodes: number, reasons: readonly string[]): string {
 const NO_HELP = "Preemption is not helpful for scheduling";
 
 /** @param volumes the volumes of the pod's claims, or the problem with a claim */
-export function decide(pod: KubeObject, all: readonly NodeInfo[], volumes: Volumes | string): Decision {
+export function decide(
+  pod: KubeObject,
+  all: readonly NodeInfo[],
+  volumes: Volumes | string,
+  release: string,
+): Decision {
   if (all.length === 0) return { why: "no nodes available to schedule pods" };
+  const preemption = `${hasChange(release, "noClaimsToDeallocate") ? "no new claims to deallocate, " : ""}preemption:`;
   if (typeof volumes === "string")
     return {
-      why: `0/${all.length} nodes are available: ${volumes}. preemption: ${tally(
+      why: `0/${all.length} nodes are available: ${volumes}. ${preemption} ${tally(
         all.length,
         all.map(() => NO_HELP),
       )}`,
     };
-  const misfits = all.map((place) => filterFailure(pod, place, all, volumes));
+  const misfits = all.map((place) => filterFailure(pod, place, all, volumes, release));
   const [best] = all
     .filter((_, index) => misfits[index] === undefined)
     .sort((a, b) => score(pod, b, all) - score(pod, a, all));
@@ -39,16 +46,16 @@ export function decide(pod: KubeObject, all: readonly NodeInfo[], volumes: Volum
     misfits.flatMap((one) => one!.reasons),
   );
   if (textAt(pod, "spec.preemptionPolicy") === "Never")
-    return { why: `${why} preemption: not eligible due to preemptionPolicy=Never.` };
+    return { why: `${why} ${preemption} not eligible due to preemptionPolicy=Never.` };
   const rooms = all.map((place, index) =>
-    misfits[index]!.crowded ? roomOn(pod, place, all, volumes) : { reasons: [NO_HELP] },
+    misfits[index]!.crowded ? roomOn(pod, place, all, volumes, release) : { reasons: [NO_HELP] },
   );
   const [victims] = rooms
     .flatMap((room) => ("victims" in room ? [room.victims] : []))
     .sort((a, b) => a.length - b.length);
   if (victims !== undefined) return { why, victims };
   return {
-    why: `${why} preemption: ${tally(
+    why: `${why} ${preemption} ${tally(
       all.length,
       rooms.flatMap((room) => ("reasons" in room ? room.reasons : [])),
     )}`,
@@ -61,6 +68,7 @@ function roomOn(
   place: NodeInfo,
   all: readonly NodeInfo[],
   volumes: Volumes,
+  release: string,
 ): { readonly victims: readonly KubeObject[] } | { readonly reasons: readonly string[] } {
   const without = (gone: readonly KubeObject[]): readonly string[] | undefined => {
     const emptier = { ...place, pods: place.pods.filter((one) => !gone.includes(one)) };
@@ -69,6 +77,7 @@ function roomOn(
       emptier,
       all.map((one) => (one === place ? emptier : one)),
       volumes,
+      release,
     )?.reasons;
   };
   let victims = place.pods

@@ -2,6 +2,7 @@
  * Filters and scores nodes for a pod (kubernetes pkg/scheduler/framework/plugins, in the same order and with the same
  * messages). Pure.
  */
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { amountIn, containersOf, podAmount, sum } from "../../server/objects/amounts.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
@@ -24,7 +25,7 @@ const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
 const never = (reason: string): FilterFailure => ({ reasons: [reason], crowded: false });
-const crowded = (...reasons: string[]): FilterFailure => ({ reasons, crowded: true });
+const crowded = (reason: string): FilterFailure => ({ reasons: [reason], crowded: true });
 
 /** Whether a NodeSelector term matches the node. */
 function holdsOn(term: unknown, { metadata }: KubeObject): boolean {
@@ -158,6 +159,7 @@ export function filterFailure(
   place: NodeInfo,
   all: readonly NodeInfo[],
   volumes: Volumes,
+  release: string,
 ): FilterFailure | undefined {
   const { node, pods } = place;
   if (
@@ -167,12 +169,17 @@ export function filterFailure(
     return never("node(s) were unschedulable");
   const [taint] = untolerated(pod, node, false);
   if (taint !== undefined)
-    return never(`node(s) had untolerated taint {${textAt(taint, "key")}: ${textAt(taint, "value")}}`);
+    return never(
+      hasChange(release, "unnamedTaints")
+        ? "node(s) had untolerated taint(s)"
+        : `node(s) had untolerated taint {${textAt(taint, "key")}: ${textAt(taint, "value")}}`,
+    );
   if (!matchesNodeAffinity(pod, node)) return never("node(s) didn't match Pod's node affinity/selector");
   if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port)))
     return crowded("node(s) didn't have free ports for the requested pod ports");
   const lacking = lacks(pod, place);
-  if (lacking.length > 0) return crowded(...lacking);
+  // preemption cannot help a pod that would not fit on the empty node
+  if (lacking.length > 0) return { reasons: lacking, crowded: lacks(pod, { node, pods: [] }).length === 0 };
   if (volumes.includes(undefined)) return never("node(s) didn't find available persistent volumes to bind");
   if (!volumes.every((volume) => selectsNode(at(volume, "spec.nodeAffinity.required"), node)))
     return never("node(s) had volume node affinity conflict");

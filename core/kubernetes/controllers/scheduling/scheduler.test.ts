@@ -67,7 +67,7 @@ it("schedules an unschedulable pod when another pod terminates", async () => {
 it("updates the reason when the node changes, and schedules the pod when the pod changes", async () => {
   await changeNode("", { spec: { taints: [{ key: "busy", effect: "NoSchedule" }] } });
   await changeNode("status", { status: { allocatable: { pods: "3" } } });
-  await expect.poll(() => fateOf("c")).toContain("untolerated taint {busy: }");
+  await expect.poll(() => fateOf("c")).toContain("untolerated taint(s)");
   await expect.poll(() => textAt(cluster.get("nodes", "", "m1"), "status.allocatable.pods")).toBe("3");
   await scheduler.sync();
   await api.named("", "pods")!.writes.change("default", "c", "", TESTER, (pod) => {

@@ -55,7 +55,7 @@ export class Scheduler {
       if (this.turnedAway.get(pod) === this.situation) continue;
       const volumes = this.volumesOf(pod);
       if (volumes === undefined) continue;
-      const decision = decide(pod, this.situation.places, volumes);
+      const decision = decide(pod, this.situation.places, volumes, this.cluster.release);
       if ("node" in decision) await this.bind(pod, decision.node);
       else if (decision.victims !== undefined) {
         await this.turnAway(pod, decision.why);

@@ -2,9 +2,9 @@
  * The simulated node of a host without a kubelet. It registers and sends heartbeats, and its status states that it is
  * simulated.
  */
-import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { isReady, withCondition } from "../../server/objects/conditions.ts";
-import { type JsonMap, listAt, microTimeText } from "../../server/objects/kube-object.ts";
+import { type JsonMap, listAt, microTimeText, textAt } from "../../server/objects/kube-object.ts";
 import { SIMULATED_RUNTIME } from "../../server/registry/pod-log.ts";
 import type { Cluster } from "../cluster.ts";
 import { NODE_LEASE_S, NODE_LEASES } from "../nodes.ts";
@@ -64,15 +64,18 @@ export class SimulatedNode {
       );
       return;
     }
-    if (isReady(node)) return;
+    const wasReady = isReady(node);
+    if (wasReady && textAt(node, "status.nodeInfo.kubeletVersion") === cluster.release) return;
     await cluster.change("", "nodes", node, "status", NAME, (found) => ({
       ...found,
       status: this.status(listAt(found, "status.conditions")),
     }));
-    await cluster.report(node, "Normal", "NodeReady", `Node ${machine.name} status is now: NodeReady`, NAME);
+    if (!wasReady)
+      await cluster.report(node, "Normal", "NodeReady", `Node ${machine.name} status is now: NodeReady`, NAME);
   }
 
   private status(conditions: readonly unknown[]): JsonMap {
+    const { release } = this.cluster;
     const now = this.cluster.now();
     const fine = (type: string, reason: string, message: string): JsonMap => ({
       type,
@@ -119,8 +122,8 @@ export class SimulatedNode {
         kernelVersion: "simulated",
         osImage: "Quorum Lab (simulated node)",
         containerRuntimeVersion: SIMULATED_RUNTIME,
-        kubeletVersion: KUBERNETES_VERSION,
-        kubeProxyVersion: KUBERNETES_VERSION,
+        kubeletVersion: release,
+        kubeProxyVersion: hasChange(release, "noKubeProxyVersion") ? "" : release,
         operatingSystem: "linux",
         architecture: "amd64",
       },

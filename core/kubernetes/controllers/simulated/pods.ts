@@ -2,6 +2,7 @@
  * Simulates a kubelet's handling of the pods bound to its node. No container runs, and the pods' statuses and events
  * say so. The updates themselves are real: they go through the API server and etcd.
  */
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { ApiError } from "../../server/api-error.ts";
 import { conditionOf } from "../../server/objects/conditions.ts";
@@ -80,12 +81,14 @@ export class SimulatedPods {
       podIp: isNew ? this.freeAddress(node) : "",
       ...(await this.lacks(pod)),
     };
-    const { status, events, inMs } = stepOf(pod, around);
+    const step = stepOf(pod, around);
+    const { events, inMs } = step;
+    const status = this.observed(pod, step.status);
     if (sameJson(status, pod["status"])) return inMs;
     if (
       (await cluster.change("", "pods", pod, "status", NAME, (found) => ({
         ...found,
-        status: stepOf(found, around).status,
+        status: this.observed(found, stepOf(found, around).status),
       }))) === undefined
     )
       return inMs;
@@ -95,6 +98,13 @@ export class SimulatedPods {
     }
     for (const event of events) await cluster.report(pod, ...event, NAME);
     return inMs;
+  }
+
+  /** Adds the generation of the pod that the status describes. */
+  private observed({ metadata: { generation: observedGeneration } }: KubeObject, status: JsonMap): JsonMap {
+    if (observedGeneration === undefined || !hasChange(this.cluster.release, "podObservedGeneration")) return status;
+    const conditions = listAt(status, "conditions").map((one) => ({ ...(one as JsonMap), observedGeneration }));
+    return { ...status, observedGeneration, conditions };
   }
 
   /** A pod that does not fit on the node fails. @returns whether it may run */

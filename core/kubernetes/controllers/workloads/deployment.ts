@@ -41,7 +41,6 @@ function bare(template: unknown): unknown {
   const metadata = isPlainObject(template["metadata"]) ? { ...template["metadata"] } : {};
   const labels = isPlainObject(metadata["labels"]) ? { ...metadata["labels"] } : {};
   delete labels[HASH];
-  delete metadata["creationTimestamp"];
   return { ...template, metadata: { ...metadata, labels } };
 }
 

@@ -3,7 +3,6 @@ import { parseQuantity } from "../quantity.ts";
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { validateDownward } from "./downward.ts";
 import { type Findings, items, type Json, missing, part } from "./findings.ts";
-import { Printed } from "./printed.ts";
 
 const RESOURCES = /^(?:cpu|memory|ephemeral-storage|hugepages-.+)$/;
 const VALUE_SOURCES = ["fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef"];
@@ -17,8 +16,8 @@ function resources(findings: Findings, path: string, value: Json): void {
       if (page > 0n && (parseQuantity(String(amount))?.nanos ?? 0n) % page !== 0n)
         findings.invalid(field, amount, `${String(amount)} is not positive integer multiple of ${name}`);
       if (name.includes("/") || RESOURCES.test(name)) continue;
-      findings.invalid(field, new Printed(name), "must be a standard resource type or fully qualified");
-      findings.invalid(field, new Printed(name), "must be a standard resource for containers");
+      findings.invalid(field, name, "must be a standard resource type or fully qualified");
+      findings.invalid(field, name, "must be a standard resource for containers");
     }
   }
   for (const [name, request] of Object.entries(part(value, "requests"))) {

@@ -30,7 +30,7 @@ const USAGES = [
 
 export function runtimeClass(findings: Findings, object: KubeObject): void {
   const scheduling = part(object, "scheduling");
-  findings.name("handler", object["handler"], "label");
+  findings.label("handler", object["handler"]);
   validateLabels(findings, "scheduling.nodeSelector", scheduling["nodeSelector"]);
   for (const [index, one] of items(scheduling["tolerations"]).entries())
     toleration(findings, `scheduling.tolerations[${index}]`, one);

@@ -1,4 +1,6 @@
 /** Collects the validation errors of an object, and validates names and labels (apimachinery's util/validation). */
+import { type ChangeName, hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
+import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
 import type { FieldError, FieldErrorType } from "../object.ts";
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { isNumeric } from "../json-text.ts";
@@ -38,6 +40,12 @@ function supported(allowed: readonly string[]): string {
 export class Findings {
   readonly errors: FieldError[] = [];
 
+  constructor(private readonly release: string = KUBERNETES_VERSION) {}
+
+  /** Whether the validating release has that change. */
+  has(change: ChangeName): boolean {
+    return hasChange(this.release, change);
+  }
   add(type: FieldErrorType, field: string, detail: string, value?: unknown): void {
     this.errors.push({ field, type, detail, ...(value === undefined ? {} : { value }) });
   }
@@ -84,13 +92,17 @@ export class Findings {
   name(field: string, value: unknown, form: keyof typeof NAMES): void {
     const [most, rule, words] = NAMES[form];
     const text = String(value ?? "");
-    if (text.length > most) this.invalid(field, text, `must be no more than ${most} characters`);
+    if (text.length > most)
+      this.invalid(field, text, `must be no more than ${most} ${form === "labelValue" ? "bytes" : "characters"}`);
     if (!rule.test(text)) this.invalid(field, text, words);
   }
   /** Validates the required name of a part of an object. */
   label(field: string, value: unknown): void {
     if (typeof value !== "string" || value === "") this.required(field);
     else this.name(field, value, "label");
+  }
+  serviceName(field: string, value: unknown): void {
+    this.name(field, value, this.has("relaxedServiceNames") ? "label" : "dns1035");
   }
   /** The name of a port (IANA_SVC_NAME). */
   portName(field: string, value: string): void {
@@ -131,7 +143,7 @@ export function qualified(findings: Findings, field: string, value: unknown): vo
   const name = key.slice(slash + 1);
   if (slash >= 0 && !SUBDOMAIN.test(key.slice(0, slash))) findings.invalid(field, key, `prefix part ${SUBDOMAIN_TEXT}`);
   if (name === "") findings.invalid(field, key, "name part must be non-empty");
-  else if (name.length > 63) findings.invalid(field, key, "name part must be no more than 63 characters");
+  else if (name.length > 63) findings.invalid(field, key, "name part must be no more than 63 bytes");
   if (!QUALIFIED_NAME.test(name)) findings.invalid(field, key, QUALIFIED_TEXT);
 }
 

@@ -17,12 +17,11 @@ import { budget, limitRange, node, quota } from "./limits.ts";
 import { validateMetadata } from "./metadata.ts";
 import { endpoints, endpointSlice, ingress, ingressClass, networkPolicy, service } from "./network.ts";
 import { pod } from "./pod.ts";
-import { Printed } from "./printed.ts";
 import { attachment, capacity, driver, driversOfNode, storageClass, validateClaimSpec, volume } from "./storage.ts";
 import { autoscaler, cronJob, job, replicationController, workload } from "./workloads.ts";
 import { apiService, runtimeClass, signingRequest } from "./extensions.ts";
 import { webhooks } from "./webhooks.ts";
-import { jsonText } from "../json-text.ts";
+import { goJson } from "../go-text.ts";
 
 export { validateUpdate } from "./update.ts";
 
@@ -73,9 +72,9 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   },
 };
 
-/** Validates an object after defaulting. @param schema the schema of a custom resource */
-export function validate(object: KubeObject, schema?: Schema): FieldError[] {
-  const findings = new Findings();
+/** Validates an object after defaulting. @param schema the schema of a custom resource @param release defaults to the current release */
+export function validate(object: KubeObject, schema?: Schema, release?: string): FieldError[] {
+  const findings = new Findings(release);
   const { group, version } = groupOf(object.apiVersion);
   const resource = RESOURCES.find((one) => one.kind === object.kind && one.group === group && one.version === version);
   validateMetadata(findings, object, resource?.namespaced);
@@ -92,9 +91,8 @@ export function validateNamespace({ metadata }: KubeObject): FieldError[] {
 }
 
 function shown(value: unknown): string {
-  if (value instanceof Printed) return value.text;
   if (typeof value === "string") return JSON.stringify(value);
-  return value === null || typeof value !== "object" ? String(value) : jsonText(value);
+  return value === null || typeof value !== "object" ? String(value) : goJson(value);
 }
 
 const TITLES: Readonly<Record<FieldErrorType, string>> = {

@@ -2,7 +2,6 @@
 import type { KubeObject } from "../object.ts";
 import { type Findings, items, missing, part, qualified, texts } from "./findings.ts";
 import { EFFECTS } from "./pod.ts";
-import { Printed } from "./printed.ts";
 import { validateSelector } from "./selectors.ts";
 import { share } from "./workloads.ts";
 
@@ -26,8 +25,8 @@ export function node(findings: Findings, object: KubeObject): void {
     findings.given(path, taint, "effect");
     findings.oneOf(`${path}.effect`, effect, EFFECTS);
     if (!taints.slice(0, index).some((other) => other["key"] === key && other["effect"] === effect)) continue;
-    const printed = `core.Taint{Key:${JSON.stringify(key)}, Value:${JSON.stringify(value)}, Effect:${JSON.stringify(effect)}, TimeAdded:<nil>}`;
-    findings.duplicate(path, new Printed(printed), "taints must be unique by key and effect pair");
+    const printed = { Key: key, Value: value, Effect: effect, TimeAdded: null };
+    findings.duplicate(path, printed, "taints must be unique by key and effect pair");
   }
 }
 
@@ -68,10 +67,5 @@ export function limitRange(findings: Findings, object: KubeObject): void {
 
 export function quota(findings: Findings, object: KubeObject): void {
   const scopes = texts(part(object, "spec")["scopes"]);
-  if (scopes.some((one) => !SCOPES.includes(one)))
-    findings.invalid(
-      "spec.scopes",
-      new Printed(`[]core.ResourceQuotaScope{${scopes.map((one) => JSON.stringify(one)).join(", ")}}`),
-      "unsupported scope",
-    );
+  if (scopes.some((one) => !SCOPES.includes(one))) findings.invalid("spec.scopes", scopes, "unsupported scope");
 }

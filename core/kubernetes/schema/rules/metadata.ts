@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../object.ts";
 import { groupOf } from "../table/registry.ts";
 import { type Findings, part, qualified, validateLabels } from "./findings.ts";
-import { strings } from "./printed.ts";
 
 const FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
 /**
@@ -25,7 +24,7 @@ function nameIs(findings: Findings, object: KubeObject, name: string): void {
     if (name === "." || name === "..") findings.invalid(field, name, `may not be '${name}'`);
     else if (/[/%]/.test(name)) findings.invalid(field, name, `may not contain '${name.includes("/") ? "/" : "%"}'`);
   } else if (object.kind === "Namespace" || object.kind === "StatefulSet") findings.name(field, name, "label");
-  else if (object.kind === "Service") findings.name(field, name, "dns1035");
+  else if (object.kind === "Service") findings.serviceName(field, name);
   else if (object.kind !== "Event" || object.apiVersion !== "v1") findings.name(field, name, "subdomain");
   if (object.kind !== "CustomResourceDefinition") return;
   const spec = part(object, "spec");
@@ -86,7 +85,7 @@ export function validateMetadataUpdate(findings: Findings, { metadata }: KubeObj
     findings.add(
       "FieldValueForbidden",
       "metadata.finalizers",
-      `no new finalizers can be added if the object is being deleted, found new finalizers ${strings(added).text}`,
+      `no new finalizers can be added if the object is being deleted, found new finalizers []string{${added.map((one) => JSON.stringify(one)).join(", ")}}`,
     );
   }
   for (const name of FIXED)

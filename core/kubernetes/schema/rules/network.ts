@@ -1,9 +1,9 @@
 /** Validation of Services, endpoints, Ingresses and NetworkPolicies (pkg/apis/core and networking, validation). */
 import { BlockList, isIP } from "node:net";
+import { addressBytes } from "../../../base/tls/self-signed.ts";
 import type { KubeObject } from "../object.ts";
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { type Findings, items, type Json, missing, part, qualified, texts, validateLabels } from "./findings.ts";
-import { intOrString, Printed } from "./printed.ts";
 import { validateSelector } from "./selectors.ts";
 
 const NO_IP = "must be a valid IP address";
@@ -51,15 +51,14 @@ export function service(findings: Findings, object: KubeObject): void {
     names.add(port["name"]);
     const number = `${String(port["protocol"])} ${String(port["port"])}`;
     if (numbers.has(number)) {
-      const protocol = JSON.stringify(port["protocol"]);
-      findings.add(
-        "FieldValueDuplicate",
-        path,
-        "",
-        new Printed(
-          `core.ServicePort{Name:"", Protocol:${protocol}, AppProtocol:(*string)(nil), Port:${Number(port["port"])}, TargetPort:${intOrString(0).text}, NodePort:0}`,
-        ),
-      );
+      findings.duplicate(path, {
+        Name: "",
+        Protocol: port["protocol"],
+        AppProtocol: null,
+        Port: port["port"],
+        TargetPort: 0,
+        NodePort: 0,
+      });
     }
     numbers.add(number);
   }
@@ -158,7 +157,7 @@ function ingressBackend(findings: Findings, field: string, backend: Json): void 
   else if (isPlainObject(named)) {
     const port = part(named, "port");
     if (named["name"] === undefined || named["name"] === "") findings.required(`${field}.service.name`);
-    else findings.name(`${field}.service.name`, named["name"], "dns1035");
+    else findings.serviceName(`${field}.service.name`, named["name"]);
     if (port["name"] !== undefined && port["number"] !== undefined)
       findings.invalid(field, "", "cannot set both port name & port number");
     else if (port["name"] === undefined && port["number"] === undefined)
@@ -171,11 +170,7 @@ export function ingress(findings: Findings, object: KubeObject): void {
   const spec = part(object, "spec");
   const rules = items(spec["rules"]);
   if (rules.length === 0 && !isPlainObject(spec["defaultBackend"]))
-    findings.invalid(
-      "spec",
-      new Printed("[]networking.IngressRule(nil)"),
-      "either `defaultBackend` or `rules` must be specified",
-    );
+    findings.invalid("spec", null, "either `defaultBackend` or `rules` must be specified");
   if (spec["ingressClassName"] !== undefined)
     findings.name("spec.ingressClassName", spec["ingressClassName"], "subdomain");
   if (isPlainObject(spec["defaultBackend"])) ingressBackend(findings, "spec.defaultBackend", spec["defaultBackend"]);
@@ -217,8 +212,12 @@ function rangeIn(text: string): { ip: string; bits: number; family: "ipv4" | "ip
 }
 
 function range(findings: Findings, field: string, text: string): void {
-  if (rangeIn(text) === undefined)
-    findings.invalid(field, text, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
+  const found = rangeIn(text);
+  if (found === undefined)
+    return findings.invalid(field, text, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
+  const binary = Array.from(addressBytes(found.ip), (byte) => byte.toString(2).padStart(8, "0")).join("");
+  if (findings.has("strictCidrs") && binary.includes("1", found.bits))
+    findings.invalid(field, text, "must not have bits set beyond the prefix length");
 }
 
 function policyPort(findings: Findings, path: string, { protocol, port, endPort }: Json): void {

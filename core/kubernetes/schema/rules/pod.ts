@@ -70,6 +70,8 @@ export function validatePodSpec(findings: Findings, path: string, spec: Json): v
     }
   }
   hostPorts(findings, `${path}.containers`, items(spec["containers"]));
+  if (spec["serviceAccountName"] !== undefined)
+    findings.name(`${path}.serviceAccountName`, spec["serviceAccountName"], "subdomain");
   findings.oneOf(`${path}.restartPolicy`, spec["restartPolicy"], ["Always", "OnFailure", "Never"]);
   findings.oneOf(`${path}.dnsPolicy`, spec["dnsPolicy"], [
     "ClusterFirstWithHostNet",

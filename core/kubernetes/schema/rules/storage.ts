@@ -3,7 +3,6 @@ import type { KubeObject } from "../object.ts";
 import { parseQuantity } from "../quantity.ts";
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { type Findings, items, type Json, missing, part, qualified, texts } from "./findings.ts";
-import { Printed } from "./printed.ts";
 import { validateNodeSelector, validateSelector } from "./selectors.ts";
 
 const MODES = ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"];
@@ -43,7 +42,7 @@ const NEEDED: Readonly<Record<string, readonly string[]>> = {
 };
 
 function driverName(findings: Findings, field: string, name: unknown = ""): void {
-  if (name === "") findings.required(field);
+  if (name === "") return findings.required(field);
   const lower = String(name).toLowerCase();
   // uppercase letters are allowed, and errors show the value as it was written
   if (!/^[a-z0-9][-a-z0-9.]*$/.test(lower)) findings.name(field, name, "subdomain");
@@ -89,12 +88,7 @@ export function volume(findings: Findings, object: KubeObject): void {
   modes(findings, "spec", spec, "");
   if (storage === undefined) {
     findings.required("spec.capacity");
-    findings.add(
-      "FieldValueNotSupported",
-      "spec.capacity",
-      'supported values: "storage"',
-      new Printed("core.ResourceList(nil)"),
-    );
+    findings.add("FieldValueNotSupported", "spec.capacity", 'supported values: "storage"', null);
   }
   size(findings, "spec.capacity[storage]", storage);
   const { nodeAffinity } = spec;

@@ -19,7 +19,6 @@ interface Fixed {
   readonly later?: true;
 }
 
-const updatesTo = (path: string): Fixed => ({ path, forbidden: `updates to ${path} are forbidden.` });
 const ofNode = (path: string, name: string): Fixed => ({
   path,
   later: true,
@@ -44,7 +43,7 @@ const FIXED: Readonly<Record<string, readonly (string | Fixed)[]>> = {
     { path: "spec.volumeMode", field: "volumeMode" },
     { path: "spec.nodeAffinity", field: "nodeAffinity", later: true },
   ],
-  StorageClass: [...["parameters", "provisioner", "reclaimPolicy"].map(updatesTo), "volumeBindingMode"],
+  StorageClass: ["parameters", "provisioner", "reclaimPolicy", "volumeBindingMode"],
   VolumeAttachment: ["spec"],
   CSIDriver: [{ path: "spec.attachRequired", field: "spec.attachedRequired" }, "spec.volumeLifecycleModes"],
   CSIStorageCapacity: ["nodeTopology", "storageClassName"],
@@ -70,7 +69,7 @@ const PLACEMENT = ["nodeSelector", "affinity", "tolerations", "schedulingGates"]
 const POD_TEXT =
   "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)";
 const SET_TEXT =
-  "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
+  "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden";
 const CLAIM_TEXT =
   "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims";
 
@@ -148,7 +147,8 @@ const job: Rule = (findings, object, old) => {
     findings.invalid("spec.completions", spec["completions"], "can only be modified in tandem with spec.parallelism");
   const unplaced = (of: Json): Json => without(part(part(of, "template"), "spec"), PLACEMENT);
   const waits = before["suspend"] === true && at(old, "status.startTime") === undefined;
-  if (!waits || !same(unplaced(spec), unplaced(before))) keep(findings, object, old, { path: "spec.template" });
+  if (!waits) keep(findings, object, old, { path: "spec.template" });
+  else if (!same(unplaced(spec), unplaced(before))) keep(findings, object, old, { path: "spec.template.spec" });
 };
 
 const claim: Rule = (findings, object, old) => {

@@ -5,10 +5,11 @@
 import { cronProblem } from "../../../base/schedule/cron-problem.ts";
 import { jobLabels, type KubeObject } from "../object.ts";
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
-import { type Findings, items, type Json, part, validateLabels } from "./findings.ts";
+import { type Findings, items, type Json, missing, part, validateLabels } from "./findings.ts";
 import { validatePodSpec } from "./pod.ts";
-import { intOrString, labelMap, labelSelector, Printed } from "./printed.ts";
+import { labelMap, labelSelector } from "./printed.ts";
 import { validateSelector } from "./selectors.ts";
+import { validateClaimSpec } from "./storage.ts";
 
 /** A Job's name is the CronJob's name plus eleven characters for the scheduled time. */
 const CRON_NAME_MAX = 52;
@@ -62,11 +63,11 @@ function selection(findings: Findings, { kind }: KubeObject, spec: Json, labels:
 export function share(findings: Findings, field: string, value: unknown): void {
   findings.notNegative(field, value);
   if (!field.endsWith("maxSurge") && typeof value === "string" && PERCENT.test(value) && Number.parseInt(value) > 100)
-    findings.invalid(field, intOrString(value), "must not be greater than 100%");
+    findings.invalid(field, value, "must not be greater than 100%");
   if (typeof value === "string" && !PERCENT.test(value)) {
     findings.invalid(
       field,
-      intOrString(value),
+      value,
       "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%', regex used for validation is '[0-9]+%')",
     );
   }
@@ -77,14 +78,10 @@ function deployment(findings: Findings, spec: Json): void {
   const { type } = strategy;
   const rolling = part(strategy, "rollingUpdate");
   if (type !== undefined && type !== "Recreate" && type !== "RollingUpdate") {
-    findings.add(
-      "FieldValueNotSupported",
-      "spec.strategy",
-      'supported values: "Recreate", "RollingUpdate"',
-      new Printed(
-        `apps.DeploymentStrategy{Type:${JSON.stringify(type)}, RollingUpdate:(*apps.RollingUpdateDeployment)(nil)}`,
-      ),
-    );
+    findings.add("FieldValueNotSupported", "spec.strategy", 'supported values: "Recreate", "RollingUpdate"', {
+      Type: type,
+      RollingUpdate: null,
+    });
   }
   if (type === "Recreate" && strategy["rollingUpdate"] !== undefined)
     findings.add(
@@ -98,13 +95,21 @@ function deployment(findings: Findings, spec: Json): void {
   if (zero(rolling["maxSurge"]) && zero(rolling["maxUnavailable"])) {
     findings.invalid(
       "spec.strategy.rollingUpdate.maxUnavailable",
-      intOrString(rolling["maxUnavailable"]),
+      rolling["maxUnavailable"],
       "may not be 0 when `maxSurge` is 0",
     );
   }
   const deadline = spec["progressDeadlineSeconds"];
   if (typeof deadline === "number" && deadline <= Number(spec["minReadySeconds"] ?? 0))
     findings.invalid("spec.progressDeadlineSeconds", deadline, "must be greater than minReadySeconds");
+}
+
+function statefulSet(findings: Findings, spec: Json): void {
+  if (findings.has("statefulSetClaims"))
+    for (const [index, claim] of items(spec["volumeClaimTemplates"]).entries())
+      validateClaimSpec(findings, `spec.volumeClaimTemplates[${index}].spec`, part(claim, "spec"));
+  if (findings.has("statefulSetServiceName") && !missing(spec, "serviceName"))
+    findings.name("spec.serviceName", spec["serviceName"], "label");
 }
 
 export function workload(findings: Findings, object: KubeObject): void {
@@ -115,24 +120,18 @@ export function workload(findings: Findings, object: KubeObject): void {
   selection(findings, object, spec, labels);
   podTemplate(findings, spec);
   if (object.kind === "Deployment") deployment(findings, spec);
+  if (object.kind === "StatefulSet") statefulSet(findings, spec);
   const { type = "RollingUpdate" } = part(spec, "updateStrategy");
   if (type === "RollingUpdate" || type === "OnDelete") return;
-  const printed = (rolling: string): Printed =>
-    new Printed(
-      `apps.${object.kind}UpdateStrategy{Type:${JSON.stringify(type)}, RollingUpdate:(*apps.${rolling})(nil)}`,
-    );
+  const printed = { Type: type, RollingUpdate: null };
   if (object.kind === "StatefulSet")
-    findings.invalid(
-      "spec.updateStrategy",
-      printed("RollingUpdateStatefulSetStrategy"),
-      "must be 'RollingUpdate' or 'OnDelete'",
-    );
+    findings.invalid("spec.updateStrategy", printed, "must be 'RollingUpdate' or 'OnDelete'");
   else
     findings.add(
       "FieldValueNotSupported",
       "spec.updateStrategy",
       'supported values: "RollingUpdate", "OnDelete"',
-      printed("RollingUpdateDaemonSet"),
+      printed,
     );
 }
 
@@ -160,15 +159,13 @@ function podTemplate(findings: Findings, spec: Json): void {
   validateLabels(findings, "spec.template.labels", part(part(template, "metadata"), "labels"));
   const pod = part(template, "spec");
   // a StatefulSet's claim templates become pod volumes, and replace volumes of the same name
-  const claims = items(spec["volumeClaimTemplates"]).map((claim) => ({
-    name: part(claim, "metadata")["name"],
-    persistentVolumeClaim: { claimName: "x" },
-  }));
-  const others = items(pod["volumes"]).filter(({ name }) => !claims.some((claim) => claim.name === name));
+  const names = new Set(items(spec["volumeClaimTemplates"]).map((claim) => part(claim, "metadata")["name"]));
+  const claims = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
+  const others = items(pod["volumes"]).filter(({ name }) => !names.has(name));
   validatePodSpec(
     findings,
     "spec.template.spec",
-    claims.length === 0 ? pod : { ...pod, volumes: [...others, ...claims] },
+    claims.length === 0 ? pod : { ...pod, volumes: [...claims, ...others] },
   );
   const policy = pod["restartPolicy"];
   if (policy !== undefined && policy !== "Always")
@@ -255,9 +252,18 @@ export function autoscaler(findings: Findings, object: KubeObject): void {
   const target = part(spec, "scaleTargetRef");
   const [min, max] = [Number(spec["minReplicas"] ?? 1), Number(spec["maxReplicas"] ?? 0)];
   if (min < 1) findings.invalid("spec.minReplicas", min, "must be greater than or equal to 1");
-  if (max < 1) findings.invalid("spec.maxReplicas", max, "must be greater than 0");
+  if (max === 0) findings.required("spec.maxReplicas", "must be set and greater than 0");
+  if (max < 0) findings.invalid("spec.maxReplicas", max, "must be greater than or equal to 1");
   if (max < min) findings.invalid("spec.maxReplicas", max, "must be greater than or equal to `minReplicas`");
   findings.given("spec.scaleTargetRef", target, "kind", "name");
+  const apiVersion = String(target["apiVersion"] ?? "");
+  // the only scalable kind of the core group
+  if (
+    findings.has("autoscalerTargetGroup") &&
+    !/^[^/]+\//.test(apiVersion) &&
+    target["kind"] !== "ReplicationController"
+  )
+    findings.invalid("spec.scaleTargetRef.apiVersion", apiVersion, "apiVersion must specify API group");
   if (min === 0 && !items(spec["metrics"]).some(({ type }) => type === "Object" || type === "External"))
     findings.forbidden(
       "spec.metrics",

@@ -78,6 +78,7 @@ message HPAScalingRules ; The scaling behavior for one direction.
 1 selectPolicy string * ; Which policy applies: Max, Min or Disabled.
 2 policies []autoscaling2.HPAScalingPolicy ; A limit on the change within a period.
 3 stabilizationWindowSeconds int32 * ; For how many seconds past recommendations are considered.
+4 tolerance Quantity * ; The relative deviation from the target that causes no scaling.
 
 message HorizontalPodAutoscaler ; Scales the number of replicas automatically, based on metrics.
 1 metadata meta.ObjectMeta ! ; Standard object metadata.

@@ -58,7 +58,7 @@ message ObjectMeta ; The metadata of every object: name, labels, versions and ow
 5 uid string ; A unique ID, assigned by the server.
 6 resourceVersion string ; The version of the stored object: the etcd revision that last modified its key.
 7 generation int64 ; Incremented when the desired state changes.
-8 creationTimestamp Time ! ; When the object was created; null in a template.
+8 creationTimestamp Time ; When the object was created.
 9 deletionTimestamp Time * ; When the object will be deleted; set by a graceful deletion.
 10 deletionGracePeriodSeconds int64 * ; Seconds allowed for graceful termination.
 11 labels map[string] ; Keys and values used to select objects.

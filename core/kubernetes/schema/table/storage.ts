@@ -28,6 +28,8 @@ message CSIDriverSpec ; The specification of a CSI driver.
 6 tokenRequests []storage.TokenRequest ; Tokens of the pod's service account that the driver is given.
 7 requiresRepublish bool * ; The driver is called periodically while a volume is mounted.
 8 seLinuxMount bool * ; Volumes can be mounted with an SELinux context.
+9 nodeAllocatableUpdatePeriodSeconds int64 * ; How often a node's volume limit is updated.
+10 serviceAccountTokenInSecrets bool * ; Tokens are passed to the driver as secrets, not as volume attributes.
 
 message CSINode ; The CSI drivers on one node.
 1 metadata meta.ObjectMeta ! ; Standard object metadata. The name is the node's name.
@@ -76,6 +78,7 @@ message VolumeAttachmentStatus ; The observed state of an attachment.
 message VolumeError ; An error during a volume operation.
 1 time Time ! ; When the error occurred.
 2 message string ; A human-readable message.
+3 errorCode int32 * ; The gRPC status code.
 
 message VolumeNodeResources ; The volume limits of a node.
 1 count int32 * ; The maximum number of volumes; if unset, unlimited.

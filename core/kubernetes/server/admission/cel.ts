@@ -2,6 +2,7 @@
  * CEL expressions: the validation rules of custom resources (x-kubernetes-validations) and the match conditions of
  * webhooks. The library is loaded on first use.
  */
+import { jsonText } from "../../schema/json-text.ts";
 import type { Cause } from "../api-error.ts";
 import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 
@@ -55,6 +56,8 @@ export async function brokenRules(
     const evaluate = await evaluator();
     const variables = { self: typed(object, schema), oldSelf: typed(old, schema) };
     let message: string;
+    // objects and lists are not shown
+    let shown = typeof object === "object" ? "" : `: ${jsonText(object)}`;
     try {
       if (evaluate(expression, variables) === true) continue;
       const worded = textAt(rule, "messageExpression");
@@ -65,12 +68,12 @@ export async function brokenRules(
       if (code !== "no_such_key") warn(`the lab cannot evaluate the rule ${JSON.stringify(expression)}: ${summary}`);
       if (code !== "no_such_key") continue;
       message = `${summary.replace(/^N/, "n")} evaluating rule: ${textAt(rule, "message") || expression}`;
+      shown = `: ${JSON.stringify(textAt(schema, "type"))}`;
     }
     const field = `${path}${textAt(rule, "fieldPath")}`.replace(/^\./, "") || "<nil>";
     const reason = textAt(rule, "reason") || "FieldValueInvalid";
     const title =
-      { FieldValueForbidden: "Forbidden", FieldValueRequired: "Required value" }[reason] ??
-      `Invalid value: ${JSON.stringify(textAt(schema, "type"))}`;
+      { FieldValueForbidden: "Forbidden", FieldValueRequired: "Required value" }[reason] ?? `Invalid value${shown}`;
     causes.push({ reason, message: `${title}: ${message}`, field });
   }
   if (Array.isArray(object))

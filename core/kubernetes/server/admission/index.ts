@@ -5,7 +5,6 @@
 import { subjectOf } from "../../../base/tls/requests.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { containersOf } from "../objects/amounts.ts";
-import { goBytes } from "../../schema/go-text.ts";
 import { ApiError, forbidden, invalid, notFound } from "../api-error.ts";
 import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import { isEvent, typeName } from "../served-type.ts";
@@ -156,7 +155,7 @@ export class StandardAdmission implements Admission {
     try {
       groups = subjectOf(requestIn(object).subject).organizations;
     } catch (error) {
-      const message = `Invalid value: ${goBytes(Buffer.from(textAt(object, "spec.request"), "base64"))}: ${(error as Error).message}`;
+      const message = `Invalid value: "${textAt(object, "spec.request")}": ${(error as Error).message}`;
       throw invalid(type, name, [{ reason: "FieldValueInvalid", message, field: "spec.request" }]);
     }
     if (

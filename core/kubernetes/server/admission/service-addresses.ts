@@ -109,7 +109,7 @@ export class ServiceAddresses {
       spec["clusterIP"] = address;
     } else if (isIP(asked) !== 0) {
       const failure = (why: string): ApiError =>
-        refusal(write, "spec.clusterIPs", `[]string{"${asked}"}`, `failed to allocate IP ${asked}: ${why}`);
+        refusal(write, "spec.clusterIPs", JSON.stringify([asked]), `failed to allocate IP ${asked}: ${why}`);
       if (!this.ways.anyRange && !this.ways.ips.has(asked))
         throw failure(
           `the provided IP (${asked}) is not in the valid range. The range of valid IPs is ${this.ways.ips.range}`,
@@ -139,7 +139,7 @@ export class ServiceAddresses {
       throw refusal(
         write,
         "spec.clusterIPs",
-        `[]string{"${used}"}`,
+        JSON.stringify([used]),
         `failed to allocate IP ${used}: provided IP is already allocated`,
       );
     spec["clusterIP"] = addresses[0];

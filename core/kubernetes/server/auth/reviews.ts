@@ -31,12 +31,7 @@ export class Reviews {
 
   /** The review with its result; undefined for an unknown resource. @throws ApiError 400 */
   async answer(plural: string, namespace: string, body: JsonMap, user: User): Promise<JsonMap | undefined> {
-    const review = (
-      kind: string,
-      apiVersion: string,
-      status: JsonMap,
-      metadata: JsonMap = { creationTimestamp: null },
-    ): JsonMap => ({
+    const review = (kind: string, apiVersion: string, status: JsonMap, metadata: JsonMap = {}): JsonMap => ({
       kind,
       apiVersion,
       metadata,
@@ -55,7 +50,6 @@ export class Reviews {
           );
         return review("LocalSubjectAccessReview", AUTHORIZATION, await this.access(subject(body), body), {
           namespace,
-          creationTimestamp: null,
         });
       case "selfsubjectrulesreviews":
         return review("SelfSubjectRulesReview", AUTHORIZATION, await this.rules(user, textAt(body, "spec.namespace")));

@@ -5,7 +5,7 @@
  */
 import type { IncomingMessage } from "node:http";
 import { JsonSplitter, JsonSyntaxError } from "../../../base/proto/exact-json.ts";
-import { ApiError, badRequest, internal, tooLarge, unsupportedMediaType } from "../api-error.ts";
+import { ApiError, badRequest, tooLarge, unsupportedMediaType } from "../api-error.ts";
 import type { Kinds } from "../kinds.ts";
 import { isPlainObject, type JsonMap } from "../objects/kube-object.ts";
 import { PROTOBUF } from "./request-info.ts";
@@ -169,15 +169,15 @@ export async function deleteBody(
   if (media === PROTOBUF || media === "application/yaml")
     return parseObject(body, media, kinds, { kind: DELETE_OPTIONS });
   const value = jsonOf(body.toString("utf8"), (fault) => {
-    throw internal(`couldn't get version/kind; json parse error: ${fault}`);
+    throw badRequest(`couldn't get version/kind; json parse error: ${fault}`);
   });
   if (!isPlainObject(value))
-    throw internal(
+    throw badRequest(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${goKind(value)} into Go value of type ${HEAD}`,
     );
   const { apiVersion = "meta.k8s.io/v1", kind = DELETE_OPTIONS } = value;
   if (kind !== DELETE_OPTIONS)
-    throw internal(
+    throw badRequest(
       `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/apis/meta/internalversion/scheme/register.go:27"`,
     );
   return value;

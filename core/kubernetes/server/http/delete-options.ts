@@ -57,7 +57,7 @@ export function dryRunOf(value: unknown, causes: Cause[]): boolean {
   if (all.some((one) => one !== "All"))
     causes.push({
       reason: "FieldValueNotSupported",
-      message: `Unsupported value: []string{${all.map((one) => JSON.stringify(one)).join(", ")}}: supported values: "All"`,
+      message: `Unsupported value: ${JSON.stringify(all)}: supported values: "All"`,
       field: "dryRun",
     });
   return all.includes("All");

@@ -5,18 +5,27 @@
 import { byPriority } from "../../schema/version-order.ts";
 import type { JsonMap } from "../objects/kube-object.ts";
 import { groupVersion, type ServedType } from "../served-type.ts";
+import { buildDateOf } from "../../../base/platform/kubernetes-build-dates.ts";
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { releaseIn, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 
 const release = releaseIn(process.env);
+const minor = kubernetesMinor(release);
 
 /** The /version response of this kube-apiserver release, except for the compiler, which is ours. */
 export const VERSION = {
   major: "1",
-  minor: String(kubernetesMinor(release)),
+  minor: String(minor),
+  ...(hasChange(release, "emulationVersion") && {
+    emulationMajor: "1",
+    emulationMinor: String(minor),
+    minCompatibilityMajor: "1",
+    minCompatibilityMinor: String(minor - 1),
+  }),
   gitVersion: `${release}+quorum-lab`,
   gitCommit: "",
   gitTreeState: "clean",
-  buildDate: "2025-04-22T16:02:27Z",
+  buildDate: buildDateOf(release),
   goVersion: `node${process.versions.node}`,
   compiler: "esbuild",
   platform: `${process.platform === "win32" ? "windows" : process.platform}/${process.arch === "x64" ? "amd64" : process.arch}`,
@@ -106,7 +115,7 @@ export function aggregated(
   const items = [...groups([...types, ...unavailable])]
     .filter(([name]) => (name === "") === core)
     .map(([name, of]) => ({
-      metadata: { ...(name === "" ? {} : { name }), creationTimestamp: null },
+      metadata: name === "" ? {} : { name },
       versions: versionsOf(of).map((version) => {
         const resources = types
           .filter((type) => type.group === name && type.version === version)

@@ -30,6 +30,7 @@ import { isReview, Reviews, type ReviewsOptions } from "../auth/reviews.ts";
 import { BUILT_IN, fieldsOf, typeName } from "../served-type.ts";
 import type { ServiceAccountTokens } from "../auth/service-account-tokens.ts";
 import { Subresources } from "../registry/subresources.ts";
+import { deprecationOf } from "../warnings/index.ts";
 import { serveWatch } from "./watch-response.ts";
 import { type RequestTraceStart, controllerBehind } from "../tracing/request-trace.ts";
 
@@ -72,7 +73,7 @@ export class Handler {
   private readonly subresources: Subresources;
 
   constructor(private readonly options: HandlerOptions) {
-    this.answers = new Responder(options.kinds, options.clock);
+    this.answers = new Responder(options.kinds, options.clock, options.api.release);
     this.pages = new NonResourceEndpoints(options);
     this.reviews = new Reviews(options);
     this.subresources = new Subresources({
@@ -264,6 +265,9 @@ export class Handler {
     // the name in the path is ignored when a custom resource is created
     if (!type.verbs.includes(info.verb) || (info.verb === "create" && info.name !== "" && !type.custom))
       throw methodNotAllowed();
+    // Kubernetes rejects an unsupported patch type while routing, before it warns
+    if (info.verb === "patch") patchTypeOf(call.request, type);
+    call.warnings.push(...deprecationOf(type, this.options.api.release));
     switch (info.verb) {
       case "get":
         await this.answer(

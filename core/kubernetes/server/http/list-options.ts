@@ -42,7 +42,7 @@ export const EVERYTHING: ListOptions = {
 export function listOptions(query: URLSearchParams, knownFields: readonly string[]): ListOptions {
   const text = (name: string): string => query.get(name) ?? "";
   const flag = (name: string): boolean => /^(true|1)$/i.test(text(name));
-  const resourceVersion = revisionText(text("resourceVersion"));
+  const resourceVersion = revisionText(text("resourceVersion"), query.has("watch") ? internal : invalidListVersion);
   const match = text("resourceVersionMatch");
   const forbidden = (field: string, why: string): never => {
     throw new ApiError(422, "Invalid", `ListOptions.meta.k8s.io "" is invalid: ${field}: Forbidden: ${why}`, {
@@ -84,10 +84,12 @@ function count(text: string): number {
   return Math.max(0, Number(text));
 }
 
-/** @throws ApiError 500, as in Kubernetes */
-export function revisionText(text: string): string {
+const invalidListVersion = (why: string): ApiError => badRequest(`invalid resource version: ${why}`);
+
+/** @throws ApiError from `refuse`; as in Kubernetes, only a list gets 400 instead of 500 */
+export function revisionText(text: string, refuse: (why: string) => ApiError = internal): string {
   if (text !== "" && !(/^\d+$/.test(text) && Number.isSafeInteger(Number(text)))) {
-    throw internal(`resourceVersion: Invalid value: "${text}": strconv.ParseUint: parsing "${text}": invalid syntax`);
+    throw refuse(`resourceVersion: Invalid value: "${text}": strconv.ParseUint: parsing "${text}": invalid syntax`);
   }
   return text;
 }

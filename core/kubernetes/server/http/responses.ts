@@ -9,7 +9,6 @@ import { ApiError, badRequest, type Status } from "../api-error.ts";
 import type { Call } from "./call.ts";
 import type { Kinds } from "../kinds.ts";
 import type { JsonMap } from "../objects/kube-object.ts";
-import { INITIAL_EVENTS_END } from "../registry/reads.ts";
 import { accepted, type Accepts, PROTOBUF } from "./request-info.ts";
 import { groupVersion, type ServedType } from "../served-type.ts";
 import { type TableForm, tableOf } from "../printing/table.ts";
@@ -30,6 +29,7 @@ export class Responder {
   constructor(
     private readonly kinds: Pick<Kinds, "encodeProtobuf" | "encodeWatchEvent">,
     private readonly clock: Pick<Clock, "now">,
+    private readonly release: string,
   ) {}
 
   /** One object of a served type. @throws ApiError 406 */
@@ -42,7 +42,8 @@ export class Responder {
   async list(call: Call, type: ServedType, items: readonly KubeObject[], metadata: JsonMap): Promise<void> {
     const form = this.form(call, type);
     let body: JsonMap;
-    if (form.form === "table") body = tableOf(type, items, metadata, tableForm(call, form), this.clock.now());
+    if (form.form === "table")
+      body = tableOf(type, items, metadata, tableForm(call, form), this.clock.now(), this.release);
     else if (form.form === "partial")
       body = {
         kind: "PartialObjectMetadataList",
@@ -91,10 +92,10 @@ export class Responder {
   watch(call: Call, type: ServedType): WatchForm {
     const form = this.form(call, type);
     if (form.encoding === "yaml") throw notAcceptable();
+    if (call.warnings.length > 0) call.response.setHeader("Warning", warningValues(call.warnings));
     const shape = (kind: string, object: KubeObject | Status): JsonMap => {
       if (kind === "ERROR") return object as unknown as JsonMap;
-      const reported =
-        kind === "BOOKMARK" ? this.withBlueprint(form, type, object as KubeObject) : (object as KubeObject);
+      const reported = object as KubeObject;
       return kind === "BOOKMARK" && form.form === "table" ? reported : this.shaped(call, form, type, reported);
     };
     if (form.encoding === "protobuf")
@@ -105,26 +106,6 @@ export class Responder {
     return {
       content: "application/json",
       frame: (kind, object) => `${jsonText({ type: kind, object: shape(kind, object) })}\n`,
-    };
-  }
-
-  /**
-   * The bookmark that ends a watch's initial events carries an empty list, from which the client builds the list result
-   * (apiserver pkg/endpoints/handlers/response.go, watchListTransformer).
-   */
-  private withBlueprint({ form, encoding, apiVersion }: Accepts, type: ServedType, mark: KubeObject): KubeObject {
-    const { annotations } = mark.metadata;
-    if (annotations?.[INITIAL_EVENTS_END] === undefined) return mark;
-    let list: JsonMap = { kind: type.listKind, apiVersion: groupVersion(type), metadata: {}, items: null };
-    if (form === "partial") list = { ...list, kind: "PartialObjectMetadataList", apiVersion };
-    else if (type.custom) list = { apiVersion: groupVersion(type), items: [], kind: type.listKind };
-    const bytes = encoding === "protobuf" ? this.kinds.encodeProtobuf(list) : Buffer.from(`${JSON.stringify(list)}\n`);
-    return {
-      ...mark,
-      metadata: {
-        ...mark.metadata,
-        annotations: { ...annotations, "kubernetes.io/initial-events-list-blueprint": bytes.toString("base64") },
-      },
     };
   }
 
@@ -142,6 +123,7 @@ export class Responder {
         { resourceVersion: object.metadata.resourceVersion ?? "" },
         tableForm(call, form),
         this.clock.now(),
+        this.release,
       );
     return form.form === "partial" ? partial(object.metadata, form.apiVersion) : object;
   }

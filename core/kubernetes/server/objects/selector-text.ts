@@ -61,9 +61,9 @@ export function parseLabelSelector(text: string): LabelSelector {
 function faultOf(key: string): string | undefined {
   const parts = key.split("/");
   if (parts.length > 2)
-    return `a qualified name ${KEY_LETTERS} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`;
+    return `a valid label key ${KEY_LETTERS} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`;
   const name = parts.at(-1)!;
-  if (name.length > LABEL_MAX) return `name part must be no more than ${LABEL_MAX} characters`;
+  if (name.length > LABEL_MAX) return `name part must be no more than ${LABEL_MAX} bytes`;
   if (!WHOLE_NAME.test(name)) return `name part ${KEY_LETTERS}`;
   return KEY.test(key)
     ? undefined
@@ -117,7 +117,7 @@ function checked(
     const field = `values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: `;
     if ((operator === ">" || operator === "<") && !/^[-+]?\d+$/.test(value))
       bad(`values[0]: Invalid value: ${JSON.stringify(value)}: for 'Gt', 'Lt' operators, the value must be an integer`);
-    if (value.length > LABEL_MAX) bad(`${field}must be no more than ${LABEL_MAX} characters`);
+    if (value.length > LABEL_MAX) bad(`${field}must be no more than ${LABEL_MAX} bytes`);
     if (!VALUE.test(value)) bad(`${field}${LETTERS}`);
   }
   return { key, operator, values };

@@ -1,4 +1,5 @@
 /** Table columns: their type, the Name and Age columns, and helpers to build others. */
+import type { ChangeName } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { age } from "../../schema/durations.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
@@ -10,6 +11,10 @@ export interface Column {
   readonly wide?: true;
   /** the OpenAPI format */
   readonly format?: "name";
+  /** only the releases with this change have the column */
+  readonly since?: ChangeName;
+  /** only the releases without this change have the column */
+  readonly until?: ChangeName;
   cell(object: KubeObject, now: number): unknown;
 }
 

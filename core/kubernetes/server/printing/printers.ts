@@ -4,6 +4,7 @@
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { age, humanDuration } from "../../schema/durations.ts";
+import { isReady } from "../objects/conditions.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
 import { labelSelectorText, selectorOf } from "../objects/selectors.ts";
 import {
@@ -94,22 +95,21 @@ function podStatus(pod: KubeObject): string {
     return `Init:${why === "" || why === "PodInitializing" ? `${initializing}/${first.length}` : why}`;
   }
   let running = false;
+  let failure = "";
   for (const status of [...maps(pod, "status.containerStatuses")].reverse()) {
     const waiting = textAt(status, "state.waiting.reason");
     const ended = at(status, "state.terminated");
     if (waiting !== "") reason = waiting;
-    else if (isPlainObject(ended))
+    else if (isPlainObject(ended)) {
       reason =
         textAt(ended, "reason") ||
         (numberAt(ended, "signal", 0) !== 0
           ? `Signal:${numberAt(ended, "signal", 0)}`
           : `ExitCode:${numberAt(ended, "exitCode", 0)}`);
-    else if (status["ready"] === true && isPlainObject(at(status, "state.running"))) running = true;
+      if (numberAt(ended, "exitCode", 0) !== 0) failure = reason;
+    } else if (status["ready"] === true && isPlainObject(at(status, "state.running"))) running = true;
   }
-  if (reason === "Completed" && running)
-    reason = maps(pod, "status.conditions").some((one) => one["type"] === "Ready" && one["status"] === "True")
-      ? "Running"
-      : "NotReady";
+  if (reason === "Completed") reason = running && isReady(pod) ? "Running" : failure || (running ? "NotReady" : reason);
   if (pod.metadata.deletionTimestamp === undefined) return reason;
   if (textAt(pod, "status.reason") === "NodeLost") return "Unknown";
   return ["Succeeded", "Failed"].includes(textAt(pod, "status.phase")) ? reason : "Terminating";
@@ -294,6 +294,17 @@ const bindings: readonly Column[] = [
 ];
 const created: Column = { name: "Created At", type: "date", cell: ({ metadata }) => metadata.creationTimestamp ?? "" };
 
+const kernel = (node: KubeObject): string => textAt(node, "status.nodeInfo.kernelVersion") || UNKNOWN;
+
+function kernelWithArchitecture(node: KubeObject): string {
+  const architecture = textAt(node, "status.nodeInfo.architecture");
+  return architecture === "" ? kernel(node) : `${kernel(node)} (${architecture})`;
+}
+
+function ingressClassName({ metadata: { name = "", annotations } }: KubeObject): string {
+  return annotations?.["ingressclass.kubernetes.io/is-default-class"] === "true" ? `${name} (default)` : name;
+}
+
 function jobStatus(job: KubeObject): string {
   const is = (type: string): boolean =>
     listAt(job, "status.conditions").some(
@@ -301,7 +312,7 @@ function jobStatus(job: KubeObject): string {
     );
   for (const end of ["Complete", "Failed"]) if (is(end)) return end;
   if (job.metadata.deletionTimestamp !== undefined) return "Terminating";
-  return ["Suspended", "FailureTarget"].find(is) ?? "Running";
+  return ["Suspended", "FailureTarget", "SuccessCriteriaMet"].find(is) ?? "Running";
 }
 
 function completions(job: KubeObject): string {
@@ -449,7 +460,8 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     wide("Internal-IP", nodeAddress("InternalIP")),
     wide("External-IP", nodeAddress("ExternalIP")),
     wideText("OS-Image", "status.nodeInfo.osImage", "<unknown>"),
-    wideText("Kernel-Version", "status.nodeInfo.kernelVersion", "<unknown>"),
+    { ...wide("Kernel-Version", kernel), until: "kernelArchitecture" },
+    { ...wide("Kernel-Version", kernelWithArchitecture), since: "kernelArchitecture" },
     wideText("Container-Runtime", "status.nodeInfo.containerRuntimeVersion", "<unknown>"),
   ],
   services: [
@@ -492,7 +504,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     AGE,
   ],
   "ingressclasses.networking.k8s.io": [
-    NAME,
+    { ...NAME, cell: ingressClassName },
     text("Controller", "spec.controller", ""),
     column("Parameters", classParameters),
     AGE,
@@ -515,7 +527,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
   ],
   configmaps: [NAME, size("Data", "string", "data", "binaryData"), AGE],
   secrets: [NAME, text("Type", "type"), size("Data", "string", "data"), AGE],
-  serviceaccounts: [NAME, size("Secrets", "string", "secrets"), AGE],
+  serviceaccounts: [NAME, { ...size("Secrets", "string", "secrets"), until: "noSecretsColumn" }, AGE],
   "roles.rbac.authorization.k8s.io": [NAME, created],
   "clusterroles.rbac.authorization.k8s.io": [NAME, created],
   "rolebindings.rbac.authorization.k8s.io": bindings,
@@ -630,7 +642,13 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     AGE,
   ],
   limitranges: [NAME, { name: "Created At", type: "date", cell: ({ metadata }) => metadata.creationTimestamp ?? "" }],
-  resourcequotas: [NAME, AGE, column("Request", quotaUse(false)), column("Limit", quotaUse(true))],
+  resourcequotas: [
+    NAME,
+    { ...AGE, until: "quotaAgeLast" },
+    column("Request", quotaUse(false)),
+    column("Limit", quotaUse(true)),
+    { ...AGE, since: "quotaAgeLast" },
+  ],
   "certificatesigningrequests.certificates.k8s.io": [
     NAME,
     AGE,

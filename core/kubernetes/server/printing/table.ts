@@ -1,6 +1,8 @@
 /**
  * Objects as a Table (meta.k8s.io/v1): what `kubectl get` prints (kubernetes pkg/printers/internalversion/printers.go).
  */
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
+import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { type JsonMap, numberAt } from "../objects/kube-object.ts";
 import { type Column, NAME } from "./columns.ts";
@@ -14,7 +16,7 @@ export interface TableForm {
   readonly include: "None" | "Metadata" | "Object";
 }
 
-export function columnsOf(type: ServedType): readonly Column[] {
+export function columnsOf(type: ServedType, release: string = KUBERNETES_VERSION): readonly Column[] {
   if (type.custom) return [NAME, ...customColumns(type.columns ?? [])];
   return (
     PRINTERS[isEvent(type) ? "events" : typeName(type)] ??
@@ -22,6 +24,9 @@ export function columnsOf(type: ServedType): readonly Column[] {
       NAME,
       { name: "Created At", type: "date", cell: ({ metadata }) => metadata.creationTimestamp ?? "" },
     ]
+  ).filter(
+    ({ since, until }) =>
+      (since === undefined || hasChange(release, since)) && (until === undefined || !hasChange(release, until)),
   );
 }
 
@@ -31,8 +36,9 @@ export function tableOf(
   metadata: JsonMap,
   form: TableForm,
   now: number,
+  release?: string,
 ): JsonMap {
-  const columns = columnsOf(type);
+  const columns = columnsOf(type, release);
   return {
     kind: "Table",
     apiVersion: form.apiVersion,

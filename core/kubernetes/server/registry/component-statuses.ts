@@ -23,7 +23,7 @@ async function ask(components: Components, name: string): Promise<KubeObject> {
   return {
     apiVersion: "v1",
     kind: "ComponentStatus",
-    metadata: { name, creationTimestamp: null },
+    metadata: { name },
     conditions: [{ type: "Healthy", ...(await components[name]!()) }],
   };
 }

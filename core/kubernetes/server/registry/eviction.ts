@@ -69,9 +69,12 @@ function charged(budget: KubeObject, podName: string, now: string): KubeObject {
   if (count(budget, "observedGeneration") < (budget.metadata.generation ?? 0))
     throw refusal(`${name} is still being processed by the server.`, 10);
   const left = count(budget, "disruptionsAllowed") - 1;
+  const [desired, healthy] = [count(budget, "desiredHealthy"), count(budget, "currentHealthy")];
   if (left < 0)
     throw refusal(
-      `${name} needs ${count(budget, "desiredHealthy")} healthy pods and has ${count(budget, "currentHealthy")} currently`,
+      healthy <= desired
+        ? `${name} needs ${desired} healthy pods and has ${healthy} currently`
+        : `${name} does not allow evicting pods currently`,
     );
   const disruptedPods = { ...(at(budget, "status.disruptedPods") as JsonMap | undefined), [podName]: now };
   const status = { ...(budget["status"] as JsonMap), disruptionsAllowed: left, disruptedPods };

@@ -221,7 +221,6 @@ export class Reads {
       apiVersion: groupVersion(type),
       metadata: {
         resourceVersion: String(revision),
-        ...(type.custom ? {} : { creationTimestamp: null }),
         ...(annotations === undefined ? {} : { annotations }),
       },
     };

@@ -3,6 +3,7 @@
  * the admission plugins ServiceAccount and DefaultTolerationSeconds). Pure: logic that needs other objects is in
  * admission/.
  */
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { jobLabels, type KubeObject, MIRROR } from "../../schema/index.ts";
 import { labelJob, nameClaims } from "../conversion/filled-forms.ts";
 import { isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../objects/kube-object.ts";
@@ -278,9 +279,10 @@ const ALSO_COUNTED: Readonly<Record<string, "annotations" | "labels">> = {
 };
 
 /** Kinds whose metadata.generation counts changes of the spec. */
-function isCounted(type: ServedType): boolean {
+function isCounted(type: ServedType, release: string): boolean {
   return (
     type.custom ||
+    (typeName(type) === "pods" && hasChange(release, "podGeneration")) ||
     ["replicationcontrollers", "endpointslices"].includes(type.plural) ||
     [
       "apps",
@@ -315,8 +317,8 @@ export function withoutStatus(type: ServedType, object: KubeObject): KubeObject 
   return rest as KubeObject;
 }
 
-export function beforeCreate(type: ServedType, object: KubeObject): void {
-  if (isCounted(type)) object.metadata.generation = 1;
+export function beforeCreate(type: ServedType, object: KubeObject, release: string): void {
+  if (isCounted(type, release)) object.metadata.generation = 1;
   if (hasStatus(type) && typeName(type) !== "nodes" && !type.custom) object["status"] = {};
   STRATEGIES[typeName(type)]?.create?.(object);
 }
@@ -360,9 +362,13 @@ export function keepOtherParts(type: ServedType, object: KubeObject, old: KubeOb
 /** Sets the fields that follow from an update of the main resource. */
 export function beforeUpdate(type: ServedType, object: KubeObject, old: KubeObject): void {
   STRATEGIES[typeName(type)]?.update?.(object, old);
+}
+
+/** Increments the generation if the desired state has changed. */
+export function countChange(type: ServedType, object: KubeObject, old: KubeObject, release: string): void {
   const also = ALSO_COUNTED[typeName(type)];
   const changed =
     !sameJson(content(object), content(old)) ||
     (also !== undefined && !sameJson(object.metadata[also] ?? {}, old.metadata[also] ?? {}));
-  if (isCounted(type) && changed) object.metadata.generation = (old.metadata.generation ?? 0) + 1;
+  if (isCounted(type, release) && changed) object.metadata.generation = (old.metadata.generation ?? 0) + 1;
 }

@@ -12,7 +12,7 @@ import { isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from 
 import type { Modify, ResourceStore } from "../storage/resource-store.ts";
 import { groupVersion, type ServedType, typeName } from "../served-type.ts";
 import { invalidPatchResult, conflicts, wrongTypeError, wrongApplyTypeError, applySchemaError } from "./type-errors.ts";
-import { afterRead, beforeCreate, beforeUpdate, keepOtherParts, withoutStatus } from "./strategies.ts";
+import { afterRead, beforeCreate, beforeUpdate, countChange, keepOtherParts, withoutStatus } from "./strategies.ts";
 import type { Write } from "../admission/write.ts";
 import type { User } from "../auth/identity.ts";
 import { keepDecisions, SIGNING_REQUESTS } from "./signing-requests.ts";
@@ -44,6 +44,8 @@ export interface Admission {
 
 export interface WriteDependencies {
   readonly kinds: Kinds;
+  /** the Kubernetes release */
+  readonly release: string;
   readonly admission: Admission;
   /** RFC 3339 */
   now(): string;
@@ -106,7 +108,7 @@ export class Writes {
     metadata.creationTimestamp = this.around.now();
     // the creator owns the submitted fields and their defaults, not the fields that the server adds
     this.track(undefined, object, context, "");
-    beforeCreate(this.type, object);
+    beforeCreate(this.type, object, this.around.release);
     const write: Write = { operation: "CREATE", type: this.type, subresource: "", object, old: undefined, context };
     return this.admitNew(write).finally(() => this.around.admission.ended(write));
   }
@@ -115,7 +117,7 @@ export class Writes {
     const { object, context } = write;
     const { metadata } = object;
     await this.around.admission.mutate(write);
-    this.validate(object, this.around.kinds.validate(object, this.type.schema));
+    this.validate(object, this.around.kinds.validate(object, this.type.schema, this.around.release));
     this.advise(write);
     await this.around.admission.validate(write);
     if (!context.dryRun) return this.store.create(object);
@@ -224,7 +226,7 @@ export class Writes {
   /** In-process controllers get no warnings, because they would ignore them. */
   private advise({ object, old, subresource, context }: Write): void {
     if (context.user === undefined || !["", "scale"].includes(subresource)) return;
-    for (const text of warningsOf(this.type, object, old)) context.warn(text);
+    for (const text of warningsOf(this.type, object, old, this.around.release)) context.warn(text);
   }
 
   /** Applying a default to an object that was stored before the default existed does not count as a change. */
@@ -236,13 +238,13 @@ export class Writes {
 
   /** An object stored before a validation rule existed can still get labels and a status, and lose its finalizers. */
   private newlyWrong(next: KubeObject, current: KubeObject): readonly FieldError[] {
-    const { kinds } = this.around;
-    const errors = kinds.validate(next, this.type.schema);
+    const { kinds, release } = this.around;
+    const errors = kinds.validate(next, this.type.schema, release);
     if (errors.length === 0 || this.type.custom) return errors;
     // an invalid element may move within its list; each old error excuses one new one
     const placeless = (error: FieldError): string =>
       kinds.fieldErrorText({ ...error, field: error.field.replace(/\[\d+\]/g, "[]") });
-    const known = kinds.validate(current, this.type.schema).map(placeless);
+    const known = kinds.validate(current, this.type.schema, release).map(placeless);
     return errors.filter((error) => {
       const at = known.indexOf(placeless(error));
       if (at >= 0) known.splice(at, 1);
@@ -293,6 +295,8 @@ export class Writes {
     // the client owns the submitted fields, not the derived ones
     if (subresource !== "binding") this.track(current, object, context, subresource);
     if (subresource === "" || subresource === "scale") beforeUpdate(this.type, object, current);
+    if (["", "scale", "ephemeralcontainers"].includes(subresource))
+      countChange(this.type, object, current, this.around.release);
     return object;
   }
 

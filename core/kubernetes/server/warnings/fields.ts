@@ -77,7 +77,7 @@ export const OLD_POD_DRIVERS: Advice = {
   ...OLD_DRIVERS,
   flocker: gone(22, 25),
   quobyte: gone(22, 25),
-  gitRepo: "deprecated in v1.11",
+  gitRepo: "deprecated in v1.11, and disabled by default in v1.33+",
 };
 
 /** Kubernetes' warning spells one driver differently from its field. */

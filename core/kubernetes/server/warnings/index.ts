@@ -2,8 +2,10 @@
  * Warnings for accepted objects with deprecated or ineffective fields (each strategy's WarningsOnCreate and
  * WarningsOnUpdate).
  */
+import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { checkPair, TlsError } from "../../../base/tls/tls-info.ts";
 import type { KubeObject } from "../../schema/index.ts";
+import { amountIn, amountText } from "../objects/amounts.ts";
 import { at, isPlainObject, listAt, sameJson, textAt } from "../objects/kube-object.ts";
 import { type ServedType, typeName } from "../served-type.ts";
 import {
@@ -20,9 +22,10 @@ import {
 } from "./fields.ts";
 import { objectNotices } from "./lab-notices.ts";
 import { podWarnings } from "./pod.ts";
+import { serviceWarnings } from "./service.ts";
 
 /** @param old undefined for a create */
-type Warn = (object: KubeObject, old: KubeObject | undefined) => Warnings;
+type Warn = (object: KubeObject, old: KubeObject | undefined, release: string) => Warnings;
 
 const CLASS_ANNOTATION = {
   "volume.beta.kubernetes.io/storage-class": 'deprecated since v1.8; use "storageClassName" attribute instead',
@@ -48,10 +51,13 @@ function template(object: KubeObject, old: KubeObject | undefined, path = "spec.
     : podWarnings(at(object, path), path);
 }
 
-function* workload(object: KubeObject, old: KubeObject | undefined, path?: string): Warnings {
-  if (old === undefined) yield* hostName(object, "Pod names and hostnames");
-  yield* template(object, old, path);
-}
+/** @param path of the pod template */
+const workload =
+  (path?: string): Warn =>
+  (object, old) => [
+    ...(old === undefined ? hostName(object, "Pod names and hostnames") : []),
+    ...template(object, old, path),
+  ];
 
 function* finalizers({ metadata }: KubeObject, old: KubeObject | undefined): Warnings {
   const added = (metadata.finalizers ?? []).filter((name) => old?.metadata.finalizers?.includes(name) !== true);
@@ -64,11 +70,11 @@ function* finalizers({ metadata }: KubeObject, old: KubeObject | undefined): War
 
 const WARNINGS: Readonly<Record<string, Warn>> = {
   pods: (pod, old) => (old === undefined ? [...hostName(pod, "the Pod's hostname"), ...podWarnings(pod, "")] : []),
-  replicationcontrollers: workload,
-  "deployments.apps": workload,
-  "replicasets.apps": workload,
-  "jobs.batch": workload,
-  "cronjobs.batch": (job, old) => workload(job, old, "spec.jobTemplate.spec.template"),
+  replicationcontrollers: workload(),
+  "deployments.apps": workload(),
+  "replicasets.apps": workload(),
+  "jobs.batch": workload(),
+  "cronjobs.batch": workload("spec.jobTemplate.spec.template"),
   "daemonsets.apps": (set, old) =>
     sameJson(at(set, "spec.template"), at(old, "spec.template")) ? [] : template(set, old),
   *"statefulsets.apps"(set, old) {
@@ -76,14 +82,27 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
     for (const [claim, path] of itemsOf(set, "spec.volumeClaimTemplates", ""))
       yield* claimSpec(at(claim, "spec"), old === undefined ? path : `${path}.Spec`);
   },
-  *services(service) {
-    if (annotated(service, "service.kubernetes.io/topology-aware-hints"))
-      yield "annotation service.kubernetes.io/topology-aware-hints is deprecated, please use service.kubernetes.io/topology-mode instead";
-    if (textAt(service, "spec.type") !== "ExternalName") {
-      if (textAt(service, "spec.externalName") !== "")
-        yield 'spec.externalName is ignored when spec.type is not "ExternalName"';
-    } else if (listAt(service, "spec.externalIPs").length > 0)
-      yield 'spec.externalIPs is ignored when spec.type is "ExternalName"';
+  services: (service, _, release) => serviceWarnings(service, release),
+  *resourcequotas(quota, old) {
+    if (old !== undefined) return;
+    const hard = at(quota, "spec.hard");
+    for (const resource of ["cpu", "memory", "storage", "ephemeral-storage"]) {
+      const names = [`requests.${resource}`, ...(["cpu", "memory"].includes(resource) ? [resource] : [])];
+      const name = names.find((one) => amountIn(hard, one) !== undefined) ?? "";
+      const [request, limit] = [amountIn(hard, name), amountIn(hard, `limits.${resource}`)];
+      if (request !== undefined && limit !== undefined && request.nanos > limit.nanos)
+        yield `ResourceQuota ${name} (${amountText(request)}) should be less than limits.${resource} (${amountText(limit)})`;
+    }
+  },
+  *"csidrivers.storage.k8s.io"(driver, old, release) {
+    const requests = listAt(driver, "spec.tokenRequests");
+    if (
+      hasChange(release, "driverTokensInSecrets") &&
+      requests.length > 0 &&
+      !sameJson(requests, at(old, "spec.tokenRequests")) &&
+      at(driver, "spec.serviceAccountTokenInSecrets") === undefined
+    )
+      yield "spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes";
   },
   *"ingresses.networking.k8s.io"(ingress, old) {
     if (
@@ -152,7 +171,19 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
 };
 
 /** The warnings for a valid object. */
-export function warningsOf(type: ServedType, object: KubeObject, old: KubeObject | undefined): Warnings {
+export function warningsOf(
+  type: ServedType,
+  object: KubeObject,
+  old: KubeObject | undefined,
+  release: string,
+): Warnings {
   if (type.custom) return finalizers(object, old);
-  return [...(WARNINGS[typeName(type)]?.(object, old) ?? []), ...objectNotices(type.kind, object, old)];
+  return [...(WARNINGS[typeName(type)]?.(object, old, release) ?? []), ...objectNotices(type.kind, object, old)];
+}
+
+/** The warning for any request to a deprecated resource. */
+export function deprecationOf(type: ServedType, release: string): string[] {
+  return typeName(type) === "endpoints" && hasChange(release, "endpointsDeprecated")
+    ? ["v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"]
+    : [];
 }

@@ -57,7 +57,13 @@ export function* podWarnings(pod: unknown, path: string): Warnings {
         yield* wholeBytes(container, field, resource, place);
     yield* hiddenVariables(container, place);
   }
-  yield* ports(containers.flatMap(([container, place]) => itemsOf(container, "ports", place)));
+  const allPorts = containers.flatMap(([container, place]) => itemsOf(container, "ports", place));
+  yield* ports(allPorts);
+  for (const [port, place] of repeated(allPorts, "name")) {
+    const [, first] = allPorts.find(([other]) => textAt(other, "name") === textAt(port, "name"))!;
+    if (textAt(port, "name") !== "")
+      yield `${place}: duplicate port name ${quoted(port, "name")} with ${first}, services and probes that select ports by name will use ${first}`;
+  }
   if (numberAt(spec, "terminationGracePeriodSeconds", 0) < 0)
     yield `${here}.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1`;
   for (const affinity of ["affinity.podAffinity", "affinity.podAntiAffinity"]) {
