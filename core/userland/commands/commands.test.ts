@@ -555,6 +555,12 @@ describe("files", () => {
     );
     expect(ran.out).toBe("README.md\netcd\netcdctl\netcdutl\n5\n/usr/bin/kube-apiserver\n");
   });
+  it("says that a Kubernetes program of another release runs as the host's release", async () => {
+    const download = (release: string): string =>
+      `curl -sLO https://dl.k8s.io/release/${release}/bin/linux/amd64/kubelet`;
+    expect((await runLines(world, download("$(curl -sL https://dl.k8s.io/release/stable.txt)"))).err).toBe("");
+    expect((await runLines(world, download("v1.30.2"))).err).toMatch(/^lab: Kubernetes v1.30.2 was not downloaded: /);
+  });
 });
 
 describe("step", () => {

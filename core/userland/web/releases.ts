@@ -24,6 +24,7 @@ const STABLE = new RegExp(String.raw`${KUBERNETES_PLACE}stable\.txt$`);
 const BUNDLE = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/kubernetes-(client|node|server)-linux-\w+\.tar\.gz$`);
 /** Kubernetes programs are also published as plain binaries. */
 const KUBERNETES = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/bin/linux/\w+/(${SERVER.join("|")})(\.sha256)?$`);
+const KUBERNETES_PROGRAMS = new RegExp(String.raw`${KUBERNETES_PLACE}(v[\d.]+)/.*(?<!\.sha256)$`);
 
 /** So are cfssl's, at the two URLs that guides use. */
 const CFSSL =
@@ -34,12 +35,25 @@ const PACKAGE_KEY =
   /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
 const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
 
-/** What a download depends on in the host that asks for it. */
+/** The host that asks for a download. */
 export interface Downloader {
-  /** the stable release of Kubernetes, for this host */
+  /** the version of its etcd, which runs in place of a version that the lab lacks */
+  readonly etcdVersion: string;
+  /** the release as which every downloaded Kubernetes program runs */
   readonly kubernetesRelease: string;
-  /** Called for an etcd release whose minor version the lab lacks. @returns the version that runs in its place */
-  readonly substituteEtcd: (unavailable: string) => string;
+  readonly remark: (text: string) => void;
+}
+
+function etcdInPlaceOf(wanted: string, { etcdVersion, remark }: Downloader): string {
+  if (isEtcdMinor(minorOf(wanted))) return wanted;
+  remark(`etcd ${wanted} is not available in the lab: the programs in this archive run as ${etcdVersion}`);
+  return etcdVersion;
+}
+
+function remarkOnKubernetes(url: string, { kubernetesRelease, remark }: Downloader): void {
+  const wanted = KUBERNETES_PROGRAMS.exec(url)?.[1];
+  if (wanted !== undefined && wanted !== kubernetesRelease)
+    remark(`Kubernetes ${wanted} was not downloaded: these programs run as the release that is installed on this host`);
 }
 
 /** The archive or program at a URL, or undefined if the lab has no such release. */
@@ -48,6 +62,7 @@ export async function releaseAt(url: string, host: Downloader): Promise<Buffer |
   const network = podNetworkAt(url);
   if (network !== undefined) return Buffer.from(network);
   if (STABLE.test(url)) return Buffer.from(host.kubernetesRelease);
+  remarkOnKubernetes(url, host);
   const [, alone, sum] = KUBERNETES.exec(url) ?? CFSSL.exec(url) ?? [];
   if (alone !== undefined)
     return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
@@ -56,12 +71,7 @@ export async function releaseAt(url: string, host: Downloader): Promise<Buffer |
   const [, version = "", directory] = PLACE.exec(url) ?? [];
   return directory === undefined
     ? undefined
-    : archiveOf(
-        directory,
-        ["etcd", "etcdctl", "etcdutl"],
-        isEtcdMinor(minorOf(version)) ? version : host.substituteEtcd(version),
-        README,
-      );
+    : archiveOf(directory, ["etcd", "etcdctl", "etcdutl"], etcdInPlaceOf(version, host), README);
 }
 
 async function archiveOf(

@@ -23,12 +23,6 @@ function problemOf(options: Arguments, { status }: Report, failure: WebError | u
   return failure !== undefined && options.has("retry-all-errors") ? "(retrying all errors)" : undefined;
 }
 
-function substituteEtcd(unavailable: string, shell: ShellControl): string {
-  const version = shell.host.versionOf("etcd");
-  shell.remark(`etcd ${unavailable} is not available in the lab: the programs in this archive run as ${version}`);
-  return version;
-}
-
 /** @returns the exit code */
 async function fetched(
   address: string,
@@ -47,7 +41,8 @@ async function fetched(
     const report = new Report();
     const failure = await transfer(address, target, given, report, io, {
       kubernetesRelease: shell.host.kubernetesRelease,
-      substituteEtcd: (version) => substituteEtcd(version, shell),
+      etcdVersion: shell.host.versionOf("etcd"),
+      remark: (text) => shell.remark(text),
     }).then(
       () => undefined,
       (error: unknown) => (error instanceof WebError && !io.signal.aborted ? error : Promise.reject(error as Error)),
