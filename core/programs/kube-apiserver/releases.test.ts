@@ -72,7 +72,7 @@ describe.each([
   it("labels and deprecates Endpoints", async () => {
     await create("services", "web", { selector: { app: "web" }, ports: [{ port: 80 }] });
     cluster.start();
-    cluster.repeat(() => syncEndpoints(cluster, new Set()).then(() => Infinity));
+    cluster.repeat(() => syncEndpoints(cluster, new Set()).then(() => 10_000));
     await expect.poll(() => cluster.all("endpoints"), { timeout: 20_000 }).toHaveLength(1);
     expect(cluster.all("endpoints")[0]!.metadata.labels).toEqual(
       isOld ? undefined : { "endpoints.kubernetes.io/managed-by": "endpoint-controller" },
