@@ -26,6 +26,11 @@ const etcd = manifestOf("etcd", plan);
 const read = (text: string) => readManifest(text, FILE, "m1");
 
 describe("a manifest", () => {
+  it("has the UID that it has in stored labs, which therefore keep their mirror pods", () => {
+    const text =
+      "{apiVersion: v1, kind: Pod, metadata: {name: web, namespace: kube-system, labels: {tier: web}}, spec: {containers: [{name: web, image: nginx}]}}";
+    expect(readManifest(text, "/etc/kubernetes/manifests/web.yaml", "m1").uid).toBe("817c04d649fea76a9ec898773448340c");
+  });
   it("of kubeadm is a pod that is named after its node, with its probes and mounts", () => {
     const pod = read(etcd);
     expect(pod).toMatchObject({
