@@ -11,7 +11,7 @@ import {
   randomBytes,
   X509Certificate,
 } from "node:crypto";
-import { rsaKey } from "./rsa-key.ts";
+import { rsaKey, rsaKeySync } from "./rsa-key.ts";
 import { partsOf, subjectKeyIdOf } from "./certificate-parts.ts";
 import {
   EXTENSION,
@@ -60,8 +60,10 @@ export function newPrivateKey(): PrivateKey {
   return { key: privateKey, publicKey, pem: privateKey.export({ type: "sec1", format: "pem" }).toString() };
 }
 
-export async function newRsaKey(bits: number): Promise<PrivateKey> {
-  const key = await rsaKey(bits);
+export const newRsaKey = async (bits: number): Promise<PrivateKey> => withPkcs1(await rsaKey(bits));
+export const newRsaKeySync = (): PrivateKey => withPkcs1(rsaKeySync());
+
+function withPkcs1(key: KeyObject): PrivateKey {
   return { key, publicKey: createPublicKey(key), pem: key.export({ type: "pkcs1", format: "pem" }).toString() };
 }
 

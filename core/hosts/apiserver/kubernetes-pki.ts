@@ -7,7 +7,7 @@ import { createPublicKey, type KeyObject } from "node:crypto";
 import { join, posix } from "node:path";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
+import { CertificateAuthority, newPrivateKey, newRsaKeySync, validity } from "../../base/tls/certificate-authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import { CA_DAYS, readHostCa, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
@@ -65,10 +65,14 @@ interface Shared {
 export class KubernetesPki {
   private shared: Shared | undefined;
 
-  /** @param labDirectory the lab directory, where the shared files are created on first use */
+  /**
+   * @param labDirectory the lab directory, where the shared files are created on first use
+   * @param isKubeadm the cluster CA gets an RSA key, because guides compute its hash for `kubeadm join` with `openssl rsa`
+   */
   constructor(
     private readonly labDirectory: string,
     private readonly now: () => number,
+    private readonly isKubeadm: boolean,
   ) {}
 
   /**
@@ -142,7 +146,8 @@ export class KubernetesPki {
   }
 
   private open(): Shared {
-    return (this.shared ??= unconfined(() => openShared(join(this.labDirectory, "pki", "kubernetes"), this.now())));
+    const directory = join(this.labDirectory, "pki", "kubernetes");
+    return (this.shared ??= unconfined(() => openShared(directory, this.now(), this.isKubeadm)));
   }
 
   private write(tree: HostFiles, authority: CertificateAuthority, certPath: string, keyPath: string, what: Leaf): void {
@@ -163,13 +168,13 @@ interface Leaf extends KubeIdentity {
 
 const clientOf = (identity: KubeIdentity): Leaf => ({ ...identity, hosts: [], usages: ["client"] });
 
-function openShared(directory: string, now: number): Shared {
+function openShared(directory: string, now: number, hasRsaCa: boolean): Shared {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
-  const authority = (name: string, file: string): CertificateAuthority => {
+  const authority = (name: string, file: string, newKey = newPrivateKey): CertificateAuthority => {
     const [cert, key] = [join(directory, `${file}.crt`), join(directory, `${file}.key`)];
     if (existsSync(cert) && existsSync(key))
       return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
-    const made = CertificateAuthority.make(name, new Date(now), CA_DAYS);
+    const made = CertificateAuthority.make(name, new Date(now), CA_DAYS, newKey());
     replaceFile(key, made.keyPem, 0o600);
     replaceFile(cert, made.certificate);
     return made;
@@ -177,7 +182,7 @@ function openShared(directory: string, now: number): Shared {
   const account = join(directory, "sa.key");
   if (!existsSync(account)) replaceFile(account, newPrivateKey().pem, 0o600);
   return {
-    ca: authority("kubernetes", "ca"),
+    ca: authority("kubernetes", "ca", hasRsaCa ? newRsaKeySync : newPrivateKey),
     frontProxy: authority("front-proxy-ca", "front-proxy-ca"),
     serviceAccountKey: readFileSync(account, "utf8"),
   };

@@ -106,7 +106,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   const now = (): number => clock.now();
   // If the backup has auth enabled, etcd takes the common name as the user.
   const etcd = shape.tls ? LabPki.open(directory, now, shape.flavour, rehearsal ? "root" : undefined) : undefined;
-  const kubernetes = new KubernetesPki(directory, now);
+  const kubernetes = new KubernetesPki(directory, now, shape.flavour === "kubeadm");
   const planOf = (own: HostAddress): HostPlan => hostPlan(own, options);
   const furnishKubernetes = (tree: HostTree, own: HostAddress): void => {
     if (shape.empty === true) return;
