@@ -77,6 +77,21 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     ).toContain("system:node:m2");
   });
 
+  it("the log of a simulated pod needs a kubelet that runs and accepts the API server", async () => {
+    const logs = "kubectl logs web";
+    await run(`kubectl run web --image nginx --overrides '{"spec": {"nodeName": "m2", "hostNetwork": true}}'`);
+    await eventually(logs).toContain("is simulated on node m2");
+    await run("ssh m2 systemctl stop kubelet");
+    await eventually(logs).toMatch(/Get "https:.*:10250\/containerLogs\/default\/web\/web": .*connection refused/);
+    await run("ssh m2 sed -i.good /clientCAFile/d /var/lib/kubelet/config.yaml");
+    await restartKubelet("m2");
+    await eventually(logs).toContain(
+      "error: You must be logged in to the server (the server has asked for the client to provide credentials ( pods/log web))",
+    );
+    await run("ssh m2 mv /var/lib/kubelet/config.yaml.good /var/lib/kubelet/config.yaml");
+    await restartKubelet("m2");
+  });
+
   it("a kubelet with serverTLSBootstrap serves no logs until its request is approved, and keeps the certificate", async () => {
     const logs = "kubectl -n kube-system logs etcd-m1 --tail 1";
     const requests = "kubectl get csr --no-headers | grep kubernetes.io/kubelet-serving";

@@ -26,6 +26,11 @@ export function isSimulated(pod: KubeObject): boolean {
   );
 }
 
+/** Whether a kubelet has registered the node, which is therefore neither simulated nor written by hand. */
+export function hasKubelet(node: KubeObject): boolean {
+  return textAt(node, "status.nodeInfo.containerRuntimeVersion").startsWith("containerd://");
+}
+
 /** @throws ApiError 400 */
 export function podLog(pod: KubeObject, query: URLSearchParams): string {
   const containers = listAt(pod, "spec.containers").filter(isPlainObject);

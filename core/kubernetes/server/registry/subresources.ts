@@ -9,9 +9,9 @@ import { type Call, objectOf, writeContext } from "../http/call.ts";
 import { deleteOptions } from "../http/delete-options.ts";
 import { evict } from "./eviction.ts";
 import type { Kinds } from "../kinds.ts";
-import { isPlainObject, type JsonMap, textAt } from "../objects/kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import type { KubeletClient, KubeletLocation } from "./kubelet-client.ts";
-import { isSimulated, podLog } from "./pod-log.ts";
+import { hasKubelet, isSimulated, podLog } from "./pod-log.ts";
 import { scaled, scaleOf } from "./scale.ts";
 import { type ServiceAccountTokens, tokensOrNone } from "../auth/service-account-tokens.ts";
 import { jsonText, jsonValue } from "../../schema/json-text.ts";
@@ -144,8 +144,30 @@ export class Subresources {
   }
 
   private async log(call: Call, pod: KubeObject): Promise<void> {
-    if (isSimulated(pod) || textAt(pod, "spec.nodeName") === "") sendText(call.response, 200, podLog(pod, call.query));
-    else await this.options.kubelets.pass(await this.place(call, pod), call.response);
+    try {
+      if (!isSimulated(pod) && textAt(pod, "spec.nodeName") !== "")
+        return await this.options.kubelets.pass(await this.place(call, pod), call.response);
+      const text = podLog(pod, call.query);
+      await this.reachKubelet(call, pod);
+      sendText(call.response, 200, text);
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.code !== 401) throw error;
+      const reason = `the server has asked for the client to provide credentials ( pods/log ${call.info.name})`;
+      throw new ApiError(401, "Unauthorized", reason);
+    }
+  }
+
+  /**
+   * Asks the kubelet for the log of a simulated pod, so that a kubelet that is down or rejects this server shows as in a
+   * real cluster. A kubelet that answers does not know the pod.
+   */
+  private async reachKubelet({ info, query, response }: Call, pod: KubeObject): Promise<void> {
+    const { api, kubelets } = this.options;
+    const node = await api.named("", "nodes")!.reads.get("", textAt(pod, "spec.nodeName")).catch(orUndefined);
+    if (node === undefined || !hasKubelet(node)) return;
+    const container = query.get("container") ?? textAt(listAt(pod, "spec.containers")[0], "name");
+    const path = `containerLogs/${info.namespace}/${info.name}/${container}`;
+    await kubelets.pass(kubelets.placeOn(node, path, new URLSearchParams()), response).catch(orUndefined);
   }
 
   private async place({ info, query }: Call, pod: KubeObject): Promise<KubeletLocation> {
