@@ -108,7 +108,11 @@ const STEPS: readonly Step[] = [
     "m2",
   ],
   ["join phase control-plane-join all --control-plane", "kubectl get nodes", /^m2 .* control-plane/m, "m2"],
-  ["upgrade plan --ignore-preflight-errors ControlPlaneNodesReady", "", /kubeadm upgrade apply v1.36.7/],
+  [
+    "upgrade plan --ignore-preflight-errors ControlPlaneNodesReady",
+    "",
+    /kubeadm upgrade apply v1.36.8\n\nNote: .* update kubeadm to v1.36.8/,
+  ],
   ["upgrade node phase kubelet-config", "", /successfully upgraded/, "m2"],
   ["certs renew apiserver", "", /Kubernetes API renewed/],
   ["certs check-expiration -o yaml", "", /^kind: CertificateExpirationInfo$/m],

@@ -35,6 +35,19 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
     );
   });
 
+  it("has a CA whose hash the command in the kubeadm guides computes", async () => {
+    const hash = await typed(
+      "openssl x509 -pubkey -in /etc/kubernetes/pki/ca.crt | openssl rsa -pubin -outform der 2>/dev/null | openssl dgst -sha256 -hex | sed 's/^.* //'",
+    );
+    expect(await typed("kubeadm token create --print-join-command")).toMatch(new RegExp(`sha256:${hash.trim()}\\s`));
+  });
+
+  it("refuses kubectl cluster-info dump instead of dropping the argument", async () => {
+    expect(await typed("kubectl cluster-info dump 2>&1; echo $?")).toMatch(
+      /^error: cluster-info dump is not supported.*\n1\n$/,
+    );
+  });
+
   it("logs no notice about a setting without effect", async () => {
     const logs = await typed(
       "journalctl -u kubelet; for id in $(crictl ps -a -q --name kube-); do crictl logs $id; done",

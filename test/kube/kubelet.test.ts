@@ -241,7 +241,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it("has a kubeadm that lists the available upgrades, and restarts its pods after a power cycle", async () => {
-      expect(await printed("kubeadm upgrade plan")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
+      expect(await printed("kubeadm upgrade plan v1.36.7")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
       expect(await printed("kubeadm init")).toMatch(/ERROR FileAvailable--etc-kubernetes-manifests-etcd.yaml/);
       await lab.faults.powerOff("m1");
       expect(lab.machine("m1").processes()).toEqual([]);

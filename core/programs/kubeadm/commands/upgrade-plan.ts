@@ -1,5 +1,5 @@
 /** `kubeadm upgrade plan`: the current and the target version of each component. */
-import { compareReleases, KUBERNETES_RELEASES } from "../../../base/platform/kubernetes-versions.ts";
+import { compareReleases, KUBERNETES_RELEASES, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { at, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { type Api, SYSTEM } from "../cluster/api.ts";
 import { imagesOf, tagOf } from "../images.ts";
@@ -25,8 +25,8 @@ export const upgradePlan = plain(
     machine.say("[preflight] Running pre-flight checks.");
     const run = await begin(machine, flags, "upgrade/config");
     await checkHealth(run);
-    // a kubeadm knows the releases of its own minor version, and those before
-    const newest = KUBERNETES_RELEASES.findLast((one) => compareReleases(one, machine.version) <= 0)!;
+    // kubeadm asks dl.k8s.io for the newest release of its own minor version
+    const newest = KUBERNETES_RELEASES.findLast((one) => kubernetesMinor(one) <= kubernetesMinor(machine.version))!;
     const to = flags.args[0]?.replace(/^v?/, "v") ?? newest;
     machine.say(
       `[upgrade] Fetching available versions to upgrade to\n[upgrade/versions] Cluster version: ${run.from.slice(1)}\n[upgrade/versions] kubeadm version: ${machine.version}`,

@@ -147,6 +147,13 @@ const version: KubectlCommand = {
 const clusterInfo: KubectlCommand = {
   name: "cluster-info",
   short: "Show the addresses of the control plane and cluster services",
+  commands: [
+    {
+      name: "dump",
+      short: "Dump the state of the cluster (not supported)",
+      refusal: new KubectlError("cluster-info dump is not supported in a lab; use kubectl get all -A -o yaml"),
+    },
+  ],
   run: async (session) => {
     await session.discovery.all();
     const { server } = session.target;
