@@ -17,6 +17,7 @@ import {
   toHtml,
   toMarkdown,
 } from "../drills/index.ts";
+import { HEALTH_CHECK_NAME } from "../drills/format/health-spec.ts";
 import { courseOf } from "../classroom/lesson-numbers.ts";
 import { overview } from "../classroom/overview.ts";
 import { readResultFiles } from "../classroom/results-file.ts";
@@ -84,8 +85,9 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
       return lint("drill", library, args);
     case "show": {
       const drill = library.read(args.names[0]!, args.seed ?? 1);
+      const checks = [...drill.checks.map(({ name }) => name), ...(drill.health ? [HEALTH_CHECK_NAME] : [])];
       process.stdout.write(
-        `${drill.title}\nlevel ${drill.level}, about ${drill.minutes} minutes, ${drill.hosts} ${drill.flavour} ${drill.hosts === 1 ? "host" : "hosts"}\n\n${drill.why}\n\n${drill.task}\n\n${drill.checks.map((check) => `[ ] ${check.name}\n`).join("")}`,
+        `${drill.title}\nlevel ${drill.level}, about ${drill.minutes} minutes, ${drill.hosts} ${drill.flavour} ${drill.hosts === 1 ? "host" : "hosts"}\n\n${drill.why}\n\n${drill.task}\n\n${checks.map((name) => `[ ] ${name}\n`).join("")}`,
       );
       return 0;
     }

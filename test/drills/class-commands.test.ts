@@ -65,6 +65,10 @@ describe.skipIf(!existsSync(QUORUM_LAB))(
       expect([status === 0, stdout, existsSync(join(directory, file))]).toEqual([false, "", false]);
     });
 
+    it("drill show lists the health check, which every attempt ends with", () => {
+      expect(drill("show", "first-key").stdout).toMatch(/\n\[ \] The cluster is healthy\n$/);
+    });
+
     it("explains a name or a file that does not exist", () => {
       expect(drill("show", "lost-qourum").stderr).toMatch(
         /^lost-qourum: no such drill.*\nDid you mean "lost-quorum"\?\n$/,

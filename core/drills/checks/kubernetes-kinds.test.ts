@@ -383,7 +383,8 @@ describe("rules that must hold throughout", () => {
     });
     const others = [pod("web", "Pending"), pod("web", "Running", "2025-01-01T00:00:00Z"), pod("db", "Running")];
     const web = { namespace: "default", app: "web" };
-    expect(await check("always-running", web, holding(...others))).toMatch(/^failed: .*no pod of web/);
+    expect(await check("always-running", web, holding(...others))).toMatch(/^failed: .*no pod of web.*to be scheduled/);
+    expect(await check("always-running", web, holding())).toMatch(/^failed: .*had not yet replaced/);
     expect(await check("always-running", web, holding(...others, pod("web", "Running")))).toMatch(/^passed/);
   });
 });

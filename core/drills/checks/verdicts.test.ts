@@ -75,7 +75,7 @@ describe("checks", () => {
     expect(await verdict("key: {key: /a}", {})).toEqual({ passed: false, reason: "no member answers: no etcd runs" });
     expect(await verdict("healthy: {hosts: all}", {})).toEqual({
       passed: false,
-      reason: "linearizable reads fail on m1 and m2: etcd is down there, or has no quorum",
+      reason: "linearizable reads fail on m1 and m2: etcd does not respond on m1 and m2",
     });
     expect(await verdict("flag: {host: m1, flag: quota-backend-bytes}", {})).toEqual({
       passed: false,

@@ -2,6 +2,7 @@
  * Detects dangerous actions by comparing consecutive observations of the lab. The rules use only the observed state,
  * never the learner's commands. Pure.
  */
+import { plural } from "../../base/text/numbers.ts";
 import type { DangerName } from "../format/drill.ts";
 
 /** An observation of one host. */
@@ -223,7 +224,7 @@ export class DangerDetector {
         "quorum-lost",
         observation.at,
         "",
-        `of ${voters.length} voters, ${up.length === 0 ? "none is" : `only ${up.map((one) => one.host).join(" and ")} ${up.length === 1 ? "is" : "are"}`} running: the quorum is lost`,
+        `of ${plural(voters.length, "voter")}, ${up.length === 0 ? "none is" : `only ${up.map((one) => one.host).join(" and ")} ${up.length === 1 ? "is" : "are"}`} running: the quorum is lost`,
       );
     }
   }

@@ -5,7 +5,7 @@
   name: The API server lists the namespace again
   command: {host: m1, run: kubectl get namespaces -o name, matches: "^namespace/{{ns}}$"}
   passed: kubectl get namespaces shows {{ns}}
-  failed: "kubectl get namespaces does not show {{ns}}; if etcd has it, restart the API server to clear its cache ({output})"
+  failed: "kubectl get namespaces does not show {{ns}}; if etcd has it, restart the API server to clear its cache. It shows: {output}"
 - id: deployment
   name: Both pods of its deployment are ready
   object: {host: m1, kind: deployment, name: desk, namespace: "{{ns}}", path: status.readyReplicas, is: "2"}

@@ -39,7 +39,7 @@
   name: All three kubelets are v1.37.2
   objects: {host: m1, kind: nodes, path: status.nodeInfo.kubeletVersion, is: v1.37.2, count: 3}
 - id: proxy
-  name: kube-proxy is v1.37.2
+  name: The DaemonSet kube-proxy has v1.37.2
   command: {host: m1, run: "kubectl -n kube-system get ds kube-proxy -o jsonpath='{.spec.template.spec.containers[0].image}'", matches: "v1.37.2$"}
   passed: the DaemonSet has the image {output}
   failed: "kubeadm upgrades kube-proxy after the last control plane node; found: {output}"

@@ -1,18 +1,25 @@
 /** The `always-running` check: a workload has had a running pod at all times. */
-import { decodeStored } from "../../../kubernetes/schema/index.ts";
+import { decodeStored, type KubeObject } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { CheckKind } from "../kind.ts";
 import { breach, type Evaluate, good } from "../verdict.ts";
+
+function whyNoneRuns(pods: readonly KubeObject[]): string {
+  if (pods.length === 0) return "the controller manager had not yet replaced the deleted pods";
+  return pods.some((pod) => textAt(pod, "spec.nodeName") !== "")
+    ? "its pods had a node, but had not started"
+    : "its pods were waiting to be scheduled";
+}
 
 /** Reads etcd, which responds while API servers restart. */
 const evaluate: Evaluate = async (args, inspector) => {
   const [namespace, app] = [args.text("namespace"), args.text("app")];
   const { kvs } = await inspector.range(`/registry/pods/${namespace}/`, true);
-  const isRunning = kvs
+  const pods = kvs
     .map(({ value }) => decodeStored(value))
-    .filter(({ metadata }) => metadata.labels?.app === app && metadata.deletionTimestamp === undefined)
-    .some((pod) => textAt(pod, "status.phase") === "Running");
-  return isRunning ? good(`${app} has always had a running pod`) : breach(`for a time, no pod of ${app} was running`);
+    .filter(({ metadata }) => metadata.labels?.app === app && metadata.deletionTimestamp === undefined);
+  if (pods.some((pod) => textAt(pod, "status.phase") === "Running")) return good(`${app} has always had a running pod`);
+  return breach(`for a time, no pod of ${app} was running: ${whyNoneRuns(pods)}`);
 };
 
 export const kind: CheckKind = {

@@ -7,12 +7,17 @@ const evaluate: Evaluate = async (args, inspector) => {
   const hosts = args.words("hosts", inspector.hosts);
   const answers = await Promise.all(hosts.map((host) => inspector.serves(host)));
   const silent = hosts.filter((_, at) => answers[at] !== true);
-  const learners = (await statuses(silent, inspector)).filter(({ learner }) => learner).map(({ host }) => host);
+  const answering = await statuses(silent, inspector);
+  const learners = answering.filter(({ learner }) => learner).map(({ host }) => host);
   if (learners.length > 0)
     return bad(`linearizable reads fail on ${list(learners)}: a learner does not serve them until it is promoted`);
-  return silent.length === 0
-    ? good(`linearizable reads succeed on ${list(hosts)}`)
-    : bad(`linearizable reads fail on ${list(silent)}: etcd is down there, or has no quorum`);
+  if (silent.length === 0) return good(`linearizable reads succeed on ${list(hosts)}`);
+  const down = silent.filter((host) => !answering.some((one) => one.host === host));
+  return bad(
+    down.length > 0
+      ? `linearizable reads fail on ${list(silent)}: etcd does not respond on ${list(down)}`
+      : `linearizable reads fail on ${list(silent)}: etcd responds there, but may have no quorum`,
+  );
 };
 
 export const kind: CheckKind = { name: "healthy", takes: { hosts: "hosts!" }, evaluate };
