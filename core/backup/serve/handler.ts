@@ -55,8 +55,9 @@ export class Handler {
     this.endpoints = new NonResourceEndpoints({
       api: { types: [...types, ...SELF_REVIEWS], definitions, revision, apiServices: { unavailable: [] } },
       kinds,
-      health: { checks: { ping: () => Promise.resolve("") }, log: () => undefined },
+      health: { checks: [{ name: "ping", failure: () => "" }], log: () => undefined },
       accounts: undefined,
+      process: undefined,
       address: options.address,
       metrics: () => Promise.resolve(""),
     });

@@ -63,6 +63,10 @@ describe("a served backup", () => {
         expect(await ask(path, { authorization })).toMatchObject({ code: 401, body: { reason: "Unauthorized" } });
   });
 
+  it("is ready", async () => {
+    expect(await text(await open("/readyz?verbose"))).toBe("[+]ping ok\nreadyz check passed\n");
+  });
+
   it("refuses every write, and whatever needs the cluster", async () => {
     const pod = "/api/v1/namespaces/shop/pods/pg-0";
     const readOnly = { kind: "Status", message: expect.stringContaining("read-only backup") as string };
