@@ -102,8 +102,8 @@ const may = {
     "etcd/wal",
     "programs",
   ],
-  "kubernetes/schema": ["base/proto", "base/expressions", "base/schedule"],
-  "kubernetes/settings": [],
+  "kubernetes/schema": ["base/proto", "base/expressions", "base/schedule", "base/platform", "base/tls"],
+  "kubernetes/settings": ["base/platform"],
   "kubernetes/server": [
     "kubernetes/schema",
     "kubernetes/settings",
