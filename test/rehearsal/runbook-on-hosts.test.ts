@@ -241,17 +241,16 @@ class Incidents {
   }
 }
 
-const hasKubernetes = layouts.kubeadm !== undefined && existsSync(layouts.kubeadm) && realKubectls.length > 0;
-
 /** Each of the other layouts takes minutes of both cores, so they need RUNBOOK_LAYOUTS=all, as in `.ci/nightly`. */
 const DEFAULT_LAYOUTS: readonly layouts.Layout[] = [layouts.kubeadmStacked, layouts.plainUnits];
 
 function onHosts(title: string, layout: layouts.Layout, test: (incidents: Incidents) => Promise<void>): void {
   if (process.env["RUNBOOK_LAYOUTS"] !== "all" && !DEFAULT_LAYOUTS.includes(layout))
     return leaveToNightly("runbooks", title);
-  const needsKubernetes = layout === layouts.kubeadmStacked || layout === layouts.kubeadmExternal;
+  const needsKubernetes = layout.kubernetes !== undefined;
+  const hasKubernetes = existsSync(`${layout.kubernetes}/kubeadm`) && realKubectls.length > 0;
   it.runIf(hasNamespaces && existsSync(layout.etcd) && (hasKubernetes || !needsKubernetes))(
-    `${title} (${needsNamespaces}; npm run real-etcd${needsKubernetes ? "; PEER_KUBE_APISERVER, kubeadm and kubectl" : ""})`,
+    `${title} (${needsNamespaces}; npm run real-etcd${needsKubernetes ? "; PEER_KUBE_APISERVER, PEER_KUBERNETES_1_32 and kubectl" : ""})`,
     async (context) => test(new Incidents(await Operator.of(layout, context), context.expect)),
     LIMIT_MS,
   );

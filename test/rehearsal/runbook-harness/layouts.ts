@@ -1,5 +1,5 @@
 /** Ways to install a cluster. Each says what is true; the runbook has to find that out from a backup and `config`. */
-import { dirname, join } from "node:path";
+import { dirname } from "node:path";
 import type { TlsFiles } from "../../../core/contract/rehearsal.ts";
 import { oldEtcd } from "../../peers/go-programs.ts";
 import { newestOf } from "../../peers/real-etcd/releases.ts";
@@ -36,13 +36,13 @@ export interface Layout {
   readonly overrides?: readonly string[];
   /** of etcd's user root */
   readonly password?: string;
+  /** the directory of kubeadm and kube-apiserver, if the layout needs them */
+  readonly kubernetes?: string;
   readonly hasRealKubernetes?: boolean;
   /** Starts the cluster. */
   install(cluster: TestCluster): Promise<void>;
 }
 
-export const apiserver = process.env["PEER_KUBE_APISERVER"];
-export const kubeadm = apiserver && join(dirname(apiserver), "kubeadm");
 /** Small enough to fill. */
 export const QUOTA = 4_000_000;
 const OWNER = isRoot ? "etcd" : "root";
@@ -153,6 +153,8 @@ async function kubeadmInit(cluster: TestCluster, index: number, phases: readonly
 /** The second and third members join as learners, as with `kubeadm join`. Only the first API server is real. */
 export const kubeadmStacked: Layout = {
   etcd: oldEtcd.directory,
+  // A current kubeadm writes flags that etcd 3.5 does not have.
+  kubernetes: process.env["PEER_KUBERNETES_1_32"] ?? "/none",
   members: membersOf(3, (index) => ({ name: `cp${index + 1}`, host: `cp${index + 1}`, tls: KUBEADM_TLS })),
   settingsFile: `${MANIFESTS}/etcd.yaml`,
   config: [],
@@ -184,6 +186,7 @@ export const kubeadmStacked: Layout = {
 /** As in kubeadm's guide: static pods under a standalone kubelet, so the backup has no mirror pods of etcd. */
 export const kubeadmExternal: Layout = {
   etcd: newestOf("3.6").directory,
+  kubernetes: dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/kube-apiserver"),
   members: membersOf(3, (index) => ({ name: `infra${index}`, tls: KUBEADM_TLS })),
   otherHosts: ["cp1"],
   settingsFile: `${MANIFESTS}/etcd.yaml`,
@@ -192,8 +195,6 @@ export const kubeadmExternal: Layout = {
     const certificates = ["ca", "server", "peer", "healthcheck-client"].map((name) => `certs etcd-${name}`);
     for (const [index, { host }] of this.members.entries()) {
       await kubeadmInit(cluster, index, [...certificates, "etcd local"]);
-      // This kubeadm is older than etcd 3.6.
-      await cluster.hosts.run(host, `sed -i /--experimental-/d ${this.settingsFile}`);
       await cluster.startKubelet(host);
     }
     await externalControlPlane(cluster, { cp1: 3 });

@@ -6,7 +6,7 @@ import { realKubectl } from "../../kube/real-kubectl.ts";
 import { run } from "../../peers/harness/run.ts";
 import { QUORUM_LAB } from "../../shell/quorum-lab.ts";
 import { COMPONENTS, ipv4, ipv6, MANIFESTS, unit, UNITS } from "./host-files.ts";
-import { apiserver, kubeadm, type Layout, type TestMember } from "./layouts.ts";
+import type { Layout, TestMember } from "./layouts.ts";
 import { WORKSTATION } from "./markdown-steps.ts";
 import { HOME, TestHosts } from "./test-hosts.ts";
 
@@ -40,12 +40,15 @@ export class TestCluster {
   async start(): Promise<void> {
     const { layout, hosts } = this;
     const real = async (): Promise<Record<string, string>> => ({
-      "kube-apiserver": apiserver!,
+      "kube-apiserver": `${layout.kubernetes!}/kube-apiserver`,
       kubectl: (await run("bash", ["-c", 'command -v "$0"', realKubectl.program])).stdout.trim(),
       "quorum-lab": QUORUM_LAB,
     });
     const programs = layout.hasRealKubernetes === true ? await real() : { kubectl: "/bin/true" };
-    await hosts.start(layout.etcd, { ...programs, ...(kubeadm && { kubeadm }) });
+    await hosts.start(layout.etcd, {
+      ...programs,
+      ...(layout.kubernetes && { kubeadm: `${layout.kubernetes}/kubeadm` }),
+    });
     await layout.install(this);
     await this.etcdctl(0, "put before backup");
     // A new cluster has the version 3.0 for its first seconds, and a snapshot would say so.
