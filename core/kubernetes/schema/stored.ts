@@ -8,8 +8,8 @@ import { decodeMessage } from "./decode.ts";
 import { encodeMessage } from "./encode.ts";
 import { DecodeError, type KubeObject } from "./object.ts";
 import { isPlainObject } from "../../base/proto/plain-object.ts";
-import { define, type Message } from "./table/define.ts";
-import { messageOf } from "./table/registry.ts";
+import { define, type Message, type TypeTable } from "./table/define.ts";
+import { messageNamed, messageOf } from "./table/registry.ts";
 import { jsonText, jsonValue } from "./json-text.ts";
 import { unknownIn, withUnknown } from "./unknown-fields.ts";
 
@@ -131,7 +131,7 @@ export function protobufType(value: Buffer): Pick<KubeObject, "apiVersion" | "ki
 }
 
 /** An object or a list. @throws DecodeError for damage and for kinds that are not built in */
-export function decodeProtobuf(body: Buffer): KubeObject {
+export function decodeProtobuf(body: Buffer, table: TypeTable = messageNamed): KubeObject {
   const envelope = openEnvelope(body);
   const message = messageOf(envelope.apiVersion, envelope.kind);
   if (message === undefined)
@@ -140,7 +140,7 @@ export function decodeProtobuf(body: Buffer): KubeObject {
   const object: Record<string, unknown> = {
     kind,
     apiVersion,
-    ...decodeMessage(message, body, envelope.start, envelope.end),
+    ...decodeMessage(message, body, envelope.start, envelope.end, { table }),
   };
   if (!Array.isArray(object["items"])) object["metadata"] ??= {};
   return object as unknown as KubeObject;

@@ -1,5 +1,6 @@
 /** Looks up the messages of the generated table. The text of an apiVersion is parsed when it is first needed. */
 import { define, JSON_SCHEMA, type Message, type TypeTable } from "../schema/table/define.ts";
+import { withNullTimestamps } from "../schema/table/null-timestamps.ts";
 import { PACKAGES } from "./gen/table.ts";
 
 export const OBJECT_META = "meta.k8s.io/v1.ObjectMeta";
@@ -28,16 +29,7 @@ export const upstreamTypes: TypeTable = (name) => messages.get(name) ?? parsed(n
 
 /** The first minor release of Kubernetes that omits `creationTimestamp: null` from templates. */
 const OMITS_ZERO_TIMESTAMP = 34;
-let earlierMetadata: Message | undefined;
-
-const earlierTypes: TypeTable = (name) => {
-  const message = upstreamTypes(name);
-  if (name !== OBJECT_META) return message;
-  return (earlierMetadata ??= {
-    ...message,
-    fields: message.fields.map((field) => (field.name === "creationTimestamp" ? { ...field, always: true } : field)),
-  });
-};
+const earlierTypes = withNullTimestamps(upstreamTypes, OBJECT_META);
 
 /** The types as that minor release of Kubernetes prints them; by default, as the newest does. */
 export function typesOf(release = Infinity): TypeTable {

@@ -4,7 +4,11 @@ import { type DecodedValue, decodeUpstream } from "../../kubernetes/upstream/ind
 import type { ProgramIo } from "../program.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
+import { withNullTimestamps } from "../../kubernetes/schema/table/null-timestamps.ts";
+import { messageNamed } from "../../kubernetes/schema/table/registry.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
+
+const TYPES = withNullTimestamps(messageNamed, "meta.ObjectMeta");
 
 export const failure = (message: string): ExitError => new ExitError(Exit.Error, message);
 
@@ -27,7 +31,7 @@ function storedIn(data: Buffer): Buffer {
 function decode(data: Buffer): DecodedValue {
   const value = storedIn(data);
   try {
-    if (unknownFields(value).length === 0) return { object: decodeProtobuf(value), undecoded: [] };
+    if (unknownFields(value).length === 0) return { object: decodeProtobuf(value, TYPES), undecoded: [] };
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error;
   }
