@@ -109,12 +109,13 @@ END`);
     const diff = async (words: string): Promise<string> =>
       (await typed(`kubeadm upgrade diff ${words}; echo $?`, "m2")).replace(/^\[upgrade\/diff\].*\n/gm, "");
     expect(await diff("v1.36.7")).toBe("0\n");
+    // The flag must be harmless: a notice would reach this terminal whenever the kubelet restarts the scheduler.
     await typed(
-      "sed -i 's/^    - --leader-elect=true/&\\n    - --v=2/' /etc/kubernetes/manifests/kube-scheduler.yaml",
+      "sed -i 's/^    - --leader-elect=true/&\\n    - --log-flush-frequency=1s/' /etc/kubernetes/manifests/kube-scheduler.yaml",
       "m2",
     );
     expect(await diff("-c 0")).toMatch(
-      /^--- \/etc\/kubernetes\/manifests\/kube-scheduler.yaml\n\+\+\+ new manifest\n@@ .* @@\n- {4}- --v=2\n0\n$/,
+      /^--- \/etc\/kubernetes\/manifests\/kube-scheduler.yaml\n\+\+\+ new manifest\n@@ .* @@\n- {4}- --log-flush-frequency=1s\n0\n$/,
     );
     expect((await diff("v1.36.8")).match(/^\+ +image: .*:v1.36.8$/gm)).toHaveLength(3);
     expect(await diff("newest")).toMatch(/^1\nerror: could not parse "newest" as version/);
