@@ -19,6 +19,10 @@ export const LESSON_PARTS = [
   "legend-health",
   "legend-leader",
   "legend-messages",
+  // The picture of the control plane
+  "leases",
+  "component-buttons",
+  "watch-queue",
   // Log
   "legend-committed",
   "legend-uncommitted",
@@ -36,6 +40,7 @@ export const LESSON_PARTS = [
   // Watchers
   "watcher-list",
   "lease-list",
+  "api-watchers",
   // Snapshots
   "snapshot-compare",
   // Members
@@ -45,7 +50,10 @@ export const LESSON_PARTS = [
   "server-banner",
   "resource-tree",
   "object-bytes",
+  "owner-tree",
+  "scheduling",
   "command-list",
+  "request-stages",
   "command-stages",
   "command-writes",
   "command-requests",

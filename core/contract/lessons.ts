@@ -24,14 +24,14 @@ export interface LessonSummary {
 
 /** The views that a lesson can open, each with its tabs. */
 export const LESSON_VIEWS = {
-  cluster: [],
+  cluster: ["etcd", "control-plane"],
   log: [],
   keys: [],
   timeline: [],
   watchers: [],
   snapshots: [],
   members: ["metrics", "configuration", "log", "disk"],
-  kubernetes: ["objects", "commands", "servers", "certificates"],
+  kubernetes: ["objects", "commands", "servers", "audit", "certificates"],
 } as const;
 
 export const LESSON_SELECTIONS = ["member", "key", "entry", "event", "lease", "object"] as const;

@@ -5,6 +5,7 @@
 import type { DiskFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { BackupCommands } from "./backup-commands.ts";
+import type { ControlPlaneView, TrafficMark } from "./control-plane.ts";
 import type { DataDirCommands } from "./data-dir.ts";
 import type { TrainingCommands } from "./training.ts";
 import type { ApiserverView, KubernetesCommands, KubeRequest } from "./kubernetes.ts";
@@ -210,6 +211,9 @@ export type Change =
       readonly apiservers: readonly ApiserverView[];
       readonly requests: readonly KubeRequest[];
     }
+  /** the parts that changed */
+  | { readonly type: "control-plane"; readonly changed: Partial<ControlPlaneView> }
+  | { readonly type: "traffic"; readonly marks: readonly TrafficMark[] }
   /** new lines of a member's log */
   | { readonly type: "journal"; readonly host: string; readonly lines: readonly LogLineView[]; readonly missed: number }
   | { readonly type: "services"; readonly services: readonly ServiceView[] }

@@ -2,6 +2,7 @@
  * The reducer that applies a change to the state, shared by the UI's store, the backend and the tests. Pure. Unchanged
  * parts keep their identity, so a view can detect changes with `===`.
  */
+import { NO_CONTROL_PLANE } from "./control-plane.ts";
 import type { Change } from "./protocol.ts";
 import type { LabState, LogEntryView, LogView, MemberView } from "./state.ts";
 import { LOG_WINDOW, OVERWRITTEN_WINDOW, TIMELINE_WINDOW } from "./state.ts";
@@ -89,7 +90,10 @@ export function reduce(state: LabState, change: Change): LabState {
       return { ...state, terminals: change.terminals };
     case "terminal.closed":
       return { ...state, terminals: state.terminals.filter((terminal) => terminal.id !== change.id) };
+    case "control-plane":
+      return { ...state, controlPlane: { ...(state.controlPlane ?? NO_CONTROL_PLANE), ...change.changed } };
     case "messages":
+    case "traffic":
     case "keys":
     case "terminal.output":
     case "snapshots":

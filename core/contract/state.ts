@@ -2,6 +2,7 @@
  * The lab state that the UI holds: one snapshot, then changes with sequence numbers. Everything in it was observed.
  * Unknown data is absent, and data that may be stale has the time of its observation.
  */
+import type { ControlPlaneView } from "./control-plane.ts";
 import type { HostFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { RecordingFacts } from "./recording.ts";
@@ -277,6 +278,8 @@ export interface LabState {
   readonly timeline: readonly TimelineEvent[];
   readonly services: readonly ServiceView[];
   readonly terminals: readonly TerminalView[];
+  /** absent until a Kubernetes component has run, and in older recordings */
+  readonly controlPlane?: ControlPlaneView;
 }
 
 export const TIMELINE_WINDOW = 2000;
