@@ -1,6 +1,7 @@
 <!-- A tab in the view's header, with a button that closes it. -->
 <script lang="ts">
   import Icon from "../../parts/Icon.svelte";
+  import LongName from "../../parts/LongName.svelte";
   import { backupsText as t } from "../../text/backups.ts";
 
   interface Props {
@@ -12,7 +13,7 @@
     readonly onclose: () => void;
   }
   const { name, current, failed = false, testid, onshow, onclose }: Props = $props();
-  /** A long name is cut in the middle, because backups often differ only in a timestamp at the end. */
+  /** Backups often differ only in a timestamp at the end. */
   const TAIL = 14;
 </script>
 
@@ -20,13 +21,12 @@
   <button
     class="name"
     class:bad={failed}
-    title={name}
     aria-label={name}
     aria-current={current ? "true" : undefined}
     data-testid={testid}
     onclick={onshow}
   >
-    <span class="cut">{name.slice(0, -TAIL)}</span><span class="tail">{name.slice(-TAIL)}</span>
+    <LongName text={name} tail={TAIL} />
   </button>
   <button class="close" aria-label={t.closeFile(name)} title={t.close} onclick={onclose}>
     <Icon name="close" size={12} />
@@ -60,12 +60,6 @@
     overflow: hidden;
     height: 100%;
     padding: 0 var(--s1) 0 10px;
-  }
-  .name span {
-    white-space: pre;
-  }
-  .tail {
-    flex: none;
   }
   .close {
     flex: none;

@@ -1,11 +1,11 @@
 <!-- The keys in order, one per row. The next page is loaded before the user reaches it. -->
 <script lang="ts">
   import { userAction } from "../../actions/index.ts";
-  import { printableKey } from "../../derive/bytes.ts";
   import { count, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import ListProgress from "../../parts/ListProgress.svelte";
   import Loading from "../../parts/Loading.svelte";
+  import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
   import { keys, lab, screen } from "../../state/app.ts";
@@ -13,8 +13,6 @@
   import Term from "../../glossary/Term.svelte";
 
   const t = text.keys;
-  /** The prefix that all rows share. It is truncated first if a key does not fit. */
-  const common = $derived(keys.prefix === "" ? "" : printableKey(keys.prefix));
   const selected = $derived(screen.selection?.kind === "key" ? screen.selection.key : null);
   const list = $derived(keys.list);
 </script>
@@ -68,13 +66,7 @@
         onnearend={() => keys.status === "ready" && keys.load(list.loadMore())}
       >
         {#snippet row(item)}
-          <span class="key mono" title={item.name}>
-            {#if common !== "" && item.name.startsWith(common)}<span class="common cut">{common}</span><span
-                class="cut"
-              >
-                {item.name.slice(common.length)}
-              </span>{:else}<span class="cut">{item.name}</span>{/if}
-          </span>
+          <span class="key mono"><LongName text={item.name} /></span>
           <span class="n muted">{item.valueBytes < 0 ? t.sizeUnread : size(item.valueBytes)}</span>
           {#if shows("key-revisions")}
             <span class="n version muted">{count(item.version)}</span>
@@ -116,13 +108,6 @@
     display: flex;
     padding-left: 14px;
     min-width: 80px;
-  }
-  .key > span {
-    flex: 0 1 auto;
-  }
-  .key > .common {
-    flex-shrink: 1000;
-    color: var(--ink-2);
   }
   .n {
     flex: 0 0 72px;
