@@ -20,6 +20,8 @@ export const hasRealCluster = apiserver !== undefined && realKubectls.length > 0
 export const needsRealCluster = `PEER_KUBE_APISERVER, with kube-controller-manager beside it; kubectl; ${needsRelease(etcd)}`;
 export const PATIENCE = { timeout: 120_000, interval: 300 };
 
+export const componentProgram = (name: string): string => join(dirname(apiserver!), name);
+
 /** Uses each of the three ciphers. */
 function encryptionConfig(): string {
   const ciphers = {
@@ -36,11 +38,13 @@ function encryptionConfig(): string {
 }
 
 export class RealCluster {
-  private readonly servers = new Servers();
+  protected readonly servers = new Servers();
   private members: ClusterProcesses | undefined;
   readonly directory = this.servers.directory;
   readonly encryptionConfig = join(this.directory, "encryption.json");
   readonly kubeconfig = join(this.directory, "admin.conf");
+  /** The API server's URL, once it has been started. */
+  url = "";
 
   async start(): Promise<void> {
     writeFileSync(this.encryptionConfig, encryptionConfig());
@@ -63,12 +67,23 @@ export class RealCluster {
     await this.startControlPlane();
   }
 
+  /** The API server's flags about its storage, and any that a subclass adds. */
+  protected apiserverFlags(): string[] | Promise<string[]> {
+    return [`--etcd-servers=${this.member.clientUrl}`, `--encryption-provider-config=${this.encryptionConfig}`];
+  }
+
+  /** Starts a program that is installed beside the API server, as a client of this cluster. */
+  protected startComponent(name: string, flags: readonly string[]): void {
+    this.servers.run(componentProgram(name), [`--kubeconfig=${this.kubeconfig}`, "--secure-port=0", ...flags]);
+  }
+
   private async startControlPlane(): Promise<void> {
     const { servers } = this;
     const port = await freePort();
+    this.url = `https://127.0.0.1:${port}`;
     const admin = servers.issue("admin", ["system:masters"], [], "client");
     const base64 = (text: string): string => Buffer.from(text).toString("base64");
-    const cluster = { server: `https://127.0.0.1:${port}`, "certificate-authority-data": base64(servers.ca) };
+    const cluster = { server: this.url, "certificate-authority-data": base64(servers.ca) };
     const user = { "client-certificate-data": base64(admin.cert), "client-key-data": base64(admin.key) };
     const kubeconfig = {
       apiVersion: "v1",
@@ -81,9 +96,8 @@ export class RealCluster {
     writeFileSync(this.kubeconfig, JSON.stringify(kubeconfig));
     servers.run(apiserver!, [
       ...servers.secure(port),
-      `--etcd-servers=${this.member.clientUrl}`,
+      ...(await this.apiserverFlags()),
       "--etcd-compaction-interval=0",
-      `--encryption-provider-config=${this.encryptionConfig}`,
       // It refuses to advertise a loopback address. Nothing connects to this one.
       "--advertise-address=192.0.2.10",
       "--service-cluster-ip-range=10.96.0.0/12",
@@ -93,9 +107,7 @@ export class RealCluster {
       "--authorization-mode=RBAC",
     ]);
     await vi.waitFor(() => this.kubectl(["get", "--raw", "/readyz"]), PATIENCE);
-    servers.run(join(dirname(apiserver!), "kube-controller-manager"), [
-      `--kubeconfig=${this.kubeconfig}`,
-      "--secure-port=0",
+    this.startComponent("kube-controller-manager", [
       "--leader-elect=false",
       "--service-account-private-key-file=server.key",
       "--root-ca-file=ca.crt",
@@ -114,10 +126,13 @@ export class RealCluster {
 
   /** Runs a script in `directory`, with the real kubectl and this cluster's kubeconfig. @throws at the first failure */
   shell(script: string): Promise<RunResult> {
+    return run("bash", ["-e", "-o", "pipefail", "-c", script], { cwd: this.directory, env: this.environment });
+  }
+
+  get environment(): NodeJS.ProcessEnv {
     const { program } = realKubectl;
     const PATH = `${isAbsolute(program) ? `${dirname(program)}:` : ""}${process.env["PATH"]}`;
-    const env = { PATH, HOME: this.directory, KUBECONFIG: this.kubeconfig };
-    return run("bash", ["-e", "-o", "pipefail", "-c", script], { cwd: this.directory, env });
+    return { PATH, HOME: this.directory, KUBECONFIG: this.kubeconfig };
   }
 
   /** Exports from the snapshot into a file, and runs exactly the printed commands. @returns all that extract printed */
