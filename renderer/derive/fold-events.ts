@@ -9,7 +9,13 @@ export interface FoldedEvent {
   readonly lastAt: number;
 }
 
-const CHANGING_KINDS: ReadonlySet<string> = new Set<TimelineEvent["kind"]>(["command", "fault", "membership"]);
+/** With "service", a component's recovery cannot be folded into a line from before its failure. */
+const CHANGING_KINDS: ReadonlySet<string> = new Set<TimelineEvent["kind"]>([
+  "command",
+  "fault",
+  "membership",
+  "service",
+]);
 const CHANGING_EVENTS: ReadonlySet<string> = new Set<TimelineEvent["what"]>([
   "leader-elected",
   "leader-lost",

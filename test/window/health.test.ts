@@ -105,6 +105,13 @@ describe("repeated events", () => {
     expect(folded(alarm("m1"), command, command, alarm("m1"), command)).toEqual(["0 x1", "1 x2", "3 x1", "4 x1"]);
   });
 
+  test("of a component's recovery come after its failure", () => {
+    const runs: Line = ["m1", "service", "", "the API server is running"];
+    const leads: Line = ["m1", "service", "part-leads", "the scheduler acquired the leader lease"];
+    const stops: Line = ["m1", "service", "part-down", "the API server stopped"];
+    expect(folded(runs, leads, stops, runs, leads)).toEqual(["0 x1", "1 x1", "2 x1", "3 x1", "4 x1"]);
+  });
+
   test("of all members are one recent event, and do not push out the earlier ones", () => {
     const events = timeline([command, ...Array.from({ length: 300 }, (_, at) => alarm(`m${(at % 3) + 1}`))]);
     expect(recentEventsOf(events, 5)).toMatchObject([
