@@ -161,8 +161,11 @@ export function statusMessageOf(
   if (clusterStatus.term <= 1 && names.length + coming >= clusterStatus.majority) {
     return { first: t.starting, rest: t.startingRest(names.length, clusterStatus.members), tone: "plain" };
   }
-  if (!clusterMembersOf(state).some(isLive) && coming === 0)
-    return { first: t.allDown, rest: t.allDownRest, tone: "bad" };
+  if (!clusterMembersOf(state).some(isLive) && coming === 0) {
+    const paused = clusterMembersOf(state).flatMap(({ host, process }) => (process === "paused" ? host : []));
+    if (paused.length === 0) return { first: t.allDown, rest: t.allDownRest, tone: "bad" };
+    return { first: t.noneResponds, rest: t.pausedRest(paused, paused.length < clusterStatus.majority), tone: "bad" };
+  }
   if (names.length < clusterStatus.majority) {
     const hasLearners = clusterStatus.voters < clusterStatus.members;
     return {

@@ -91,6 +91,9 @@ export const frameText = {
       `Writes and linearizable reads need ${plural(wanted, hasLearners ? "voting member" : "member")}; serializable reads still work.`,
     allDown: "All members are down.",
     allDownRest: "The data is still on disk. Start the members to restore service.",
+    noneResponds: "No member is responding.",
+    pausedRest: (paused: readonly string[], needsOthers: boolean) =>
+      `${list(paused)} ${paused.length === 1 ? "is paused. Resume it" : "are paused. Resume them"}${needsOthers ? " and start the others" : ""} to restore service.`,
   },
   strip: {
     name: "Time",

@@ -316,6 +316,16 @@ describe("the status bar", () => {
     );
   });
 
+  test("does not call a paused member down", () => {
+    const [dead, paused] = [{ process: "killed" as const }, { process: "paused" as const }];
+    expect(say(withMembers({ m1: paused, m2: paused, m3: paused, m4: dead, m5: dead }))).toBe(
+      "bad: No member is responding. m1, m2 and m3 are paused. Resume them to restore service.",
+    );
+    expect(say(withMembers({ m1: paused, m2: dead, m3: dead, m4: dead, m5: dead }))).toContain(
+      "m1 is paused. Resume it and start the others to restore service.",
+    );
+  });
+
   test("distinguishes members that can elect a leader from partitioned ones", () => {
     const lost = { raft: { role: "follower" as const, lead: "" } };
     const state = (faults: readonly ActiveFault[]): LabState =>
