@@ -1,6 +1,7 @@
 <!-- Findings of the check, each with its evidence, threshold and fix. -->
 <script lang="ts">
   import type { Finding, FindingStatus } from "../../../core/contract/backups.ts";
+  import CodeText from "../../parts/CodeText.svelte";
   import { backupsText } from "../../text/backups.ts";
   import Prose from "./Prose.svelte";
   import { splitCommand } from "./report-text.ts";
@@ -21,12 +22,12 @@
     {@const [prose, command] = splitCommand(fix)}
     <li data-testid="finding-{rule}">
       <span class="badge {TONES[status]}">{t.statuses[status]}</span>
-      <p class:strong={status === "error" || status === "warning"}>{message}</p>
+      <p class:strong={status === "error" || status === "warning"}><CodeText text={message} /></p>
       {#if evidence.length > 0 || threshold !== "" || fix !== ""}
         <dl class="small">
           {#if evidence.length > 0}<dt>{t.evidence}</dt>
             <dd>
-              {#each evidence as line, at (at)}<p>{line}</p>{/each}
+              {#each evidence as line, at (at)}<p><CodeText text={line} /></p>{/each}
             </dd>{/if}
           {#if threshold !== ""}<dt>{t.threshold}</dt>
             <dd>{threshold}</dd>{/if}

@@ -1,9 +1,13 @@
 <!-- A sentence from the backend, whose commands are in backticks. -->
 <script lang="ts">
+  import CodeText from "../../parts/CodeText.svelte";
+
   const { text }: { text: string } = $props();
 </script>
 
-{#each text.split(/`([^`]+)`/) as part, at (at)}{#if at % 2 === 1}<code>{part}</code>{:else}{part}{/if}{/each}
+{#each text.split(/`([^`]+)`/) as part, at (at)}{#if at % 2 === 1}<code><CodeText text={part} /></code>{:else}<CodeText
+      text={part}
+    />{/if}{/each}
 
 <style>
   code {

@@ -1,4 +1,5 @@
 /** The rule on a backup's age. Copying a file resets its modification time, so the times in the data come first. */
+import { argument } from "../../../findings/format.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import { DAY_MS } from "../../../findings/thresholds.ts";
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
@@ -10,7 +11,7 @@ const duration = (ms: number): string => humanDuration(Math.max(0, Math.floor(ms
 
 export function age(context: CheckContext): Result {
   const { backup, inventory, now, maxAgeMs } = context;
-  const { modifiedAt } = backup.summary.file;
+  const { name, modifiedAt } = backup.summary.file;
   const written = newestTime(context, inventory.newest);
   if (written === undefined && modifiedAt === "") {
     const result = notChecked("Age", "a file instead of a pipe, because the data has no timestamp");
@@ -27,7 +28,12 @@ export function age(context: CheckContext): Result {
   if (maxAgeMs === undefined)
     return now - takenMs <= DAY_MS
       ? { status: "passed", message, evidence }
-      : { status: "info", message, evidence, fix: "To make an old backup an error, add for example: --max-age 36h" };
+      : {
+          status: "info",
+          message,
+          evidence,
+          fix: `To make an old backup an error in a scheduled job: quorum-lab backup check ${argument(name)} --max-age 36h`,
+        };
   const threshold = `${duration(maxAgeMs)} (--max-age)`;
   if (now - takenMs <= maxAgeMs) return { status: "passed", message, evidence, threshold };
   return {
