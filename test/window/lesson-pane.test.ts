@@ -112,7 +112,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByRole("heading", { name: /^Lesson \d+: A green key$/ }).waitFor();
       const optional = page.getByTestId(/^(entry-list|rewind)$/).or(page.getByText("1 of 1 member serving"));
       const third = page.getByRole("gridcell").nth(2);
-      expect(await third.innerText()).toBe("3");
+      expect(await third.innerText()).toBe("");
       expect(await optional.count()).toBe(0);
       await player.press("lesson-everything", "Space");
       await optional.nth(2).waitFor();

@@ -9,7 +9,7 @@ export const logText = {
   follow: "Follow",
   legend: {
     term: "number: term",
-    index: "number: index",
+    entry: "cell: log entry",
     solid: "committed",
     dashed: "on disk, not committed",
     open: "not on disk yet",

@@ -8,8 +8,8 @@
   import { roleOf, termClass, memberLabel } from "../../derive/member-display.ts";
   import type { Selection } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
-  import { CELL_PITCH, CELL_WIDTH, FITTING_INDEX_MAX, HEAD_WIDTH } from "./cell-size.ts";
-  import type { Cell, Columns } from "./lanes.ts";
+  import { CELL_PITCH, CELL_WIDTH, HEAD_WIDTH } from "./cell-size.ts";
+  import { type Cell, type Columns, PLAIN_TERM } from "./lanes.ts";
   import Term from "../../glossary/Term.svelte";
   import { roleTerm } from "../../glossary/terms.ts";
 
@@ -27,8 +27,6 @@
   }
   const { member, log, progress, cells, columns, from, to, id, selected, onselect }: Props = $props();
   const t = text.log;
-  /** While a lesson hides terms, all cells have the color of this one, and show their index. */
-  const PLAIN_TERM = 2;
   const terms = $derived(shows("terms"));
 
   const x = (index: number): number => (index - columns.first) * CELL_PITCH;
@@ -81,7 +79,7 @@
             ? t.overwrote(cell.overwrote)
             : ''}"
           class="{termClass(terms ? cell.entry.term : PLAIN_TERM)} {cell.state}"
-          class:long={(terms ? cell.entry.term : cell.index) > 99}
+          class:long={cell.entry.term > 99}
           class:applied={shows("applied") && cell.state === "committed" && cell.index <= applied}
           class:instead={cell.overwrote > 0}
           style:left="{(cell.index - from) * CELL_PITCH}px"
@@ -91,7 +89,7 @@
             : ''}"
           onclick={() => onselect(cell.index)}
         >
-          {#if terms}{cell.entry.term}{:else if to <= FITTING_INDEX_MAX}{cell.index}{/if}
+          {#if terms}{cell.entry.term}{/if}
         </i>
       {/each}
     </div>

@@ -3,12 +3,18 @@
   import { shows } from "../../parts/visible.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
+  import { termClass } from "../../derive/member-display.ts";
+  import { lab } from "../../state/app.ts";
+  import { PLAIN_TERM } from "./lanes.ts";
+
   const t = text.log.legend;
+  /** The swatches have the color of the newest cells. */
+  const term = $derived(shows("terms") ? (lab.clusterStatus?.term ?? PLAIN_TERM) : PLAIN_TERM);
 </script>
 
-<div class="legend">
+<div class="legend {termClass(term)}">
   <span>
-    {#if shows("terms")}<Term id="term" label={t.term} />{:else}<Term id="raft-log" label={t.index} />{/if}
+    {#if shows("terms")}<Term id="term" label={t.term} />{:else}<Term id="raft-log" label={t.entry} />{/if}
   </span>
   {#if shows("legend-committed")}
     <span><i class="solid"></i><Term id="commit-index" label={t.solid} focusable={false} /></span>
@@ -57,19 +63,20 @@
     width: 12px;
     height: 12px;
     border-radius: 2px;
-    border: 1px solid var(--ink-3);
+    border: 1px solid var(--tc-line);
   }
   .solid {
-    background: var(--ink-3);
+    background: var(--tc);
   }
   .dashed {
     border-style: dashed;
-    background: color-mix(in srgb, var(--ink-3) 28%, transparent);
+    background: color-mix(in srgb, var(--tc) 28%, transparent);
   }
   .open {
     border-style: dashed;
   }
   .hatched {
+    border-color: var(--line-strong);
     background: repeating-linear-gradient(135deg, var(--ink-3) 0 1px, transparent 1px 4px);
   }
   .match {

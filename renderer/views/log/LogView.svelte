@@ -45,10 +45,10 @@
   const to = $derived(
     Math.min(columns.last, columns.first + Math.ceil((start + width - HEAD_WIDTH) / CELL_PITCH) + OVERSCAN),
   );
-  /** Every index is labeled as long as its digits fit over a cell. */
+  /** Every index is labeled as long as its digits fit over a cell, except where the lanes' names would cut it. */
   const heads = $derived(
     Array.from({ length: Math.max(0, to - from + 1) }, (_, at) => from + at).filter(
-      (index) => to <= FITTING_INDEX_MAX || index % 5 === 0,
+      (index) => (to <= FITTING_INDEX_MAX || index % 5 === 0) && (index - columns.first) * CELL_PITCH >= start,
     ),
   );
   const entrySelection = $derived(screen.selection?.kind === "entry" ? screen.selection : null);
@@ -195,13 +195,11 @@
       {onkeydown}
     >
       <div class="all" role="presentation" style:width="{total + HEAD_WIDTH}px">
-        {#if shows("terms") || to > FITTING_INDEX_MAX}
-          <div class="heads" aria-hidden="true" data-label={t.columns.index}>
-            {#each heads as index (index)}<i style:left="{HEAD_WIDTH + (index - columns.first) * CELL_PITCH}px">
-                {count(index)}
-              </i>{/each}
-          </div>
-        {/if}
+        <div class="heads" aria-hidden="true" data-label={t.columns.index}>
+          {#each heads as index (index)}<i style:left="{HEAD_WIDTH + (index - columns.first) * CELL_PITCH}px">
+              {count(index)}
+            </i>{/each}
+        </div>
         {#each lanes as { member, log, progress, cells } (member.host)}
           <Lane
             {member}

@@ -2,5 +2,5 @@
 export const CELL_WIDTH = 20;
 export const CELL_PITCH = 22;
 export const HEAD_WIDTH = 128;
-/** The largest index whose digits fit into the width of a cell. */
-export const FITTING_INDEX_MAX = 999;
+/** The largest index whose digits fit over a cell, with space between the labels. */
+export const FITTING_INDEX_MAX = 99;

@@ -129,3 +129,6 @@ export function entryStatusOf(
   if (durableAt.length === 0 && index < (own?.entries[0]?.index ?? 0)) return unknown;
   return { ...copies, state: durableAt.length > 0 ? "durable" : "pending" };
 }
+
+/** While a lesson hides terms, all cells have the color of this term. */
+export const PLAIN_TERM = 2;
