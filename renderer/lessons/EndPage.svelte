@@ -6,6 +6,7 @@
   import type { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
+  import { lessonAfter } from "../views/learn/path.ts";
   import { learn } from "../views/learn/store.svelte.ts";
   import { keepLessonLab, leaveForDrill, leaveLesson, startLesson } from "./start.ts";
   import { lesson } from "./store.svelte.ts";
@@ -16,11 +17,12 @@
   const drill = $derived(drills.all.find(({ name }) => name === end.drill));
   /** The list of drills may be slow or fail, and is needed only for the title. */
   const offersDrill = $derived(end.drill !== "" && !drills.absent && (!drills.loaded || drill !== undefined));
+  const following = $derived(lessonAfter(learn.path, lesson.view?.name ?? "") ?? end.next);
   /** The way to what the Learn page marks as next. */
   const recommended = $derived.by(() => {
     if (!learn.loaded) return "";
-    const { kind, name } = learn.next ?? {};
-    if (kind === "lesson" && name === end.next?.name) return "following";
+    const { kind, name } = learn.path.next ?? {};
+    if (kind === "lesson" && name === following?.name) return "following";
     return kind === "drill" && name === end.drill ? "drill" : "learn";
   });
 
@@ -47,8 +49,8 @@
 {#if end.notSaved !== ""}<p class="bad" role="alert">{t.notSaved(end.notSaved)}</p>{/if}
 {#if end.summary !== ""}<Markdown text={end.summary} />{/if}
 <div class="ways">
-  {#if end.next !== null}
-    {@const { name, number, title } = end.next}
+  {#if following !== null}
+    {@const { name, number, title } = following}
     {@render way("following", t.nextLesson, t.title(number, title), () => startLesson(name, { resume: true }))}
   {/if}
   {#if offersDrill}{@render way("drill", t.drill, drill?.title ?? "", () => leaveForDrill(end.drill))}{/if}

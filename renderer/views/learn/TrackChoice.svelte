@@ -52,7 +52,7 @@
 <style>
   .tracks {
     display: grid;
-    grid-template-columns: repeat(3, minmax(0, 1fr));
+    grid-template-columns: repeat(4, minmax(0, 1fr));
     gap: var(--s2);
   }
   button {
@@ -93,6 +93,9 @@
     background: var(--accent);
   }
   @container learn (max-width: 560px) {
+    .tracks {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
     .goal {
       display: none;
     }

@@ -1,6 +1,6 @@
 /** The tracks through the built-in lessons and drills. Each of those is in at least one track. */
 
-export const TRACK_IDS = ["new", "cka", "on-call"] as const;
+export const TRACK_IDS = ["new", "internals", "cka", "on-call"] as const;
 export type TrackId = (typeof TRACK_IDS)[number];
 
 export interface StepName {
@@ -55,6 +55,38 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
       { title: "Set up a cluster", steps: drills("install-from-scratch", "playbook", "ha-from-empty", "ha-with-tls") },
     ],
   },
+  internals: {
+    name: "Control-plane internals",
+    goal: "Watch Kubernetes work, slow it down and break it.",
+    topics: [
+      {
+        title: "The API server",
+        steps: [...lessons("kubectl-apply", "request-path"), ...drills("webhook-lockout", "who-deleted-it")],
+      },
+      {
+        title: "Controllers",
+        steps: [...lessons("list-and-watch", "reconciliation", "garbage-collection"), ...drills("stuck-namespace")],
+      },
+      { title: "The scheduler", steps: [...lessons("scheduler"), ...drills("pods-pending")] },
+      {
+        title: "High availability",
+        steps: [
+          ...lessons("leader-election"),
+          ...drills("losing-the-lease"),
+          ...lessons("control-plane"),
+          ...drills("broken-load-balancer"),
+        ],
+      },
+      {
+        title: "What Kubernetes needs from etcd",
+        steps: [
+          ...drills("read-the-registry"),
+          ...lessons("transactions", "restore-kubernetes"),
+          ...drills("stale-caches"),
+        ],
+      },
+    ],
+  },
   cka: {
     name: "CKA",
     goal: "Practice the control-plane tasks of the certification.",
@@ -105,6 +137,7 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
         steps: [
           ...lessons("control-plane"),
           ...drills("apiserver-down", "expired-certificates", "replace-control-plane"),
+          ...drills("losing-the-lease", "webhook-lockout", "stuck-namespace"),
         ],
       },
       {
