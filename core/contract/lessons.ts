@@ -96,6 +96,8 @@ export interface LessonStepView {
   readonly pending: string;
   /** how the lab differs from what the step describes; otherwise "". The step does not go on until that ends. */
   readonly difference: string;
+  /** the learner's command lines that completed the step */
+  readonly ran: readonly string[];
   readonly why: string;
   readonly display: LessonDisplay;
 }

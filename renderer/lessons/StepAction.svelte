@@ -38,7 +38,7 @@
   }
 </script>
 
-{#if step.instruction !== "" && !interrupted}<Markdown text={step.instruction} />{/if}
+{#if step.instruction !== ""}<Markdown text={step.instruction} />{/if}
 {#if step.command !== ""}
   <p class="small muted">{t.typeIn(step.host)}</p>
   <code class="command">

@@ -50,7 +50,7 @@
     <Choices question={step.prediction} assessed={false} />
     <p class="small muted">{t.predictFirst}</p>
   </div>
-{:else if step.phase === "act" && (!interrupted || step.command !== "")}
+{:else if step.phase === "act" && (!interrupted || step.command !== "" || step.instruction !== "")}
   {#if chosen !== undefined}
     <div class="part">
       <h4 class="micro muted">{t.prediction}</h4>
@@ -67,7 +67,7 @@
     {#if chosen === undefined && step.instruction !== ""}<div class="muted">
         <Markdown text={step.instruction} />
       </div>{/if}
-    {#if step.command !== ""}<p class="muted"><code><CodeText text={step.command} /></code></p>{/if}
+    {#each step.ran as line, at (at)}<p class="muted"><code><CodeText text={line} /></code></p>{/each}
     {#if chosen !== undefined && correct !== undefined}
       <div class="verdict" class:predicted={chosen.correct}>
         <h4 class={chosen.correct ? "good" : "warn"}>

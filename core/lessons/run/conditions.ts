@@ -27,10 +27,29 @@ export async function firstUnmet(
   return "";
 }
 
-/** @returns how a command that the conditions ask for has ended differently; "" if none has */
-export function commandDifference(conditions: readonly Condition[], commands: readonly TypedCommand[]): string {
-  const results = conditions.filter(({ kind }) => isCommandKind(kind)).map((one) => commandResult(one, commands));
-  return results.find(({ ended, reason }) => ended && reason !== "")?.reason ?? "";
+/**
+ * @param host where the step asks for its command
+ * @returns how a command that the conditions ask for has ended differently; "" if none has
+ */
+export function commandDifference(
+  conditions: readonly Condition[],
+  commands: readonly TypedCommand[],
+  host = "",
+): string {
+  for (const condition of conditions.filter(({ kind }) => isCommandKind(kind))) {
+    const { run, reason } = commandResult(condition, commands);
+    if (run?.status === undefined || reason === "") continue;
+    // Any host may do, but the wrong terminal is the likely cause.
+    const isElsewhere = host !== "" && run.host !== host && (condition.args as CommandArgs).host === "";
+    return isElsewhere ? `The command ran on ${run.host}, not on ${host}. ${reason}` : reason;
+  }
+  return "";
+}
+
+/** The commands by which the conditions are judged, in the order in which they were typed. */
+export function judgedCommands(conditions: readonly Condition[], commands: readonly TypedCommand[]): TypedCommand[] {
+  const judged = conditions.filter(({ kind }) => isCommandKind(kind)).map((one) => commandResult(one, commands).run);
+  return commands.filter((command) => judged.includes(command));
 }
 
 async function unmet(condition: Condition, lesson: LessonLab, waitedMs: number): Promise<string> {
@@ -63,7 +82,7 @@ async function unmet(condition: Condition, lesson: LessonLab, waitedMs: number):
 function commandResult(
   { kind, args, otherwise }: Condition,
   commands: readonly TypedCommand[],
-): { ended: boolean; reason: string } {
+): { run: TypedCommand | undefined; reason: string } {
   const wanted = args as CommandArgs;
   const reasonOf = ({ host, status, output }: TypedCommand): string => {
     if (status === undefined) return "The command is still running.";
@@ -75,8 +94,6 @@ function commandResult(
     return matches(wanted.prints, output) ? "" : otherwise || "The command's output is not what this step describes.";
   };
   const runs = commands.filter(({ line }) => matches(wanted.command, line));
-  const last = runs.at(-1);
-  if (last === undefined) return { ended: false, reason: "The command of this step has not been run yet." };
-  const holds = wanted.any && runs.some((run) => reasonOf(run) === "");
-  return { ended: last.status !== undefined, reason: holds ? "" : reasonOf(last) };
+  const run = (wanted.any ? runs.findLast((one) => reasonOf(one) === "") : undefined) ?? runs.at(-1);
+  return { run, reason: run === undefined ? "The command of this step has not been run yet." : reasonOf(run) };
 }

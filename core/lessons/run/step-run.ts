@@ -7,7 +7,7 @@ import type { Step } from "../format/lesson.ts";
 import { isCommandKind } from "../format/read-conditions.ts";
 import { RAFT_NUMBERS, variablesIn } from "../format/variables.ts";
 import { remember } from "./captures.ts";
-import { commandDifference, firstUnmet } from "./conditions.ts";
+import { commandDifference, firstUnmet, judgedCommands } from "./conditions.ts";
 import type { LessonLab } from "./lesson-lab.ts";
 import { Situation } from "./situation.ts";
 import { StepAction } from "./step-action.ts";
@@ -61,7 +61,7 @@ export class StepRun {
       title: lab.substitute(source.title),
       phase: "preparing",
       ...{ text: "", prediction: null, instruction: "", command: "", host: "", button: "", waiting: "", why: "" },
-      ...{ acting: false, slow: false, pending: "", difference: "", display: {} },
+      ...{ acting: false, slow: false, pending: "", difference: "", display: {}, ran: [] },
     };
   }
 
@@ -78,7 +78,12 @@ export class StepRun {
     });
     await this.awaitResult();
     await this.reveal();
-    await this.poll(async () => (this.left ? undefined : ((await this.changedAfterward()) ?? LEARNERS_TURN)));
+    await this.poll(async () => {
+      if (this.left) return undefined;
+      // Otherwise a repeated command would time out, beside a text that says that it succeeded.
+      if (this.attempts.some(({ status }) => status === undefined)) this.action.settleMessages(this.step, true);
+      return (await this.changedAfterward()) ?? LEARNERS_TURN;
+    });
   }
 
   predict(choice: number): void {
@@ -168,10 +173,12 @@ export class StepRun {
   private async missingResult(waitedMs: number): Promise<Obstacle | undefined> {
     const { lab, step, action } = this;
     const { guarded } = lab.lesson;
-    const ended = guarded ? commandDifference(step.until, lab.transcript.commands) : "";
+    const ended = guarded ? commandDifference(step.until, lab.transcript.commands, step.host) : "";
     if (ended !== "") return obstacle("certain", ended);
     const pending = await firstUnmet(step.until, lab, waitedMs);
     if (pending === "") return obstacle("lagging", await firstUnmet(step.expect, lab));
+    const slip = guarded ? this.slip : undefined;
+    if (slip !== undefined) return slip;
     const mayFail = [...step.until, ...step.expect].some(({ kind }) => kind === "failed" || kind === "output");
     if (guarded && !mayFail && this.runs.length > 0 && this.runs.every(({ status = 0 }) => status !== 0))
       return obstacle("lagging", `The command failed. ${pending}`);
@@ -214,12 +221,33 @@ export class StepRun {
     return this.action.pressed || this.runs.length > 0;
   }
 
-  /** The terminal that has the result, if the step accepted its command on another host. */
-  private get usedTerminal(): string | undefined {
-    const { until, display, host } = this.step;
-    const needsOutput = until.some(({ kind }) => isCommandKind(kind) || kind === "output");
-    const used = this.runs.at(-1) ?? (needsOutput ? this.lab.transcript.commands.at(-1) : undefined);
-    return (display.terminal ?? host) === host ? used?.host : undefined;
+  /** The runs of the step's command, with or without a typing mistake. */
+  private get attempts(): TypedCommand[] {
+    return this.step.run === "" ? [] : this.lab.transcript.attemptsAt(this.step.run);
+  }
+
+  /** A typing mistake that the conditions do not notice would leave the learner waiting. */
+  private get slip(): Obstacle | undefined {
+    const { until } = this.step;
+    const last = this.attempts.at(-1);
+    if (last?.status === undefined || this.runs.length > 0) return undefined;
+    if (judgedCommands(until, this.lab.transcript.commands).length > 0) return undefined;
+    // Without a condition on the command, the line may still have the wanted effect.
+    const mayWork = last.status === 0 && !until.some(({ kind }) => isCommandKind(kind));
+    return obstacle(
+      mayWork ? "awaited" : "certain",
+      "Your command differs slightly from the command of this step. Look for a typing mistake, and run it again.",
+    );
+  }
+
+  /** What the learner ran to complete the step. It can differ from what the step asks for. */
+  private get accepted(): TypedCommand[] {
+    const { commands } = this.lab.transcript;
+    const judged = judgedCommands(this.step.until, commands);
+    if (judged.length > 0) return judged;
+    const attempts = this.attempts;
+    const needsOutput = this.step.until.some(({ kind }) => kind === "output");
+    return (attempts.length === 0 && needsOutput ? commands : attempts).slice(-1);
   }
 
   private undeclared(changes: readonly string[]): Obstacle | undefined {
@@ -259,13 +287,17 @@ export class StepRun {
     const { terminal, show } = before;
     const keepsView = result.view === undefined || result.view === before.view;
     const kept = keepsView ? before : { ...(terminal && { terminal }), ...(show && { show }) };
+    const { accepted } = this;
+    // The terminal that has the result stays in front, unless the step shows another on purpose.
+    const used = (this.step.display.terminal ?? this.step.host) === this.step.host ? accepted.at(-1)?.host : undefined;
     const choices = prediction?.choices.map((choice, at) => ({
       ...choice,
       explanation: lab.substitute(source.prediction!.choices[at]!.explanation),
     }));
     this.update({
       ...{ phase: "done", acting: false, slow: false, why: lab.substitute(source.why) },
-      display: { ...kept, ...(this.usedTerminal && { terminal: this.usedTerminal }), ...result },
+      ran: accepted.map(({ line }) => line),
+      display: { ...kept, ...(used && { terminal: used }), ...result },
       prediction: prediction && { ...prediction, choices: choices! },
     });
   }

@@ -1,10 +1,13 @@
 /** What the learner has run, and what the terminals have printed, since the current step began. */
 import { stripVTControlCharacters } from "node:util";
+import { editDistance } from "../../base/text/edit-distance.ts";
 import type { CommandName } from "../../contract/protocol.ts";
 import type { CommandObserver } from "../../userland/world.ts";
 
 const OUTPUT_CHARS_MAX = 65_536;
 const COMMANDS_MAX = 200;
+/** A line that differs from the step's command in at most this many characters was meant to be that command. */
+const SLIPS_MAX = 3;
 /** A prompt, and the echo of what was typed after it. */
 const PROMPT_LINE = /\w+@[\w.-]+:\S*[#$] .*/g;
 /** Common command lines that certainly change nothing. */
@@ -54,6 +57,17 @@ export class Transcript {
         this.runningCount -= 1;
       },
     };
+  }
+
+  /** The commands that are this line, or nearly so. */
+  attemptsAt(line: string): TypedCommand[] {
+    // In a short line, a few characters make another command.
+    const slips = Math.min(SLIPS_MAX, Math.floor(line.length / 8));
+    return this.commands.filter(
+      (one) =>
+        one.line === line ||
+        (Math.abs(one.line.length - line.length) <= slips && editDistance(one.line, line) <= slips),
+    );
   }
 
   addControl(name: CommandName): void {

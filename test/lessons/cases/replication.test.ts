@@ -14,7 +14,16 @@ test(
   { timeout: 600_000 },
   async () => {
     const learner = await Learner.start("replication");
-    await learner.goTo(3);
+    await learner.goTo(2);
+    const { host, command } = await learner.predict();
+    await learner.run(host === "m1" ? "m2" : "m1", command);
+    await learner.run(host, "etcdctl put hello wrold");
+    // The result shows what was really run, and leaves its terminal in front.
+    expect(await learner.until(({ phase }) => phase === "done")).toMatchObject({
+      ran: ["etcdctl put hello wrold"],
+      display: { terminal: host },
+    });
+    await learner.next();
     await learner.predict();
     expect(listedFaultsOf(learner.state.lab.id, learner.state.faults)).toEqual([]);
     await learner.call("fault.skew", { host: "m2", amount: 1 });

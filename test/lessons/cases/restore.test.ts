@@ -37,7 +37,12 @@ test("the switch survives a typo and a repetition, and an emptied store is notic
 
 test("a backup that was overwritten after the accident is named, and a reset brings it back", OPTIONS, async () => {
   const learner = await Learner.start("restore");
-  await learner.goTo(2);
+  await learner.predict();
+  await learner.run("m1", "etcdctl snapshot save bakup.db");
+  expect(await learner.difference()).toContain("need the snapshot in `/root/backup.db`");
+  await learner.act();
+  await learner.until(({ phase }) => phase === "done");
+  await learner.next();
   await learner.complete();
   await learner.run("m1", "etcdctl snapshot save backup.db");
   await learner.next();
