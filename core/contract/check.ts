@@ -89,6 +89,13 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   "member.restart": onHost,
   "part.turn": record<Commands["part.turn"]["args"]>({ host, part: oneOf(...COMPONENT_NAMES), on: bool }),
   "fault.part": record<Commands["fault.part"]["args"]>({ host, part: oneOf(...COMPONENT_NAMES) }),
+  "fault.component": record<Commands["fault.component"]["args"]>({
+    host,
+    part: oneOf(...COMPONENT_NAMES),
+    kind: oneOf("component-paused", "component-isolated"),
+  }),
+  "controllers.step": record<Commands["controllers.step"]["args"]>({ on: bool }),
+  "controllers.deliver": record<Commands["controllers.deliver"]["args"]>({ event: id }),
   "fault.link": checkLinkFault,
   "fault.disk": record<Commands["fault.disk"]["args"]>({
     host,

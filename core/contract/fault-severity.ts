@@ -4,10 +4,10 @@ import type { FaultKind } from "./state.ts";
 
 /** Whether the fault makes something unavailable, rather than only slow or inaccurate. The UI shows these in red. */
 export function isSevere(kind: FaultKind): boolean {
-  return isHostFault(kind) ? hostFaults[kind].hard : kind === "cut" || kind === "powered-off";
+  return isHostFault(kind) ? hostFaults[kind].hard : ["cut", "powered-off", "component-isolated"].includes(kind);
 }
 
-/** A lesson uses step mode and slow motion to show Raft. In its lab, the UI neither counts nor heals them as faults. */
+/** A lesson uses the step modes and slow motion to teach. In its lab, the UI neither counts nor heals them as faults. */
 export function isLessonPace(labId: string | undefined, kind: FaultKind): boolean {
-  return labId?.startsWith(LESSON_LAB) === true && (kind === "step-mode" || kind === "slow-motion");
+  return labId?.startsWith(LESSON_LAB) === true && ["step-mode", "slow-motion", "controller-steps"].includes(kind);
 }

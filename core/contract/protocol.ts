@@ -5,7 +5,7 @@
 import type { DiskFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { BackupCommands } from "./backup-commands.ts";
-import type { ControlPlaneView, TrafficMark } from "./control-plane.ts";
+import type { ControlPlaneCommands, ControlPlaneView, TrafficMark } from "./control-plane.ts";
 import type { DataDirCommands } from "./data-dir.ts";
 import type { TrainingCommands } from "./training.ts";
 import type { ApiserverView, KubernetesCommands, KubeRequest } from "./kubernetes.ts";
@@ -68,6 +68,7 @@ export interface SearchProgress {
 export interface Commands
   extends
     KubernetesCommands,
+    ControlPlaneCommands,
     SnapshotCommands,
     DataDirCommands,
     MemberPageCommands,

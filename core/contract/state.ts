@@ -2,7 +2,7 @@
  * The lab state that the UI holds: one snapshot, then changes with sequence numbers. Everything in it was observed.
  * Unknown data is absent, and data that may be stale has the time of its observation.
  */
-import type { ControlPlaneView } from "./control-plane.ts";
+import type { ComponentFaultKind, ControlPlaneView } from "./control-plane.ts";
 import type { HostFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { RecordingFacts } from "./recording.ts";
@@ -51,6 +51,8 @@ export type ImpossibleFaults = Readonly<Partial<Record<FaultKind, string>>>;
 export type FaultKind =
   | LinkFaultKind
   | HostFaultKind
+  | ComponentFaultKind
+  | "controller-steps"
   | "paused"
   | "slow-motion"
   | "step-mode"

@@ -4,6 +4,7 @@ import type { Clock } from "../base/platform/clock.ts";
 import type { Owners } from "../base/platform/permissions/owners.ts";
 import type { ApiserverMessage } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses, MemberMessage } from "../base/probe/channel.ts";
+import type { ComponentFact, ReportingComponent } from "../base/probe/component-channel.ts";
 import type { ProcessState } from "../contract/state.ts";
 import type { EtcdFiles, ShellWorld } from "../userland/world.ts";
 import type { HostAddress } from "./addresses.ts";
@@ -34,6 +35,8 @@ export interface SimulatedHostOptions {
   readonly onWord: (word: MemberMessage) => void;
   /** Called with each message on the control channel of the host's kube-apiserver. */
   readonly onApiserverWord: (word: ApiserverMessage) => void;
+  /** Called with each report of a component that runs in the lab process. */
+  readonly onComponentFact: (component: ReportingComponent, fact: ComponentFact) => void;
   /** Called when the member's view or a service changes. */
   readonly onChange: () => void;
   readonly onProcess: (state: ProcessState, text: string) => void;

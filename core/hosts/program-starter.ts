@@ -6,6 +6,7 @@ import { KUBERNETES_VARIABLE } from "../base/platform/kubernetes-versions.ts";
 import { asUser, ROOT } from "../base/platform/permissions/user.ts";
 import { type ApiserverMessage, REHEARSAL, SEPARATE_COMPONENTS } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
+import type { ComponentChannels } from "../base/probe/component-channel.ts";
 import type { ProgramIo } from "../programs/program.ts";
 import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import type { HostApiservers } from "./apiserver/host-apiservers.ts";
@@ -31,6 +32,7 @@ interface StartingHost extends Pick<
   readonly files: HostTree;
   readonly clock: HostClock;
   readonly apiservers: HostApiservers;
+  readonly channels: ComponentChannels;
   readonly kubeadm: KubeadmHost | undefined;
 }
 
@@ -157,6 +159,7 @@ export class ProgramStarter {
       tree,
       cwd,
       book,
+      channel: this.host.channels[name as ElectedName],
       clock: this.options.clock,
       hostTime: this.host.clock.now,
       idle: this.options.plan.rehearsal,

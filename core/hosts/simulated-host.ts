@@ -36,6 +36,7 @@ import type { ProcDirectory } from "../userland/kernel/proc-directory.ts";
 import { setUpKernel } from "../userland/kernel/settings.ts";
 import { procDirectoryOf } from "../userland/process-list.ts";
 import { endOrphans } from "../userland/shell/processes.ts";
+import { type ComponentChannels, componentChannels } from "../base/probe/component-channel.ts";
 import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostComponents } from "./control-plane/host-components.ts";
@@ -61,6 +62,7 @@ export class SimulatedHost implements ShellHost {
   readonly address: string;
   readonly addressBook: HostAddressBook;
   readonly cuts: CutLinks;
+  readonly channels: ComponentChannels;
   readonly clock: HostClock;
   readonly files: HostTree;
   readonly journal: Journal;
@@ -103,6 +105,7 @@ export class SimulatedHost implements ShellHost {
     const book = hostAddressBook(options.addresses);
     this.cuts = new CutLinks(book);
     this.addressBook = { ...book, dialled: this.cuts.dialled };
+    this.channels = componentChannels(options.onComponentFact);
     this.owners = setUpHostFiles(this.files, options);
     this.names = this.readNames();
     this.hostname = staticHostname(this.files) ?? own.host;
@@ -454,6 +457,7 @@ export class SimulatedHost implements ShellHost {
       host: this,
       tree: this.files,
       addressBook: this.addressBook,
+      channel: this.channels.kubelet,
       clock: this.options.clock,
       hostTime: this.clock.now,
       startProgram: (...start) => this.starter.inContainer(...start),

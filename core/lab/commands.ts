@@ -53,6 +53,10 @@ const ALWAYS_ALLOWED: readonly CommandName[] = ["fault.power", "fault.pace", "fa
 
 const done = (_: unknown): null => null;
 
+const notYet = (): never => {
+  throw new CommandError("failed", "not available yet");
+};
+
 const handlers: Handlers = {
   "member.kill": async (lab, { host }) => done(await lab.faults.kill(host)),
   "member.pause": (lab, { host }) => done(lab.faults.pause(host)),
@@ -65,6 +69,9 @@ const handlers: Handlers = {
   "part.turn": (lab, { host, part, on }) =>
     begun(lab, host, `failed to ${on ? "start" : "stop"} ${part}`, lab.hosts.machine(host).turnPart(part, on)),
   "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
+  "fault.component": notYet,
+  "controllers.step": notYet,
+  "controllers.deliver": notYet,
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),
   "fault.isolate": (lab, { host }) => done(lab.faults.isolate(host)),

@@ -4,6 +4,7 @@
  * (wall-clock ms with fractions), and contain object keys but no values. An API server that was not started by a lab
  * has no channel and no overhead.
  */
+import type { ComponentFact, ReportingComponent } from "./component-channel.ts";
 
 /** Set in the environment of an API server whose host runs the scheduler, controller manager and kubelet separately. */
 export const SEPARATE_COMPONENTS = "QUORUM_LAB_PARTS_APART";
@@ -34,7 +35,14 @@ export interface ApiserverBatch {
   readonly dropped: number;
 }
 
-export type ApiserverRecord = RequestFact | StreamFact | EtcdEventFact | SentEventFact | CachesFact;
+export type ApiserverRecord = RequestFact | StreamFact | EtcdEventFact | SentEventFact | CachesFact | EmbeddedFact;
+
+/** A report of a component that runs inside this API server. */
+export interface EmbeddedFact {
+  readonly kind: "embedded";
+  readonly component: ReportingComponent;
+  readonly fact: ComponentFact;
+}
 
 /**
  * The outcome of one etcd call. "conflict": the key was at another revision, so the transaction's comparison failed.

@@ -8,6 +8,7 @@ import { createServer, type Server } from "node:https";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
+import type { ComponentChannel } from "../../base/probe/component-channel.ts";
 import { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
 import { selfSigned } from "../../base/tls/self-signed.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
@@ -39,6 +40,7 @@ export interface ElectedOptions {
   readonly tree: FileTree;
   readonly cwd: string;
   readonly book: HostAddressBook;
+  readonly channel: ComponentChannel;
   readonly clock: Clock;
   /** the host's wall clock, for certificates and tokens */
   readonly hostTime: () => number;
@@ -104,7 +106,7 @@ export class ElectedComponent implements RunningService {
   }
 
   private begin(flags: ReadonlyMap<string, string>): void {
-    const { name, version, host, book, clock } = this.options;
+    const { name, version, host, book, clock, channel } = this.options;
     const { read } = this;
     const listen = (): void =>
       this.listen(flags.get("bind-address") ?? "0.0.0.0", Number(flags.get("secure-port") ?? ELECTED_PORTS[name]));
@@ -131,6 +133,7 @@ export class ElectedComponent implements RunningService {
         clock,
         draw: Math.random,
         log,
+        channel,
       }));
       const scheduler = new Scheduler(cluster);
       cluster.start();
@@ -142,11 +145,13 @@ export class ElectedComponent implements RunningService {
     if (flags.get("leader-elect") === "false") return work();
     const lease = `kube-system/${name}`;
     this.log.plain("I", "leaderelection.go:257", `attempting to acquire leader lease ${lease}...`);
+    const identity = `${host}_${randomUUID()}`;
+    channel.report({ kind: "identity", identity });
     this.leader = new Leader({
       api,
       clock,
       name,
-      identity: `${host}_${randomUUID()}`,
+      identity,
       onFailure: (why) =>
         this.log.plain("E", "leaderelection.go:436", `error retrieving resource lock ${lease}: ${why}`),
       onChange: (leads) => {

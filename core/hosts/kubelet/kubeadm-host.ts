@@ -2,6 +2,7 @@
 import { posix } from "node:path";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
+import type { ComponentChannel } from "../../base/probe/component-channel.ts";
 import { type ShellWorld, UnitError } from "../../userland/world.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-command.ts";
 import type { HostTree } from "../files/host-tree.ts";
@@ -28,6 +29,8 @@ export interface KubeadmHostOptions {
   readonly host: ContainerHost;
   readonly tree: HostTree;
   readonly addressBook: HostAddressBook;
+  /** of the kubelet */
+  readonly channel: ComponentChannel;
   readonly clock: Clock;
   /** the host's wall clock, for certificates */
   readonly hostTime: () => number;
@@ -79,6 +82,7 @@ export class KubeadmHost {
       runtimeRuns: () => this.options.runs("containerd"),
       tree,
       book: addressBook,
+      channel: this.options.channel,
       clock,
       hostTime: this.options.hostTime,
       runtime: this.runtime,

@@ -5,6 +5,7 @@
  */
 import { createServer, type Server } from "node:http";
 import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
+import type { ComponentChannel } from "../../base/probe/component-channel.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { Access } from "../../kubernetes/client/kubeconfig.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";
@@ -50,6 +51,7 @@ export interface KubeletOptions {
   readonly runtimeRuns: () => boolean;
   readonly tree: FileTree;
   readonly book: HostAddressBook;
+  readonly channel: ComponentChannel;
   readonly clock: Clock;
   /** the host's wall clock, for certificates */
   readonly hostTime: () => number;
@@ -219,9 +221,11 @@ export class Kubelet implements RunningService {
       mirrored,
       clock,
       draw: Math.random,
+      channel: options.channel,
       log: (text) => log.error("reflector.go:166", "Unhandled Error", text),
     });
     const pods = new SimulatedPods(this.cluster, { name: node, address }, network);
+    this.cluster.observe({ kind: "identity", identity: node });
     this.cluster.start();
     this.cluster.repeat(() => pods.sync());
   }

@@ -4,6 +4,7 @@
  */
 import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { ComponentChannel, ComponentFact } from "../../base/probe/component-channel.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { type DeleteOptions, PLAIN_DELETE } from "../server/http/delete-options.ts";
@@ -54,6 +55,8 @@ export interface ClusterOptions {
   readonly draw: () => number;
   /** logs a failure */
   readonly log: (text: string) => void;
+  /** absent outside a lab */
+  readonly channel?: ComponentChannel;
 }
 
 const AGAIN_MS = 1000;
@@ -137,6 +140,11 @@ export class Cluster {
 
   wake(): void {
     for (const one of this.rounds) one.wake();
+  }
+
+  /** Reports a fact to the lab. */
+  observe(fact: ComponentFact): void {
+    this.options.channel?.report(fact);
   }
 
   now(): string {

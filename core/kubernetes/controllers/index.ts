@@ -4,15 +4,16 @@
  * Lease-based leader election, and a simulated node.
  */
 import type { Clock } from "../../base/platform/clock.ts";
+import type { ComponentChannels, ReportingComponent } from "../../base/probe/component-channel.ts";
 import type { Api } from "../server/api.ts";
 import { type ApiAddress, bootstrap, ensureKubernetesService } from "./bootstrap.ts";
-import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
+import { Cluster, CACHED_RESOURCES, type ClusterOptions } from "./cluster.ts";
 import { InProcessApiAccess } from "./in-process-access.ts";
 import { Leader } from "./leader.ts";
 import { IDLE_MS, manage } from "./manager.ts";
 import { SimulatedNode } from "./simulated/node.ts";
 import { SimulatedPods } from "./simulated/pods.ts";
-import { Scheduler } from "./scheduling/scheduler.ts";
+import { SCHEDULED, Scheduler } from "./scheduling/scheduler.ts";
 import type { KeyObject } from "node:crypto";
 
 export interface ControllersOptions extends ApiAddress {
@@ -34,6 +35,7 @@ export interface ControllersOptions extends ApiAddress {
   /** called once, when the initial objects exist */
   readonly onBootstrapped: () => void;
   readonly log: (text: string) => void;
+  readonly channels: ComponentChannels;
 }
 
 /** How often the service "kubernetes" is checked, as in Kubernetes. */
@@ -42,20 +44,13 @@ const SERVICE_MS = 10_000;
 export class Controllers {
   /** for the API server's own objects: it has no caches, so an object that cannot be listed does not block it */
   private readonly own: Cluster;
-  private readonly cluster: Cluster;
+  /** As separate programs do, each component has caches of its own. */
+  private readonly clusters: Cluster[] = [];
   private readonly leaders: Leader[] = [];
+  private closed = false;
 
   constructor(private readonly options: ControllersOptions) {
-    const { api, clock, draw, log } = options;
-    const shared = {
-      api: new InProcessApiAccess(api),
-      release: api.release,
-      clock,
-      draw,
-      log: (text: string) => log(`controllers: ${text}`),
-    };
-    this.own = new Cluster({ ...shared, mirrored: {} });
-    this.cluster = new Cluster({ ...shared, mirrored: CACHED_RESOURCES });
+    this.own = new Cluster({ ...this.shared(), mirrored: {} });
   }
 
   start(): void {
@@ -74,35 +69,56 @@ export class Controllers {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.own.close(), this.cluster.close()]);
+    this.closed = true;
+    await Promise.all([this.own, ...this.clusters].map((one) => one.close()));
     await Promise.all(this.leaders.map((one) => one.close()));
   }
 
-  private work(): void {
-    const { cluster, options } = this;
-    cluster.start();
-    const machine = { name: options.node, address: options.address };
-    const [node, pods, scheduler] = [
-      new SimulatedNode(cluster, machine),
-      new SimulatedPods(cluster, machine),
-      new Scheduler(cluster),
-    ];
-    const [manages, schedules] = [this.elect("kube-controller-manager"), this.elect("kube-scheduler")];
-    cluster.repeat(async () => Math.min(await node.sync(), await pods.sync()));
-    manage(cluster, { rootCa: options.rootCa, accountKey: options.accountKey, isOn: () => true }, manages);
-    cluster.repeat(async () => (schedules() ? scheduler.sync() : IDLE_MS));
+  private shared(): Omit<ClusterOptions, "mirrored"> {
+    const { api, clock, draw, log } = this.options;
+    return {
+      api: new InProcessApiAccess(api),
+      release: api.release,
+      clock,
+      draw,
+      log: (text) => log(`controllers: ${text}`),
+    };
   }
 
-  /** @returns a function that reports whether this process is the leader */
-  private elect(name: string): () => boolean {
+  private work(): void {
+    if (this.closed) return;
+    const { node: name, address, rootCa, accountKey } = this.options;
+    const kubelet = this.embed("kubelet", name, { pods: {}, nodes: {}, leases: {} });
+    const [node, pods] = [new SimulatedNode(kubelet, { name, address }), new SimulatedPods(kubelet, { name, address })];
+    kubelet.repeat(async () => Math.min(await node.sync(), await pods.sync()));
+    const manager = this.elect("kube-controller-manager", CACHED_RESOURCES);
+    manage(manager.cluster, { rootCa, accountKey, isOn: () => true }, manager.leads);
+    const { cluster, leads } = this.elect("kube-scheduler", SCHEDULED);
+    const scheduler = new Scheduler(cluster);
+    cluster.repeat(async () => (leads() ? scheduler.sync() : IDLE_MS));
+  }
+
+  private embed(component: ReportingComponent, identity: string, mirrored: ClusterOptions["mirrored"]): Cluster {
+    const cluster = new Cluster({ ...this.shared(), mirrored, channel: this.options.channels[component] });
+    this.clusters.push(cluster);
+    cluster.observe({ kind: "identity", identity });
+    cluster.start();
+    return cluster;
+  }
+
+  private elect(
+    name: ReportingComponent,
+    mirrored: ClusterOptions["mirrored"],
+  ): { readonly cluster: Cluster; readonly leads: () => boolean } {
     const { clock, identity, log } = this.options;
+    const cluster = this.embed(name, identity, mirrored);
     const onChange = (leads: boolean): void => {
       log(leads ? `${name}: became leader (lease kube-system/${name})` : `${name}: lost leadership`);
-      this.cluster.wake();
+      cluster.wake();
     };
-    const leader = new Leader({ api: this.cluster.api, clock, name, identity, onChange });
+    const leader = new Leader({ api: cluster.api, clock, name, identity, onChange });
     this.leaders.push(leader);
     leader.start();
-    return () => leader.leads;
+    return { cluster, leads: () => leader.leads };
   }
 }

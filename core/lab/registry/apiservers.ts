@@ -129,6 +129,8 @@ export class Apiservers {
         );
         return;
       }
+      case "embedded":
+        return;
       case "stream":
         if (server.streams.has(record.id) || server.streams.size < STREAMS_MAX) server.streams.set(record.id, record);
         if (record.endedAt !== null) forgetEnded(server.streams);

@@ -26,11 +26,19 @@ interface EventTargets {
 export function routeHostEvents(parts: EventTargets): HostListener {
   const { seen, mail, faults, registry, services, keeper } = parts;
   const telemetry = memberTelemetry(parts);
+  /** Every report of a scheduler, controller manager or kubelet arrives here, wherever the component runs. */
+  const componentFact: HostListener["componentFact"] = (host, name, fact) => {
+    if (fact.kind === "identity") identities.set(`${host}/${name}`, fact.identity);
+  };
+  const identities = new Map<string, string>();
   return {
+    componentFact,
     word: (host, word) => telemetry.accept(host, word),
     apiserverWord(host, word) {
       const wasStale = registry.hasStaleCaches(host);
       registry.accept(host, word);
+      for (const record of word.type === "records" ? word.records : [])
+        if (record.kind === "embedded") componentFact(host, record.component, record.fact);
       if (registry.hasStaleCaches(host) !== wasStale) services.reportSoon();
     },
     changed(host) {

@@ -19,6 +19,7 @@ import { AddressRegister, REGISTER_FILE } from "../../base/platform/node/address
 import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { MemberMessage } from "../../base/probe/channel.ts";
+import type { ComponentFact, ReportingComponent } from "../../base/probe/component-channel.ts";
 import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../../contract/backend.ts";
@@ -59,6 +60,7 @@ export interface HostsOptions {
 export interface HostListener {
   word(host: string, word: MemberMessage): void;
   apiserverWord(host: string, word: ApiserverMessage): void;
+  componentFact(host: string, component: ReportingComponent, fact: ComponentFact): void;
   changed(host: SimulatedHost): void;
   processTurned(host: string, state: ProcessState, failure: string): void;
 }
@@ -144,6 +146,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
       spawnMember,
       onWord: (word) => listeners.forEach((listener) => listener.word(own.host, word)),
       onApiserverWord: (word) => listeners.forEach((listener) => listener.apiserverWord(own.host, word)),
+      onComponentFact: (...report) => listeners.forEach((listener) => listener.componentFact(own.host, ...report)),
       onChange: () => listeners.forEach((listener) => listener.changed(host)),
       onProcess: (state, failure) => listeners.forEach((listener) => listener.processTurned(own.host, state, failure)),
       world,
