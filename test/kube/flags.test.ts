@@ -160,7 +160,7 @@ describe("the table of settings", () => {
     ["kube-apiserver", "--enable-admission-plugins", "AlwaysAdmit", "EventRateLimit"],
     ["kube-apiserver", "--disable-admission-plugins", "ResourceQuota", "NodeRestriction"],
     ["kube-controller-manager", "--node-cidr-mask-size", "24", "25"],
-    ["kube-scheduler", "--leader-elect-lease-duration", "15s", "60s"],
+    ["kube-scheduler", "--leader-elect-resource-namespace", "kube-system", "default"],
     ["kubelet", "--feature-gates", "", "A=true"],
   ] as const)("gives %s %s a notice only if the value is not what the lab does", (program, flag, same, other) => {
     expect(noticesOf(program, [`${flag}=${same}`])).toEqual([]);

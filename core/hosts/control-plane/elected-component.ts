@@ -14,16 +14,16 @@ import { selfSigned } from "../../base/tls/self-signed.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { Cluster, CACHED_RESOURCES } from "../../kubernetes/controllers/cluster.ts";
-import { Leader } from "../../kubernetes/controllers/leader.ts";
+import { type ElectionTiming, Leader, leaseRequestMs } from "../../kubernetes/controllers/leader.ts";
 import { CONTROLLER_NAMES, manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
 import { RemoteApiAccess } from "../../kubernetes/controllers/remote-access.ts";
 import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/scheduler.ts";
 import { flagNotices, noticeText } from "../../kubernetes/settings/notices.ts";
-import { parseDurationNs } from "../../programs/go/duration.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { Klog } from "../kubelet/klog.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
-import { componentFlags, StartupError } from "./flags.ts";
+import { electionTiming, timingProblem } from "./election-timing.ts";
+import { componentFlags, durationFlag, parsedFlag, StartupError } from "./flags.ts";
 import { withConfiguration } from "./scheduler-configuration.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 import { readFileSync } from "../../base/platform/confinement/fs.ts";
@@ -62,7 +62,7 @@ export class ElectedComponent implements RunningService {
   readonly ended: Promise<ServiceExit>;
   private finish!: (end: ServiceExit) => void;
   private readonly log: Klog;
-  private client: KubeClient | undefined;
+  private readonly clients: KubeClient[] = [];
   private server: Server | undefined;
   private leader: Leader | undefined;
   private cluster: Cluster | undefined;
@@ -106,7 +106,7 @@ export class ElectedComponent implements RunningService {
   }
 
   private begin(flags: ReadonlyMap<string, string>): void {
-    const { name, version, host, book, clock, channel } = this.options;
+    const { name, version, book, clock, channel, hostTime: now } = this.options;
     const { read } = this;
     const listen = (): void =>
       this.listen(flags.get("bind-address") ?? "0.0.0.0", Number(flags.get("secure-port") ?? ELECTED_PORTS[name]));
@@ -114,6 +114,7 @@ export class ElectedComponent implements RunningService {
       this.options.write(idleNotice(name));
       return listen();
     }
+    const timing = electionTiming(flags);
     const kubeconfig = flags.get("kubeconfig");
     if (kubeconfig === undefined)
       throw new StartupError(
@@ -121,9 +122,14 @@ export class ElectedComponent implements RunningService {
       );
     for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"])
       readAccess(flags.get(other) ?? kubeconfig, read);
-    this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version), this.options.hostTime);
+    const [access, agent] = [readAccess(kubeconfig, read), userAgentOf(name, version)];
+    const connect = (userAgent: string, timeoutMs?: number): KubeClient => {
+      const client = new KubeClient(access, book, userAgent, { now, timeoutMs });
+      this.clients.push(client);
+      return client;
+    };
     const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
-    const api = new RemoteApiAccess(this.client, flags.get("use-service-account-credentials") === "true");
+    const api = new RemoteApiAccess(connect(agent), flags.get("use-service-account-credentials") === "true");
     const work = (): void => {
       const log = (text: string): void => this.log.error("reflector.go:166", "Unhandled Error", text);
       const cluster = (this.cluster = new Cluster({
@@ -143,6 +149,18 @@ export class ElectedComponent implements RunningService {
     this.log.info("server.go:166", `Starting ${name}`, { version });
     listen();
     if (flags.get("leader-elect") === "false") return work();
+    this.elect(new RemoteApiAccess(connect(`${agent}/leader-election`, leaseRequestMs(timing))), timing, work);
+  }
+
+  /** @param work starts the controllers @throws StartupError */
+  private elect(api: RemoteApiAccess, timing: ElectionTiming, work: () => void): void {
+    const { name, host, clock, channel, write } = this.options;
+    const problem = timingProblem(timing);
+    if (problem !== undefined) {
+      if (name === "kube-scheduler") throw new StartupError(`couldn't create leader elector: ${problem}`);
+      write(`panic: ${problem} [recovered, repanicked]`);
+      return this.end({ code: 2, signal: null, failure: "" });
+    }
     const lease = `kube-system/${name}`;
     this.log.plain("I", "leaderelection.go:257", `attempting to acquire leader lease ${lease}...`);
     const identity = `${host}_${randomUUID()}`;
@@ -152,8 +170,11 @@ export class ElectedComponent implements RunningService {
       clock,
       name,
       identity,
-      onFailure: (why) =>
-        this.log.plain("E", "leaderelection.go:436", `error retrieving resource lock ${lease}: ${why}`),
+      timing,
+      onFailure: (failed, why) =>
+        failed === "read"
+          ? this.log.plain("E", "leaderelection.go:436", `error retrieving resource lock ${lease}: ${why}`)
+          : this.log.error("leaderelection.go:497", "Failed to update lease", why, { lock: lease }),
       onChange: (leads) => {
         this.log.plain(
           "I",
@@ -178,20 +199,6 @@ export class ElectedComponent implements RunningService {
         throw new StartupError(`error reading --${flag}: open ${path!}: no such file or directory`, { cause: error });
       }
     };
-    const parsed = <T>(flag: string, parse: () => T): T => {
-      try {
-        return parse();
-      } catch (error) {
-        throw error instanceof StartupError
-          ? error
-          : new StartupError(
-              `invalid argument "${flags.get(flag)!}" for "--${flag}" flag: ${(error as Error).message}`,
-              { cause: error },
-            );
-      }
-    };
-    const ms = (flag: string, usual: string): number =>
-      parsed(flag, () => parseDurationNs(flags.get(flag) ?? usual) / 1e6);
     for (const flag of ["client-ca-file", "requestheader-client-ca-file"]) file(flag);
     const accountKey = file("service-account-private-key-file");
     const [cert, key] = [file("cluster-signing-cert-file"), file("cluster-signing-key-file")];
@@ -209,15 +216,15 @@ export class ElectedComponent implements RunningService {
       hostTime: this.options.hostTime,
       ...(cert !== "" && {
         signing: {
-          authority: parsed("cluster-signing-key-file", () => CertificateAuthority.of(cert, key)),
-          durationMs: ms("cluster-signing-duration", "8760h"),
+          authority: parsedFlag(flags, "cluster-signing-key-file", () => CertificateAuthority.of(cert, key)),
+          durationMs: durationFlag(flags, "cluster-signing-duration", 8760 * 3_600_000),
         },
       }),
       ...(accountKey !== "" && {
-        accountKey: parsed("service-account-private-key-file", () => createPrivateKey(accountKey)),
+        accountKey: parsedFlag(flags, "service-account-private-key-file", () => createPrivateKey(accountKey)),
       }),
       ...(podRange !== undefined && { podRange }),
-      nodeGraceMs: ms("node-monitor-grace-period", "40s"),
+      nodeGraceMs: durationFlag(flags, "node-monitor-grace-period", 40_000),
       isOn: (one) =>
         named.includes(one) ||
         (named.includes("*") && !named.includes(`-${one}`) && one !== "bootstrapsigner" && one !== "tokencleaner"),
@@ -257,7 +264,7 @@ export class ElectedComponent implements RunningService {
     this.over = true;
     this.leader?.abandon();
     void this.cluster?.close();
-    this.client?.close();
+    for (const client of this.clients) client.close();
     this.server?.close().closeAllConnections();
     this.finish(end);
   }

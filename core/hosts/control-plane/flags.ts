@@ -3,6 +3,7 @@
  * even if it has no effect here. Pure.
  */
 import { isBoolean, settingOf } from "../../kubernetes/settings/index.ts";
+import { parseDurationNs } from "../../programs/go/duration.ts";
 
 export type ComponentProgram = "kube-scheduler" | "kube-controller-manager" | "kubelet";
 
@@ -28,4 +29,21 @@ export function componentFlags(program: ComponentProgram, args: readonly string[
     flags.set(name, value ?? (isValue ? args[++at]! : "true"));
   }
   return flags;
+}
+
+/** @throws StartupError that names the flag, if `parse` throws */
+export function parsedFlag<T>(flags: ReadonlyMap<string, string>, flag: string, parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    throw new StartupError(`invalid argument "${flags.get(flag)!}" for "--${flag}" flag: ${(error as Error).message}`, {
+      cause: error,
+    });
+  }
+}
+
+/** @returns ms @throws StartupError */
+export function durationFlag(flags: ReadonlyMap<string, string>, flag: string, defaultMs: number): number {
+  const text = flags.get(flag);
+  return text === undefined ? defaultMs : parsedFlag(flags, flag, () => parseDurationNs(text) / 1e6);
 }

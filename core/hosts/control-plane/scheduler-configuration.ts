@@ -2,6 +2,7 @@
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { fieldNotices, fieldsOf } from "../../kubernetes/settings/notices.ts";
+import { configuredTimingProblem, electionTiming, TIMING_FLAGS } from "./election-timing.ts";
 import { StartupError } from "./flags.ts";
 
 const KIND = "KubeSchedulerConfiguration";
@@ -33,6 +34,13 @@ export function withConfiguration(
     throw new StartupError(`no kind "${kind}" is registered for version "${version}"`);
   for (const notice of fieldNotices("kube-scheduler", fieldsOf("kube-scheduler", file), path)) notify(notice);
   const all = new Map([["leader-elect", String(at(file, "leaderElection.leaderElect") !== false)], ...flags]);
+  for (const [field, flag] of Object.entries(TIMING_FLAGS)) {
+    const value = textAt(file, `leaderElection.${field}`);
+    // zero means the default in the file, but not in a flag
+    if (!all.has(flag) && !/^(0[a-z]*)?$/.test(value)) all.set(flag, value);
+  }
+  const problem = all.get("leader-elect") === "false" ? undefined : configuredTimingProblem(electionTiming(all));
+  if (problem !== undefined) throw new StartupError(problem);
   const kubeconfig = textAt(file, "clientConnection.kubeconfig");
   return kubeconfig === "" ? all : all.set("kubeconfig", kubeconfig);
 }

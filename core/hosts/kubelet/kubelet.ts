@@ -153,12 +153,9 @@ export class Kubelet implements RunningService {
 
   private connect(access: Access): KubeClient {
     this.client?.close();
-    return (this.client = new KubeClient(
-      access,
-      this.options.book,
-      userAgentOf("kubelet", this.options.version),
-      this.options.hostTime,
-    ));
+    return (this.client = new KubeClient(access, this.options.book, userAgentOf("kubelet", this.options.version), {
+      now: this.options.hostTime,
+    }));
   }
 
   /** @param pair undefined if there is no serving certificate yet */

@@ -31,17 +31,24 @@ export interface KubeRequestOptions {
   readonly as?: { readonly token: string; readonly agent: string };
 }
 
+export interface KubeClientOptions {
+  /** the wall-clock time on the client's host */
+  readonly now?: () => number;
+  /** of each request other than a watch */
+  readonly timeoutMs?: number | undefined;
+}
+
 export class KubeClient {
   /** A connection with a client certificate authenticates as that certificate's user, even if a request has a token. */
   private readonly agents = new Map<"own" | "plain", Agent>();
   private closed = false;
 
-  /** @param userAgent such as kubelet/v1.32.4 @param now the wall-clock time on the client's host */
+  /** @param userAgent such as kubelet/v1.32.4 */
   constructor(
     readonly access: Access,
     private readonly book: AddressBook,
     readonly userAgent: string,
-    private readonly now?: () => number,
+    private readonly options: KubeClientOptions = {},
   ) {}
 
   close(): void {
@@ -54,7 +61,7 @@ export class KubeClient {
     let code: number;
     let answer: string;
     try {
-      const response = await this.open(method, path, asked, CALL_MS).answer;
+      const response = await this.open(method, path, asked, this.options.timeoutMs ?? CALL_MS).answer;
       code = response.statusCode ?? 0;
       answer = await text(response);
     } catch (error) {
@@ -160,7 +167,7 @@ export class KubeClient {
             ...(kind === "own" && { cert, key }),
           }),
         },
-        this.now,
+        this.options.now,
       );
     this.agents.set(kind, agent);
     return agent;

@@ -4,7 +4,8 @@ import { harmless, notice, removed, type Row, works } from "./row.ts";
 
 const ELECTED: readonly Row[] = [
   ...SERVERS,
-  works(`--bind-address --kubeconfig --leader-elect=true --secure-port`),
+  works(`--bind-address --kubeconfig --leader-elect=true --leader-elect-lease-duration
+    --leader-elect-renew-deadline --leader-elect-retry-period --secure-port`),
   harmless(
     "it serves only its health endpoints, which need no credentials",
     `--authentication-kubeconfig --authentication-skip-lookup=false --authentication-token-webhook-cache-ttl
@@ -22,9 +23,8 @@ const ELECTED: readonly Row[] = [
     `--kube-api-burst --kube-api-content-type --kube-api-qps`,
   ),
   notice(
-    "leader election always has its default timing, and uses the Lease of the program's name in kube-system",
-    `--leader-elect-lease-duration=15s --leader-elect-renew-deadline=10s --leader-elect-retry-period=2s
-    --leader-elect-resource-lock=leases --leader-elect-resource-name --leader-elect-resource-namespace=kube-system`,
+    "leader election always uses the Lease of the program's name in kube-system",
+    `--leader-elect-resource-lock=leases --leader-elect-resource-name --leader-elect-resource-namespace=kube-system`,
   ),
   notice("it connects to the server that its kubeconfig names", `--master`),
   notice("its log has one level", `--v=0`),
@@ -109,7 +109,8 @@ export const CONTROLLER_MANAGER: readonly Row[] = [
 
 export const SCHEDULER: readonly Row[] = [
   ...ELECTED,
-  works(`--config clientConnection.kubeconfig leaderElection.leaderElect`),
+  works(`--config clientConnection.kubeconfig leaderElection.leaderElect leaderElection.leaseDuration
+    leaderElection.renewDeadline leaderElection.retryPeriod`),
   harmless(
     "it tunes connections for a load that a lab does not have",
     `clientConnection.acceptContentTypes clientConnection.burst clientConnection.contentType clientConnection.qps`,
@@ -120,9 +121,8 @@ export const SCHEDULER: readonly Row[] = [
     podInitialBackoffSeconds podMaxBackoffSeconds`,
   ),
   notice(
-    "leader election always has its default timing, and uses the Lease of the program's name in kube-system",
-    `leaderElection.leaseDuration=15s leaderElection.renewDeadline=10s leaderElection.retryPeriod=2s
-    leaderElection.resourceLock=leases leaderElection.resourceName=kube-scheduler
+    "leader election always uses the Lease of the program's name in kube-system",
+    `leaderElection.resourceLock=leases leaderElection.resourceName=kube-scheduler
     leaderElection.resourceNamespace=kube-system`,
   ),
   notice(

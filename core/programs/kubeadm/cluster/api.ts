@@ -57,7 +57,9 @@ export class Api {
     access: Access,
     private readonly patienceMs: number,
   ) {
-    this.client = new KubeClient(access, machine.io.addressBook, userAgentOf("kubeadm", machine.version), machine.now);
+    this.client = new KubeClient(access, machine.io.addressBook, userAgentOf("kubeadm", machine.version), {
+      now: machine.now,
+    });
   }
 
   /** Runs an action with a kubeconfig's credentials. @throws KubeadmError */
