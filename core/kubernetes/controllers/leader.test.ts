@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { beforeEach, expect, it } from "vitest";
-import { Pause } from "../../base/platform/pause.ts";
+import { Suspension } from "../../base/platform/suspension.ts";
 import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { textAt } from "../server/objects/kube-object.ts";
 import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
@@ -33,8 +33,8 @@ async function pass(seconds: number): Promise<void> {
   }
 }
 
-async function candidate(identity: string, timing: ElectionTiming = DEFAULT_TIMING): Promise<Pause> {
-  const [pause, began] = [new Pause(), clock.monotonic() - (clock.monotonic() % 1000)];
+async function candidate(identity: string, timing: ElectionTiming = DEFAULT_TIMING): Promise<Suspension> {
+  const [pause, began] = [new Suspension(), clock.monotonic() - (clock.monotonic() % 1000)];
   const leader: Leader = new Leader({
     api,
     clock: pause.clock(clock),
