@@ -1,13 +1,14 @@
 /**
  * Admission webhooks (plugins MutatingAdmissionWebhook and ValidatingAdmissionWebhook). A webhook with a URL is called.
- * One behind a Service cannot respond, because pods are simulated, so its failurePolicy applies, as in production when
- * its pods are down.
+ * Behind a Service, only a simulated pod that states its policy responds. Otherwise the failurePolicy applies, as in
+ * production when the pods are down.
  */
 import { jsonPatch, type KubeObject } from "../../schema/index.ts";
 import { ApiError, internalError } from "../api-error.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../objects/selectors.ts";
 import { evaluator, typed } from "./cel.ts";
+import { simulatedResponse } from "./simulated-webhook.ts";
 import type { Lookups, Write } from "./write.ts";
 import { jsonValue } from "../../schema/json-text.ts";
 
@@ -169,6 +170,8 @@ async function call(hook: JsonMap, request: JsonMap, ways: WebhookDependencies):
   const failed = (why: string): Error => new Error(`failed to call webhook: Post ${JSON.stringify(url)}: ${why}`);
   if (service !== undefined) {
     const found = await ways.find("", "services", namespace, name);
+    const response = found && (await simulatedResponse(found, Number(port), request, ways));
+    if (response !== undefined) return response;
     throw failed(
       found === undefined
         ? `service ${JSON.stringify(name)} not found`
