@@ -5,7 +5,7 @@
  */
 import type { ActiveFault } from "../../../core/contract/state.ts";
 import { HOME, sideAt, sidesOf } from "../../derive/partition.ts";
-import type { Place, Point } from "./geometry.ts";
+import { draggedPlace, type Place, type Point } from "./geometry.ts";
 
 /** A pointer movement below this distance is a click, in px. */
 const STILL = 6;
@@ -42,7 +42,7 @@ export class DragState {
             : moved === undefined
               ? home
               : { x: home.x + moved.x, y: home.y + moved.y };
-        return [host, at === home ? home : { ...within(at, width, height), side: at.x < width / 2 ? "left" : "right" }];
+        return [host, at === home ? home : draggedPlace(at, width, height)];
       }),
     );
   }
@@ -130,13 +130,4 @@ export class DragState {
     }
     return away;
   }
-}
-
-/** Clamps a position so that the whole member is visible. */
-function within(at: Point, width: number, height: number): Point {
-  const edge = 44;
-  return {
-    x: Math.min(Math.max(at.x, edge), Math.max(edge, width - edge)),
-    y: Math.min(Math.max(at.y, edge), Math.max(edge, height - edge)),
-  };
 }

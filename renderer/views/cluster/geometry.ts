@@ -20,6 +20,8 @@ const FACTS_HEIGHT_SHORT = 62;
 /** The gap between a member and its card, and the width that the card's text fills. */
 const FACTS_GAP = 16;
 const FACTS_INK = 110;
+/** How far the caption below a member extends from its center, sideways and downward. */
+const CAPTION_REACH = 64;
 const EDGE_Y = 66;
 const RADIUS_MAX = 250;
 
@@ -47,6 +49,17 @@ export function ringPlaces(count: number, width: number, height: number, factsWi
     const side = x < middle.x - 1 || (x < middle.x + 1 && y < middle.y) ? "left" : "right";
     return { x, y, side };
   });
+}
+
+/**
+ * The place of a member that was dragged to `at`. It stays inside the box with its caption, and its card faces outward
+ * only where there is room for it.
+ */
+export function draggedPlace(at: Point, width: number, height: number): Place {
+  const x = Math.max(CAPTION_REACH, Math.min(at.x, width - CAPTION_REACH));
+  const y = Math.max(NODE_RADIUS + 8, Math.min(at.y, height - CAPTION_REACH));
+  const fitsOutward = Math.min(x, width - x) >= NODE_RADIUS + FACTS_WIDTH;
+  return { x, y, side: x < width / 2 === fitsOutward ? "left" : "right" };
 }
 
 /**
