@@ -139,7 +139,11 @@
   $effect.pre(() => {
     if (!showsLesson) return;
     untrack(() => showOnly(new Set()));
-    return () => showOnly(null);
+    screen.overviewTab = "etcd";
+    return () => {
+      showOnly(null);
+      screen.overviewTab = "control-plane";
+    };
   });
 
   // A job shows nothing of a recording that was just opened.

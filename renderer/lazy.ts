@@ -24,6 +24,8 @@ export const viewParts = Object.fromEntries(
   Object.entries(components).map(([path, load]) => [path.split("/")[2], part(load)]),
 ) as Readonly<Record<Exclude<View, "cluster">, Load>>;
 
+/** The Overview of a Kubernetes lab. */
+export const picturePart: Load = part(() => import("./views/control-plane/Picture.svelte"));
 /** Shown beside any view while a drill is open. */
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));
 export const examBarPart: Load = part(() => import("./views/drills/ExamBar.svelte"));
@@ -38,7 +40,16 @@ const QUIET_MS = 3000;
 /** Prefetches the components one by one. A failure is reported when the component is opened. */
 export function prefetchComponents(): void {
   setTimeout(
-    () => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart, keepingPart]),
+    () =>
+      void inTurn([
+        detailsPart,
+        dialogPart,
+        drillPart,
+        ...Object.values(viewParts),
+        welcomePart,
+        keepingPart,
+        picturePart,
+      ]),
     QUIET_MS,
   );
 }

@@ -1,12 +1,14 @@
 /** Global keyboard shortcuts. Single-key shortcuts are ignored while a text field has the focus. */
 import { injectFaultAction, healAction, messageAction } from "./actions/index.ts";
+import { toggleOverview } from "./actions/control-plane.ts";
 import { toggleDrillCluster } from "./actions/drills.ts";
 import { inLab } from "./actions/in-lab.ts";
+import { hasControlPlane } from "./derive/control-plane.ts";
 import { TEXT_FIELDS } from "./frame/key-label.ts";
 import { focusNextPane, focusView } from "./frame/pane-focus.ts";
 import { linksAction, presentAction } from "./actions/panes.ts";
 import { rewindAction } from "./rewind/actions.ts";
-import { drills, preferences, screen, terminals } from "./state/app.ts";
+import { drills, lab, preferences, screen, terminals } from "./state/app.ts";
 import { viewEntries, views } from "./views/index.ts";
 
 function takesText(target: EventTarget | null): boolean {
@@ -53,6 +55,10 @@ export function handleShortcut(event: KeyboardEvent): void {
       if ((more.blocked ?? "") === "") take(() => more.run());
       return;
     }
+    case "e":
+    case "E":
+      if (lab.state !== null && hasControlPlane(lab.state)) take(() => (toggleOverview(), focusView()));
+      return;
     case "m":
     case "M":
       return take(() => inLab(messageAction()).run());

@@ -371,6 +371,27 @@ const entries = {
     definition:
       "The agent on each node that starts the containers of the node's pods and reports their status to the API server.",
   },
+  "watch-event": {
+    name: "Watch event",
+    topic: "Kubernetes",
+    aliases: [],
+    definition:
+      "The API server's notice to a watching client that an object was `ADDED`, `MODIFIED` or `DELETED`. Components learn of each other's work only through these events.",
+  },
+  "kubernetes-lease": {
+    name: "Lease (Kubernetes)",
+    topic: "Kubernetes",
+    aliases: ["node heartbeat"],
+    definition:
+      "An API object that its holder renews to show that it is alive: each kubelet has one, and so has each leader election. Unlike an etcd lease, it deletes nothing when it expires.",
+  },
+  "leader-election": {
+    name: "Leader election (Kubernetes)",
+    topic: "Kubernetes",
+    aliases: ["standby"],
+    definition:
+      "How several schedulers or controller managers agree that only one works: the leader holds a Lease, and a standby takes it when it expires or is released. It is separate from etcd's Raft election.",
+  },
   "static-pod": {
     name: "Static pod",
     topic: "Kubernetes",

@@ -6,7 +6,7 @@ import { printableKey } from "../derive/bytes.ts";
 import { sidesOf } from "../derive/partition.ts";
 import { damageActions } from "./faults.ts";
 import { paneActions } from "./panes.ts";
-import { partActions } from "./control-plane.ts";
+import { controlPlaneActions, partActions, showOverview } from "./control-plane.ts";
 import { drillActions } from "./drills.ts";
 import { inLab } from "./in-lab.ts";
 import { examAction } from "./learn.ts";
@@ -50,7 +50,7 @@ export function stepAction(): Action {
     icon: "step",
     blocked: offlineOr(lab.members.length === 0 ? text.cluster.none : realEtcdReason("step-mode")),
     run: () => {
-      if (!stepping && preferences.get("view") !== "log") preferences.set("view", "cluster");
+      if (!stepping && preferences.get("view") !== "log") showOverview("etcd");
       act(stepping ? t.stepOff : t.stepOn, "step.set", { on: !stepping });
     },
   };
@@ -386,6 +386,7 @@ function clusterActions(): Action[] {
   for (const [at, a] of lab.members.entries())
     for (const b of lab.members.slice(at + 1)) actions.push(...pairMenu(a.host, b.host).slice(-1));
   actions.push(
+    ...controlPlaneActions(),
     ...paceActions(),
     putAction(),
     ...keyActions(),
@@ -409,13 +410,13 @@ export function allActions(): PaletteAction[] {
       id: "ring",
       label: t.ringLayout,
       icon: "cluster",
-      run: () => (preferences.set("layout", "ring"), preferences.set("view", "cluster")),
+      run: () => (preferences.set("layout", "ring"), showOverview("etcd")),
     },
     {
       id: "rows",
       label: t.rowLayout,
       icon: "rows",
-      run: () => (preferences.set("layout", "rows"), preferences.set("view", "cluster")),
+      run: () => (preferences.set("layout", "rows"), showOverview("etcd")),
     },
     { id: "dock", label: t.toggleTerminal, keys: "Ctrl `", icon: "terminal", run: () => terminals.toggle() },
     {

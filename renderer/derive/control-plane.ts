@@ -1,6 +1,6 @@
-/** Finds the most severe Kubernetes control-plane problem, and what still works, for the status bar. */
+/** Whether a lab has a Kubernetes control plane, and its most severe problem for the status bar. */
 import { isComponent, type ComponentName, type ComponentView } from "../../core/contract/components.ts";
-import type { ServiceView } from "../../core/contract/state.ts";
+import type { LabState, ServiceView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export interface ControlPlaneProblem {
@@ -9,6 +9,10 @@ export interface ControlPlaneProblem {
 }
 
 const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
+
+/** The API server's unit is installed on every host, so its service alone does not make a Kubernetes lab. */
+export const hasControlPlane = ({ controlPlane, services }: LabState): boolean =>
+  controlPlane !== undefined || services.some(({ name, pod }) => name === "kube-apiserver" && pod === true);
 
 /** A host with one of these static pods should have all of them, so a pod whose manifest was removed counts as down. */
 function withAbsent(parts: readonly ComponentView[]): ComponentView[] {

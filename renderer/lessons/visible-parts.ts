@@ -8,9 +8,12 @@ const ELEMENTS: Readonly<Partial<Record<LessonPart, RegExp>>> = {
   "time-bar": /^rewind$/,
   events: /^happened$/,
   faults: /^break$/,
-  toolbar: /^(step|pace|put|keys-filter|objects-filter|entry-to-key|snapshot-save|snapshots-(own|backups))$/,
+  toolbar:
+    /^(step|step-controllers|pace|put|keys-filter|objects-filter|entry-to-key|snapshot-save|snapshots-(own|backups))$/,
   "member-buttons": /^(kill|start|stop|restart|pause|resume|isolate|join)-m\d+$/,
   "legend-health": /^health-legend$/,
+  leases: /^lease-(kube-|m\d+$)/,
+  "watch-queue": /^(reconciliation|deliver-next|held-events)$/,
   "step-queue": /^(letters|mail-count)$/,
   "step-timers": /^(fire-m\d+|pass-time)$/,
   "database-internals": /^(database-facts|buckets|page-rows|page-facts)$/,
@@ -34,7 +37,7 @@ const CONTAINERS: Readonly<Partial<Record<LessonPart, LessonPart>>> = {
 };
 
 /** The controls with which the learner can undo a difference. */
-const REPAIR_PARTS: readonly LessonPart[] = ["heal", "member-buttons", "toolbar"];
+const REPAIR_PARTS: readonly LessonPart[] = ["heal", "member-buttons", "component-buttons", "toolbar"];
 
 /** The parts in which a step selects or chooses something. */
 function chosenPartsOf({ view, tab, select, choose = [] }: LessonDisplay): LessonPart[] {

@@ -30,6 +30,7 @@ type EventChange = Extract<
   {
     type:
       | "messages"
+      | "traffic"
       | "keys"
       | "snapshots"
       | "meters"
@@ -58,6 +59,7 @@ const FLOOD_MS = 50;
 const PENDING_MAX = 4000;
 const EVENTS: ReadonlySet<string> = new Set<EventChange["type"]>([
   "messages",
+  "traffic",
   "keys",
   "snapshots",
   "meters",
@@ -211,9 +213,9 @@ export class LabStore {
     return this.away ? new Promise((resolve) => this.#waiting.push(resolve)) : Promise.resolve();
   }
 
-  /** Emits recorded Raft messages to the listeners during playback. */
-  replay(change: Extract<EventChange, { type: "messages" }>): void {
-    for (const listener of this.#listeners.get("messages") ?? []) (listener as (event: EventChange) => void)(change);
+  /** Emits recorded Raft messages and API traffic to the listeners during playback. */
+  replay(change: Extract<EventChange, { type: "messages" | "traffic" }>): void {
+    for (const listener of this.#listeners.get(change.type) ?? []) (listener as (event: EventChange) => void)(change);
   }
 
   /** Returns a function that removes the listener. */

@@ -17,6 +17,9 @@ export type Selection =
   | { readonly kind: "message"; readonly mark: MessageMark }
   | { readonly kind: "event"; readonly event: TimelineEvent };
 
+/** What the Overview of a Kubernetes lab shows: the picture of the control plane, or etcd's members. */
+export type OverviewTab = "control-plane" | "etcd";
+
 /** A page of the labs dialog: the list, or an operation on a lab. */
 export type LabsPage =
   | { readonly name: "list" | "import" }
@@ -84,6 +87,8 @@ export class Screen {
   dialog = $state.raw<DialogRequest | null>(null);
   menu = $state.raw<OpenMenu | null>(null);
   paletteOpen = $state(false);
+  /** It is not stored, so that every Kubernetes lab opens with the picture. */
+  overviewTab = $state<OverviewTab>("control-plane");
   /** Presenter mode: larger text, no navigation, pressed keys shown, and a laser pointer. */
   presenting = $state(false);
   laser = $state(true);

@@ -25,6 +25,7 @@ test("no view is left empty", () => {
 
 test.each<[LessonDisplay, string[]]>([
   [{ highlight: ["kill-m2", "way", "entry-list"] }, ["entry-list", "entry-trace", "member-buttons"]],
+  [{ highlight: ["lease-kube-scheduler", "reconciliation"] }, ["leases", "watch-queue"]],
   [{ highlight: ["fire-m1"] }, ["step-queue", "step-timers"]],
   [{ highlight: ["kubernetes-strip", "stop-etcd"] }, ["server-status"]],
   [{ tab: "disk", choose: ["snap/db", "Pages"] }, ["database-internals"]],
@@ -38,7 +39,7 @@ test("the screen stays as it is until the next step appears", () => {
 });
 
 test("a difference brings the controls that repair it", () => {
-  expect(added([step({ show: [] })], true)).toEqual(["heal", "member-buttons", "toolbar"]);
+  expect(added([step({ show: [] })], true)).toEqual(["component-buttons", "heal", "member-buttons", "toolbar"]);
 });
 
 test("every part is documented", () => {

@@ -1,12 +1,16 @@
-<!-- The cluster, as an animated ring or as a table. -->
+<!-- The Overview: the picture of a Kubernetes control plane, or the etcd cluster as an animated ring or as a table. -->
 <script lang="ts">
+  import { controllerStepAction } from "../../actions/control-plane.ts";
+  import { hasControlPlane } from "../../derive/control-plane.ts";
   import { hasNoEtcd } from "../../derive/member-display.ts";
+  import { picturePart } from "../../lazy.ts";
+  import Lazy from "../../parts/Lazy.svelte";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { stepAction } from "../../actions/index.ts";
   import Icon from "../../parts/Icon.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, preferences } from "../../state/app.ts";
+  import { lab, preferences, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import StepQueue from "../step-mode/StepQueue.svelte";
   import MemberRows from "./MemberRows.svelte";
@@ -14,43 +18,57 @@
   import Ring from "./Ring.svelte";
 
   const t = text.cluster;
-  const layout = $derived(preferences.get("layout"));
+  const isKubernetes = $derived(lab.state !== null && hasControlPlane(lab.state));
+  const showsPicture = $derived(isKubernetes && screen.overviewTab === "control-plane");
+  const layout = $derived(showsPicture ? "control-plane" : preferences.get("layout"));
+  const choices = $derived<readonly (readonly [typeof layout, string])[]>(
+    isKubernetes
+      ? [
+          ["control-plane", t.controlPlane],
+          ["ring", t.etcdRing],
+          ["rows", t.etcdRows],
+        ]
+      : [
+          ["ring", t.ring],
+          ["rows", t.rows],
+        ],
+  );
+  const step = $derived(showsPicture ? controllerStepAction() : stepAction());
+
+  function choose(choice: typeof layout): void {
+    if (isKubernetes) screen.overviewTab = choice === "control-plane" ? choice : "etcd";
+    if (choice !== "control-plane") preferences.set("layout", choice);
+  }
 </script>
 
 <section class="view" aria-label={text.views.cluster} data-testid="cluster">
   <div class="pane-head">
     <h1>{text.views.cluster}</h1>
     {#if lab.state !== null}<span class="count">
-        {lab.members.every(hasNoEtcd) ? t.hosts(lab.members.length) : t.members(lab.members.length)}
+        {showsPicture || lab.members.every(hasNoEtcd) ? t.hosts(lab.members.length) : t.members(lab.members.length)}
       </span>{/if}
     <span class="grow"></span>
     {#if shows("toolbar")}
       <button
         class="btn"
-        aria-pressed={lab.mail.stepping}
-        disabled={stepAction().blocked !== ""}
-        data-testid="step"
-        title={stepAction().blocked || stepAction().label}
-        onclick={() => stepAction().run()}
+        aria-pressed={showsPicture ? lab.state?.controlPlane?.step.stepping === true : lab.mail.stepping}
+        disabled={step.blocked !== ""}
+        data-testid={step.id}
+        title={step.blocked || step.label}
+        onclick={() => step.run()}
       >
         <Icon name="step" size={14} />{t.step}
       </button>
-      <RaftSpeed />
-      <Segments
-        label={t.layout}
-        choices={[
-          ["ring", t.ring],
-          ["rows", t.rows],
-        ] as const}
-        value={layout}
-        onchange={(one) => preferences.set("layout", one)}
-      />
+      {#if !showsPicture}<RaftSpeed />{/if}
+      <Segments label={t.layout} {choices} value={layout} onchange={choose} />
     {/if}
   </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if lab.members.length === 0}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
+  {:else if showsPicture}
+    <Lazy load={picturePart} />
   {:else if layout === "ring"}
     <Ring />
   {:else}

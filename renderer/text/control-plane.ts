@@ -1,0 +1,94 @@
+/** Strings of the picture of the control plane. They load with the picture. */
+import { plural } from "../../core/base/text/numbers.ts";
+import { COMPONENT_LABELS } from "../../core/contract/components.ts";
+import type {
+  Endpoint,
+  HeldWatchEvent,
+  LeaseView,
+  ObjectLabel,
+  Reconciliation,
+  TrafficMark,
+} from "../../core/contract/control-plane.ts";
+
+const names = { ...COMPONENT_LABELS, etcd: "etcd", client: "clients" } as const;
+const outcomes = { refused: "refused", failed: "no answer" } as const;
+const NAME_MAX = 20;
+
+const program = ({ host, name }: Endpoint): string => (name === "client" ? names.client : `${names[name]} on ${host}`);
+const object = ({ kind, name }: ObjectLabel): string => `${kind} ${name}`;
+/** Generated names differ at the end. */
+const shortened = (name: string): string => (name.length > NAME_MAX ? `${name.slice(0, 10)}…${name.slice(-7)}` : name);
+
+function connection({ to, watches, kind }: { to: Endpoint; watches: number; kind: string }): string {
+  if (kind === "embedded") return `Runs inside the process of the ${program(to)}.`;
+  const other = to.name === "etcd" ? program(to) : `the ${program(to)}`;
+  if (kind === "cut") return `Cut off from ${other}.`;
+  return `Connected to ${other}${watches > 0 ? `, with ${plural(watches, "watch", "watches")}` : ""}.`;
+}
+
+export const pictureText = {
+  names,
+  program,
+  programs: "Components of the control plane. The arrow keys move between them.",
+  connections: (links: readonly Parameters<typeof connection>[0][]) => links.map(connection).join("\n"),
+  etcdCluster: "etcd cluster",
+  states: {
+    clients: "kubectl",
+    running: "running",
+    leader: "leader",
+    standby: "standby",
+    starting: "starting",
+    stopped: "stopped",
+    failed: "failed",
+    paused: "paused",
+    isolated: "isolated",
+    staleCaches: "stale caches",
+  },
+  lease: "Lease",
+  leases: "Leases",
+  heldBy: "held by",
+  lastHeldBy: "last held by",
+  released: "released",
+  expired: "expired",
+  seconds: (n: number) => `${n} s`,
+  leaseHint: ({ namespace, name, holder, durationMs }: LeaseView) =>
+    `Lease ${namespace}/${name}${holder === "" ? "" : `, held by ${holder}`}. It expires ${durationMs / 1000} s after its last renewal.`,
+  outcomes,
+  mark: ({ verb, resource, name }: TrafficMark) => `${verb} ${resource} ${shortened(name)}`.trim(),
+  markInFull: ({ kind, verb, resource, name, path, outcome }: TrafficMark) =>
+    `${kind === "event" ? "Watch event" : "Request"} ${`${verb} ${resource} ${name}`.trim()}, from ${path.map(program).join(" to ")}${outcome === "done" ? "" : `: ${outcomes[outcome]}`}`,
+  latest: "Latest requests and watch events",
+  held: (n: number) => `${n} held`,
+  woke: (controllers: readonly string[]) =>
+    `${controllers.length > 1 ? plural(controllers.length, "controller") : controllers[0]} woke`,
+  legend: {
+    request: "request",
+    event: "watch event",
+    renewal: "Lease renewal",
+    refused: "refused or failed",
+    leader: "leader",
+    embedded: "same process",
+    click: "Click a component for its actions",
+    notRecorded: "This recording has no connections, Leases or requests.",
+  },
+  step: {
+    title: "Watch events",
+    next: "Deliver next",
+    deliver: "Deliver",
+    none: "No events are held. Change an object with kubectl, and its watch events will wait here.",
+    to: (endpoint: Endpoint) => `to ${program(endpoint)}`,
+    reaction: "Reaction to the last delivered event",
+    nothingDelivered: "Deliver an event to see which controller wakes, what it compares and what it writes.",
+    delivered: (event: HeldWatchEvent) => `${event.type} ${object(event.object)} reached the ${program(event.to)}.`,
+    reacting: "Waiting for its reaction...",
+    nobodyWoke: "It updated its cache. No controller had anything to do.",
+    wokeFor: (label: ObjectLabel) => `woke for ${object(label)}`,
+    compared: "Compared",
+    desired: "desired",
+    actual: "actual",
+    wrote: "Wrote",
+    nothing: "nothing",
+    write: ({ verb, object: label, subresource }: Reconciliation["writes"][number]) =>
+      `${verb} ${subresource === "" ? "" : `${subresource} of `}${object(label)}`,
+  },
+} as const;

@@ -1,0 +1,84 @@
+<!-- The hosts with their programs, connections and traffic, as large as the room allows. -->
+<script lang="ts">
+  import type { LabState } from "../../../core/contract/state.ts";
+  import { pictureText as t } from "../../text/control-plane.ts";
+  import { layOut, nearestBox } from "./layout.ts";
+  import Lines from "./Lines.svelte";
+  import ProgramBox from "./ProgramBox.svelte";
+  import { type HostColumn, keyOf, type Link, linksOf } from "./topology.ts";
+  import Traffic from "./Traffic.svelte";
+
+  interface Props {
+    readonly labState: LabState;
+    readonly columns: readonly HostColumn[];
+    readonly now: number;
+    readonly onundrawn: (count: number) => void;
+  }
+  const { labState, columns, now, onundrawn }: Props = $props();
+  /** Rounding must not bring up a scroll bar. */
+  const SLACK = 2;
+
+  let width = $state(0);
+  let height = $state(0);
+  let pointed = $state("");
+  let focused = $state("");
+  const layout = $derived(layOut(columns, width - SLACK, height - SLACK));
+  // The state changes several times a second, and the links rarely do.
+  const linksText = $derived(JSON.stringify(linksOf(labState)));
+  const links = $derived(JSON.parse(linksText) as Link[]);
+  const tabStop = $derived(layout.boxes.has(focused) ? focused : [...layout.boxes.keys()][0]);
+  const oneCluster = $derived(
+    new Set(labState.members.map(({ clusterId }) => clusterId).filter((id) => id !== "")).size === 1,
+  );
+
+  function onkeydown(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
+    const from = layout.boxes.get(focused);
+    if (from === undefined || !event.key.startsWith("Arrow")) return;
+    event.preventDefault();
+    const to = nearestBox(layout, from, event.key) ?? from;
+    event.currentTarget.querySelector<HTMLElement>(`[data-testid="component-${keyOf(to.endpoint)}"]`)?.focus();
+  }
+</script>
+
+<div class="room" bind:clientWidth={width} bind:clientHeight={height}>
+  <div class="scroll">
+    {#if width > 0}
+      <div class="diagram" style:zoom={layout.scale} style:width="{layout.width}px" style:height="{layout.height}px">
+        <Lines {layout} {links} {oneCluster} {pointed} />
+        <Traffic {layout} {onundrawn} />
+        <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+        <ul aria-label={t.programs} {onkeydown}>
+          {#each layout.boxes as [key, box] (key)}
+            <ProgramBox
+              {box}
+              {labState}
+              {links}
+              {now}
+              pictureWidth={layout.width}
+              isTabStop={key === tabStop}
+              onpoint={(isPointed) => (pointed = isPointed ? key : "")}
+              onfocus={() => (focused = key)}
+            />
+          {/each}
+        </ul>
+      </div>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .room {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+  }
+  .scroll {
+    position: absolute;
+    inset: 0;
+  }
+  .diagram {
+    position: relative;
+    overflow: hidden;
+  }
+</style>

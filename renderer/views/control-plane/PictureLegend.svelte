@@ -1,0 +1,87 @@
+<!-- The legend of the picture, and the number of marks that were not shown. -->
+<script lang="ts">
+  import Term from "../../glossary/Term.svelte";
+  import { shows } from "../../parts/visible.svelte.ts";
+  import { lab } from "../../state/app.ts";
+  import { pictureText } from "../../text/control-plane.ts";
+  import { text } from "../../text/index.ts";
+
+  const { undrawn }: { undrawn: number } = $props();
+  const t = pictureText.legend;
+  const controlPlane = $derived(lab.state?.controlPlane);
+</script>
+
+<div class="legend" onfocusout={(event) => (event.currentTarget.scrollTop = 0)}>
+  {#if controlPlane === undefined}
+    {#if lab.past !== null}<span>{t.notRecorded}</span>{/if}
+  {:else}
+    <span><i class="request"></i><Term id="api-server" label={t.request} /></span>
+    <span><i class="event"></i><Term id="watch-event" label={t.event} /></span>
+    <span><i class="beat"></i><Term id="kubernetes-lease" label={t.renewal} /></span>
+    <span><b class="bad" aria-hidden="true">✕</b>{t.refused}</span>
+    {#if controlPlane.embedded.length > 0}<span><i class="embedded"></i>{t.embedded}</span>{/if}
+  {/if}
+  <span><i class="leader"></i><Term id="leader-election" label={t.leader} /></span>
+  {#if undrawn > 0}<span class="aside">{text.cluster.notDrawn(undrawn)}</span>
+  {:else if shows("component-buttons") && lab.past === null}<span class="aside" data-testid="component-buttons">
+      {t.click}
+    </span>{/if}
+</div>
+
+<style>
+  /* Items that do not fit wrap to a second line, which is hidden. */
+  .legend {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    gap: 0 var(--s4);
+    height: 20px;
+    margin: 0 var(--s3) 6px;
+    padding: 0 var(--s1);
+    overflow: hidden;
+    font-size: var(--t-micro);
+    line-height: 20px;
+    color: var(--ink-3);
+    white-space: nowrap;
+  }
+  span {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+  }
+  .aside {
+    margin-left: auto;
+  }
+  i {
+    width: 9px;
+    height: 9px;
+    border-radius: 50%;
+  }
+  .request {
+    background: var(--accent);
+  }
+  .event {
+    width: 8px;
+    height: 8px;
+    border: 2px solid var(--watch-event);
+    border-radius: 1px;
+    rotate: 45deg;
+  }
+  .beat {
+    width: 5px;
+    height: 5px;
+    background: currentColor;
+  }
+  .embedded {
+    width: 14px;
+    height: 0;
+    border-top: 1px dashed;
+    border-radius: 0;
+  }
+  .leader {
+    width: 13px;
+    height: 11px;
+    border: 2px solid var(--ink);
+    border-radius: 3px;
+  }
+</style>

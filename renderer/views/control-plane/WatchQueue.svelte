@@ -1,0 +1,145 @@
+<!-- Step mode for controllers: the held watch events, oldest first, and what the last delivered event caused. -->
+<script lang="ts">
+  import type { ControllerStepView, HeldWatchEvent } from "../../../core/contract/control-plane.ts";
+  import { act } from "../../actions/act.ts";
+  import LongName from "../../parts/LongName.svelte";
+  import VirtualList from "../../parts/VirtualList.svelte";
+  import { lab } from "../../state/app.ts";
+  import { pictureText } from "../../text/control-plane.ts";
+  import Reaction from "./Reaction.svelte";
+
+  const { step, beside }: { step: ControllerStepView; beside: boolean } = $props();
+  const t = pictureText.step;
+
+  let chosen = $state("");
+  /** Delivered here, but not confirmed yet. A second key press must deliver the next event. */
+  let sent = $state.raw<readonly string[]>([]);
+  const held = $derived(lab.past === null ? step.held.filter(({ id }) => !sent.includes(id)) : step.held);
+
+  function deliver(event: HeldWatchEvent | undefined): void {
+    if (event === undefined || !lab.connected) return;
+    const at = held.indexOf(event);
+    if (chosen === event.id) chosen = (held[at + 1] ?? held[at - 1])?.id ?? "";
+    sent = [...sent.filter((id) => step.held.some((one) => one.id === id)), event.id];
+    act(t.deliver, "controllers.deliver", { event: event.id }, (done) => {
+      if (!done) sent = sent.filter((id) => id !== event.id);
+    });
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== "Enter") return;
+    event.preventDefault();
+    deliver(held.find(({ id }) => id === chosen));
+  }
+</script>
+
+<section class:beside aria-label={t.title} data-testid="watch-queue">
+  <div class="queue">
+    <div class="pane-head">
+      <h2 class="nowrap">{t.title}</h2>
+      <span class="count">{pictureText.held(held.length)}</span>
+      <span class="grow"></span>
+      <!-- Not `disabled`, so that the keyboard focus stays here until the next event is held. -->
+      <button
+        class="btn"
+        class:main={held.length > 0 && lab.connected}
+        aria-disabled={held.length === 0 || !lab.connected}
+        data-testid="deliver-next"
+        onclick={() => deliver(held[0])}
+      >
+        {t.next}
+      </button>
+    </div>
+    {#if held.length === 0}<p class="muted small">{t.none}</p>{/if}
+    <!-- svelte-ignore a11y_no_static_element_interactions -->
+    <div class="events" {onkeydown}>
+      <VirtualList
+        items={held}
+        keyOf={(event) => event.id}
+        label="{t.title}. Enter: {t.deliver}."
+        rowHeight={beside ? 40 : 28}
+        selected={chosen}
+        testid="held-events"
+        onchoose={(event) => (chosen = event.id)}
+      >
+        {#snippet row(event)}
+          <span class="words small">
+            <span class="what">
+              <span class="type micro">{event.type}</span>
+              {event.object.kind}
+              <LongName text={event.object.name} />
+            </span>
+            <span class="muted nowrap">{t.to(event.to)}</span>
+          </span>
+          <!-- For the pointer only: an option cannot contain a button, and Enter does the same. -->
+          {#if lab.connected}<span class="btn" aria-hidden="true" onclick={() => deliver(event)}>{t.deliver}</span>{/if}
+        {/snippet}
+      </VirtualList>
+    </div>
+  </div>
+  <Reaction delivery={step.delivered.at(-1)} />
+</section>
+
+<style>
+  section {
+    display: grid;
+    flex: 0 0 150px;
+    grid-template: minmax(0, 1fr) / minmax(0, 6fr) minmax(0, 5fr);
+    min-width: 0;
+    min-height: 0;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .beside {
+    flex-basis: var(--queue-width);
+    grid-template: minmax(0, 1fr) minmax(0, 1fr) / minmax(0, 1fr);
+    border-left: 1px solid var(--line);
+  }
+  .queue,
+  .events {
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .queue {
+    border-right: 1px solid var(--line);
+  }
+  .beside .queue {
+    border-right: 0;
+    border-bottom: 1px solid var(--line);
+  }
+  [aria-disabled="true"] {
+    color: var(--ink-3);
+  }
+  p {
+    padding: var(--s1) var(--s4);
+  }
+  .words {
+    display: flex;
+    flex: 1;
+    justify-content: space-between;
+    gap: 0 var(--s2);
+    min-width: 0;
+    padding: 0 var(--s2) 0 14px;
+  }
+  .beside .words {
+    flex-direction: column;
+  }
+  .what {
+    display: flex;
+    gap: 5px;
+    min-width: 0;
+    overflow: hidden;
+  }
+  .type {
+    font-weight: 600;
+    color: var(--watch-event);
+  }
+  .events .btn {
+    height: 22px;
+    margin-right: var(--s1);
+    padding: 0 var(--s2);
+    cursor: default;
+  }
+</style>

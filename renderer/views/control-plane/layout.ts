@@ -1,0 +1,159 @@
+/**
+ * Where the picture's boxes are, in pixels. Each host is a column, and each kind of program has a layer: the clients of
+ * the API, load balancers, API servers, and etcd. Lines run only between layers, so none can join two components.
+ */
+import type { Endpoint } from "../../../core/contract/control-plane.ts";
+import { CLIENTS, type HostColumn, keyOf, type ProgramName } from "./topology.ts";
+
+export interface Rectangle {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Box extends Rectangle {
+  readonly endpoint: Endpoint;
+  readonly layer: Layer;
+}
+
+export interface Layout {
+  /** The zoom at which to draw. All other figures are in pixels before the zoom. */
+  readonly scale: number;
+  readonly width: number;
+  readonly height: number;
+  readonly hosts: readonly (Rectangle & { readonly host: string })[];
+  /** By `keyOf`, in reading order. */
+  readonly boxes: ReadonlyMap<string, Box>;
+  /** The top of the load balancers' layer; undefined if there is no load balancer. */
+  readonly balancerTop: number | undefined;
+}
+
+export const Layer = { clients: 0, balancers: 1, servers: 2, etcd: 3 } as const;
+export type Layer = (typeof Layer)[keyof typeof Layer];
+
+const ETCD_SIZE = 62;
+const SHAPES: Readonly<Record<ProgramName, { readonly layer: Layer; readonly width: number }>> = {
+  client: { layer: Layer.clients, width: 56 },
+  "kube-controller-manager": { layer: Layer.clients, width: 68 },
+  "kube-scheduler": { layer: Layer.clients, width: 68 },
+  kubelet: { layer: Layer.clients, width: 58 },
+  haproxy: { layer: Layer.balancers, width: 90 },
+  "kube-apiserver": { layer: Layer.servers, width: 140 },
+  etcd: { layer: Layer.etcd, width: ETCD_SIZE },
+};
+const HEIGHTS = [58, 36, 38, ETCD_SIZE] as const;
+/** The least space for the lines between two layers. Lines that cross other hosts need more than those within a host. */
+const BANDS = { narrow: 26, wide: 44 } as const;
+const MARGIN = 9;
+const HOST_GAP = 6;
+const PADDING = 5;
+const BOX_GAP = 4;
+/** Above the first layer are the host's name and the Leases. */
+const HEAD = 34;
+const FOOT = 10;
+const EMPTY_WIDTH = 36;
+/** Below this zoom the text would be unreadable, so the picture scrolls instead. */
+const SCALE_MIN = 0.8;
+const SCALE_MAX = 1.3;
+/** How far spare room widens the columns and the boxes, and lengthens the lines. */
+const STRETCH_MAX = { columns: 1.7, boxes: 1.3, bands: 2.4 } as const;
+
+const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
+const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
+
+/** The column's least width, and the center of each program in it. */
+function arrangeColumn(programs: readonly ProgramName[]): { width: number; centers: Map<ProgramName, number> } {
+  // The lines to an API server pass the load balancers' layer, so a load balancer must not be above one.
+  const isAside = programs.includes("haproxy") && programs.includes("kube-apiserver");
+  const stacked = programs.filter((name) => !isAside || name !== "haproxy");
+  const rows = Object.values(Layer).map((layer) => stacked.filter((name) => SHAPES[name].layer === layer));
+  const widths = rows.map((row) => sum(row.map((name) => SHAPES[name].width + BOX_GAP)) - BOX_GAP);
+  const inner = Math.max(EMPTY_WIDTH, ...widths);
+  const centers = new Map<ProgramName, number>();
+  rows.forEach((row, layer) => {
+    let left = PADDING + (inner - widths[layer]!) / 2;
+    for (const name of row) {
+      centers.set(name, left + SHAPES[name].width / 2);
+      left += SHAPES[name].width + BOX_GAP;
+    }
+  });
+  if (!isAside) return { width: inner + 2 * PADDING, centers };
+  const left = PADDING + (inner + SHAPES["kube-apiserver"].width) / 2;
+  centers.set("haproxy", left + SHAPES.haproxy.width / 2);
+  return { width: Math.max(PADDING + inner, left + SHAPES.haproxy.width) + PADDING, centers };
+}
+
+/** The width that the picture needs at a zoom of 1. */
+export function leastWidth(columns: readonly HostColumn[]): number {
+  return (
+    2 * MARGIN + SHAPES.client.width + sum(columns.map(({ programs }) => HOST_GAP + arrangeColumn(programs).width))
+  );
+}
+
+export function layOut(columns: readonly HostColumn[], roomWidth: number, roomHeight: number): Layout {
+  const hasBalancer = columns.some(({ programs }) => programs.includes("haproxy"));
+  const layers = Object.values(Layer).filter((layer) => hasBalancer || layer !== Layer.balancers);
+  const isEtcdExternal = columns.some(
+    ({ programs }) => programs.includes("kube-apiserver") && !programs.includes("etcd"),
+  );
+  const bandOf = (layer: Layer): number => {
+    if (layer === Layer.clients) return 0;
+    return layer === layers[1] || (layer === Layer.etcd && isEtcdExternal) ? BANDS.wide : BANDS.narrow;
+  };
+  const fixed = HEAD + FOOT + sum(layers.map((layer) => HEIGHTS[layer]));
+  const bands = sum(layers.map(bandOf));
+  const least = { width: leastWidth(columns), height: fixed + bands + PADDING };
+
+  const fit = Math.min(roomWidth / least.width, roomHeight / least.height);
+  // Spare room goes first to the lines, and only then to the text.
+  const scale = fit < 1 ? Math.max(SCALE_MIN, fit) : clamp(fit / 1.2, 1, SCALE_MAX);
+  const width = Math.max(least.width, roomWidth / scale);
+  const height = Math.max(least.height, roomHeight / scale);
+  const wider = Math.min(STRETCH_MAX.columns, width / least.width);
+  const longer = Math.min(STRETCH_MAX.bands, (height - fixed - PADDING) / bands);
+
+  const top = Math.max(0, (height - PADDING - fixed - bands * longer) / 2);
+  const tops = new Map<Layer, number>();
+  let y = top + HEAD;
+  for (const layer of layers) {
+    tops.set(layer, y + bandOf(layer) * longer);
+    y = tops.get(layer)! + HEIGHTS[layer];
+  }
+
+  const boxes = new Map<string, Box>();
+  const place = (endpoint: Endpoint, center: number): Box => {
+    const { layer, width: narrow } = SHAPES[endpoint.name];
+    const wide = layer === Layer.etcd ? narrow : narrow * Math.min(STRETCH_MAX.boxes, wider);
+    const box = { endpoint, layer, x: center - wide / 2, y: tops.get(layer)!, width: wide, height: HEIGHTS[layer] };
+    boxes.set(keyOf(endpoint), box);
+    return box;
+  };
+  let x = (width - least.width * wider) / 2 + MARGIN * wider;
+  const clients = (SHAPES.client.width + HOST_GAP) * wider;
+  // The clients are on the side of the load balancer, so that their line need not cross all hosts.
+  const areClientsLast = columns.findIndex(({ programs }) => programs.includes("haproxy")) >= columns.length / 2;
+  place(CLIENTS, areClientsLast ? width - x - clients / 2 : x + clients / 2);
+  x += (areClientsLast ? 0 : clients) - HOST_GAP * wider;
+  const hosts = columns.map(({ host, programs }) => {
+    const column = arrangeColumn(programs);
+    const left = x + HOST_GAP * wider;
+    x = left + column.width * wider;
+    const own = programs.map((name) => place({ host, name }, left + column.centers.get(name)! * wider));
+    const bottom = Math.max(top + HEAD + HEIGHTS[0], ...own.map((box) => box.y + box.height));
+    return { host, x: left, y: top, width: x - left, height: bottom + FOOT - top };
+  });
+  return { scale, width, height, hosts, boxes, balancerTop: tops.get(Layer.balancers) };
+}
+
+/** The box that an arrow key leads to: the next in the same layer, or the nearest in the next layer. */
+export function nearestBox({ boxes }: Layout, from: Box, key: string): Box | undefined {
+  const sign = key === "ArrowRight" || key === "ArrowDown" ? 1 : -1;
+  const across = (box: Box): number => box.x + box.width / 2 - from.x - from.width / 2;
+  const down = (box: Box): number => sign * (box.layer - from.layer);
+  const isSideways = key === "ArrowLeft" || key === "ArrowRight";
+  return [...boxes.values()]
+    .filter((box) => box !== from)
+    .filter((box) => (isSideways ? down(box) === 0 && sign * across(box) > 0 : down(box) > 0))
+    .sort((a, b) => down(a) - down(b) || Math.abs(across(a)) - Math.abs(across(b)))[0];
+}

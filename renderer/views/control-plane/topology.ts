@@ -1,0 +1,56 @@
+/** Which programs and connections the picture of the control plane has. Pure. */
+import { isComponent } from "../../../core/contract/components.ts";
+import type { Endpoint } from "../../../core/contract/control-plane.ts";
+import type { LabState } from "../../../core/contract/state.ts";
+import { hasNoEtcd } from "../../derive/member-display.ts";
+
+export type ProgramName = Endpoint["name"];
+
+export interface HostColumn {
+  readonly host: string;
+  /** In reading order. */
+  readonly programs: readonly ProgramName[];
+}
+
+export interface Link {
+  readonly from: Endpoint;
+  readonly to: Endpoint;
+  readonly watches: number;
+  /** "embedded": no connection, because `from` runs in the process of `to`. "cut": one end is isolated. */
+  readonly kind: "open" | "embedded" | "cut";
+}
+
+const ORDER = ["kube-controller-manager", "kube-scheduler", "kubelet", "haproxy", "kube-apiserver", "etcd"] as const;
+
+/** Clients come and go, so all of them share one box. */
+export const CLIENTS: Endpoint = { host: "", name: "client" };
+
+export const keyOf = ({ host, name }: Endpoint): string => (name === "client" ? "clients" : `${host}-${name}`);
+export const isSame = (a: Endpoint | null, b: Endpoint): boolean => a !== null && keyOf(a) === keyOf(b);
+export const linkKey = (from: Endpoint, to: Endpoint): string => `${keyOf(from)} ${keyOf(to)}`;
+
+export function columnsOf({ members, services, controlPlane }: LabState): HostColumn[] {
+  const components = [...services.filter(isComponent), ...(controlPlane?.embedded ?? [])];
+  return members.map((member) => ({
+    host: member.host,
+    programs: ORDER.filter((name) =>
+      name === "etcd" ? !hasNoEtcd(member) : components.some((one) => one.host === member.host && one.name === name),
+    ),
+  }));
+}
+
+export function linksOf({ controlPlane, faults }: LabState): Link[] {
+  const isIsolated = ({ host, name }: Endpoint): boolean =>
+    faults.some((fault) => fault.kind === "component-isolated" && fault.host === host && fault.part === name);
+  const links = new Map<string, Link>();
+  for (const { from, to, watches } of controlPlane?.connections ?? []) {
+    const key = linkKey(from, to);
+    const kind = isIsolated(from) || isIsolated(to) ? "cut" : "open";
+    links.set(key, { from, to, watches: watches + (links.get(key)?.watches ?? 0), kind });
+  }
+  for (const from of controlPlane?.embedded ?? []) {
+    const to: Endpoint = { host: from.host, name: "kube-apiserver" };
+    links.set(linkKey(from, to), { from, to, watches: 0, kind: "embedded" });
+  }
+  return [...links.values()];
+}

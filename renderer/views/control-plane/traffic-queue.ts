@@ -1,0 +1,57 @@
+/**
+ * Slows traffic down. A command and everything that it causes take milliseconds, so the marks that matter wait here,
+ * and are shown one after another in their real order. Pure.
+ */
+import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+
+const GAP_MS_MIN = 350;
+/** The time in which to show all waiting marks, if the least gap allows it. */
+const BACKLOG_MS = 9000;
+const WAITING_MAX = 30;
+const READS: ReadonlySet<string> = new Set(["get", "list", "watch"]);
+
+const isFromClient = ({ kind, path }: TrafficMark): boolean => kind === "request" && path[0]?.name === "client";
+
+/** Whether a mark gets a label and its own turn: a write, its watch events, or a client's request for objects. */
+export function isNotable(mark: TrafficMark): boolean {
+  if (mark.heartbeat || mark.resource === "") return false;
+  // Event objects only report what other writes did.
+  return isFromClient(mark) || (mark.resource !== "events" && !READS.has(mark.verb));
+}
+
+const isSameEvent = (a: TrafficMark, b: TrafficMark): boolean =>
+  a.kind === "event" && b.kind === "event" && a.verb === b.verb && a.resource === b.resource && a.name === b.name;
+
+export class TrafficQueue {
+  /** Each turn is a request, or one event on its way to all watchers. */
+  #turns: TrafficMark[][] = [];
+
+  /** @returns how many marks were dropped, because the picture would lag too far behind */
+  add(marks: readonly TrafficMark[]): number {
+    for (const mark of marks) {
+      const target = JSON.stringify(mark.path);
+      const turn = this.#turns.find(
+        (one) => isSameEvent(one[0]!, mark) && one.every(({ path }) => JSON.stringify(path) !== target),
+      );
+      if (turn === undefined) this.#turns.push([mark]);
+      else turn.push(mark);
+    }
+    // Hosts report separately, so an event may arrive before the write that caused it.
+    this.#turns.sort(([a], [b]) => a!.at - b!.at);
+    let dropped = 0;
+    while (this.#turns.length > WAITING_MAX) {
+      // What the user did is dropped last.
+      const at = this.#turns.findLastIndex(([first]) => !isFromClient(first!));
+      dropped += this.#turns.splice(Math.max(0, at), 1)[0]!.length;
+    }
+    return dropped;
+  }
+
+  /** The marks to show now, and how long the next turn can wait for them to arrive. */
+  next(): { readonly marks: readonly TrafficMark[]; readonly patienceMs: number } | undefined {
+    const marks = this.#turns.shift();
+    if (marks === undefined) return undefined;
+    const share = Math.max(GAP_MS_MIN, BACKLOG_MS / (this.#turns.length + 1));
+    return { marks, patienceMs: isFromClient(marks[0]!) && !READS.has(marks[0]!.verb) ? BACKLOG_MS : share };
+  }
+}
