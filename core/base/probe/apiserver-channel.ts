@@ -85,6 +85,26 @@ export interface ObjectName {
   readonly name: string;
 }
 
+/** A write that advanced the deletion of an object, or that removed an owner reference from it. */
+export interface DeletionStep extends ObjectName {
+  readonly kind: string;
+  readonly uid: string;
+  readonly key: string;
+  readonly revision: number;
+  readonly at: number;
+  /** after the write */
+  readonly state: "live" | "terminating" | "removed";
+  /** this write set the deletionTimestamp, or removed an object that had none */
+  readonly began: boolean;
+  readonly graceSeconds: number;
+  /** the finalizers that remain, and those that this write removed */
+  readonly finalizers: readonly string[];
+  readonly released: readonly string[];
+  /** the UIDs of the owners before the write, and of those whose reference it removed */
+  readonly owners: readonly string[];
+  readonly disowned: readonly string[];
+}
+
 /** One request, reported when it completes. Requests from in-process controllers do not use HTTP. */
 export interface RequestFact extends ObjectName {
   readonly kind: "request";
@@ -128,6 +148,7 @@ export interface RequestFact extends ObjectName {
   readonly items: number;
   /** the owners of the written object, or the object that an Event is about */
   readonly owners: readonly ObjectName[];
+  readonly deletions?: readonly DeletionStep[];
   readonly operations: readonly EtcdOperation[];
   /** number of further operations that were omitted */
   readonly moreOperations: number;

@@ -12,16 +12,18 @@ import type { TransformerFor } from "./storage/encryption-config.ts";
 import type { KeyValueStore } from "./storage/key-value-store.ts";
 import type { Kinds } from "./kinds.ts";
 import { at, type JsonMap, textAt, timeText } from "./objects/kube-object.ts";
+import { CrdCleanup } from "./registry/crd-cleanup.ts";
 import { established, isEstablished } from "./registry/crd-conditions.ts";
 import { Reads, type WatchSink } from "./registry/reads.ts";
 import { EVERYTHING } from "./http/list-options.ts";
-import { ResourceStore } from "./storage/resource-store.ts";
+import { ResourceStore, type StoredChange } from "./storage/resource-store.ts";
 import { BUILT_IN, customTypes, isEvent, type ServedType, typeName } from "./served-type.ts";
 import { ApiServices } from "./registry/api-services.ts";
 import { StorageMeters } from "./metrics/storage-meters.ts";
 import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { ConsistencyCheck } from "./storage/consistency-check.ts";
 import { WatchCache } from "./storage/watch-cache.ts";
+import { deletionStep } from "./tracing/deletion-step.ts";
 import { Trace } from "./tracing/trace.ts";
 import { controllerTraceStart } from "./tracing/request-trace.ts";
 import { type WriteDependencies, Writes } from "./registry/writes.ts";
@@ -87,6 +89,7 @@ export class Api {
   private readonly resources = new Map<string, Resource>();
   private readonly caches = new Map<string, WatchCache>();
   private readonly consistency: ConsistencyCheck;
+  private readonly cleanup: CrdCleanup;
   private readonly crds = new Map<string, KubeObject>();
   /** the UIDs of the definitions that clients have written through this server */
   private readonly applied = new Set<string | undefined>();
@@ -102,6 +105,7 @@ export class Api {
     this.meters = new StorageMeters(clock, this.release);
     this.consistency = new ConsistencyCheck(() => this.caches.values(), this.meters, options);
     this.apiServices = new ApiServices(this, clock);
+    this.cleanup = new CrdCleanup(this, clock);
     // most caches are empty and idle
     this.trace.caches = () =>
       this.cacheFacts().filter(({ objects, streams, failure }) => objects > 0 || streams > 0 || failure !== "");
@@ -145,6 +149,7 @@ export class Api {
         return options.stored?.refusal(url, owner);
       },
       admitted: (write) => {
+        this.cleanup.refuseCreate(write);
         if (options.rehearsal !== true) return options.stored && registerWritten(options.stored, write);
         if (typeName(write.type) === CRDS && !write.context.dryRun) this.applied.add(write.object.metadata.uid);
       },
@@ -238,6 +243,7 @@ export class Api {
     this.closed = true;
     this.endWatch?.();
     this.apiServices.close();
+    this.cleanup.close();
     this.consistency.close();
     for (const cache of this.caches.values()) cache.close();
   }
@@ -264,6 +270,7 @@ export class Api {
       transformer: options.transformerFor(type),
       ttl: brief ? options.eventTtl : 0,
       meters: this.meters,
+      onChange: (change) => this.traceDeletion(type, change),
     });
     const id = `${type.group}/${type.version}/${type.plural}`;
     const { clock, log } = options;
@@ -276,6 +283,15 @@ export class Api {
       writes: new Writes(store, this.around),
     });
     return cache;
+  }
+
+  private traceDeletion(type: ServedType, change: StoredChange): void {
+    const request = this.trace.current;
+    const step = request && deletionStep(type, change, this.trace.now());
+    if (request === undefined || step === undefined) return;
+    request.deleted(step);
+    // the response to a delete is usually a Status, which does not name the owners
+    request.owners = this.ownersOf(change.before);
   }
 
   private remove(type: ServedType): void {
@@ -297,8 +313,10 @@ export class Api {
         const before = this.crds.get(name);
         if (type === "DELETED") this.crds.delete(name);
         else if (isEstablished(object)) this.crds.set(name, object);
-        else if (this.mayEstablish(object)) void this.establish(resource.writes, name);
+        else if (object.metadata.deletionTimestamp === undefined && this.mayManage(object))
+          void this.establish(resource.writes, name);
         if (this.crds.get(name) !== before) this.serveCustom(name);
+        this.cleanup.observe(name, type !== "DELETED" && this.mayManage(object) ? object : undefined);
       },
       error: again,
     };
@@ -310,10 +328,9 @@ export class Api {
     }
   }
 
-  private mayEstablish({ metadata }: KubeObject): boolean {
-    return (
-      metadata.deletionTimestamp === undefined && (this.options.rehearsal !== true || this.applied.has(metadata.uid))
-    );
+  /** A rehearsal leaves the definitions of the backup as they are. */
+  private mayManage({ metadata }: KubeObject): boolean {
+    return this.options.rehearsal !== true || this.applied.has(metadata.uid);
   }
 
   /** Every API server tries to set the conditions; the others then find them already set. */

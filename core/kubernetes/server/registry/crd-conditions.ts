@@ -1,9 +1,23 @@
 /**
- * Sets the NamesAccepted and Established conditions of a new CustomResourceDefinition, after which it is served
- * (kubernetes apiextensions-apiserver pkg/controller/status, pkg/controller/establish). Pure.
+ * Sets the conditions of a CustomResourceDefinition: NamesAccepted and Established, after which it is served, and
+ * Terminating (kubernetes apiextensions-apiserver pkg/controller/status, pkg/controller/establish). Pure.
  */
 import type { KubeObject } from "../../schema/index.ts";
+import { withStatusCondition } from "../objects/conditions.ts";
 import { at, isPlainObject, type JsonMap, listAt } from "../objects/kube-object.ts";
+
+export const CRD_CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
+
+/** A definition stays until its custom resources have been deleted. @param now RFC 3339 */
+export function awaitingCleanup(crd: KubeObject, now: string): KubeObject {
+  const finalizers = [...new Set([...(crd.metadata.finalizers ?? []), CRD_CLEANUP])];
+  const message = "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon";
+  return withStatusCondition(
+    { ...crd, metadata: { ...crd.metadata, finalizers } },
+    { type: "Terminating", status: "True", reason: "InstanceDeletionPending", message },
+    now,
+  );
+}
 
 export function isEstablished(crd: KubeObject): boolean {
   return listAt(crd, "status.conditions").some(

@@ -15,6 +15,7 @@ import { invalidPatchResult, conflicts, wrongTypeError, wrongApplyTypeError, app
 import { afterRead, beforeCreate, beforeUpdate, countChange, keepOtherParts, withoutStatus } from "./strategies.ts";
 import type { Write } from "../admission/write.ts";
 import type { User } from "../auth/identity.ts";
+import { awaitingCleanup } from "./crd-conditions.ts";
 import { keepDecisions, SIGNING_REQUESTS } from "./signing-requests.ts";
 import { warningsOf } from "../warnings/index.ts";
 
@@ -56,6 +57,7 @@ export interface WriteDependencies {
 
 const FOREGROUND = "foregroundDeletion";
 const ORPHAN = "orphan";
+const CRDS = "customresourcedefinitions.apiextensions.k8s.io";
 const GRACE_S = 30;
 const NAMES_MAX = 63;
 const CREATE_TRIES = 8;
@@ -447,6 +449,7 @@ export class Writes {
   /** The object as marked for deletion, in case it is not removed immediately. */
   private marked(object: KubeObject, options: DeleteOptions): KubeObject {
     const { metadata } = object;
+    const needsCleanup = typeName(this.type) === CRDS && metadata.deletionTimestamp === undefined;
     const finalizers = new Set(metadata.finalizers);
     if (options.propagation === "Orphan") finalizers.add(ORPHAN).delete(FOREGROUND);
     else if (options.propagation === "Foreground") finalizers.add(FOREGROUND).delete(ORPHAN);
@@ -466,7 +469,7 @@ export class Writes {
     }
     if (typeName(this.type) === "namespaces")
       object["status"] = { ...(isPlainObject(object["status"]) ? object["status"] : {}), phase: "Terminating" };
-    return object;
+    return needsCleanup ? awaitingCleanup(object, this.around.now()) : object;
   }
 
   private grace(object: KubeObject, { grace }: DeleteOptions): number {

@@ -53,6 +53,15 @@ export interface ObjectWatchListener {
 /** Returns the updated object, or the same object to skip the write. @throws ApiError */
 export type Modify = (current: KubeObject) => KubeObject;
 
+/** A successful update or delete. */
+export interface StoredChange {
+  readonly key: string;
+  readonly revision: number;
+  readonly before: KubeObject;
+  /** undefined after a delete */
+  readonly after: KubeObject | undefined;
+}
+
 export interface ResourceStoreOptions {
   readonly store: KeyValueStore;
   readonly type: ServedType;
@@ -63,6 +72,7 @@ export interface ResourceStoreOptions {
   /** the objects' TTL in seconds; 0 for none */
   readonly ttl: number;
   readonly meters: StorageMeters;
+  readonly onChange?: (change: StoredChange) => void;
 }
 
 const RETRIES = 50;
@@ -182,7 +192,10 @@ export class ResourceStore {
         "update",
         this.options.store.put(key, revision, this.options.transformer.seal(whole, key), this.options.ttl),
       );
-      if (written.done) return this.decode(bytes, written.revision);
+      if (written.done) {
+        this.options.onChange?.({ key, revision: written.revision, before: current, after: next });
+        return this.decode(bytes, written.revision);
+      }
       current = written.current === undefined ? undefined : this.single(written.current);
       fresh = true;
       if (current === undefined) throw notFound(this.type, name);
@@ -208,7 +221,10 @@ export class ResourceStore {
         "delete",
         this.options.store.delete(key, Number(current.metadata.resourceVersion)),
       );
-      if (written.done) return withRevision(current, written.revision);
+      if (written.done) {
+        this.options.onChange?.({ key, revision: written.revision, before: current, after: undefined });
+        return withRevision(current, written.revision);
+      }
       current = written.current === undefined ? undefined : this.object(written.current);
     }
   }

@@ -1,6 +1,6 @@
 /** The trace of one request: its etcd calls, the source of its response, and its result. */
 import type { Clock } from "../../../base/platform/clock.ts";
-import type { EtcdOperation, ObjectName, RequestFact } from "../../../base/probe/apiserver-channel.ts";
+import type { DeletionStep, EtcdOperation, ObjectName, RequestFact } from "../../../base/probe/apiserver-channel.ts";
 import { ApiError } from "../api-error.ts";
 
 /** The maximum number of etcd calls reported per request; a list with many pages makes more. */
@@ -48,6 +48,7 @@ export class RequestTrace {
   private readonly at: number;
   private readonly began: number;
   private readonly operations: EtcdOperation[] = [];
+  private readonly deletions: DeletionStep[] = [];
   private more = 0;
   private cached = false;
   private name: string;
@@ -74,6 +75,10 @@ export class RequestTrace {
   did(operation: EtcdOperation): void {
     if (this.operations.length < OPERATIONS_MAX) this.operations.push(operation);
     else this.more++;
+  }
+
+  deleted(step: DeletionStep): void {
+    if (this.deletions.length < OPERATIONS_MAX) this.deletions.push(step);
   }
 
   readCache(): void {
@@ -136,6 +141,7 @@ export class RequestTrace {
       resourceVersion,
       items,
       owners,
+      ...(this.deletions.length > 0 && { deletions: this.deletions }),
       operations,
       moreOperations: this.more,
     });
