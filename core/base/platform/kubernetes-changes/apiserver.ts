@@ -51,6 +51,11 @@ export const APISERVER = {
     what: "The `scaleTargetRef` of a HorizontalPodAutoscaler must name an API group.",
     source: "pkg/apis/autoscaling/validation/validation.go",
   },
+  volumeAffinityMessage: {
+    since: 33,
+    what: "The scheduler's message for a pending pod says that a node didn't match the PersistentVolume's node affinity.",
+    source: "pkg/scheduler/framework/plugins/volumebinding/binder.go",
+  },
   unnamedTaints: {
     since: 34,
     what: "The scheduler's message for a pending pod does not name the untolerated taints.",

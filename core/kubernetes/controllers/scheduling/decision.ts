@@ -3,12 +3,18 @@
  * Pure.
  */
 import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
+import type { NodeVerdict } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { isMirror } from "../../server/registry/strategies.ts";
-import { filterFailure, type NodeInfo, score, type Volumes } from "./fit.ts";
+import { filterFailure, type NodeInfo, type Volumes } from "./fit.ts";
+import { byScore, score } from "./score.ts";
 
-export type Decision = { readonly node: string } | { readonly why: string; readonly victims?: readonly KubeObject[] };
+/** `verdicts`: the best node first, and the rejected nodes last */
+export type Decision = { readonly verdicts: readonly NodeVerdict[] } & (
+  | { readonly node: string }
+  | { readonly why: string; readonly victims?: readonly KubeObject[] }
+);
 
 export const priorityOf = (pod: KubeObject): number => numberAt(pod, "spec.priority", 0);
 
@@ -27,34 +33,43 @@ export function decide(
   volumes: Volumes | string,
   release: string,
 ): Decision {
-  if (all.length === 0) return { why: "no nodes available to schedule pods" };
+  if (all.length === 0) return { verdicts: [], why: "no nodes available to schedule pods" };
   const preemption = `${hasChange(release, "noClaimsToDeallocate") ? "no new claims to deallocate, " : ""}preemption:`;
   if (typeof volumes === "string")
     return {
+      verdicts: [],
       why: `0/${all.length} nodes are available: ${volumes}. ${preemption} ${tally(
         all.length,
         all.map(() => NO_HELP),
       )}`,
     };
   const misfits = all.map((place) => filterFailure(pod, place, all, volumes, release));
-  const [best] = all
+  const ranked = all
     .filter((_, index) => misfits[index] === undefined)
-    .sort((a, b) => score(pod, b, all) - score(pod, a, all));
-  if (best !== undefined) return { node: best.node.metadata.name! };
+    .map((place) => ({ node: place.node.metadata.name!, score: score(pod, place, all) }))
+    .sort((a, b) => byScore(a.score, b.score));
+  const rejected = misfits.flatMap((misfit, index) => {
+    if (misfit === undefined) return [];
+    const { crowded: _, ...rejection } = misfit;
+    return { node: all[index]!.node.metadata.name!, rejection };
+  });
+  const verdicts = [...ranked, ...rejected];
+  if (ranked[0] !== undefined) return { verdicts, node: ranked[0].node };
   const why = tally(
     all.length,
     misfits.flatMap((one) => one!.reasons),
   );
   if (textAt(pod, "spec.preemptionPolicy") === "Never")
-    return { why: `${why} ${preemption} not eligible due to preemptionPolicy=Never.` };
+    return { verdicts, why: `${why} ${preemption} not eligible due to preemptionPolicy=Never.` };
   const rooms = all.map((place, index) =>
     misfits[index]!.crowded ? roomOn(pod, place, all, volumes, release) : { reasons: [NO_HELP] },
   );
   const [victims] = rooms
     .flatMap((room) => ("victims" in room ? [room.victims] : []))
     .sort((a, b) => a.length - b.length);
-  if (victims !== undefined) return { why, victims };
+  if (victims !== undefined) return { verdicts, why, victims };
   return {
+    verdicts,
     why: `${why} ${preemption} ${tally(
       all.length,
       rooms.flatMap((room) => ("reasons" in room ? room.reasons : [])),

@@ -1,11 +1,12 @@
 /**
- * Filters and scores nodes for a pod (kubernetes pkg/scheduler/framework/plugins, in the same order and with the same
+ * Filters nodes for a pod (kubernetes pkg/scheduler/framework/plugins, in the same order and with the same
  * messages). Pure.
  */
 import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
+import type { NodeRejection } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { amountIn, containersOf, podAmount, sum } from "../../server/objects/amounts.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
+import { amountIn, amountText, containersOf, podAmount, sum } from "../../server/objects/amounts.ts";
+import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../server/objects/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
 
@@ -15,20 +16,23 @@ export interface NodeInfo {
   readonly pods: readonly KubeObject[];
 }
 
-export interface FilterFailure {
-  readonly reasons: readonly string[];
+export interface FilterFailure extends NodeRejection {
   /** caused by other pods on the node, so preemption could help */
   readonly crowded: boolean;
 }
 
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
-const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-const never = (reason: string): FilterFailure => ({ reasons: [reason], crowded: false });
-const crowded = (reason: string): FilterFailure => ({ reasons: [reason], crowded: true });
+const never = (plugin: string, reason: string, detail = ""): FilterFailure => ({
+  plugin,
+  reasons: [reason],
+  detail,
+  crowded: false,
+});
+const crowded = (plugin: string, reason: string): FilterFailure => ({ ...never(plugin, reason), crowded: true });
 
 /** Whether a NodeSelector term matches the node. */
-function holdsOn(term: unknown, { metadata }: KubeObject): boolean {
+export function holdsOn(term: unknown, { metadata }: KubeObject): boolean {
   const holds = (field: string, labels: Readonly<Record<string, string>> = {}): boolean =>
     listAt(term, field).every((one) => {
       const [value, bound] = [Number(labels[textAt(one, "key")]), Number(listAt(one, "values")[0])];
@@ -54,7 +58,7 @@ export function matchesNodeAffinity(pod: KubeObject, node: KubeObject): boolean 
   );
 }
 
-const untolerated = (pod: KubeObject, node: KubeObject, soft: boolean): JsonMap[] =>
+export const untolerated = (pod: KubeObject, node: KubeObject, soft: boolean): JsonMap[] =>
   taintsOf(node).filter(
     (taint) => (taint["effect"] === "PreferNoSchedule") === soft && tolerationOf(pod, taint) === undefined,
   );
@@ -78,7 +82,7 @@ const domainOf = (term: unknown, node: KubeObject): string | undefined =>
   node.metadata.labels?.[textAt(term, "topologyKey")];
 
 /** The number of pods that a term selects in the node's topology domain. */
-function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): number {
+export function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): number {
   const domain = domainOf(term, node);
   if (domain === undefined) return 0;
   return all
@@ -92,20 +96,23 @@ const hostPorts = (pod: KubeObject): string[] =>
     .filter((port) => numberAt(port, "hostPort", 0) > 0)
     .map((port) => `${textAt(port, "protocol")}/${textAt(port, "hostPort")}`);
 
-function lacks(pod: KubeObject, { node, pods }: NodeInfo): string[] {
+function lacks(pod: KubeObject, { node, pods }: NodeInfo): Pick<NodeRejection, "reasons" | "detail"> {
   const has = at(node, "status.allocatable");
   const asked = containersOf(pod).flatMap((one) => Object.keys((at(one, "resources.requests") ?? {}) as JsonMap));
-  const short = [...new Set(asked)].filter((name) => {
-    const own = podAmount(pod, "requests", name).nanos;
-    return (
-      own > 0n &&
-      own + sum(pods.map((one) => podAmount(one, "requests", name))).nanos > (amountIn(has, name)?.nanos ?? 0n)
-    );
+  const short = [...new Set(asked)].flatMap((name) => {
+    const [own, all] = [podAmount(pod, "requests", name), amountIn(has, name)];
+    const taken = sum(pods.map((one) => podAmount(one, "requests", name)));
+    if (own.nanos === 0n || own.nanos + taken.nanos <= (all?.nanos ?? 0n)) return [];
+    const detail = `${name}: the pod requests ${amountText(own)}, and other pods ${amountText(taken)} of the node's ${amountText(all)}`;
+    return { name, detail };
   });
-  return [
-    ...(pods.length >= Number(textAt(has, "pods")) ? ["Too many pods"] : []),
-    ...short.map((name) => `Insufficient ${name}`),
-  ];
+  return {
+    reasons: [
+      ...(pods.length >= Number(textAt(has, "pods")) ? ["Too many pods"] : []),
+      ...short.map(({ name }) => `Insufficient ${name}`),
+    ],
+    detail: short.map(({ detail }) => detail).join("; "),
+  };
 }
 
 function unevenness(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): FilterFailure | undefined {
@@ -113,7 +120,7 @@ function unevenness(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
   for (const rule of listAt(pod, "spec.topologySpreadConstraints").filter(
     (one) => textAt(one, "whenUnsatisfiable") === "DoNotSchedule",
   )) {
-    if (domainOf(rule, node) === undefined) return never(`${why} (missing required label)`);
+    if (domainOf(rule, node) === undefined) return never("PodTopologySpread", `${why} (missing required label)`);
     const honoursTaints = textAt(rule, "nodeTaintsPolicy") === "Honor";
     const eligible = all.filter(
       (one) =>
@@ -121,7 +128,7 @@ function unevenness(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
     );
     const least = Math.min(...eligible.map((one) => neighbours(rule, pod, one.node, eligible)));
     if (neighbours(rule, pod, node, eligible) + Number(isAbout(rule, pod, pod)) - least > numberAt(rule, "maxSkew", 1))
-      return crowded(why);
+      return crowded("PodTopologySpread", why);
   }
   return undefined;
 }
@@ -135,9 +142,9 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
     isAbout(term, pod, pod) &&
     all.every((place) => neighbours(term, pod, place.node, all) === 0);
   if (!termsOf(pod, "podAffinity").every((term) => neighbours(term, pod, node, all) > 0 || isFirst(term)))
-    return never("node(s) didn't match pod affinity rules");
+    return never("InterPodAffinity", "node(s) didn't match pod affinity rules");
   if (termsOf(pod, "podAntiAffinity").some((term) => neighbours(term, pod, node, all) > 0))
-    return crowded("node(s) didn't match pod anti-affinity rules");
+    return crowded("InterPodAffinity", "node(s) didn't match pod anti-affinity rules");
   const repels = (place: NodeInfo, other: KubeObject): boolean =>
     termsOf(other, "podAntiAffinity").some(
       (term) =>
@@ -146,7 +153,7 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
         isAbout(term, other, pod),
     );
   return all.some((place) => place.pods.some((other) => repels(place, other)))
-    ? crowded("node(s) didn't satisfy existing pods anti-affinity rules")
+    ? crowded("InterPodAffinity", "node(s) didn't satisfy existing pods anti-affinity rules")
     : undefined;
 }
 
@@ -166,45 +173,32 @@ export function filterFailure(
     at(node, "spec.unschedulable") === true &&
     tolerationOf(pod, { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }) === undefined
   )
-    return never("node(s) were unschedulable");
+    return never("NodeUnschedulable", "node(s) were unschedulable");
   const [taint] = untolerated(pod, node, false);
   if (taint !== undefined)
     return never(
+      "TaintToleration",
       hasChange(release, "unnamedTaints")
         ? "node(s) had untolerated taint(s)"
         : `node(s) had untolerated taint {${textAt(taint, "key")}: ${textAt(taint, "value")}}`,
+      `${[textAt(taint, "key"), textAt(taint, "value")].filter(Boolean).join("=")}:${textAt(taint, "effect")}`,
     );
-  if (!matchesNodeAffinity(pod, node)) return never("node(s) didn't match Pod's node affinity/selector");
+  if (!matchesNodeAffinity(pod, node))
+    return never("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
   if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port)))
-    return crowded("node(s) didn't have free ports for the requested pod ports");
+    return crowded("NodePorts", "node(s) didn't have free ports for the requested pod ports");
   const lacking = lacks(pod, place);
   // preemption cannot help a pod that would not fit on the empty node
-  if (lacking.length > 0) return { reasons: lacking, crowded: lacks(pod, { node, pods: [] }).length === 0 };
-  if (volumes.includes(undefined)) return never("node(s) didn't find available persistent volumes to bind");
+  if (lacking.reasons.length > 0)
+    return { plugin: "NodeResourcesFit", ...lacking, crowded: lacks(pod, { node, pods: [] }).reasons.length === 0 };
+  if (volumes.includes(undefined))
+    return never("VolumeBinding", "node(s) didn't find available persistent volumes to bind");
   if (!volumes.every((volume) => selectsNode(at(volume, "spec.nodeAffinity.required"), node)))
-    return never("node(s) had volume node affinity conflict");
+    return never(
+      "VolumeBinding",
+      hasChange(release, "volumeAffinityMessage")
+        ? "node(s) didn't match PersistentVolume's node affinity"
+        : "node(s) had volume node affinity conflict",
+    );
   return unevenness(pod, node, all) ?? badCompany(pod, node, all);
-}
-
-/** Higher is better. The pod's preferences count most, then spreading from similar pods, then low node usage. */
-export function score(pod: KubeObject, { node, pods }: NodeInfo, all: readonly NodeInfo[]): number {
-  const weigh = (which: string, holds: (one: JsonMap) => boolean): number =>
-    listAt(pod, `spec.affinity.${which}.${PREFERRED}`)
-      .filter(isPlainObject)
-      .filter(holds)
-      .reduce((total, one) => total + numberAt(one, "weight", 0), 0);
-  const near = (one: JsonMap): boolean => neighbours(one["podAffinityTerm"], pod, node, all) > 0;
-  const wishes =
-    weigh("nodeAffinity", (one) => holdsOn(one["preference"], node)) +
-    weigh("podAffinity", near) -
-    weigh("podAntiAffinity", near) -
-    100 * untolerated(pod, node, true).length;
-  const owner = pod.metadata.ownerReferences?.[0]?.uid;
-  const spread = listAt(pod, "spec.topologySpreadConstraints").reduce<number>(
-    (total, rule) => total + neighbours(rule, pod, node, all),
-    0,
-  );
-  const alike =
-    spread + pods.filter((other) => owner !== undefined && other.metadata.ownerReferences?.[0]?.uid === owner).length;
-  return wishes * 1_000_000 - alike * 1000 - pods.length;
 }

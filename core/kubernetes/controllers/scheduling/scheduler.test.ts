@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { ComponentChannel, type ComponentFact } from "../../../base/probe/component-channel.ts";
 import { nodeClock as clock } from "../../../base/platform/node/clock.ts";
 import type { Api } from "../../server/api.ts";
 import { conditionOf } from "../../server/objects/conditions.ts";
@@ -12,6 +13,7 @@ import { SCHEDULED, Scheduler } from "./scheduler.ts";
 let api: Api;
 let cluster: Cluster;
 let scheduler: Scheduler;
+let facts: ComponentFact[];
 
 const make = (plural: string, namespace: string, body: object): Promise<unknown> =>
   api.named("", plural)!.writes.create(namespace, { ...body }, TESTER);
@@ -30,12 +32,14 @@ async function fateOf(name: string): Promise<unknown> {
 
 beforeEach(async () => {
   api = memoryApi(clock);
+  facts = [];
   cluster = new Cluster({
     api: new InProcessApiAccess(api),
     mirrored: SCHEDULED,
     clock,
     draw: () => 0.5,
     log: () => undefined,
+    channel: new ComponentChannel((fact) => facts.push(fact)),
   });
   scheduler = new Scheduler(cluster);
   await make("namespaces", "", { metadata: { name: "default" } });
@@ -51,6 +55,14 @@ beforeEach(async () => {
   expect([await fateOf("a"), await fateOf("b")]).toEqual(["m1", "m1"]);
 });
 afterEach(() => cluster.close());
+
+it("reports each decision once, however often it retries a pod", () => {
+  expect(facts.filter(({ kind }) => kind === "scheduling")).toMatchObject([
+    { outcome: "bound", node: "m1" },
+    { outcome: "bound", node: "m1" },
+    { outcome: "unschedulable", nodes: [{ node: "m1", rejection: { reasons: ["Too many pods"] } }] },
+  ]);
+});
 
 it("schedules an unschedulable pod when another pod is deleted", async () => {
   await api.named("", "pods")!.writes.delete("default", "a", { ...PLAIN_DELETE, grace: 0 });

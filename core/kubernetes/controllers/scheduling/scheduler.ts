@@ -6,8 +6,9 @@ import { listAt, textAt } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isPodTerminal, isActive } from "../pods.ts";
 import { claimsOf, NO_PROVISIONER, volumeFor } from "../volumes.ts";
-import { decide, priorityOf } from "./decision.ts";
+import { decide, type Decision, priorityOf } from "./decision.ts";
 import type { NodeInfo, Volumes } from "./fit.ts";
+import { reportOf } from "./report.ts";
 
 const NAME = "default-scheduler";
 const IDLE_MS = 30_000;
@@ -35,6 +36,9 @@ export class Scheduler {
   /** unschedulable pods are retried when they or the cluster state change */
   private readonly turnedAway = new WeakMap<KubeObject, Situation>();
 
+  /** the last report for each pending pod, by UID, so that a retry with the same result is not reported again */
+  private readonly reported = new Map<string, string>();
+
   constructor(private readonly cluster: Cluster) {}
 
   /** @returns ms until the next periodic sync */
@@ -42,7 +46,7 @@ export class Scheduler {
     const { cluster, assumed } = this;
     const unbound = cluster.all("pods").filter((pod) => textAt(pod, "spec.nodeName") === "");
     const uids = new Set(unbound.map(({ metadata }) => metadata.uid));
-    for (const uid of assumed.keys()) if (!uids.has(uid)) assumed.delete(uid);
+    for (const known of [assumed, this.reported]) for (const uid of known.keys()) if (!uids.has(uid)) known.delete(uid);
     const waiting = unbound.filter(
       (pod) =>
         isActive(pod) &&
@@ -56,7 +60,8 @@ export class Scheduler {
       const volumes = this.volumesOf(pod);
       if (volumes === undefined) continue;
       const decision = decide(pod, this.situation.places, volumes, this.cluster.release);
-      if ("node" in decision) await this.bind(pod, decision.node);
+      if ("why" in decision) this.report(pod, decision);
+      if ("node" in decision) await this.bind(pod, decision);
       else if (decision.victims !== undefined) {
         await this.turnAway(pod, decision.why);
         await this.preempt(pod, decision.victims);
@@ -94,14 +99,23 @@ export class Scheduler {
     };
   }
 
-  private async bind(pod: KubeObject, node: string): Promise<void> {
+  private report(pod: KubeObject, decision: Decision): void {
+    const fact = reportOf(pod, decision);
+    const text = JSON.stringify(fact);
+    if (this.reported.get(fact.uid) !== text) this.cluster.observe({ ...fact, at: this.cluster.clock.now() });
+    this.reported.set(fact.uid, text);
+  }
+
+  private async bind(pod: KubeObject, decision: Decision & { readonly node: string }): Promise<void> {
     const { cluster } = this;
+    const { node } = decision;
     // if another scheduler bound the pod first, the write conflicts and no event is recorded
     if (
       (await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, node, cluster.now()))) !==
       undefined
     ) {
       this.assumed.set(pod.metadata.uid!, node);
+      this.report(pod, decision);
       await cluster.report(
         pod,
         "Normal",
