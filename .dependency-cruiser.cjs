@@ -245,6 +245,8 @@ const may = {
     "salvage",
     "diagnosis",
     "kubernetes/upstream",
+    // For the helpers that read an object's fields.
+    "kubernetes/server",
     "hosts",
     "userland",
     "contract",

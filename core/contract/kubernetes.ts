@@ -5,15 +5,18 @@
 import type {
   ApiserverHello,
   CacheFact,
+  DeletionStep,
   EtcdOperation,
   ObservedEtcd,
   ObjectName,
   RequestFact,
   StreamFact,
 } from "../base/probe/apiserver-channel.ts";
+import type { NodeScore, SchedulingFact } from "../base/probe/scheduling-fact.ts";
+import type { DefinitionSummary, DeletionTree, ObjectRelations } from "./object-relations.ts";
 import type { SearchProgress } from "./protocol.ts";
 
-export type { CacheFact, EtcdOperation, ObservedEtcd, ObjectName, RequestFact, StreamFact };
+export type { CacheFact, DeletionStep, EtcdOperation, NodeScore, ObservedEtcd, ObjectName, RequestFact, StreamFact };
 
 /** Maximum recent requests that the lab and the UI retain. */
 export const KUBE_REQUESTS_MAX = 2000;
@@ -76,7 +79,30 @@ export interface ObjectDetail extends ObjectSummary {
   readonly managed: string;
   /** base64, the first VALUE_BYTES_MAX bytes */
   readonly value: string;
-  readonly owners: readonly ObjectName[];
+  /** "" if unknown */
+  readonly uid: string;
+  readonly pod?: PodPlacement;
+  /** of a CustomResourceDefinition */
+  readonly definition?: DefinitionSummary;
+  /** of a custom resource: the name and the base64 key that its CustomResourceDefinition must have */
+  readonly definedBy?: { readonly name: string; readonly key: string };
+}
+
+/** The fields of a pod that say whether and where it is scheduled. */
+export interface PodPlacement {
+  readonly node: string;
+  readonly scheduler: string;
+  readonly gates: readonly string[];
+  /** it mirrors a static pod */
+  readonly mirror: boolean;
+  /** the manager that set spec.nodeName in the pod itself; "" if there is none, as after a Binding */
+  readonly placedBy: string;
+}
+
+/** The latest decision for a pod. `victims` includes those of earlier attempts. */
+export interface SchedulingDecision extends SchedulingFact {
+  /** of the scheduler */
+  readonly host: string;
 }
 
 /** A request and the API server that served it. `life` numbers the API server processes started in this lab. */
@@ -135,9 +161,12 @@ export interface FollowedRequest {
   /** the revision that it reacts to; 0 for the command's own requests */
   readonly cause: number;
   /**
-   * how the cause is known: its transaction compared against that revision, or its object is owned by the one written
+   * How the cause is known. "compared": its transaction compared against that revision. "owned": its object is owned by
+   * the one written. "deleting": it continues the deletion of that object. "contained": its object is in the namespace
+   * or of the definition that was deleted. "unblocked": its object waited for the one removed. "replaced": it creates an
+   * object with the same owner as the one deleted.
    */
-  readonly because: "command" | "compared" | "owned";
+  readonly because: "command" | "compared" | "owned" | "deleting" | "contained" | "unblocked" | "replaced";
   readonly written: readonly WrittenRevision[];
 }
 
@@ -201,6 +230,12 @@ export interface KubernetesCommands {
     args: { key: string; revision: number };
     reply: { found: ObjectDetail | null; revision: number };
   };
+  /** An object's owners and dependents, and what its deletion waits for; null if it is not stored or is unreadable. */
+  "kubernetes.relations": { args: { key: string }; reply: ObjectRelations | null };
+  /** The deletion in which the given requests (named by `requestName`) took part. */
+  "kubernetes.deletion": { args: { requests: readonly string[] }; reply: DeletionTree };
+  /** Null if no decision for the pod with this UID was reported, or if it is no longer kept. */
+  "kubernetes.scheduling": { args: { uid: string }; reply: SchedulingDecision | null };
   /** The current trace. Updates follow while a window is subscribed to "kubernetes". */
   "kubernetes.trace": {
     args: Record<string, never>;

@@ -7,6 +7,11 @@ export function shows(part: LessonPart): boolean {
   return visible?.has(part) ?? true;
 }
 
+/** Whether a lesson's step names the part, so that it belongs in front. */
+export function isAskedFor(part: LessonPart): boolean {
+  return visible?.has(part) ?? false;
+}
+
 /** @param parts null shows all */
 export function showOnly(parts: ReadonlySet<LessonPart> | null): void {
   visible = parts;

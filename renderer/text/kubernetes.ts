@@ -3,6 +3,15 @@ import { plural } from "../../core/base/text/numbers.ts";
 import type { EtcdOperation, FollowedRequest, KubeRequest, StoredForm } from "../../core/contract/kubernetes.ts";
 import { count, milliseconds } from "../derive/format.ts";
 
+const CAUSES = {
+  compared: "its transaction compares against that revision",
+  owned: "its object is owned by the one written then",
+  deleting: "it continues the deletion of the same object",
+  contained: "its object belongs to the namespace or CustomResourceDefinition that was deleted then",
+  unblocked: "its object was waiting for the one removed then",
+  replaced: "its new object has the same owner as the one deleted then",
+};
+
 export const kubernetesText = {
   title: "Kubernetes",
   tabs: { objects: "Objects", commands: "Commands", servers: "API servers", certificates: "Certificates" },
@@ -76,7 +85,7 @@ export const kubernetesText = {
   object: "Object",
   bytes: "Bytes in etcd",
   both: "Side by side",
-  looks: "Display format",
+  looks: "Views of this object",
   gone: "This key no longer exists.",
   facts: {
     key: "key",
@@ -104,7 +113,6 @@ export const kubernetesText = {
   unreadable: "The value cannot be decoded",
   cut: (shown: number, all: number) => `first ${count(shown)} of ${count(all)} bytes`,
   managed: "managedFields: the manager of each field",
-  owners: "owned by",
   toKey: "Show in Keys",
   toLog: "Show in Log",
   whoWrote: "Written by",
@@ -151,7 +159,7 @@ export const kubernetesText = {
         : `${count(revisions.length)} revisions, up to ${count(Math.max(...revisions))}`,
     fromCache: (version: string) => `served from cache${version === "" ? "" : `, revision ${version}`}`,
     notHeard: "not received yet",
-    noneYet: "no reaction yet",
+    noneYet: "no write traced",
     asks: ({ verb, subresource }: KubeRequest) => `${verb}${subresource === "" ? "" : ` ${subresource}`} request`,
     agents: (names: readonly string[]) => names.map((name) => name.replace(/^default-|-controller$/g, "")).join(", "),
     more: (n: number, last: number) => `${plural(n, "more revision")}, up to ${count(last)}`,
@@ -201,13 +209,11 @@ export const kubernetesText = {
   heard: (host: string) => `watch cache on ${host}`,
   reported: (agent: string, host: string) => `${agent} via ${host}`,
   because: ({ because, cause }: FollowedRequest) =>
-    because === "compared"
-      ? `Caused by revision ${count(cause)}: its transaction compares against that revision.`
-      : because === "owned"
-        ? `Caused by revision ${count(cause)}: its object is owned by the one written then.`
-        : "",
+    because === "command" ? "" : `Caused by revision ${count(cause)}: ${CAUSES[because]}.`,
   consequences: (n: number) =>
-    n === 0 ? "No controller has reacted yet" : `Result: ${plural(n, "write")} by controllers`,
+    n === 0
+      ? "No write by a controller has been traced to this command"
+      : `Result: ${plural(n, "write")} by controllers`,
   events: (n: number) => `plus ${plural(n, "Event")}`,
   ownRequests: "Direct requests",
   revisionTitle: "The etcd revision created by this write",

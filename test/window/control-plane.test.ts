@@ -1,9 +1,11 @@
 /** The pure functions behind the Kubernetes view, tested without a browser. */
 import { describe, expect, it } from "vitest";
 import { commandsOf } from "../../core/contract/kube-commands.ts";
+import { NO_CONTROL_PLANE } from "../../core/contract/control-plane.ts";
 import type { ApiserverView, EtcdOperation, FollowedRequest, KubeRequest } from "../../core/contract/kubernetes.ts";
 import { causeTree } from "../../renderer/views/kubernetes/cause-tree.ts";
 import { experiments } from "../../renderer/views/kubernetes/experiments.ts";
+import { whyNoDecision } from "../../renderer/views/kubernetes/no-decision.ts";
 import { commandStages } from "../../renderer/views/kubernetes/command-stages.ts";
 import { apiserverHealth } from "../../renderer/views/kubernetes/apiserver-health.ts";
 
@@ -204,4 +206,25 @@ it("experiments pause just enough members to lose quorum", () => {
   expect(paused(["m1"])).toBe("fault pause m1");
   expect(paused(["m1", "m2", "m3"])).toBe("fault pause m2; fault pause m3");
   expect(paused(["m1", "m2", "m3", "m4"])).toBe("fault pause m3; fault pause m4");
+});
+
+describe("a pod without a scheduling decision", () => {
+  const pod = { node: "", scheduler: "default-scheduler", gates: [], mirror: false, placedBy: "" };
+  const lab = { name: "lab", folder: "", version: "", startedAt: 0 };
+  const state = { lab, services: [], controlPlane: NO_CONTROL_PLANE };
+  const embedded = [{ host: "m1", name: "kube-scheduler" }] as const;
+
+  it.each([
+    ["static pod", { mirror: true, node: "m1" }, {}],
+    ["kubectl-run set spec.nodeName", { placedBy: "kubectl-run", node: "m1" }, {}],
+    ["no decision is kept", { node: "m1" }, {}],
+    ["asks for the scheduler mine", { scheduler: "mine" }, {}],
+    ["scheduling gates", { gates: ["wait"] }, {}],
+    ["No scheduler is running", {}, {}],
+    ["rehearsal", {}, { lab: { ...lab, rehearsal: true } }],
+    ["for this pod yet", {}, { controlPlane: { ...NO_CONTROL_PLANE, embedded } }],
+    ["for this pod yet", {}, { lab: { ...lab, concealed: true } }],
+  ] as const)("is explained with: %s", (words, fields, situation) => {
+    expect(whyNoDecision({ ...pod, ...fields }, { ...state, ...situation })).toContain(words);
+  });
 });

@@ -230,6 +230,22 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         .first()
         .waitFor();
       expect(await violations()).toEqual([]);
+      await page.getByTestId("scheduling-links").getByRole("button").first().press("Enter");
+      await page.getByTestId("scheduling").getByText("Bound to m1").waitFor();
+      await page.getByRole("radio", { name: "Scheduling" }).press("ArrowLeft");
+      await page.getByTestId("owner-tree").getByText("Deployment", { exact: true }).waitFor();
+      await page.getByRole("radio", { name: "Commands" }).click();
+      await type(
+        "kubectl create deployment gone --image=nginx && kubectl rollout status deployment gone && kubectl delete deployment gone",
+      );
+      await page.getByTestId("delete-tree").getByText("garbage collector deleted it").first().waitFor();
+      await page.getByTestId("delete-tree").getByText("kubelet removed it").waitFor();
+      await page
+        .getByTestId("followed-tree")
+        .getByText(/^replicasets\/gone-/)
+        .first()
+        .waitFor();
+      expect(await violations()).toEqual([]);
       await press("8", "Tab", "ArrowRight");
       await page.getByTestId("revisions").getByText("serving").waitFor();
       expect(await violations()).toEqual([]);

@@ -2,18 +2,20 @@
  * Decodes a /registry value into its object. An unreadable value gets a reason: encrypted, of an unknown kind, or
  * corrupt. Imported on first use, because the type tables are large.
  */
-import type { OwnerReference } from "../../kubernetes/schema/index.ts";
+import type { KubeObject } from "../../kubernetes/schema/index.ts";
+import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { type DecodedValue, decodeUpstream, upstreamResources } from "../../kubernetes/upstream/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import {
   type ObjectDetail,
-  type ObjectName,
   type ObjectSummary,
+  type PodPlacement,
   type StoredForm,
   VALUE_BYTES_MAX,
 } from "../../contract/kubernetes.ts";
 import { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
+import { definitionOf, DEFINITIONS } from "./definition.ts";
 import { objectText } from "./object-text.ts";
 
 const ENCRYPTED = "k8s:enc:";
@@ -83,18 +85,38 @@ export function readObject(kv: KeyValue, places: KeyLayout): Read {
 
 export function detailOf({ summary, decoded }: Read, value: Buffer): ObjectDetail {
   const bytes = value.subarray(0, VALUE_BYTES_MAX).toString("base64");
-  if (decoded === undefined) return { ...summary, yaml: "", managed: "", value: bytes, owners: [] };
-  const { ownerReferences, namespace = "" } = decoded.object.metadata;
+  if (decoded === undefined) return { ...summary, yaml: "", managed: "", value: bytes, uid: "" };
+  const { object } = decoded;
+  const definedBy = definitionLink(summary);
   return {
     ...summary,
     ...objectText(decoded),
     value: bytes,
-    owners: (ownerReferences ?? []).map((owner) => ownerName(owner, namespace)),
+    uid: textAt(object, "metadata.uid"),
+    ...(summary.resource === "pods" && { pod: placementOf(object) }),
+    ...(summary.resource === DEFINITIONS && { definition: definitionOf(object) }),
+    ...(definedBy !== undefined && { definedBy }),
   };
 }
 
-function ownerName({ apiVersion, kind, name }: OwnerReference, namespace: string): ObjectName {
-  const group = apiVersion.includes("/") ? apiVersion.split("/")[0]! : "";
-  const type = upstreamResources().find((one) => one.group === group && one.kind === kind);
-  return { group, resource: type?.plural ?? kind, namespace: type?.namespaced === false ? "" : namespace, name };
+function definitionLink({ key, resource }: ObjectSummary): ObjectDetail["definedBy"] {
+  const [group = "", plural] = resource.split("/");
+  if (!group.includes(".") || upstreamResources().some(({ storagePrefix }) => storagePrefix === resource))
+    return undefined;
+  const name = `${plural}.${group}`;
+  const [root] = Buffer.from(key, "base64").toString().split(`/${resource}/`);
+  return { name, key: Buffer.from(`${root}/${DEFINITIONS}/${name}`).toString("base64") };
+}
+
+function placementOf(pod: KubeObject): PodPlacement {
+  const placer = listAt(pod, "metadata.managedFields").find(
+    (one) => at(one, "fieldsV1.f:spec.f:nodeName") !== undefined,
+  );
+  return {
+    node: textAt(pod, "spec.nodeName"),
+    scheduler: textAt(pod, "spec.schedulerName"),
+    gates: listAt(pod, "spec.schedulingGates").map((gate) => textAt(gate, "name")),
+    mirror: pod.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined,
+    placedBy: textAt(placer, "manager"),
+  };
 }

@@ -4,10 +4,11 @@
 import type { Client } from "../../etcd/client/index.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
-import type { KubernetesCommands, ObjectSummary } from "../../contract/kubernetes.ts";
+import type { KubeRequest, KubernetesCommands, ObjectSummary } from "../../contract/kubernetes.ts";
 import { searchKeys, withValues } from "../keys/key-search.ts";
 import { justAfter } from "../keys/range-pages.ts";
 import { countResources } from "./count-resources.ts";
+import type { Relations } from "./relations.ts";
 
 const CALL_MS = 5000;
 /** Maximum objects in one reply. */
@@ -18,6 +19,8 @@ type Reply<K extends keyof KubernetesCommands> = Promise<KubernetesCommands[K]["
 const loadDecoder = () => import("./decode-object.ts");
 
 export class Objects {
+  private related: Promise<Relations> | undefined;
+
   /** @param answer converts failed calls into errors for the UI @param root such as /registry */
   constructor(
     private readonly client: () => Client,
@@ -42,6 +45,18 @@ export class Objects {
     const [kv] = kvs;
     const found = kv === undefined ? null : detailOf(readObject(kv, layoutOf(this.root())), kv.value);
     return { found, revision: header?.revision ?? 0 };
+  }
+
+  async relations({ key }: Args<"kubernetes.relations">): Reply<"kubernetes.relations"> {
+    return this.answer((await this.loadRelations()).of(Buffer.from(key, "base64")));
+  }
+
+  async deletion(names: readonly string[], requests: readonly KubeRequest[]): Reply<"kubernetes.deletion"> {
+    return (await this.loadRelations()).deletion(names, requests);
+  }
+
+  private loadRelations(): Promise<Relations> {
+    return (this.related ??= import("./relations.ts").then(({ Relations }) => new Relations(this.client, this.root)));
   }
 
   private async page({

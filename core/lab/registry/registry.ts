@@ -3,10 +3,12 @@ import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { ApiserverView, KubernetesCommands, KubeRequest, WrittenRevision } from "../../contract/kubernetes.ts";
+import type { DeletionTree } from "../../contract/object-relations.ts";
 import type { RaftRequestTrace } from "../../contract/state.ts";
 import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
+import { SchedulingLog } from "./scheduling-log.ts";
 import type { TimelineNote } from "../observation/observation.ts";
 import { NodeEvents } from "../observation/component-events.ts";
 
@@ -26,6 +28,7 @@ export interface RegistryOptions {
 
 export class Registry {
   readonly objects: Objects;
+  readonly scheduling = new SchedulingLog();
   private readonly servers: Apiservers;
   private readonly nodeNotes = new NodeEvents();
   private looking = false;
@@ -77,6 +80,14 @@ export class Registry {
       reported: servers.reported,
       entryOf: (revision, key) => this.entryOf(revision, key),
     });
+  }
+
+  /** @param since earlier requests are left out, because they may have set up a drill */
+  deletion(names: readonly string[], since: number): Promise<DeletionTree> {
+    return this.objects.deletion(
+      names,
+      this.servers.requests.filter(({ at }) => at >= since),
+    );
   }
 
   close(): void {

@@ -28,6 +28,7 @@ export function routeHostEvents(parts: EventTargets): HostListener {
   const telemetry = memberTelemetry(parts);
   /** Every report of a scheduler, controller manager or kubelet arrives here, wherever the component runs. */
   const componentFact: HostListener["componentFact"] = (host, name, fact) => {
+    if (fact.kind === "scheduling") registry.scheduling.accept(host, fact);
     if (fact.kind === "identity") identities.set(`${host}/${name}`, fact.identity);
   };
   const identities = new Map<string, string>();

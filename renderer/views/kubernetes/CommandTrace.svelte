@@ -9,6 +9,7 @@
   import Empty from "../../parts/Empty.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { causeTree, isEvent } from "./cause-tree.ts";
+  import CommandObjects from "./CommandObjects.svelte";
   import CommandStages from "./CommandStages.svelte";
   import Lanes from "./Lanes.svelte";
   import { kubernetes } from "./store.svelte.ts";
@@ -75,6 +76,7 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll all" role="region" tabindex="0" aria-label={t.followTitle} data-testid="followed">
       {#if shows("command-writes")}
+        <CommandObjects {followed} />
         {#if wrote}
           <div class="between">
             <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - eventCount)}</h3>

@@ -1,9 +1,10 @@
 <!-- The resource tree, a table of one resource's objects with their keys, and the selected object. -->
 <script lang="ts">
   import { printableKey } from "../../derive/bytes.ts";
-  import { count, size } from "../../derive/format.ts";
+  import { size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import ListProgress from "../../parts/ListProgress.svelte";
+  import LongName from "../../parts/LongName.svelte";
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
@@ -26,10 +27,12 @@
   {#if showsTree}<ResourceTree />{/if}
   <div class="table">
     <div class="bar small">
-      <h2 class="cut mono">
-        /registry/{kubernetes.resource}{kubernetes.namespace === "" ? "" : `/${kubernetes.namespace}`}
+      <h2 class="mono">
+        <LongName
+          text="/registry/{kubernetes.resource}{kubernetes.namespace === '' ? '' : `/${kubernetes.namespace}`}"
+        />
       </h2>
-      {#if kind !== ""}<span class="muted nowrap">{kind}</span>{/if}
+      {#if kind !== ""}<span class="kind muted nowrap">{kind}</span>{/if}
       <span class="grow"></span>
       {#if shows("toolbar") || kubernetes.filter !== ""}
         <input
@@ -83,17 +86,17 @@
           onnearend={() => kubernetes.status === "ready" && kubernetes.load(list.loadMore())}
         >
           {#snippet row(item)}
-            <span class="name cut" title={item.name}>
-              {item.name}{#if item.deleting}
+            <span class="name">
+              <LongName text={item.name} />{#if item.deleting}
                 <span class="badge warn">{t.deleting}</span>{:else if item.form === "encrypted"}
                 <span class="badge accent">{item.provider}</span>{:else if item.problem !== ""}
                 <span class="badge bad">{t.unreadable}</span>{/if}
             </span>
-            {#if namespaced}<span class="ns cut muted">{item.namespace}</span>{/if}
+            {#if namespaced}<span class="ns muted"><LongName text={item.namespace} /></span>{/if}
             <span class="age muted">{item.created === "" ? "" : age(item.created, screen.now)}</span>
-            <span class="rv" title={t.versionTitle(item.modRevision)}>{count(item.modRevision)}</span>
+            <span class="rv" title={t.versionTitle(item.modRevision)}>{item.modRevision}</span>
             <span class="size muted">{size(item.valueBytes)}</span>
-            <span class="key mono faint cut" title={printableKey(item.key)}>{printableKey(item.key)}</span>
+            <span class="key mono faint"><LongName text={printableKey(item.key)} /></span>
           {/snippet}
         </VirtualList>
       {/if}
@@ -138,6 +141,16 @@
     flex-direction: column;
     min-height: 0;
     min-width: 0;
+    container-type: inline-size;
+  }
+  h2,
+  .name,
+  .ns,
+  .key {
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    min-width: 0;
   }
   /* Leave room for the progress of a search above an open object. */
   .table > :global(.empty) {
@@ -166,12 +179,12 @@
     flex: none;
   }
   .name {
-    flex: 2 1 120px;
+    flex: 3 1 130px;
     min-width: 90px;
     padding-left: 14px;
   }
   .ns {
-    flex: 1 1 80px;
+    flex: 1 1 90px;
     min-width: 50px;
     padding-left: var(--s2);
     font-size: var(--t-small);
@@ -202,20 +215,29 @@
     white-space: nowrap;
     overflow: hidden;
   }
-  @container (max-width: 620px) {
-    .size,
-    .panes:not(.open) .age {
+  /* The widths are those of the table. */
+  @container (max-width: 760px) {
+    .size {
       display: none;
     }
   }
-  /* The object's details also show its key. */
-  @container (max-width: 700px) {
-    .panes.open .key {
+  /* The key is the heading's prefix with the namespace and the name, and the object's details show it too. */
+  @container (max-width: 560px) {
+    .key,
+    .kind {
       display: none;
     }
-    .panes.open .rv {
+    .rv {
       padding-right: var(--s3);
       flex-basis: 112px;
+    }
+    .bar .field {
+      flex-basis: 130px;
+    }
+  }
+  @container (max-width: 460px) {
+    .age {
+      display: none;
     }
   }
   .failed {

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
   import { count } from "../../derive/format.ts";
+  import LongName from "../../parts/LongName.svelte";
   import Tree, { type TreeRow } from "../../parts/Tree.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { kubernetes } from "./store.svelte.ts";
@@ -50,7 +51,9 @@
   ontoggle={({ resource }) => expanded.delete(resource) || expanded.add(resource)}
 >
   {#snippet content(row)}
-    <span class="cut grow">{row.namespace || row.resource}</span><span class="faint n">{count(row.objects)}</span>
+    <span class="name grow"><LongName text={row.namespace || row.resource} /></span><span class="faint n">
+      {count(row.objects)}
+    </span>
   {/snippet}
   {#snippet footer()}
     {#if kubernetes.others > 0}<p class="faint micro">{t.others(kubernetes.others)}</p>{/if}
@@ -58,6 +61,9 @@
 </Tree>
 
 <style>
+  .name {
+    display: flex;
+  }
   .n {
     flex: none;
     padding-left: var(--s1);

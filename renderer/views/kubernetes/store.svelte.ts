@@ -106,7 +106,9 @@ class KubernetesStore {
       if (requests.length === 0) return;
       this.requests = retainedRequests(this.requests, requests);
       const now = requests.at(-1)?.at ?? 0;
-      if (now - (this.commandShown?.at ?? now) < GROWS_MS) this.#followSoon();
+      // A deletion can continue at any time.
+      const deletes = requests.some(({ deletions }) => deletions !== undefined);
+      if (deletes || now - (this.commandShown?.at ?? now) < GROWS_MS) this.#followSoon();
     });
   }
 
