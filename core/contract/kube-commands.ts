@@ -13,7 +13,7 @@ export interface KubeCommand {
   readonly user: string;
   readonly from: KubeRequest["from"];
   readonly requests: readonly KubeRequest[];
-  /** the command's main request: its last write, or else its last read */
+  /** the command's main request; see `mainOf` */
   readonly main: KubeRequest;
   /** the revisions that it created, in order */
   readonly revisions: readonly number[];
@@ -25,6 +25,7 @@ export interface KubeCommand {
 const GAP_MS = 1500;
 /** This many of the newest requests are always retained, heartbeats included. */
 const NEWEST = 200;
+const HEALTH = /^\/(healthz|livez|readyz)/;
 
 /** "kubectl/v1.30.1 (linux/amd64) kubernetes/abc" is kubectl. */
 export function agentName(agent: string): string {
@@ -40,9 +41,22 @@ export function isDiscoveryRequest(request: KubeRequest): boolean {
  * Whether a user issued the request. Excludes controllers, kubelets, and a kubectl that does not name its command, as
  * in a drill's checks.
  */
-export function isUserRequest({ from, agent, command }: KubeRequest): boolean {
+export function isUserRequest({ from, agent, command }: Pick<KubeRequest, "from" | "agent" | "command">): boolean {
   const name = agentName(agent);
   return from === "http" && name !== "kubelet" && (name !== "kubectl" || command !== "");
+}
+
+/** Whether a command is worth listing. Discovery and health checks alone are not, unless a user asked or was refused. */
+export function isListed({ requests, main }: KubeCommand): boolean {
+  if (requests.some((request) => !isDiscoveryRequest(request))) return true;
+  if (isSingleRequest(main) && !HEALTH.test(main.uri)) return true;
+  const stage = main.stages?.refusal?.stage;
+  return (main.command !== "" || isSingleRequest(main)) && (stage === "authentication" || stage === "authorization");
+}
+
+/** Whether the client makes one request each time that it is run. */
+function isSingleRequest({ agent }: KubeRequest): boolean {
+  return ["curl", "Wget"].includes(agentName(agent));
 }
 
 /** A request for a Lease: node heartbeats and leader election, which never stop. */
@@ -76,7 +90,7 @@ export function commandsOf(requests: readonly KubeRequest[]): KubeCommand[] {
       : `${request.from} ${request.host} ${request.life} ${request.agent} ${request.user}`;
     const known = open.get(key);
     const end = request.at + request.ms;
-    if (known !== undefined && (named || request.at - known.end < GAP_MS)) {
+    if (known !== undefined && !isSingleRequest(request) && (named || request.at - known.end < GAP_MS)) {
       known.requests.push(request);
       known.end = Math.max(known.end, end);
       continue;
@@ -121,16 +135,36 @@ export function isWrite({ verb, resource }: KubeRequest): boolean {
   return resource !== "" && WRITES.has(verb);
 }
 
-/** @param requests at least one */
+/**
+ * The last write that failed and was not repeated, or else the last write, or else the last read.
+ * @param requests at least one
+ */
 export function mainOf(requests: readonly KubeRequest[]): KubeRequest {
-  return requests.findLast(isWrite) ?? requests.findLast((request) => !isDiscoveryRequest(request)) ?? requests[0]!;
+  const writes = requests.filter(isWrite);
+  const target = ({ resource, namespace, name }: KubeRequest): string => `${resource}/${namespace}/${name}`;
+  const lastWrites = new Set(new Map(writes.map((write) => [target(write), write])).values());
+  return (
+    writes.findLast((write) => isFailure(write) && lastWrites.has(write)) ??
+    writes.at(-1) ??
+    requests.findLast((request) => !isDiscoveryRequest(request)) ??
+    requests.findLast(isFailure) ??
+    requests[0]!
+  );
+}
+
+/** Whether a write failed without a known result, because the client or the API server stopped waiting. */
+export function mayStillWrite(request: KubeRequest): boolean {
+  const { op, outcome } = request.operations.at(-1) ?? {};
+  if ((op === "put" || op === "delete") && outcome === "unavailable") return true;
+  return isWrite(request) && request.reason === "ClientDisconnected";
 }
 
 export function isDoneWrite({ op, outcome }: KubeRequest["operations"][number]): boolean {
   return (op === "put" || op === "delete") && outcome === "done";
 }
 
-/** A 404 on a read is not a failure: clients check for an object before they create it. */
-function isFailure({ code, verb }: KubeRequest): boolean {
-  return code >= 400 && !(code === 404 && (verb === "get" || verb === "watch"));
+/** A 404 on a read is not a failure: clients check for an object before they create it, and after they delete it. */
+export function isFailure({ code, verb, reason, message }: KubeRequest): boolean {
+  if (reason === "NotFound" || code === 404) return verb !== "get" && verb !== "watch";
+  return code >= 400 || message !== "";
 }

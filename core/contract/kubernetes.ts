@@ -17,6 +17,16 @@ import type { DefinitionSummary, DeletionTree, ObjectRelations } from "./object-
 import type { SearchProgress } from "./protocol.ts";
 
 export type { CacheFact, DeletionStep, EtcdOperation, NodeScore, ObservedEtcd, ObjectName, RequestFact, StreamFact };
+export {
+  type AdmissionStep,
+  type Admitter,
+  type Grant,
+  type RbacName,
+  type RequestStages,
+  type Stage,
+  STAGES,
+  type TracedUser,
+} from "../base/probe/request-stages.ts";
 
 /** Maximum recent requests that the lab and the UI retain. */
 export const KUBE_REQUESTS_MAX = 2000;
@@ -119,7 +129,7 @@ export interface ApiserverView {
   readonly at: number;
   /** its process is running */
   readonly runs: boolean;
-  readonly hello: Omit<ApiserverHello, "type">;
+  readonly hello: Omit<ApiserverHello, "type" | "auditLog">;
   readonly caches: readonly CacheFact[];
   /** null until reported */
   readonly etcd: ObservedEtcd | null;
@@ -198,7 +208,46 @@ export interface HostCertificate {
   readonly authority: string;
 }
 
+/** One request in an API server's audit log, without its bodies and its query. */
+export interface AuditRow {
+  /** the host and the auditID */
+  readonly id: string;
+  /** of the API server that logged it */
+  readonly host: string;
+  /** wall ms */
+  readonly at: number;
+  /** "" if authentication failed */
+  readonly user: string;
+  /** "" if none */
+  readonly impersonated: string;
+  readonly verb: string;
+  /** "deployments/web in shop", or the path of a non-resource request */
+  readonly object: string;
+  /** 0 if no response was logged */
+  readonly code: number;
+  readonly level: string;
+  /** the client's address */
+  readonly source: string;
+  readonly agent: string;
+  /** the annotations authorization.k8s.io/decision and authorization.k8s.io/reason; "" if absent */
+  readonly decision: string;
+  readonly reason: string;
+}
+
+export interface AuditFile {
+  readonly host: string;
+  /** on the host; "-" if the API server logs to standard output */
+  readonly path: string;
+  /** "partly": the file is larger than what is read */
+  readonly read: "whole" | "partly" | "failed";
+}
+
 export interface KubernetesCommands {
+  /** The newest requests in the audit logs whose rows contain all these words (ignoring case), newest first. */
+  "kubernetes.audit": {
+    args: { containing: string; heartbeats: boolean };
+    reply: { files: readonly AuditFile[]; rows: readonly AuditRow[]; more: boolean };
+  };
   "kubernetes.certificates": { args: { host: string }; reply: { certificates: readonly HostCertificate[] } };
   /** Objects by resource and namespace, as of a revision (0: now). */
   "kubernetes.resources": {

@@ -16,6 +16,7 @@ import type { ViewSubscriptions } from "./observation/view-subscriptions.ts";
 import type { Observation } from "./observation/observation.ts";
 import type { LabHosts } from "./startup/lab-hosts.ts";
 import type { PastKeys } from "./recording/past-keys.ts";
+import { readAuditLogs } from "./registry/audit-log.ts";
 import { certificateMap } from "./registry/certificate-map.ts";
 import type { Registry } from "./registry/registry.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
@@ -133,6 +134,14 @@ const handlers: Handlers = {
   "kubernetes.relations": (lab, args) => lab.registry.objects.relations(args),
   "kubernetes.deletion": ({ registry, seen }, { requests }) => registry.deletion(requests, seen.concealment.since),
   "kubernetes.scheduling": (lab, { uid }) => lab.registry.scheduling.of(uid),
+  "kubernetes.audit": (lab, args) =>
+    readAuditLogs(
+      lab.hosts.all.flatMap(({ name, files }) => {
+        const realPath = lab.registry.auditLogOf(name);
+        return realPath === undefined ? [] : [{ host: name, files, realPath }];
+      }),
+      args,
+    ),
   "kubernetes.certificates": (lab, { host }) => ({ certificates: certificateMap(lab.hosts.machine(host).files) }),
   "kubernetes.trace": ({ registry, seen }) => {
     const trace = registry.trace();

@@ -19,6 +19,7 @@ const ELEMENTS: Readonly<Partial<Record<LessonPart, RegExp>>> = {
   "database-internals": /^(database-facts|buckets|page-rows|page-facts)$/,
   "server-status": /^(kubernetes-strip|apiserver-m\d+)$/,
   "server-banner": /^kubernetes-trouble$/,
+  "request-stages": /^stage-[a-z]+$/,
   "command-stages": /^(journey|stop-[a-z]+)$/,
   "command-writes": /^(followed(-|$)|delete-tree$)/,
   "owner-tree": /^waiting-for$/,
@@ -60,8 +61,9 @@ function partsOf(display: LessonDisplay): Set<LessonPart> {
     [...show, ...outlined, ...chosenPartsOf(display)].flatMap((part) => [part, CONTAINERS[part] ?? part]),
   );
   // These views have nothing but optional parts, and must not be empty.
-  if (!parts.has("watcher-list") && !parts.has("lease-list")) parts.add("watcher-list").add("lease-list");
-  if (!parts.has("command-writes") && !parts.has("command-requests")) parts.add("command-stages");
+  const hasNone = (...names: LessonPart[]): boolean => !names.some((name) => parts.has(name));
+  if (hasNone("watcher-list", "lease-list", "api-watchers")) parts.add("watcher-list").add("lease-list");
+  if (hasNone("request-stages", "command-writes", "command-requests")) parts.add("command-stages");
   return parts;
 }
 

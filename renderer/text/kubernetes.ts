@@ -1,5 +1,9 @@
-/** Strings of the Kubernetes view. Separate from `text`, so that they load with the view. */
+/**
+ * Strings of the Kubernetes view. Separate from `text`, so that they load with the view. Revisions have no thousands
+ * separators here, because they are the resourceVersions that kubectl prints.
+ */
 import { plural } from "../../core/base/text/numbers.ts";
+import { isFailure, isWrite, type KubeCommand } from "../../core/contract/kube-commands.ts";
 import type { EtcdOperation, FollowedRequest, KubeRequest, StoredForm } from "../../core/contract/kubernetes.ts";
 import { count, milliseconds } from "../derive/format.ts";
 
@@ -14,7 +18,13 @@ const CAUSES = {
 
 export const kubernetesText = {
   title: "Kubernetes",
-  tabs: { objects: "Objects", commands: "Commands", servers: "API servers", certificates: "Certificates" },
+  tabs: {
+    objects: "Objects",
+    commands: "Commands",
+    servers: "API servers",
+    audit: "Audit",
+    certificates: "Certificates",
+  },
   certificates: {
     title: "Host certificates",
     host: "Host",
@@ -57,7 +67,6 @@ export const kubernetesText = {
 
   tree: "Resources under /registry",
   count: (n: number) => plural(n, "object"),
-  revision: (n: number) => `at revision ${count(n)}`,
   others: (n: number) => `${plural(n, "other key")} (not ${n === 1 ? "an object" : "objects"})`,
   allNamespaces: "all namespaces",
   openResource: "Show namespaces",
@@ -128,16 +137,13 @@ export const kubernetesText = {
   controllersToo: "Include controllers",
   heartbeats: "Also show requests from controllers and kubelets, except heartbeats and leader elections.",
   requests: (n: number) => plural(n, "request"),
-  revisions: (revisions: readonly number[]) =>
-    revisions.length === 0
-      ? "read"
-      : revisions.length === 1
-        ? `r${count(revisions[0]!)}`
-        : `r${count(revisions[0]!)} to r${count(revisions.at(-1)!)}`,
-  failures: (n: number) => plural(n, "error"),
-  knownAs: (user: string) => `authenticated as ${user}`,
-  allowed: "authorized",
-  admitted: "mutated by admission",
+  /** What a command did, in a word or two. */
+  result: ({ main, revisions }: KubeCommand): string => {
+    if (isFailure(main)) return main.code === 0 ? "failed" : String(main.code);
+    if (revisions.length > 0)
+      return `r${revisions.at(-1)!}${revisions.length === 1 ? "" : ` +${revisions.length - 1}`}`;
+    return isWrite(main) ? "no write" : main.code === 404 ? "not found" : main.verb === "watch" ? "watch" : "read";
+  },
   onHost: (host: string) => `API server ${host}`,
 
   followTitle: "Request trace",
@@ -152,17 +158,17 @@ export const kubernetesText = {
       controllers: "controllers",
       again: "API writes",
     },
-    read: (revision: number) => (revision === 0 ? "read" : `read at revision ${count(revision)}`),
+    read: (revision: number) => (revision === 0 ? "read" : `read at revision ${revision}`),
     wrote: (revisions: readonly number[]) =>
       revisions.length === 1
-        ? `revision ${count(revisions[0]!)}`
-        : `${count(revisions.length)} revisions, up to ${count(Math.max(...revisions))}`,
+        ? `revision ${revisions[0]!}`
+        : `${count(revisions.length)} revisions, up to ${Math.max(...revisions)}`,
     fromCache: (version: string) => `served from cache${version === "" ? "" : `, revision ${version}`}`,
     notHeard: "not received yet",
     noneYet: "no write traced",
     asks: ({ verb, subresource }: KubeRequest) => `${verb}${subresource === "" ? "" : ` ${subresource}`} request`,
     agents: (names: readonly string[]) => names.map((name) => name.replace(/^default-|-controller$/g, "")).join(", "),
-    more: (n: number, last: number) => `${plural(n, "more revision")}, up to ${count(last)}`,
+    more: (n: number, last: number) => `${plural(n, "more revision")}, up to ${last}`,
   },
   lanes: { client: "client", server: "API server", etcd: "etcd", caches: "watch caches", watchers: "watchers" },
   after: (ms: number) => (ms < 0.5 ? "0 ms" : milliseconds(ms)),
@@ -171,8 +177,12 @@ export const kubernetesText = {
     resource === ""
       ? uri.split("?")[0]!
       : `${resource}${name === "" ? "" : `/${name}`}${subresource === "" ? "" : ` (${subresource})`}${namespace === "" || namespace === "default" ? "" : ` in ${namespace}`}`,
-  answered: ({ code, from, reason }: KubeRequest) =>
-    from === "controller" ? (reason === "" ? "done" : reason) : reason === "" ? String(code) : `${code} ${reason}`,
+  answered: ({ code, from, reason, message }: KubeRequest) =>
+    from === "controller" || code === 0
+      ? reason || (message === "" ? "done" : "failed")
+      : reason === ""
+        ? String(code)
+        : `${code} ${reason}`,
   source: { etcd: "from etcd", cache: "from the watch cache", own: "from the API server itself" },
   rv: (version: string) => `resourceVersion ${version}`,
   items: (n: number) => plural(n, "object"),
@@ -182,25 +192,25 @@ export const kubernetesText = {
       case "get":
         return key.endsWith("/") ? "read the current revision" : `read ${key}`;
       case "range":
-        return `read ${keys === 0 ? "the range" : plural(keys, "key")} from ${key}${asked === 0 ? "" : ` at revision ${count(asked)}`}`;
+        return `read ${keys === 0 ? "the range" : plural(keys, "key")} from ${key}${asked === 0 ? "" : ` at revision ${asked}`}`;
       case "put":
         return asked === 0
           ? `txn: if ${key} does not exist, put it`
-          : `txn: if mod_revision of ${key} is ${count(asked)}, put it`;
+          : `txn: if mod_revision of ${key} is ${asked}, put it`;
       case "delete":
-        return `txn: if mod_revision of ${key} is ${count(asked)}, delete it`;
+        return `txn: if mod_revision of ${key} is ${asked}, delete it`;
       case "lease":
         return "grant a lease";
     }
   },
   outcome: ({ op, key, outcome, revision, found, error }: EtcdOperation): string => {
     if (outcome === "conflict")
-      return found === 0 ? "conflict: the key does not exist" : `conflict: already at revision ${count(found)}`;
+      return found === 0 ? "conflict: the key does not exist" : `conflict: already at revision ${found}`;
     if (outcome !== "done") return error;
-    if (op === "put" || op === "delete") return `done: revision ${count(revision)}`;
+    if (op === "put" || op === "delete") return `done: revision ${revision}`;
     if (op === "get" && !key.endsWith("/"))
-      return found === 0 ? "not found" : `mod_revision ${count(found)}, store at ${count(revision)}`;
-    return revision === 0 ? "done" : `store at ${count(revision)}`;
+      return found === 0 ? "not found" : `mod_revision ${found}, store at ${revision}`;
+    return revision === 0 ? "done" : `store at ${revision}`;
   },
   entry: (index: number, term: number) => `entry ${count(index)}, term ${count(term)}`,
   entryUnknown: "Raft log index unknown: not reported by the members",
@@ -209,7 +219,7 @@ export const kubernetesText = {
   heard: (host: string) => `watch cache on ${host}`,
   reported: (agent: string, host: string) => `${agent} via ${host}`,
   because: ({ because, cause }: FollowedRequest) =>
-    because === "command" ? "" : `Caused by revision ${count(cause)}: ${CAUSES[because]}.`,
+    because === "command" ? "" : `Caused by revision ${cause}: ${CAUSES[because]}.`,
   consequences: (n: number) =>
     n === 0
       ? "No write by a controller has been traced to this command"
@@ -222,6 +232,7 @@ export const kubernetesText = {
     "This kubelet reports containers as running, but pulls no image and runs nothing. Everything else here is real.",
   moreFollowed: "Some effects are not shown.",
   readOnly: "This command wrote nothing, so it had no effects.",
+  unconfirmed: "No write was confirmed, but the request may still take effect.",
   lost: "These requests are too old and are no longer kept.",
   toEntry: (index: number) => `Show entry ${count(index)} in the Raft log`,
   toObject: "Show object",
@@ -236,7 +247,8 @@ export const kubernetesText = {
   realWords:
     "Real: etcd; the API servers with their requests, keys, bytes, watches and caches; and the decisions and writes of the controllers and the scheduler. Simulated: pod containers. The kubelet reports them as running, but no image is pulled and nothing listens on a pod's IP address. On kubeadm hosts, the etcd and API server static pods are real processes.",
   strip: "API server status",
-  members: (revision: number) => `etcd is at revision ${count(revision)}`,
+  stripServers: (n: number) => (n === 1 ? "API server:" : "API servers:"),
+  members: (revision: number) => `etcd is at revision ${revision}`,
   noMembers: "no etcd member reports a revision",
   state: {
     ended: "not running",
@@ -244,16 +256,16 @@ export const kubernetesText = {
       "The process is not running, so connections to this address are refused. This is its last reported state.",
     silent: "no status yet",
     serves: "serving",
-    servesWords: (revision: number) => `Connected to etcd, at revision ${count(revision)}`,
+    servesWords: (revision: number) => `Connected to etcd, at revision ${revision}`,
     ahead: "ahead of etcd",
     aheadWords: (seen: number, now: number) =>
-      `It has seen revision ${count(seen)}, but etcd is at ${count(now)}: etcd was restored to an earlier state. Until this API server is restarted, its caches serve stale objects and its watches wait for future revisions. To prevent this, use etcdutl snapshot restore --bump-revision --mark-compacted: revisions then continue above any seen before, and older watches are forced to relist.`,
+      `It has seen revision ${seen}, but etcd is at ${now}: etcd was restored to an earlier state. Until this API server is restarted, its caches serve stale objects and its watches wait for future revisions. To prevent this, use etcdutl snapshot restore --bump-revision --mark-compacted: revisions then continue above any seen before, and older watches are forced to relist.`,
     haunted: "cache may be stale",
     hauntedWords: (forgotten: number) =>
-      `etcd was restored to an earlier state after this API server had seen revision ${count(forgotten)}. etcd has since passed that revision, but the caches missed the changes up to it. Only a restart clears them.`,
+      `etcd was restored to an earlier state after this API server had seen revision ${forgotten}. etcd has since passed that revision, but the caches missed the changes up to it. Only a restart clears them.`,
     away: "etcd unreachable",
     awayWords: (since: string, error: string, cache: number) =>
-      `Since ${since}: ${error}. All requests that need etcd fail, including every write.${cache === 0 ? "" : ` Reads that accept stale data (resourceVersion=0, as controllers use) are still served from its caches, up to revision ${count(cache)}.`}`,
+      `Since ${since}: ${error}. All requests that need etcd fail, including every write.${cache === 0 ? "" : ` Reads that accept stale data (resourceVersion=0, as controllers use) are still served from its caches, up to revision ${cache}.`}`,
     refused: "etcd rejects writes",
     refusedWords: (error: string) => `Reads succeed, but the last write failed: ${error}`,
   },
@@ -291,20 +303,7 @@ export const kubernetesText = {
   cacheAhead: "ahead of etcd",
   noCaches: "No objects are cached yet.",
   streams: "Watches",
-  streamColumns: {
-    server: "API server",
-    who: "client",
-    what: "resource",
-    from: "from",
-    at: "up to",
-    events: "events",
-    bookmarks: "bookmarks",
-    state: "state",
-  },
-  fromNow: "now",
-  fromCache: "cached state",
-  open: "open",
-  noStreams: "No watches. Try kubectl get pods --watch.",
+  server: "API server",
   reads: "Latest requests",
   readsHint: "The latest request of each kind, and its response.",
   readFrom: { etcd: "read from etcd", cache: "read from cache", write: "write" },

@@ -2,13 +2,15 @@
  * Runs the upstream kube-apiserver and ours side by side, each with its own key prefix on our members: one member for
  * most resources, and another for the rest.
  */
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
+import type { ApiserverMessage, RequestFact } from "../../core/base/probe/apiserver-channel.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { newPrivateKey } from "../../core/base/tls/certificate-authority.ts";
 import { freePorts } from "../peers/harness/ports.ts";
@@ -30,11 +32,36 @@ const OVERRIDDEN = [
   "stable.example.com/crontabs",
 ];
 
+/** Only the requests of the tests of stages, so that the logs stay short. */
+const AUDIT_POLICY = {
+  apiVersion: "audit.k8s.io/v1",
+  kind: "Policy",
+  omitStages: ["RequestReceived"],
+  rules: [
+    { level: "Metadata", namespaces: ["staged", "staged-ending", "staged-missing"] },
+    { level: "Metadata", verbs: ["delete"], resources: [{ group: "", resources: ["namespaces"] }] },
+  ],
+};
+
+interface AuditEvent {
+  readonly stage: string;
+  readonly user: { readonly username?: string };
+  readonly objectRef: { readonly name?: string };
+  readonly annotations?: Readonly<Record<string, string>>;
+}
+
+export type Audited = Readonly<Record<"stage" | "user" | "name" | "decision" | "reason", string | undefined>>;
+
+/** "own" is Kubernetes' own server. */
+type Which = "own" | "ours";
+
 export class BothApiServers {
-  private readonly servers = new Servers();
+  readonly servers = new Servers();
   private ports: readonly [own: number, ours: number] = [0, 0];
   private aside = "";
   private agent: Agent | undefined;
+  /** for each request that waits for its trace, by its Kubectl-Session header */
+  private readonly tracers = new Map<string, (trace: RequestFact) => void>();
 
   constructor(private readonly kubernetesOwn: string) {}
 
@@ -55,10 +82,12 @@ export class BothApiServers {
       ...servers.issue("kubernetes-admin", ["system:masters"], [], "client"),
     });
     writeFileSync(join(servers.directory, "sa.key"), newPrivateKey().pem);
+    writeFileSync(join(servers.directory, "audit.json"), JSON.stringify(AUDIT_POLICY));
     const url = servers.member(etcd, peer);
     this.aside = servers.member(otherEtcd, otherPeer);
     const flags = (name: string, port: number): string[] => [
       ...["--etcd-servers", url, "--etcd-prefix", `/${name}`, ...servers.secure(port)],
+      ...["--audit-policy-file", "audit.json", "--audit-log-path", `${name}.log`],
       `--etcd-servers-overrides=${OVERRIDDEN.map((resource) => `${resource}#${this.aside};${this.aside}`).join(",")}`,
       ...[
         "--service-account-issuer",
@@ -82,9 +111,18 @@ export class BothApiServers {
       "--advertise-address=127.0.0.1",
       "--endpoint-reconciler-type=none",
     ]);
-    servers.run(ownProgram("kube-apiserver"), [...flags("ours", ours), "--quorum-lab-controllers=false"]);
-    for (const port of this.ports)
-      while ((await this.ask(port, { method: "GET", path: "/readyz" }).catch(() => undefined))?.status !== 200)
+    // with the channel on which a lab receives the traces
+    const child = spawn(ownProgram("kube-apiserver"), [...flags("ours", ours), "--quorum-lab-controllers=false"], {
+      cwd: servers.directory,
+      stdio: ["ignore", "ignore", "ignore", "ipc"],
+    });
+    servers.keep(child);
+    child.on("message", (message: ApiserverMessage) => {
+      for (const record of message.type === "records" ? message.records : [])
+        if (record.kind === "request") this.tracers.get(record.session)?.(record);
+    });
+    for (const which of ["own", "ours"] as const)
+      while ((await this.ask(which, { method: "GET", path: "/readyz" }).catch(() => undefined))?.status !== 200)
         await pause(200);
   }
 
@@ -93,8 +131,31 @@ export class BothApiServers {
     await this.servers.close();
   }
 
-  both(question: ApiRequest): Promise<[own: Answer, ours: Answer]> {
-    return Promise.all([this.ask(this.ports[0], question), this.ask(this.ports[1], question)]);
+  async both(question: ApiRequest): Promise<[own: Answer, ours: Answer]> {
+    const answer = async (which: Which): Promise<Answer> => {
+      const { auditId: _, ...rest } = await this.ask(which, question);
+      return rest;
+    };
+    return Promise.all([answer("own"), answer("ours")]);
+  }
+
+  /** Our server's trace of a request, with the body and the audit ID of its response. */
+  async traced(question: ApiRequest): Promise<RequestFact & { readonly body: unknown; readonly auditId: string }> {
+    const session = `traced-${this.tracers.size}`;
+    const trace = new Promise<RequestFact>((resolve) => this.tracers.set(session, resolve));
+    const headers = { ...question.headers, "kubectl-session": session };
+    const { body, auditId } = await this.ask("ours", { ...question, headers });
+    return { ...(await trace), body, auditId };
+  }
+
+  /** The main fields of a request in a server's audit log; undefined until the request is logged. */
+  audited(which: Which, auditId: string): Audited | undefined {
+    const lines = readFileSync(join(this.servers.directory, `${which}.log`), "utf8").split("\n");
+    const line = lines.slice(0, -1).find((event) => event.includes(auditId));
+    if (line === undefined) return undefined;
+    const { stage, user, objectRef, annotations = {} } = JSON.parse(line) as AuditEvent;
+    const [decision, reason] = ["decision", "reason"].map((name) => annotations[`authorization.k8s.io/${name}`]);
+    return { stage, user: user.username, name: objectRef.name, decision, reason };
   }
 
   /** The resources that each server has stored in the second member. */
@@ -124,22 +185,27 @@ export class BothApiServers {
     );
   }
 
-  private async ask(port: number, { method, path, body, type, accept }: ApiRequest): Promise<Answer> {
+  async ask(which: Which, question: ApiRequest): Promise<Answer & { readonly auditId: string }> {
+    const { method, path, body, type, accept, anonymous = false } = question;
+    const port = this.ports[which === "own" ? 0 : 1];
     const sent = body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify(body);
     const headers = {
+      ...question.headers,
       accept: accept ?? "application/json",
       ...(sent !== undefined && {
         "content-type": type ?? "application/json",
         "content-length": Buffer.byteLength(sent),
       }),
     };
-    const asked = request({ host: "127.0.0.1", port, path, method, headers, agent: this.agent });
+    const agent = anonymous ? new Agent({ ca: this.servers.ca }) : this.agent;
+    const asked = request({ host: "127.0.0.1", port, path, method, headers, agent });
     asked.end(sent);
     const [response] = (await once(asked, "response")) as [IncomingMessage];
     const answer = await text(response);
     const warning = response.headers["warning"];
     return {
       status: response.statusCode ?? 0,
+      auditId: String(response.headers["audit-id"]),
       // Only our server says which kinds and fields it does not act on; lab-notices.test.ts has those warnings.
       warnings: [warning ?? []].flat().flatMap(withoutLabNotices),
       body: response.headers["content-type"]?.startsWith("application/json") === true ? read(answer) : answer,

@@ -122,9 +122,16 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
       );
     await expect.poll(reported, WAIT).toMatchObject({
       user: "system:serviceaccount:default:robot",
-      knownBy: expect.stringContaining("token") as string,
-      allowedBy: expect.stringMatching(/robot.*edit/) as string,
-      admitted: expect.arrayContaining([expect.stringContaining("ServiceAccount")]) as string[],
+      stages: {
+        identity: { method: "service account token" },
+        grant: { binding: { name: "robot" }, role: { name: "edit" } },
+        steps: expect.arrayContaining([
+          expect.objectContaining({
+            name: "ServiceAccount",
+            changes: expect.arrayContaining([expect.anything()]) as [],
+          }),
+        ]) as [],
+      },
     });
   });
 

@@ -13,6 +13,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { leaveToNightly } from "../nightly.ts";
 import { type Answer, BothApiServers } from "./both-servers.ts";
+import { describeRequestStages } from "./request-stages.ts";
 import { ADMISSION, ADMISSION_SETUP, ADMISSION_READY } from "./requests/admission.ts";
 import { CHANGES, CHANGES_SETUP } from "./requests/changes.ts";
 import { EVICTIONS } from "./requests/evictions.ts";
@@ -340,5 +341,7 @@ describe.skipIf(program === undefined)(
         expect.soft(await slipsChangedDifferently(object)).toEqual([]);
       }
     });
+
+    describeRequestStages(servers);
   },
 );

@@ -1,8 +1,18 @@
 /** The pure functions behind the Kubernetes view, tested without a browser. */
 import { describe, expect, it } from "vitest";
-import { commandsOf } from "../../core/contract/kube-commands.ts";
 import { NO_CONTROL_PLANE } from "../../core/contract/control-plane.ts";
-import type { ApiserverView, EtcdOperation, FollowedRequest, KubeRequest } from "../../core/contract/kubernetes.ts";
+import { commandsOf, isListed, mayStillWrite } from "../../core/contract/kube-commands.ts";
+import type {
+  ApiserverView,
+  EtcdOperation,
+  FollowedRequest,
+  KubeRequest,
+  RequestStages,
+  StreamFact,
+} from "../../core/contract/kubernetes.ts";
+import { kubernetesText } from "../../renderer/text/kubernetes.ts";
+import { apiWatchers } from "../../renderer/views/kubernetes/api-watchers.ts";
+import { stageRows } from "../../renderer/views/kubernetes/request-stages.ts";
 import { causeTree } from "../../renderer/views/kubernetes/cause-tree.ts";
 import { experiments } from "../../renderer/views/kubernetes/experiments.ts";
 import { whyNoDecision } from "../../renderer/views/kubernetes/no-decision.ts";
@@ -167,6 +177,122 @@ it("a command is named after its main request, not its discovery requests", () =
     request({ ...own, verb: "get", resource: "pods" }),
   ]);
   expect(command).toMatchObject({ words: "kubectl scale", main: { verb: "patch", resource: "deployments" } });
+});
+
+describe("the list of commands", () => {
+  const refused = {
+    code: 401,
+    message: "Unauthorized",
+    stages: { passed: [], steps: [], refusal: { stage: "authentication" } },
+  } as const;
+  const discovery = { from: "http", verb: "get", resource: "", uri: "/api", code: 200 } as const;
+  const results = (...requests: KubeRequest[]): string[] =>
+    commandsOf(requests).filter(isListed).map(kubernetesText.result);
+
+  it("labels a refused create with its code, even if a later object was written", () => {
+    const own = { ...kubectl, session: "s", verb: "create" };
+    expect(results(request({ ...own, code: 403 }), request({ ...own, name: "other", code: 201 }))).toEqual(["403"]);
+  });
+
+  it("does not count the 404 after a delete as a failure", () => {
+    const own = { ...kubectl, session: "s" };
+    const deletion = request({ ...own, verb: "delete", operations: [operation({ op: "delete", revision: 1000351 })] });
+    expect(
+      results(deletion, request({ ...own, verb: "get", code: 404, reason: "NotFound", message: "not found" })),
+    ).toEqual(["r1000351"]);
+  });
+
+  it("has each call of curl, and a kubectl whose discovery was refused, but no health check", () => {
+    const curl = { ...discovery, agent: "curl/8" };
+    expect(
+      results(
+        request(curl),
+        request({ ...curl, ...refused }),
+        request({ ...curl, uri: "/readyz" }),
+        request({ ...kubectl, ...discovery, session: "a" }),
+        request({ ...kubectl, ...discovery, ...refused, session: "b" }),
+        request({ ...discovery, ...refused, agent: "kube-probe/1.36", uri: "/livez" }),
+      ),
+    ).toEqual(["401", "401", "read"]);
+  });
+});
+
+it("a write that timed out or was abandoned may still take effect, and a refused write may not", () => {
+  const writes = [
+    request({ code: 504, operations: [operation({ outcome: "unavailable" })] }),
+    request({ reason: "ClientDisconnected" }),
+    request({ code: 504, operations: [operation({ op: "get", outcome: "unavailable" })] }),
+    request({ code: 409, operations: [operation({ outcome: "conflict" })] }),
+  ];
+  expect(writes.map(mayStillWrite)).toEqual([true, true, false, false]);
+});
+
+describe("the stages of a request", () => {
+  const statesOf = (verb: string, stages: Omit<RequestStages, "steps">): string =>
+    stageRows(request({ ...kubectl, verb, uri: "/api", code: stages.refusal ? 500 : 200 }), { ...stages, steps: [] })
+      .map(({ state }) => state)
+      .join(" ");
+  const passed = ["authentication", "authorization", "decoding"] as const;
+
+  it.each([
+    ["create", { passed, refusal: { stage: "mutation" } }, "passed passed refused unreached unreached unreached"],
+    [
+      "create",
+      { passed: passed.slice(0, 2), refusal: { stage: "decoding" } },
+      "passed passed refused unreached unreached unreached unreached",
+    ],
+    [
+      "create",
+      { passed, refusal: { stage: "storage", during: "mutation" } },
+      "passed passed unfinished unreached unreached refused",
+    ],
+    ["list", { passed: [...passed, "storage"] }, "passed passed skipped skipped skipped passed"],
+    [
+      "delete",
+      { passed: [...passed, "mutation", "admission", "storage"] },
+      "passed passed passed skipped passed passed",
+    ],
+  ] as const)("of a %s, from %j", (verb, stages, expected) => {
+    expect(statesOf(verb, stages)).toBe(expected);
+  });
+});
+
+it("a user's watches are apart from the components', with the list that follows a 410", () => {
+  const client = { ...kubectl, user: "jane", group: "", resource: "pods" };
+  const watch = (id: number, what: Partial<StreamFact>): StreamFact => ({
+    ...client,
+    kind: "stream",
+    id,
+    namespace: "",
+    session: "",
+    openedAt: id,
+    asked: "",
+    events: 0,
+    bookmarks: 0,
+    revision: 0,
+    endedAt: null,
+    ended: "",
+    ...what,
+  });
+  const scheduler = { from: "controller", agent: "default-scheduler", user: "system:kube-scheduler" } as const;
+  const streams = [
+    watch(1, scheduler),
+    watch(2, { ...scheduler, endedAt: 3 }),
+    watch(3, { command: "" }),
+    watch(10, { asked: "1", endedAt: 11, expired: true }),
+    watch(30, { asked: "90" }),
+  ];
+  const list = (at: number, user = "jane"): KubeRequest =>
+    request({ ...client, user, verb: "list", at, items: 2, resourceVersion: "90" });
+  const server = { host: "m1", life: 1, runs: true, streams } as unknown as ApiserverView;
+  const { own, components } = apiWatchers([server], [list(5), list(15, "joe"), list(20)]);
+  expect(own).toMatchObject([
+    { watch: { expired: true } },
+    { at: 20, isAfterExpiry: true },
+    { watch: { asked: "90" } },
+  ]);
+  expect(components).toMatchObject([{ name: "default-scheduler", open: 1, expired: 0, hosts: ["m1"] }]);
+  expect(apiWatchers([{ ...server, runs: false }], []).components).toEqual([]);
 });
 
 describe("the health of an API server relative to etcd", () => {

@@ -224,6 +224,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await type("kubectl scale deployment shop --replicas=2");
       await page.getByTestId("journey").getByText("kubectl scale").waitFor();
       await state("stop-again", "state", "reached").waitFor();
+      await page.getByRole("button", { name: "Details", exact: true }).press("Enter");
+      await page.getByTestId("stage-storage").getByText("/registry/deployments/default/shop").waitFor();
       await page
         .getByTestId("followed-tree")
         .getByText(/^pods\/shop-/)
@@ -248,6 +250,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(await violations()).toEqual([]);
       await press("8", "Tab", "ArrowRight");
       await page.getByTestId("revisions").getByText("serving").waitFor();
+      await page.getByTestId("component-watches").locator("summary").first().waitFor();
       expect(await violations()).toEqual([]);
       // finishing before the check passes would ask for confirmation
       await state("check-done", "passed", "true").first().waitFor();

@@ -5,6 +5,7 @@
  * has no channel and no overhead.
  */
 import type { ComponentFact, ReportingComponent } from "./component-channel.ts";
+import type { RequestStages } from "./request-stages.ts";
 
 /** Set in the environment of an API server whose host runs the scheduler, controller manager and kubelet separately. */
 export const SEPARATE_COMPONENTS = "QUORUM_LAB_PARTS_APART";
@@ -26,6 +27,8 @@ export interface ApiserverHello {
   /** --etcd-prefix, such as /registry */
   readonly root: string;
   readonly watchCache: boolean;
+  /** the real path of the audit log, or "-" for standard output; absent if auditing is off */
+  readonly auditLog?: string;
 }
 
 export interface ApiserverBatch {
@@ -117,15 +120,11 @@ export interface RequestFact extends ObjectName {
   /** get, list, create, update, patch, delete, deletecollection; get for a non-resource request */
   readonly verb: string;
   readonly subresource: string;
-  /** path and query; "" for an in-process controller */
+  /** the path, and those query parameters that cannot hold a secret; "" for an in-process controller */
   readonly uri: string;
   readonly user: string;
-  /** how the user was authenticated: "client certificate", "token", ...; absent for in-process controllers */
-  readonly knownBy?: string;
-  /** the binding and role, or another reason, that authorized it; absent if it was denied or not checked */
-  readonly allowedBy?: string;
-  /** admission plugins and webhooks that changed the object */
-  readonly admitted?: readonly string[];
+  /** absent for a component's heartbeat that succeeded */
+  readonly stages?: RequestStages;
   /** the User-Agent, or the controller's name */
   readonly agent: string;
   /**
@@ -134,11 +133,11 @@ export interface RequestFact extends ObjectName {
    */
   readonly command: string;
   readonly session: string;
-  /** the HTTP status; 0 for a successful request from an in-process controller */
+  /** the HTTP status; 0 for an in-process controller, and if the client disconnected before the response */
   readonly code: number;
   /** the Kubernetes reason for a failure, such as Conflict or NotFound; otherwise "" */
   readonly reason: string;
-  /** the error message; otherwise "" */
+  /** the error message, without values that may be secret; otherwise "" */
   readonly message: string;
   /** the source of the response; "own" means neither etcd nor the cache (discovery, health, OpenAPI) */
   readonly source: "etcd" | "cache" | "own";
@@ -177,6 +176,8 @@ export interface StreamFact {
   readonly endedAt: number | null;
   /** why it closed; "" while it is open */
   readonly ended: string;
+  /** the client was sent a 410, because its resourceVersion is too old */
+  readonly expired?: boolean;
 }
 
 /** An etcd event reached this API server and was applied to its watch cache. */

@@ -37,6 +37,8 @@ export interface ChannelOptions {
   readonly tls?: TlsDialer;
   /** metadata of every call, such as a token */
   readonly metadata?: Readonly<Record<string, string>>;
+  /** the name under which members list this client, as among their watchers */
+  readonly userAgent?: string;
   /** how long a dial may take, ms; 0 or absent: grpc's own 20 s */
   readonly dialTimeoutMs?: number;
   /** keepalive ping interval, ms; 0 = never */
@@ -219,7 +221,7 @@ export class Http2Channel implements MemberChannel {
         "te",
         "trailers",
         "user-agent",
-        "quorum-lab",
+        this.options.userAgent ?? "quorum-lab",
       );
       for (const [name, value] of Object.entries(this.options.metadata ?? NO_METADATA))
         pairs.push(name.toLowerCase(), value);

@@ -113,7 +113,6 @@ export class Api {
       Array.from({ length: 5 }, () => ALPHABET[Math.floor(draw() * ALPHABET.length)]).join("");
     const admission = new StandardAdmission({
       plugins: options.plugins ?? new Set(DEFAULT_PLUGINS),
-      changed: (plugin) => this.trace.current?.admitted.push(plugin),
       find: (group, plural, namespace, name) =>
         this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
       // Kubernetes' plugins use their own client, so their lookups are not part of the request's trace
@@ -132,6 +131,7 @@ export class Api {
           dryRun,
           fieldValidation: "Ignore",
           warn: () => undefined,
+          isSideEffect: true,
         } as const;
         await this.named("", "resourcequotas")!.writes.change(
           metadata.namespace!,
@@ -165,6 +165,7 @@ export class Api {
       kinds,
       release: this.release,
       admission,
+      stages: () => this.trace.current?.stages,
       now: () => timeText(clock.now()),
       newUid,
       newSuffix,

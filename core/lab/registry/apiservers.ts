@@ -3,7 +3,6 @@
  * evicted first.
  */
 import type {
-  ApiserverHello,
   ApiserverRecord,
   ApiserverMessage,
   CachesFact,
@@ -11,7 +10,7 @@ import type {
   StreamFact,
   SentEventFact,
 } from "../../base/probe/apiserver-channel.ts";
-import { retainedRequests } from "../../contract/kube-commands.ts";
+import { isUserRequest, retainedRequests } from "../../contract/kube-commands.ts";
 import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
 
 const HEARD_MAX = 6000;
@@ -32,7 +31,8 @@ interface Server {
   readonly life: number;
   at: number;
   runs: boolean;
-  readonly hello: Omit<ApiserverHello, "type">;
+  readonly hello: ApiserverView["hello"];
+  readonly auditLog: string | undefined;
   caches: CachesFact | undefined;
   readonly streams: Map<number, StreamFact>;
   missed: number;
@@ -51,13 +51,14 @@ export class Apiservers {
   /** @returns the requests reported in this message */
   accept(host: string, word: ApiserverMessage): readonly KubeRequest[] {
     if (word.type === "hello") {
-      const { type: _, ...hello } = word;
+      const { type: _, auditLog, ...hello } = word;
       this.servers.set(host, {
         host,
         life: ++this.lives,
         at: this.now(),
         runs: true,
         hello,
+        auditLog,
         caches: undefined,
         streams: new Map(),
         missed: 0,
@@ -83,6 +84,10 @@ export class Apiservers {
     if (server === undefined || server.runs === runs) return false;
     server.runs = runs;
     return true;
+  }
+
+  auditLogOf(host: string): string | undefined {
+    return this.servers.get(host)?.auditLog;
   }
 
   hasStaleCaches(host: string): boolean {
@@ -138,10 +143,12 @@ export class Apiservers {
   }
 }
 
+/** A component that restarts closes dozens of watches, which must not evict a user's watch or a 410. */
 function forgetEnded(streams: Map<number, StreamFact>): void {
+  const worth = (stream: StreamFact): number => (isUserRequest(stream) ? 2 : Number(stream.expired === true));
   const ended = [...streams.values()]
     .filter((stream) => stream.endedAt !== null)
-    .sort((a, b) => a.endedAt! - b.endedAt!);
+    .sort((a, b) => worth(a) - worth(b) || a.endedAt! - b.endedAt!);
   for (const stream of ended.slice(0, Math.max(0, ended.length - ENDED_MAX))) streams.delete(stream.id);
 }
 

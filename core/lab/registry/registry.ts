@@ -53,6 +53,11 @@ export class Registry {
     if (this.servers.turned(host, runs) && this.looking) this.reportSoon();
   }
 
+  /** The real path of the audit log of the host's latest API server; undefined if it does not audit. */
+  auditLogOf(host: string): string | undefined {
+    return this.servers.auditLogOf(host);
+  }
+
   hasStaleCaches(host: string): boolean {
     return this.servers.hasStaleCaches(host);
   }

@@ -35,6 +35,7 @@ export function linkEtcd(
 ): EtcdLink {
   const channel = connectWaitForReady(servers, {
     addressBook,
+    userAgent: "kube-apiserver",
     dialTimeoutMs: 20_000,
     keepaliveTimeMs: 30_000,
     keepaliveTimeoutMs: 10_000,

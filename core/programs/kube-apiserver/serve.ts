@@ -59,6 +59,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     etcdServers: settings.etcd.servers,
     root: settings.etcd.root,
     watchCache: settings.watchCache,
+    ...(settings.audit.path !== "" && settings.audit.policy !== undefined && { auditLog: settings.audit.path }),
   });
   trace.start();
   storage.reload?.start();

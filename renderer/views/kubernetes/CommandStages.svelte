@@ -33,8 +33,7 @@
     display: grid;
     grid-auto-flow: column;
     grid-auto-columns: minmax(0, 1fr);
-    padding: var(--s1) var(--s4) var(--s3);
-    flex: none;
+    padding: var(--s1) 0 var(--s2);
     border-bottom: 1px solid var(--line);
   }
   li {

@@ -1,20 +1,28 @@
 <!-- The trace of a command: an overview of its stages, the writes that it caused, and its own requests. -->
 <script lang="ts">
+  import { SvelteSet } from "svelte/reactivity";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { agentName } from "../../../core/contract/kube-commands.ts";
+  import { agentName, isFailure, mayStillWrite } from "../../../core/contract/kube-commands.ts";
   import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
   import { requestName } from "../../../core/contract/kubernetes.ts";
   import { base64OfText } from "../../derive/bytes.ts";
-  import { clockMs, count } from "../../derive/format.ts";
+  import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
+  import LongName from "../../parts/LongName.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
+  import { stagesText } from "../../text/request-stages.ts";
   import { causeTree, isEvent } from "./cause-tree.ts";
   import CommandObjects from "./CommandObjects.svelte";
   import CommandStages from "./CommandStages.svelte";
   import Lanes from "./Lanes.svelte";
+  import RequestStages from "./RequestStages.svelte";
+  import TreeLines from "./TreeLines.svelte";
   import { kubernetes } from "./store.svelte.ts";
 
   let events = $state(false);
+  let chosenDetails = $state<boolean | undefined>();
+  /** The requests that were opened; only they render their stages. */
+  const opened = new SvelteSet<string>();
   const followed = $derived(kubernetes.followed ?? []);
   const own = $derived(followed.filter((one) => one.depth === 0));
   const branches = $derived(causeTree(followed, events));
@@ -22,6 +30,10 @@
   const wrote = $derived(own.some((one) => one.written.length > 0));
   const begin = $derived(Math.min(...followed.map((one) => one.request.at)));
   const command = $derived(kubernetes.commandShown);
+  /** The stages make room for a write's effects, unless a lesson or the user asks for them. */
+  const showsDetails = $derived(
+    chosenDetails ?? (!wrote || !shows("command-requests") || (command !== undefined && isFailure(command.main))),
+  );
 
   const who = ({ request }: FollowedRequest): string =>
     request.command !== "" ? request.command : agentName(request.agent);
@@ -29,20 +41,21 @@
 
 {#snippet request(one: FollowedRequest, lines: readonly boolean[])}
   <li>
-    <details data-testid="followed-request">
+    <details data-testid="followed-request" ontoggle={() => opened.add(requestName(one.request))}>
       <summary>
-        {#each lines as goesOn, level (level)}<i
-            class="line"
-            class:corner={level === lines.length - 1}
-            class:ends={!goesOn}
-            aria-hidden="true"
-          ></i>{/each}
+        <TreeLines {lines} />
         {#each one.written as { revision } (revision)}<span class="badge accent" title={t.revisionTitle}>
-            r{count(revision)}
+            r{revision}
           </span>{/each}
-        <span class="nowrap"><b class="strong">{who(one)}</b> {one.request.verb}</span>
-        <span class="mono cut" title={t.what(one.request)}>{t.what(one.request)}</span>
-        {#if one.request.code >= 400 || one.request.reason !== ""}<span class="badge bad">
+        <span class="nowrap">
+          {#if one.depth > 0}<b class="strong">{who(one)}</b>{/if}
+          {one.request.verb}
+        </span>
+        <span class="mono target"><LongName text={t.what(one.request)} /></span>
+        {#if one.request.code >= 400 || one.request.message !== ""}<span
+            class="badge"
+            class:bad={isFailure(one.request)}
+          >
             {t.answered(one.request)}
           </span>{/if}
         {#if one.request.agent === "kubelet" && one.request.from === "controller"}<span
@@ -55,6 +68,7 @@
         <span class="mono faint micro nowrap">+{t.after(one.request.at - begin)}</span>
       </summary>
       {#if one.because !== "command"}<p class="small muted because">{t.because(one)}</p>{/if}
+      {#if opened.has(requestName(one.request))}<RequestStages request={one.request} />{/if}
       <Lanes {one} onobject={(key) => kubernetes.show(base64OfText(key))} />
     </details>
   </li>
@@ -62,7 +76,9 @@
 
 <div class="bar">
   <h2 class="cut">{command === undefined ? t.followTitle : command.words}</h2>
-  {#if command !== undefined}<span class="mono cut">{t.what(command.main)}</span><span class="faint small mono nowrap">
+  {#if command !== undefined}<span class="mono target"><LongName text={t.what(command.main)} /></span><span
+      class="faint small mono nowrap"
+    >
       {clockMs(command.at)}
     </span>{/if}
 </div>
@@ -71,41 +87,53 @@
 {:else if followed.length === 0}
   <Empty title={t.lost} />
 {:else}
-  {#if shows("command-stages")}<CommandStages {followed} words={command?.words ?? ""} />{/if}
-  {#if shows("command-writes") || shows("command-requests")}
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="scroll all" role="region" tabindex="0" aria-label={t.followTitle} data-testid="followed">
-      {#if shows("command-writes")}
-        <CommandObjects {followed} />
-        {#if wrote}
-          <div class="between">
-            <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - eventCount)}</h3>
-            {#if eventCount > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
-                {t.events(eventCount)}
-              </button>{/if}
-          </div>
-          <ol data-testid="followed-tree">
-            {#each branches as { one, lines } (requestName(one.request))}{@render request(one, lines)}{/each}
-          </ol>
-        {:else}
-          <p class="small muted between">{t.readOnly}</p>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="scroll all" role="region" tabindex="0" aria-label={t.followTitle} data-testid="followed">
+    {#if shows("command-stages")}<CommandStages {followed} words={command?.words ?? ""} />{/if}
+    {#if shows("request-stages") && command?.main.stages !== undefined}
+      <div class="between">
+        {#if showsDetails}<h3>{stagesText.title}</h3>{:else}<RequestStages request={command.main} compact isMain />{/if}
+        <span class="grow"></span>
+        {#if shows("command-requests")}
+          <button class="btn toggle" aria-expanded={showsDetails} onclick={() => (chosenDetails = !showsDetails)}>
+            {stagesText.details}
+          </button>
         {/if}
-        {#if kubernetes.followedMore}<p class="small faint">{t.moreFollowed}</p>{/if}
-      {/if}
-      {#if shows("command-requests")}
-        <div class="between"><h3>{t.ownRequests}</h3></div>
-        <ol>
-          {#each own as one (requestName(one.request))}{@render request(one, [])}{/each}
+      </div>
+      {#if showsDetails}<RequestStages request={command.main} isMain />{/if}
+    {/if}
+    {#if shows("command-writes")}
+      <CommandObjects {followed} />
+      {#if wrote}
+        <div class="between">
+          <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - eventCount)}</h3>
+          {#if eventCount > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
+              {t.events(eventCount)}
+            </button>{/if}
+        </div>
+        <ol data-testid="followed-tree">
+          {#each branches as { one, lines } (requestName(one.request))}{@render request(one, lines)}{/each}
         </ol>
+      {:else}
+        <p class="small muted between">
+          {command !== undefined && mayStillWrite(command.main) ? t.unconfirmed : t.readOnly}
+        </p>
       {/if}
-    </div>
-  {/if}
+      {#if kubernetes.followedMore}<p class="small faint">{t.moreFollowed}</p>{/if}
+    {/if}
+    {#if shows("command-requests")}
+      <div class="between"><h3>{t.ownRequests}</h3></div>
+      <ol>
+        {#each own as one (requestName(one.request))}{@render request(one, [])}{/each}
+      </ol>
+    {/if}
+  </div>
 {/if}
 
 <style>
   .bar {
     display: flex;
-    align-items: baseline;
+    align-items: center;
     gap: var(--s2);
     padding: var(--s2) var(--s4);
     flex: none;
@@ -143,40 +171,22 @@
   details[open] > summary {
     background: var(--hover);
   }
-  /* The tree line from a write to the one that caused it. */
-  .line {
-    position: relative;
-    flex: 0 0 10px;
-    height: 26px;
-    margin-right: -2px;
-  }
-  .line::before {
-    content: "";
-    position: absolute;
-    left: 3px;
-    top: 0;
-    bottom: 0;
-    border-left: 1.5px solid var(--line-strong);
-  }
-  .line.ends:not(.corner)::before {
-    border: 0;
-  }
-  .line.corner.ends::before {
-    bottom: 50%;
-  }
-  .line.corner::after {
-    content: "";
-    position: absolute;
-    left: 3px;
-    right: 0;
-    top: 50%;
-    border-top: 1.5px solid var(--line-strong);
-  }
   .between {
     display: flex;
     align-items: center;
     gap: var(--s2);
     min-height: 32px;
+  }
+  .toggle {
+    height: 24px;
+  }
+  .toggle[aria-expanded="true"] {
+    background: var(--accent-soft);
+    color: var(--accent);
+  }
+  .target {
+    display: flex;
+    min-width: 0;
   }
   .because {
     padding: var(--s2) 0 0;

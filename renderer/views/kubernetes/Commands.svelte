@@ -1,8 +1,10 @@
 <!-- API requests grouped by command, newest first, with the trace of the selected command. -->
 <script lang="ts">
+  import { isFailure } from "../../../core/contract/kube-commands.ts";
   import { shows } from "../../parts/visible.svelte.ts";
   import { clock, milliseconds } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
+  import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import CommandTrace from "./CommandTrace.svelte";
@@ -21,14 +23,9 @@
   {#if shows("command-list") || kubernetes.commands.length === 0}
     <div class="list">
       {#if shows("toolbar")}
-        <button
-          class="btn quiet all"
-          aria-pressed={kubernetes.everybody}
-          title={t.heartbeats}
-          onclick={() => (kubernetes.everybody = !kubernetes.everybody)}
-        >
-          {t.controllersToo}
-        </button>
+        <label class="all small" title={t.heartbeats}>
+          <input type="checkbox" bind:checked={kubernetes.everybody} />{t.controllersToo}
+        </label>
       {/if}
       {#if kubernetes.commands.length === 0}
         <Empty
@@ -50,17 +47,15 @@
           {#snippet row(one)}
             <span class="command">
               <span class="first">
-                <b class="strong cut" title={one.words}>{one.words}</b>{#if one.failed > 0}<span class="badge warn">
-                    {t.failures(one.failed)}
-                  </span>{/if}<span class="grow"></span><span class="faint mono micro">{clock(one.at)}</span>
+                <b class="strong"><LongName text={one.words} tail={10} /></b>
+                <span class="faint mono micro">{clock(one.at)}</span>
               </span>
               <span
                 class="second small muted"
                 title="{one.user}, {one.host}, {t.requests(one.requests.length)}, {milliseconds(one.ms)}"
               >
-                <span class="cut">{t.what(one.main)}</span><span class="grow"></span><span class="nowrap">
-                  {t.revisions(one.revisions)}
-                </span>
+                <LongName text={t.what(one.main)} /><span class="grow"></span>
+                <span class={isFailure(one.main) ? "badge bad" : "nowrap"}>{t.result(one)}</span>
               </span>
             </span>
           {/snippet}
@@ -78,7 +73,7 @@
     flex: 1;
     min-height: 0;
     display: grid;
-    grid-template: minmax(0, 1fr) / minmax(236px, 1fr) minmax(0, 3fr);
+    grid-template: minmax(0, 1fr) / minmax(260px, 1fr) minmax(0, 3fr);
     border-top: 1px solid var(--line);
   }
   @container (max-width: 720px) {
@@ -97,9 +92,13 @@
     border-right: 1px solid var(--line);
   }
   .all {
-    margin: var(--s1) var(--s2);
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    margin: var(--s2) var(--s3) var(--s1);
     flex: none;
     align-self: start;
+    accent-color: var(--accent-fill);
   }
   .command {
     display: grid;
@@ -113,6 +112,17 @@
     display: flex;
     align-items: center;
     gap: var(--s2);
+    min-width: 0;
+  }
+  /* The time gives way to a long command, by wrapping out of sight. */
+  .first {
+    flex-wrap: wrap;
+    justify-content: space-between;
+    height: 18px;
+    overflow: hidden;
+  }
+  .first b {
+    display: flex;
     min-width: 0;
   }
   .follow {

@@ -6,6 +6,7 @@
   import { text } from "../../text/index.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { untrack } from "svelte";
+  import Audit from "./Audit.svelte";
   import Certificates from "./Certificates.svelte";
   import Commands from "./Commands.svelte";
   import Objects from "./Objects.svelte";
@@ -17,6 +18,7 @@
     ["objects", t.tabs.objects],
     ["commands", t.tabs.commands],
     ["servers", t.tabs.servers],
+    ["audit", t.tabs.audit],
     ["certificates", t.tabs.certificates],
   ];
   const host = $derived(lab.members[0]?.host ?? "");
@@ -40,7 +42,6 @@
     <h1>{t.title}</h1>
     {#if kubernetes.status === "ready" && kubernetes.total > 0}<span class="count cut">
         {t.count(kubernetes.total)}
-        {t.revision(kubernetes.revision)}
       </span>{/if}
     <span class="grow"></span>
     {#if !nothing}<Segments
@@ -71,7 +72,8 @@
   {:else}
     <ServerStrip />
     {#if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands
-      />{:else if kubernetes.tab === "servers"}<Servers />{:else}<Certificates />{/if}
+      />{:else if kubernetes.tab === "servers"}<Servers />{:else if kubernetes.tab === "audit"}<Audit
+      />{:else}<Certificates />{/if}
   {/if}
 </section>
 

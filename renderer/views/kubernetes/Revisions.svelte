@@ -3,7 +3,6 @@
 -->
 <script lang="ts">
   import { shows } from "../../parts/visible.svelte.ts";
-  import { count } from "../../derive/format.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import type { ApiserverHealth } from "./apiserver-health.ts";
 
@@ -22,7 +21,7 @@
     <span class="track" aria-hidden="true">
       <i style:width={share(seen - beyond)}></i>{#if beyond > 0}<i class="beyond" style:width={share(beyond)}></i>{/if}
     </span>
-    <span class="mono">{seen === 0 ? "" : count(seen)}</span><span class="muted" class:bad={beyond > 0}>{words}</span>
+    <span class="mono">{seen === 0 ? "" : seen}</span><span class="muted" class:bad={beyond > 0}>{words}</span>
   </li>
 {/snippet}
 

@@ -1,6 +1,6 @@
 <!-- One status chip per API server, followed by an explanation of each problem. -->
 <script lang="ts">
-  import { clock, count } from "../../derive/format.ts";
+  import { clock } from "../../derive/format.ts";
   import { shows } from "../../parts/visible.svelte.ts";
   import { lab } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
@@ -52,6 +52,7 @@
     <span class="small muted nowrap" class:bad={revision === 0}>
       {revision === 0 ? t.noMembers : t.members(revision)}
     </span>
+    <span class="small muted nowrap servers">{t.stripServers(assessed.length)}</span>
     {#each assessed as { server, condition, tone, seen } (server.host)}
       <span
         class="chip small {tone}"
@@ -59,7 +60,7 @@
         data-testid="apiserver-{server.host}"
       >
         <i class="dot" aria-hidden="true"></i><b class="strong">{server.host}</b>
-        <span class="words">{t.state[condition]}{seen > 0 && condition !== "ended" ? `, ${count(seen)}` : ""}</span>
+        <span class="words">{t.state[condition]}{condition === "ahead" ? `, ${seen}` : ""}</span>
       </span>
     {/each}
   </div>
@@ -80,6 +81,9 @@
     gap: var(--s1) var(--s3);
     padding: 0 var(--s4) var(--s2);
     flex: none;
+  }
+  .servers {
+    margin: 0 calc(-1 * var(--s1)) 0 var(--s2);
   }
   .chip {
     display: inline-flex;

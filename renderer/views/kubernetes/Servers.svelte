@@ -1,35 +1,24 @@
 <!-- The API servers compared with etcd: their revisions, last responses, watch caches and watches. -->
 <script lang="ts">
-  import { agentName } from "../../../core/contract/kube-commands.ts";
   import type { KubeRequest } from "../../../core/contract/kubernetes.ts";
-  import { clock, count } from "../../derive/format.ts";
+  import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
   import { lab } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
+  import ApiWatchers from "./ApiWatchers.svelte";
   import Experiments from "./Experiments.svelte";
   import { apiserverHealth, lastAnswers, storeRevision } from "./apiserver-health.ts";
   import Revisions from "./Revisions.svelte";
   import { kubernetes } from "./store.svelte.ts";
   import Term from "../../glossary/Term.svelte";
 
-  const STREAMS_MAX = 200;
   const revision = $derived(storeRevision(lab.members));
   const servers = $derived(kubernetes.servers);
   const assessed = $derived(servers.map((server) => ({ host: server.host, ...apiserverHealth(server, revision) })));
   const ahead = $derived(new Set(assessed.filter(({ condition }) => condition === "ahead").map(({ host }) => host)));
   const resources = $derived(
     [...new Set(servers.flatMap((server) => server.caches.map((cache) => name(cache))))].sort(),
-  );
-  const streams = $derived(
-    servers
-      .flatMap((server) => server.streams.map((stream) => ({ ...stream, host: server.host })))
-      .sort(
-        (a, b) =>
-          Number(a.endedAt !== null) - Number(b.endedAt !== null) ||
-          Number(a.from === "controller") - Number(b.from === "controller") ||
-          b.openedAt - a.openedAt,
-      ),
   );
 
   function name({ group, resource }: { readonly group: string; readonly resource: string }): string {
@@ -69,7 +58,7 @@
       <table class="small" data-testid="last-reads">
         <thead>
           <tr>
-            <th scope="col"><Term id="api-server" label={t.streamColumns.server} /></th><th scope="col">
+            <th scope="col"><Term id="api-server" label={t.server} /></th><th scope="col">
               {t.readFrom.etcd}
             </th><th scope="col">
               {t.readFrom.cache}
@@ -128,9 +117,7 @@
                     {#if cache !== undefined}
                       {#if cache.state !== "watching"}<span class="badge warn">{t.cacheState[cache.state]}</span>{/if}
                       {#if past}<span class="badge bad">{t.cacheAhead}</span>{/if}
-                      <span class="mono">{cache.revision === 0 ? "" : count(cache.revision)}</span><span
-                        class="faint objects"
-                      >
+                      <span class="mono">{cache.revision === 0 ? "" : cache.revision}</span><span class="faint objects">
                         {t.items(cache.objects)}
                       </span>
                     {/if}
@@ -145,48 +132,7 @@
 
     {#if shows("server-watches")}
       <h2><Term id="watch" label={t.streams} /></h2>
-      {#if streams.length === 0}<p class="faint small">{t.noStreams}</p>{:else}
-        <table class="small" data-testid="streams">
-          <thead>
-            <tr>
-              <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.streamColumns.who}</th><th scope="col">
-                {t.streamColumns.what}
-              </th><th scope="col" class="n">
-                {t.streamColumns.from}
-              </th><th scope="col" class="n">{t.streamColumns.at}</th><th scope="col" class="n">
-                {t.streamColumns.events}
-              </th><th scope="col" class="n">
-                <Term id="bookmark" label={t.streamColumns.bookmarks} />
-              </th><th scope="col">{t.streamColumns.state}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {#each streams.slice(0, STREAMS_MAX) as stream (`${stream.host} ${stream.id} ${stream.openedAt}`)}
-              <tr>
-                <td>{stream.host}</td><td>
-                  {stream.command !== "" ? stream.command : agentName(stream.agent)}
-                  <span class="faint">{stream.user}</span>
-                </td>
-                <td>{name(stream)}{stream.namespace === "" ? "" : ` in ${stream.namespace}`}</td>
-                <td class="n">
-                  {stream.asked === "" ? t.fromNow : stream.asked === "0" ? t.fromCache : count(Number(stream.asked))}
-                </td>
-                <td class="n">{stream.revision === 0 ? "" : count(stream.revision)}</td><td class="n">
-                  {count(stream.events)}
-                </td><td class="n">
-                  {count(stream.bookmarks)}
-                </td>
-                <td>
-                  {#if stream.endedAt === null}<span class="badge good">{t.open}</span>{:else}<span class="muted">
-                      {clock(stream.endedAt)}
-                      {stream.ended}
-                    </span>{/if}
-                </td>
-              </tr>
-            {/each}
-          </tbody>
-        </table>
-      {/if}
+      <div data-testid="streams"><ApiWatchers /></div>
     {/if}
 
     {#if shows("server-notes")}

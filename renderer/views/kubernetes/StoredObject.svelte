@@ -94,7 +94,7 @@
   <dt>{t.facts.key}</dt>
   <dd class="mono">{printableKey(found.key)}</dd>
   <dt><Term id="create-revision" label={t.facts.create} /></dt>
-  <dd>{count(found.createRevision)}, <span class="muted">{t.writes(found.version)}</span></dd>
+  <dd>{found.createRevision}, <span class="muted">{t.writes(found.version)}</span></dd>
   <dt>{t.facts.bytes}</dt>
   <dd>{count(found.valueBytes)} B, <span class="muted">{t.form(found.form)}</span></dd>
   {#if found.lease !== ""}<dt><Term id="lease" label={t.facts.lease} /></dt>

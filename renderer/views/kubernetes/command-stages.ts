@@ -2,7 +2,7 @@
  * The six stages of a command: client, API server, etcd, watch caches, controllers, and etcd again. Pure. A stage that
  * has not been reached yet has the state "waits".
  */
-import { mainOf } from "../../../core/contract/kube-commands.ts";
+import { isFailure, mainOf } from "../../../core/contract/kube-commands.ts";
 import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 import { kubernetesText } from "../../text/kubernetes.ts";
 
@@ -23,7 +23,7 @@ export function commandStages(followed: readonly FollowedRequest[]): CommandStag
   const begin = Math.min(...own.map((one) => one.request.at));
   const after = (at: number): number => Math.max(0, at - begin);
   const written = own.flatMap((one) => one.written);
-  const failed = request.code >= 400;
+  const failed = isFailure(request);
   const stops: CommandStage[] = [
     { name: "client", state: "reached", after: 0, words: t.asks(request) },
     {
@@ -36,12 +36,14 @@ export function commandStages(followed: readonly FollowedRequest[]): CommandStag
 
   if (written.length === 0) {
     const asked = request.operations.at(-1);
-    if (asked !== undefined) {
+    const refusal = request.stages?.refusal;
+    // A plugin's read does not mean that a refused request reached etcd.
+    if (asked !== undefined && (refusal === undefined || refusal.stage === "storage")) {
       const bad = asked.outcome !== "done";
       const words = bad ? kubernetesText.outcome(asked) : t.read(asked.revision);
       stops.push({ name: "etcd", state: bad ? "failed" : "reached", after: after(asked.at + asked.ms), words });
     }
-    if (request.source === "cache")
+    if (request.source === "cache" && !failed)
       stops.push({
         name: "caches",
         state: "reached",

@@ -1,5 +1,5 @@
 /** Converts a request into the steps of a sequence diagram, in time order. Pure. */
-import { agentName } from "../../../core/contract/kube-commands.ts";
+import { agentName, isFailure } from "../../../core/contract/kube-commands.ts";
 import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 import { kubernetesText as t } from "../../text/kubernetes.ts";
 
@@ -47,10 +47,6 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
   };
   const who = request.command !== "" ? request.command : agentName(request.agent);
   add(begin, "client", "server", `${who}: ${request.verb} ${t.what(request)}`, t.onHost(request.host));
-  if (request.knownBy !== undefined) add(begin, "server", "server", t.knownAs(request.user), request.knownBy);
-  if (request.allowedBy !== undefined) add(begin, "server", "server", t.allowed, request.allowedBy);
-  if (request.admitted !== undefined && request.admitted.length > 0)
-    add(begin, "server", "server", t.admitted, request.admitted.join(", "));
   for (const operation of request.operations) {
     const tone =
       operation.outcome === "done"
@@ -109,7 +105,7 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
     "client",
     request.message === "" ? facts.join(", ") : request.message,
     request.message === "" ? t.after(request.ms) : facts.join(", "),
-    request.message === "" ? "plain" : "bad",
+    isFailure(request) ? "bad" : "plain",
   );
   // Steps in the same millisecond keep their order, so that the response follows everything that it waited for.
   return steps

@@ -3,7 +3,7 @@ import {
   commandsOf,
   isUserRequest,
   isHeartbeat,
-  isDiscoveryRequest,
+  isListed,
   retainedRequests,
 } from "../../../core/contract/kube-commands.ts";
 import type {
@@ -27,7 +27,7 @@ const GROWS_MS = 60_000;
 /** Only this many of a command's most recent requests are traced. */
 const FOLLOWED_MAX = 200;
 
-export type KubernetesTab = "objects" | "commands" | "servers" | "certificates";
+export type KubernetesTab = "objects" | "commands" | "servers" | "audit" | "certificates";
 type Status = "idle" | "loading" | "ready" | "failed";
 
 const words = (error: unknown): string => (error instanceof Error ? error.message : String(error));
@@ -43,7 +43,6 @@ class KubernetesStore {
   failure = $state("");
   resources = $state.raw<readonly ResourceCount[]>([]);
   others = $state(0);
-  revision = $state(0);
   /** The resource in the table. */
   resource = $state("");
   namespace = $state("");
@@ -73,7 +72,7 @@ class KubernetesStore {
   readonly commands = $derived(
     commandsOf(
       this.requests.filter((request) => !isHeartbeat(request) && (this.everybody || isUserRequest(request))),
-    ).filter((one) => one.requests.some((request) => !isDiscoveryRequest(request))),
+    ).filter(isListed),
   );
   readonly commandShown = $derived(
     this.commands.find((one) => one.id === this.command) ??
@@ -112,14 +111,20 @@ class KubernetesStore {
     });
   }
 
-  /** Subscribes to updates. Returns a function that unsubscribes. */
-  look(): () => void {
+  /** Subscribes to the API servers' reports. Returns a function that unsubscribes. */
+  lookAtServers(): () => void {
     const stop = lab.look("kubernetes");
+    void this.#readTrace();
+    return stop;
+  }
+
+  /** Subscribes to the reports and the objects. Returns a function that unsubscribes. */
+  look(): () => void {
+    const stop = this.lookAtServers();
     const stopHearing = lab.on("keys", ({ keys }) => {
       this.#changed.add(keys);
       this.#refresh.soon();
     });
-    void this.#readTrace();
     void this.reload();
     return () => {
       stop();
@@ -150,7 +155,6 @@ class KubernetesStore {
       const read = await lab.call("kubernetes.resources", { revision: 0 });
       this.resources = read.resources;
       this.others = read.others;
-      this.revision = read.revision;
       this.status = "ready";
       if (this.resource === "")
         this.resource =

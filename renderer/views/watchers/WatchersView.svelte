@@ -1,23 +1,54 @@
-<!-- The Watchers view: watchers and leases, as the members report them once a second. -->
+<!-- The Watchers view: the clients that watch the API servers, and the watchers and leases of etcd. -->
 <script lang="ts">
+  import { untrack } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import Loading from "../../parts/Loading.svelte";
+  import Segments from "../../parts/Segments.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
   import { lab, watching } from "../../state/app.ts";
+  import { apiWatchersText } from "../../text/api-watchers.ts";
   import { text } from "../../text/index.ts";
+  import ApiWatchers from "../kubernetes/ApiWatchers.svelte";
+  import { kubernetes } from "../kubernetes/store.svelte.ts";
   import LeaseTable from "./LeaseTable.svelte";
   import WatcherTable from "./WatcherTable.svelte";
 
   const t = text.watching;
+  let chosen = $state<"api" | "etcd">("api");
+  /** The API servers' reports are not recorded. */
+  const hasApi = $derived(shows("api-watchers") && lab.past === null && kubernetes.servers.length > 0);
+  const hasEtcd = $derived(shows("watcher-list") || shows("lease-list"));
+
+  $effect(() => {
+    void lab.epoch;
+    if (!lab.connected) return;
+    return untrack(() => kubernetes.lookAtServers());
+  });
 </script>
 
 <section class="view" aria-label={t.title} data-testid="watchers">
-  <div class="pane-head"><h1>{t.title}</h1></div>
+  <div class="pane-head">
+    <h1>{t.title}</h1>
+    {#if hasApi && hasEtcd}
+      <span class="grow"></span>
+      <Segments
+        label={apiWatchersText.watched}
+        choices={apiWatchersText.layers}
+        value={chosen}
+        onchange={(layer) => (chosen = layer)}
+      />
+    {/if}
+  </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if lab.members.length === 0}
     <Empty title={text.cluster.empty} hint={text.cluster.emptyHint} command={text.cluster.emptyCommand} />
+  {:else if !hasEtcd || (hasApi && chosen === "api")}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <div class="scroll api" role="region" tabindex="0" aria-label={apiWatchersText.title} data-testid="api-watchers">
+      <ApiWatchers />
+    </div>
   {:else if lab.bare}<NoEtcd />
   {:else if lab.members.every(({ real }) => real !== undefined)}
     <Empty title={t.real} hint={t.realHint} command="etcdctl lease list" />
@@ -40,6 +71,15 @@
     padding: var(--s2) var(--s4);
     border-top: 1px solid var(--line);
     flex: none;
+  }
+  .api {
+    flex: 1;
+    padding: 0 var(--s4) var(--s4);
+    border-top: 1px solid var(--line);
+  }
+  .api:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
   }
   .panes {
     flex: 1;

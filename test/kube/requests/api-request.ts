@@ -11,6 +11,9 @@ export interface ApiRequest {
   /** the body's content type; defaults to JSON */
   readonly type?: string;
   readonly accept?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  /** sent without the administrator's certificate */
+  readonly anonymous?: boolean;
   /** why the responses differ; if they stop differing, the test fails until this is removed */
   readonly except?: string;
 }

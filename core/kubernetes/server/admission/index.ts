@@ -9,7 +9,7 @@ import { ApiError, forbidden, invalid, notFound } from "../api-error.ts";
 import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import { isEvent, typeName } from "../served-type.ts";
 import { requestIn, SIGNING_REQUESTS } from "../registry/signing-requests.ts";
-import { isMirror, part, qosClass } from "../registry/strategies.ts";
+import { addDefaultTolerations, isMirror, part, protect, qosClass, taintNotReady } from "../registry/strategies.ts";
 import type { Admission } from "../registry/writes.ts";
 import { brokenRules } from "./cel.ts";
 import { checkResize } from "./claim-resize.ts";
@@ -20,14 +20,11 @@ import { checkSecurity } from "./pod-security.ts";
 import { chargeQuotas } from "./quota.ts";
 import { type AddressDependencies, ServiceAddresses } from "./service-addresses.ts";
 import { callWebhooks, type WebhookDependencies } from "./webhooks.ts";
-import type { Write } from "./write.ts";
-import { jsonText } from "../../schema/json-text.ts";
+import { runStep, type Write } from "./write.ts";
 
 export interface AdmissionDependencies extends AccountDependencies, AddressDependencies, WebhookDependencies {
   /** --enable-admission-plugins and --disable-admission-plugins */
   readonly plugins: ReadonlySet<string>;
-  /** Reports to the request trace that a plugin changed the object. */
-  changed(plugin: string): void;
   /** From the watch cache, so that an update needs no further call to etcd. */
   cachedNamespace(name: string): Promise<KubeObject | undefined>;
   /** Called when the write has passed admission. */
@@ -36,7 +33,11 @@ export interface AdmissionDependencies extends AccountDependencies, AddressDepen
 
 const NAMESPACES = { group: "", plural: "namespaces", kind: "Namespace" };
 /** The namespaces that cannot be deleted (NamespaceLifecycle). */
-export const IMMORTAL: readonly string[] = ["default", "kube-system", "kube-public"];
+const IMMORTAL: readonly string[] = ["default", "kube-system", "kube-public"];
+const PROTECTIONS: Readonly<Record<string, string>> = {
+  persistentvolumes: "kubernetes.io/pv-protection",
+  persistentvolumeclaims: "kubernetes.io/pvc-protection",
+};
 /** The plugins that can be enabled or disabled: first those enabled by default, then the others. */
 export const DEFAULT_PLUGINS: readonly string[] = [
   "LimitRanger",
@@ -52,6 +53,9 @@ export const DEFAULT_PLUGINS: readonly string[] = [
 ];
 export const OPTIONAL_PLUGINS: readonly string[] = ["AlwaysPullImages", "AlwaysDeny"];
 
+/** A plugin's name, whether it applies to the write, and what it does. */
+type Plugin = readonly [name: string, applies: boolean, run: () => void | Promise<void>];
+
 export class StandardAdmission implements Admission {
   private readonly addresses: ServiceAddresses;
 
@@ -62,11 +66,32 @@ export class StandardAdmission implements Admission {
   async mutate(write: Write): Promise<void> {
     const { type, object, operation, context } = write;
     const { ways } = this;
-    if (ways.plugins.has("AlwaysDeny"))
-      throw forbidden(type, object.metadata.name ?? "", "admission control is denying all modifications");
-    if (operation !== "DELETE" && type.namespaced) await this.checkNamespace(write);
-    if (operation === "CREATE" && typeName(type) === "pods") await this.fillPod(write);
-    if (operation === "CREATE" && typeName(type) === SIGNING_REQUESTS) {
+    const { name = "", namespace = "" } = object.metadata;
+    const created = operation === "CREATE" ? typeName(type) : "";
+    const isPod = created === "pods";
+    const priorityClasses = (): Promise<readonly KubeObject[]> => ways.cached("scheduling.k8s.io", "priorityclasses");
+    // in Kubernetes' order (pkg/kubeapiserver/options/plugins.go)
+    await this.run(write, [
+      [
+        "NamespaceLifecycle",
+        operation === "DELETE" ? typeName(type) === "namespaces" : type.namespaced,
+        () => this.checkNamespace(write),
+      ],
+      [
+        "LimitRanger",
+        isPod && !isMirror(object),
+        async () => applyDefaultLimits(object, await ways.list("", "limitranges", namespace)),
+      ],
+      ["ServiceAccount", isPod, () => applyServiceAccount(type, object, ways)],
+      ["TaintNodesByCondition", created === "nodes", () => taintNotReady(object)],
+      ["AlwaysPullImages", isPod, () => containersOf(object).forEach((one) => (one["imagePullPolicy"] = "Always"))],
+      ["Priority", isPod, () => applyPriority(type, object, { priorityClasses })],
+      ["DefaultTolerationSeconds", isPod, () => addDefaultTolerations(object)],
+      ["StorageObjectInUseProtection", created in PROTECTIONS, () => protect(object, PROTECTIONS[created]!)],
+      ["RuntimeClass", isPod && textAt(object, "spec.runtimeClassName") !== "", () => this.applyRuntimeClass(write)],
+    ]);
+    if (isPod) part(object, "status")["qosClass"] = qosClass(object);
+    if (created === SIGNING_REQUESTS) {
       const { username: _, uid: __, groups: ___, extra: ____, ...asked } = part(object, "spec");
       object["spec"] = {
         ...asked,
@@ -76,41 +101,54 @@ export class StandardAdmission implements Admission {
         ...(context.user?.extra !== undefined && { extra: context.user.extra }),
       };
     }
-    if (ways.plugins.has("MutatingAdmissionWebhook"))
-      for (const name of await callWebhooks("mutating", write, ways)) ways.changed(`webhook ${name}`);
-    if (operation !== "DELETE" && typeName(type) === "services") await this.addresses.give(write);
+    if (ways.plugins.has("MutatingAdmissionWebhook")) await callWebhooks("mutating", write, ways);
+    const deny = (): never => {
+      throw forbidden(type, name, "admission control is denying all modifications");
+    };
+    await this.run(write, [["AlwaysDeny", true, deny]]);
+  }
+
+  async allocate(write: Write): Promise<void> {
+    if (typeName(write.type) === "services") await this.addresses.give(write);
+  }
+
+  async checkRules(write: Write): Promise<void> {
+    const { type, object, old, context } = write;
+    if (old === undefined && typeName(type) === SIGNING_REQUESTS) requestedGroups(write);
+    if (!type.custom) return;
+    const causes = await brokenRules(at(type.schema, "openapi"), object, old, (text) => context.warn(text));
+    if (causes.length > 0) throw invalid(type, object.metadata.name ?? "", causes);
   }
 
   async validate(write: Write): Promise<void> {
-    const { type, object, old, operation, subresource, context } = write;
+    const { type, object, operation, subresource } = write;
     const { ways } = this;
-    const { name = "", namespace = "" } = object.metadata;
-    const isNew = operation === "CREATE";
-    if (type.custom && operation !== "DELETE") {
-      const causes = await brokenRules(at(type.schema, "openapi"), object, old, (text) => context.warn(text));
-      if (causes.length > 0) throw invalid(type, name, causes);
-    }
-    if (isNew && typeName(type) === SIGNING_REQUESTS) this.checkRequest(write);
-    if (
-      isNew &&
-      ways.plugins.has("LimitRanger") &&
-      ["pods", "persistentvolumeclaims"].includes(typeName(type)) &&
-      !isMirror(object)
-    )
-      checkLimits(write, await ways.list("", "limitranges", namespace));
-    if (typeName(type) === "persistentvolumeclaims" && ways.plugins.has("PersistentVolumeClaimResize"))
-      await checkResize(write, ways);
+    const { namespace = "" } = object.metadata;
+    const created = operation === "CREATE" ? typeName(type) : "";
     const makesPods =
       object.kind === "Pod"
-        ? isNew
+        ? created !== ""
         : operation !== "DELETE" &&
           subresource === "" &&
           isPlainObject(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
-    if (makesPods && type.namespaced && ways.plugins.has("PodSecurity"))
-      checkSecurity(write, await ways.find("", "namespaces", "", namespace));
+    await this.run(write, [
+      [
+        "LimitRanger",
+        ["pods", "persistentvolumeclaims"].includes(created) && !isMirror(object),
+        async () => checkLimits(write, await ways.list("", "limitranges", namespace)),
+      ],
+      [
+        "PodSecurity",
+        makesPods && type.namespaced,
+        async () => checkSecurity(write, await ways.find("", "namespaces", "", namespace)),
+      ],
+      ["PersistentVolumeClaimResize", typeName(type) === "persistentvolumeclaims", () => checkResize(write, ways)],
+      ["CertificateSubjectRestriction", created === SIGNING_REQUESTS, () => restrictSubject(write)],
+    ]);
     if (ways.plugins.has("ValidatingAdmissionWebhook")) await callWebhooks("validating", write, ways);
-    if (isNew && type.namespaced && !isEvent(type) && ways.plugins.has("ResourceQuota"))
-      await chargeQuotas(write, ways);
+    await this.run(write, [
+      ["ResourceQuota", created !== "" && type.namespaced && !isEvent(type), () => chargeQuotas(write, ways)],
+    ]);
     ways.admitted(write);
   }
 
@@ -118,60 +156,27 @@ export class StandardAdmission implements Admission {
     this.addresses.ended(write);
   }
 
-  private async fillPod({ type, object: pod }: Write): Promise<void> {
-    const { ways } = this;
-    const plugins: Readonly<Record<string, () => unknown>> = {
-      LimitRanger: async () =>
-        isMirror(pod) || applyDefaultLimits(pod, await ways.list("", "limitranges", pod.metadata.namespace!)),
-      AlwaysPullImages: () => containersOf(pod).map((container) => (container["imagePullPolicy"] = "Always")),
-      Priority: () =>
-        applyPriority(type, pod, { priorityClasses: () => ways.cached("scheduling.k8s.io", "priorityclasses") }),
-      ServiceAccount: () => applyServiceAccount(type, pod, ways),
-      RuntimeClass: async () => {
-        const name = textAt(pod, "spec.runtimeClassName");
-        if (name === "") return;
-        const found = await ways.find("node.k8s.io", "runtimeclasses", "", name);
-        if (found === undefined)
-          throw forbidden(
-            type,
-            pod.metadata.name ?? "",
-            `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`,
-          );
-        giveRuntime(part(pod, "spec"), found);
-      },
-    };
-    for (const [name, fill] of Object.entries(plugins)) {
-      if (!ways.plugins.has(name)) continue;
-      const before = jsonText(pod);
-      await fill();
-      if (jsonText(pod) !== before) ways.changed(name);
+  private async run(write: Write, plugins: readonly Plugin[]): Promise<void> {
+    for (const [name, applies, run] of plugins) {
+      const isOptional = DEFAULT_PLUGINS.includes(name) || OPTIONAL_PLUGINS.includes(name);
+      if (applies && (!isOptional || this.ways.plugins.has(name))) await runStep(write, { name }, run);
     }
-    part(pod, "status")["qosClass"] = qosClass(pod);
   }
 
-  private checkRequest({ type, object }: Write): void {
-    const name = object.metadata.name ?? "";
-    let groups: readonly string[];
-    try {
-      groups = subjectOf(requestIn(object).subject).organizations;
-    } catch (error) {
-      const message = `Invalid value: "${textAt(object, "spec.request")}": ${(error as Error).message}`;
-      throw invalid(type, name, [{ reason: "FieldValueInvalid", message, field: "spec.request" }]);
-    }
-    if (
-      this.ways.plugins.has("CertificateSubjectRestriction") &&
-      textAt(object, "spec.signerName") === "kubernetes.io/kube-apiserver-client" &&
-      groups.includes("system:masters")
-    )
-      throw forbidden(
-        type,
-        name,
-        "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed",
-      );
+  private async applyRuntimeClass({ type, object: pod }: Write): Promise<void> {
+    const name = textAt(pod, "spec.runtimeClassName");
+    const found = await this.ways.find("node.k8s.io", "runtimeclasses", "", name);
+    if (found === undefined)
+      throw forbidden(type, pod.metadata.name ?? "", `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
+    giveRuntime(part(pod, "spec"), found);
   }
 
   /** Objects that a forced finalize has left behind can be deleted, but not changed. */
   private async checkNamespace({ type, object, operation }: Write): Promise<void> {
+    if (operation === "DELETE") {
+      if (!IMMORTAL.includes(object.metadata.name!)) return;
+      throw forbidden(type, object.metadata.name!, "this namespace may not be deleted");
+    }
     const name = object.metadata.namespace ?? "";
     const cached = operation === "UPDATE" ? await this.ways.cachedNamespace(name) : undefined;
     const found = cached ?? (await this.ways.find("", "namespaces", "", name));
@@ -193,6 +198,27 @@ export class StandardAdmission implements Admission {
       ],
     });
   }
+}
+
+/** The groups in the subject of a CertificateSigningRequest. @throws ApiError 422 */
+function requestedGroups({ type, object }: Write): readonly string[] {
+  try {
+    return subjectOf(requestIn(object).subject).organizations;
+  } catch (error) {
+    const message = `Invalid value: "${textAt(object, "spec.request")}": ${(error as Error).message}`;
+    throw invalid(type, object.metadata.name ?? "", [{ reason: "FieldValueInvalid", message, field: "spec.request" }]);
+  }
+}
+
+function restrictSubject(write: Write): void {
+  const { type, object } = write;
+  const signer = "kubernetes.io/kube-apiserver-client";
+  if (textAt(object, "spec.signerName") === signer && requestedGroups(write).includes("system:masters"))
+    throw forbidden(
+      type,
+      object.metadata.name ?? "",
+      `use of ${signer} signer with system:masters group is not allowed`,
+    );
 }
 
 function giveRuntime(spec: JsonMap, runtime: KubeObject): void {

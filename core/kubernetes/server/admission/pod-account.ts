@@ -42,7 +42,9 @@ export async function applyServiceAccount(type: ServedType, pod: KubeObject, way
   if (isMirror(pod)) return;
   const { namespace = "", name = "" } = pod.metadata;
   const spec = part(pod, "spec");
-  const wanted = textAt(spec, "serviceAccountName");
+  const wanted = textAt(spec, "serviceAccountName") || "default";
+  spec["serviceAccountName"] = wanted;
+  spec["serviceAccount"] = wanted;
   const account = await accountOf(namespace, wanted, ways);
   if (account === undefined)
     throw forbidden(

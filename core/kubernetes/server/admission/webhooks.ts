@@ -9,7 +9,8 @@ import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../ob
 import { matchesLabels, selectorOf } from "../objects/selectors.ts";
 import { evaluator, typed } from "./cel.ts";
 import { simulatedResponse } from "./simulated-webhook.ts";
-import type { Lookups, Write } from "./write.ts";
+import type { StepResult } from "../tracing/stage-trace.ts";
+import { type Lookups, runStep, type Write } from "./write.ts";
 import { jsonValue } from "../../schema/json-text.ts";
 
 export interface WebhookDependencies extends Lookups {
@@ -22,54 +23,57 @@ export interface WebhookDependencies extends Lookups {
 
 const GROUP = "admissionregistration.k8s.io";
 
-/** @returns the names of the webhooks that changed the object @throws ApiError */
-export async function callWebhooks(
-  stage: "mutating" | "validating",
+type Phase = "mutating" | "validating";
+
+/** @throws ApiError */
+export async function callWebhooks(phase: Phase, write: Write, ways: WebhookDependencies): Promise<void> {
+  // webhook configurations are exempt; otherwise a broken one could never be deleted
+  if (write.type.group === GROUP) return;
+  for (const configuration of await ways.cached(GROUP, `${phase}webhookconfigurations`))
+    for (const hook of listAt(configuration, "webhooks").filter(isPlainObject)) {
+      if (!listAt(hook, "rules").some((rule) => isAbout(rule, write))) continue;
+      const admitter = { name: textAt(hook, "name"), configuration: configuration.metadata.name ?? "" };
+      await runStep(write, admitter, () => callWebhook(phase, hook, configuration, write, ways));
+    }
+}
+
+/** @throws ApiError */
+async function callWebhook(
+  phase: Phase,
+  hook: JsonMap,
+  configuration: KubeObject,
   write: Write,
   ways: WebhookDependencies,
-): Promise<string[]> {
-  // webhook configurations are exempt; otherwise a broken one could never be deleted
-  if (write.type.group === GROUP) return [];
-  const changed: string[] = [];
-  const hooks = (await ways.cached(GROUP, `${stage}webhookconfigurations`)).flatMap((configuration) =>
-    listAt(configuration, "webhooks")
-      .filter(isPlainObject)
-      .map((hook) => ({ hook, configuration })),
-  );
-  for (const { hook, configuration } of hooks) {
-    if (!listAt(hook, "rules").some((rule) => isAbout(rule, write))) continue;
-    const name = textAt(hook, "name");
-    const request = requestOf(write, ways.newUid());
-    let response: unknown;
-    try {
-      if (!(await isSelected(hook, write, request, ways))) continue;
-      await checkUrl(hook, configuration, write, ways);
-      response = await call(hook, request, ways);
-    } catch (error) {
-      if (error instanceof ApiError) throw error;
-      if (hook["failurePolicy"] === "Ignore") continue;
-      throw internalError(`failed calling webhook ${JSON.stringify(name)}: ${(error as Error).message}`);
-    }
-    for (const warning of listAt(response, "warnings")) write.context.warn(String(warning));
-    if (at(response, "allowed") !== true) {
-      const why = textAt(response, "status.message") || textAt(response, "status.reason");
-      const code = Math.max(400, numberAt(response, "status.code", 400));
-      throw new ApiError(
-        code,
-        textAt(response, "status.reason"),
-        `admission webhook ${JSON.stringify(name)} denied the request${why === "" ? " without explanation" : `: ${why}`}`,
-      );
-    }
-    if (stage === "validating" || textAt(response, "patch") === "" || write.operation === "DELETE") continue;
-    const patched = jsonPatch(
-      structuredClone(write.object),
-      jsonValue(Buffer.from(textAt(response, "patch"), "base64").toString()) as unknown[],
-    );
-    for (const key of Object.keys(write.object)) delete write.object[key];
-    Object.assign(write.object, patched);
-    changed.push(name);
+): Promise<StepResult> {
+  const name = textAt(hook, "name");
+  const request = requestOf(write, ways.newUid());
+  let response: unknown;
+  try {
+    if (!(await isSelected(hook, write, request, ways))) return "skipped";
+    await checkUrl(hook, configuration, write, ways);
+    response = await call(hook, request, ways);
+  } catch (error) {
+    if (error instanceof ApiError) throw error;
+    if (hook["failurePolicy"] === "Ignore") return "ignored";
+    throw internalError(`failed calling webhook ${JSON.stringify(name)}: ${(error as Error).message}`);
   }
-  return changed;
+  for (const warning of listAt(response, "warnings")) write.context.warn(String(warning));
+  if (at(response, "allowed") !== true) {
+    const why = textAt(response, "status.message") || textAt(response, "status.reason");
+    const code = Math.max(400, numberAt(response, "status.code", 400));
+    throw new ApiError(
+      code,
+      textAt(response, "status.reason"),
+      `admission webhook ${JSON.stringify(name)} denied the request${why === "" ? " without explanation" : `: ${why}`}`,
+    );
+  }
+  if (phase === "validating" || textAt(response, "patch") === "" || write.operation === "DELETE") return;
+  const patched = jsonPatch(
+    structuredClone(write.object),
+    jsonValue(Buffer.from(textAt(response, "patch"), "base64").toString()) as unknown[],
+  );
+  for (const key of Object.keys(write.object)) delete write.object[key];
+  Object.assign(write.object, patched);
 }
 
 /**

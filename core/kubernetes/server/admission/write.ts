@@ -1,8 +1,10 @@
 /** A write request as admission sees it, and the lookups that admission can make in the rest of the server. */
+import type { Admitter } from "../../../base/probe/request-stages.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import type { Modify } from "../storage/resource-store.ts";
 import type { ServedType } from "../served-type.ts";
 import type { WriteContext } from "../registry/writes.ts";
+import type { StageTrace, StepResult } from "../tracing/stage-trace.ts";
 
 export interface Write {
   readonly operation: "CREATE" | "UPDATE" | "DELETE";
@@ -13,6 +15,17 @@ export interface Write {
   /** undefined for a create */
   readonly old: KubeObject | undefined;
   readonly context: WriteContext;
+  /** undefined if the request is not traced */
+  readonly stages: StageTrace | undefined;
+}
+
+/** Runs a plugin or a webhook as a step of the request's trace. @throws what `run` throws */
+export async function runStep(
+  { stages }: Write,
+  admitter: Admitter,
+  run: () => StepResult | Promise<StepResult>,
+): Promise<void> {
+  await (stages === undefined ? run() : stages.step(admitter, run));
 }
 
 export interface Lookups {

@@ -7,6 +7,7 @@ import type { X509Certificate } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { TLSSocket } from "node:tls";
 import { PURPOSE, chainProblem, type PeerChain, peerChain } from "../../../base/tls/chain-problem.ts";
+import type { Identity } from "../../../base/probe/request-stages.ts";
 import { aggregate } from "../admission/write.ts";
 import { type ApiError, internalError, unauthorized } from "../api-error.ts";
 import { certificateFailure, tokenFailures } from "./authentication-failure.ts";
@@ -64,39 +65,43 @@ export class Authentication {
 
   constructor(private readonly options: AuthenticationOptions) {}
 
-  /** @param by receives the authentication method @throws ApiError 401 */
-  async user(request: IncomingMessage, by: (how: string) => void = () => undefined): Promise<User> {
+  /** @param report receives the method, and the user or the reason for the rejection @throws ApiError 401 */
+  async user(request: IncomingMessage, report?: (identity: Identity) => void): Promise<User> {
     const { options } = this;
+    const accepted = (method: string, user: User): User => {
+      report?.({ method, user: { name: user.name, groups: user.groups } });
+      return user;
+    };
+    const refusal = (method: string, reasons: readonly string[]): ApiError => {
+      options.onRefusal?.(aggregate(reasons));
+      report?.({ method, failure: aggregate(reasons) });
+      return unauthorized();
+    };
     const certificate = this.certificate(request.socket as TLSSocket);
     if (certificate !== undefined && options.frontProxy?.authorities.has(certificate.authority) === true) {
-      const user = proxied(request.headers, certificate, options.frontProxy, (reason) => this.refusal([reason]));
-      by("front proxy");
-      if (user !== undefined) return user;
+      const user = proxied(request.headers, certificate, options.frontProxy, (why) => refusal("front proxy", [why]));
+      if (user !== undefined) return accepted("front proxy", user);
     }
     if (certificate !== undefined && options.authorities.has(certificate.authority)) {
       const user = certificateUser(certificate.subject, certificate.leaf.fingerprint256);
-      by("client certificate");
-      if (user !== undefined) return user;
+      if (user !== undefined) return accepted("client certificate", user);
     }
-    const [, token] = /^Bearer\s+(.+)$/i.exec(request.headers.authorization ?? "") ?? [];
+    const token = /^Bearer\s+(.+)$/i.exec(request.headers.authorization ?? "")?.[1]?.trim();
     if (token !== undefined) {
-      const validation = await this.validate(token.trim());
-      by(
-        BOOTSTRAP.test(token.trim())
-          ? "bootstrap token"
-          : options.tokens.has(token.trim())
-            ? "token file"
-            : "service account token",
-      );
+      const validation = await this.validate(token);
       if (validation === undefined || "failure" in validation)
-        throw this.refusal([...this.certificateFailures(certificate), ...tokenFailures(validation?.failure)]);
-      return validation.user;
+        throw refusal("bearer token", [
+          ...this.certificateFailures(certificate),
+          ...tokenFailures(validation?.failure),
+        ]);
+      const kind = options.tokens.has(token) ? "static" : BOOTSTRAP.test(token) ? "bootstrap" : "service account";
+      return accepted(`${kind} token`, validation.user);
     }
     if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0)
-      throw this.refusal(this.certificateFailures(certificate));
-    if (!options.anonymous) throw unauthorized();
-    by("no credentials");
-    return ANONYMOUS;
+      throw refusal("client certificate", this.certificateFailures(certificate));
+    if (options.anonymous) return accepted("no credentials", ANONYMOUS);
+    report?.({ method: "no credentials", failure: "anonymous requests are disabled" });
+    throw unauthorized();
   }
 
   /** Identifies a token's user. @param audiences the accepted audiences; empty for this server's */
@@ -126,11 +131,6 @@ export class Authentication {
       user: { name: `system:bootstrap:${id}`, groups: ["system:bootstrappers", ...groups, "system:authenticated"] },
       audiences: own,
     };
-  }
-
-  private refusal(reasons: readonly string[]): ApiError {
-    this.options.onRefusal?.(aggregate(reasons));
-    return unauthorized();
   }
 
   /** The front proxy's authenticator reports first, then that of --client-ca-file. */

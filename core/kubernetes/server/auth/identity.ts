@@ -2,6 +2,7 @@
  * Users and authorization: identities from client certificates (CN is the user, O the groups) and bearer tokens, and
  * RBAC over the stored roles and bindings (kubernetes plugin/pkg/auth/authorizer/rbac).
  */
+import type { Grant, RbacName } from "../../../base/probe/request-stages.ts";
 import { forbidden } from "../api-error.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
@@ -68,11 +69,11 @@ export interface RoleSource {
 }
 
 /** @param by receives the reason why the request is allowed */
-export type Authorize = (user: User, attributes: Attributes, by?: (rule: string) => void) => Promise<boolean>;
+export type Authorize = (user: User, attributes: Attributes, by?: (grant: Grant) => void) => Promise<boolean>;
 
 /** --authorization-mode=AlwaysAllow */
 export const alwaysAllow: Authorize = (_user, _attributes, by) => {
-  by?.("--authorization-mode=AlwaysAllow");
+  by?.({ by: "AlwaysAllow" });
   return Promise.resolve(true);
 };
 
@@ -89,19 +90,45 @@ export interface Rules {
 export function rbac(source: RoleSource): Authorize {
   return async (user, attributes, by) => {
     if (user.groups.includes(MASTERS)) {
-      by?.(`the group ${MASTERS}, which has unrestricted access`);
+      by?.({ by: "masters" });
       return true;
     }
-    if (attributes.path !== "" && attributes.verb === "get" && ALWAYS.test(attributes.path)) return true;
+    if (attributes.path !== "" && attributes.verb === "get" && ALWAYS.test(attributes.path)) {
+      by?.({ by: "path" });
+      return true;
+    }
     for await (const [rule, binding] of rulesOf(source, user, attributes.path === "" ? attributes.namespace : "")) {
       if (!allows(rule, attributes)) continue;
-      by?.(
-        `${binding.kind} "${binding.metadata.name!}" of ${textAt(binding, "roleRef.kind")} "${textAt(binding, "roleRef.name")}"`,
-      );
+      by?.(grantOf(user, binding, rule));
       return true;
     }
     return false;
   };
+}
+
+function grantOf(user: User, binding: KubeObject, rule: JsonMap): Grant {
+  const { namespace = "", name = "" } = binding.metadata;
+  const named = (reference: unknown, namespacedKind: string): RbacName => ({
+    kind: textAt(reference, "kind"),
+    namespace: textAt(reference, "kind") === namespacedKind ? textAt(reference, "namespace") || namespace : "",
+    name: textAt(reference, "name"),
+  });
+  const subject = listAt(binding, "subjects").find((one) => isSubject(one, user, namespace));
+  return {
+    by: "RBAC",
+    binding: { kind: binding.kind, namespace, name },
+    subject: named(subject, "ServiceAccount"),
+    role: named(binding["roleRef"], "Role"),
+    rule: rule as Record<string, string[]>,
+  };
+}
+
+/** The reason that the audit log gives for an allowed request. Only RBAC has one. */
+export function grantReason(grant: Grant | undefined): string {
+  if (grant?.by !== "RBAC") return "";
+  const text = ({ kind, name, namespace }: RbacName): string =>
+    `${kind} ${JSON.stringify(namespace === "" ? name : `${name}/${namespace}`)}`;
+  return `RBAC: allowed by ${text(grant.binding)} of ${text({ ...grant.role, namespace: "" })} to ${text(grant.subject)}`;
 }
 
 /** All rules for the user in that namespace, for a SelfSubjectRulesReview. */

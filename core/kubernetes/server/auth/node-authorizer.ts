@@ -39,7 +39,7 @@ export function nodeAuthorizer(pods: () => Promise<readonly KubeObject[]>, rules
   };
   return async (user, attributes, by) => {
     const may = await decide(user, attributes);
-    if (may) by?.("the Node authorizer");
+    if (may) by?.({ by: "Node" });
     return may;
   };
 }

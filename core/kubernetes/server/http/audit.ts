@@ -3,7 +3,8 @@
  * policy selects what is logged; without one, nothing is. Bodies are never logged: levels above Metadata are logged as
  * Metadata.
  */
-import type { User } from "../auth/identity.ts";
+import type { Grant } from "../../../base/probe/request-stages.ts";
+import { grantReason, type User } from "../auth/identity.ts";
 import { isPlainObject, type JsonMap, listAt, microTimeText, textAt } from "../objects/kube-object.ts";
 import type { RequestInfo } from "./request-info.ts";
 import { jsonText } from "../../schema/json-text.ts";
@@ -73,13 +74,17 @@ export interface AuditedRequest {
   readonly id: string;
   readonly uri: string;
   readonly info: RequestInfo;
-  /** the authenticated user, and the impersonated one */
-  readonly user: User;
-  readonly impersonated: User | undefined;
+  /** the authenticated user; undefined if authentication failed */
+  user: User | undefined;
+  impersonated: User | undefined;
   readonly address: string;
   readonly agent: string;
   /** ms */
   readonly received: number;
+  /** set once the request is authorized */
+  grant?: Grant | undefined;
+  /** the name in the body, for a request without a name in its path */
+  bodyName?: string | undefined;
 }
 
 export interface AuditedResponse {
@@ -117,11 +122,11 @@ export class Audit {
       stage,
       requestURI: request.uri,
       verb: info.verb,
-      user: reported(user),
+      user: user === undefined ? {} : reported(user),
       ...(impersonated === undefined ? {} : { impersonatedUser: reported(impersonated) }),
       sourceIPs: [request.address],
       userAgent: request.agent,
-      ...(info.isResource ? { objectRef: reference(info) } : {}),
+      ...(info.isResource ? { objectRef: reference({ ...info, name: info.name || (request.bodyName ?? "") }) } : {}),
       ...(answer === undefined
         ? {}
         : {
@@ -137,7 +142,12 @@ export class Audit {
       stageTimestamp: microTimeText(now),
       ...(decision === ""
         ? {}
-        : { annotations: { "authorization.k8s.io/decision": decision, "authorization.k8s.io/reason": "" } }),
+        : {
+            annotations: {
+              "authorization.k8s.io/decision": decision,
+              "authorization.k8s.io/reason": grantReason(request.grant),
+            },
+          }),
     };
     this.write(`${jsonText(event)}\n`);
   }
@@ -166,7 +176,7 @@ function reference({
 }
 
 function fits(rule: Rule, { info, user, impersonated }: AuditedRequest): boolean {
-  const who = impersonated ?? user;
+  const who = impersonated ?? user ?? { name: "", groups: [] as string[] };
   if (rule.users.length > 0 && !rule.users.includes(who.name)) return false;
   if (rule.groups.length > 0 && !rule.groups.some((group) => who.groups.includes(group))) return false;
   if (rule.verbs.length > 0 && !rule.verbs.includes(info.verb)) return false;

@@ -5,7 +5,7 @@ import { mediaType, parseObject, readBody } from "./body.ts";
 import { dryRunOf } from "./delete-options.ts";
 import type { User } from "../auth/identity.ts";
 import type { Kinds } from "../kinds.ts";
-import type { JsonMap } from "../objects/kube-object.ts";
+import { type JsonMap, textAt } from "../objects/kube-object.ts";
 import type { RequestInfo } from "./request-info.ts";
 import type { ServedType } from "../served-type.ts";
 import type { RequestTrace } from "../tracing/request-trace.ts";
@@ -20,6 +20,8 @@ export interface Call {
   readonly warnings: string[];
   /** undefined if the request is not traced */
   readonly act: RequestTrace | undefined;
+  /** the name of the object in the body, once it has been read */
+  bodyName?: string;
 }
 
 const MANAGER_MAX = 128;
@@ -74,9 +76,12 @@ export function writeContext({ request, query, warnings, info, user }: Call): Wr
 
 /** @param wanted the type that the path expects @throws ApiError 400, 413, 415 */
 export async function objectOf(
-  { request }: Call,
+  call: Call,
   kinds: Pick<Kinds, "decodeProtobuf">,
   wanted: Pick<ServedType, "kind"> & Partial<Pick<ServedType, "custom">>,
 ): Promise<JsonMap> {
-  return parseObject(await readBody(request), mediaType(request.headers["content-type"]), kinds, wanted);
+  const { request } = call;
+  const object = await parseObject(await readBody(request), mediaType(request.headers["content-type"]), kinds, wanted);
+  call.bodyName = textAt(object, "metadata.name");
+  return object;
 }

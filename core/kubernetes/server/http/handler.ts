@@ -5,10 +5,10 @@
 import { type IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Clock } from "../../../base/platform/clock.ts";
+import type { Grant } from "../../../base/probe/request-stages.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { ApiError, forbidden, internal, methodNotAllowed, noSuchResource, type Status } from "../api-error.ts";
+import { ApiError, internal, methodNotAllowed, noSuchResource, type Status } from "../api-error.ts";
 import type { Api, Resource } from "../api.ts";
-import { IMMORTAL } from "../admission/index.ts";
 import { Responder, sendText } from "./responses.ts";
 import type { Audit, AuditedRequest } from "./audit.ts";
 import { actingAs, type Authentication } from "../auth/authentication.ts";
@@ -17,7 +17,7 @@ import { deleteBody, parsePatch, patchTypeOf, readBody } from "./body.ts";
 import { type Call, objectOf, writeContext } from "./call.ts";
 import { type DeleteOptions, deleteOptions } from "./delete-options.ts";
 import type { HealthChecks } from "./health.ts";
-import { ANONYMOUS, type Authorize, refuse } from "../auth/identity.ts";
+import { ANONYMOUS, type Authorize, refuse, type User } from "../auth/identity.ts";
 import type { KubeletClient } from "../registry/kubelet-client.ts";
 import type { Kinds } from "../kinds.ts";
 import { timeText } from "../objects/kube-object.ts";
@@ -32,7 +32,7 @@ import type { ServiceAccountTokens } from "../auth/service-account-tokens.ts";
 import { Subresources } from "../registry/subresources.ts";
 import { deprecationOf } from "../warnings/index.ts";
 import { serveWatch } from "./watch-response.ts";
-import { type RequestTraceStart, controllerBehind } from "../tracing/request-trace.ts";
+import { clientOf, HttpTracing } from "../tracing/http-tracing.ts";
 
 export interface HandlerOptions {
   readonly api: Api;
@@ -71,11 +71,13 @@ export class Handler {
   private readonly pages: NonResourceEndpoints;
   private readonly reviews: Reviews;
   private readonly subresources: Subresources;
+  private readonly tracing: HttpTracing;
 
   constructor(private readonly options: HandlerOptions) {
     this.answers = new Responder(options.kinds, options.clock, options.api.release);
     this.pages = new NonResourceEndpoints(options);
     this.reviews = new Reviews(options);
+    this.tracing = new HttpTracing(options.api.trace);
     this.subresources = new Subresources({
       ...options,
       now: () => timeText(options.clock.now()),
@@ -128,46 +130,37 @@ export class Handler {
     const url = new URL(URL.canParse(uri) ? uri : `https://localhost/${uri.replace(/^\//, "")}`);
     const info = requestInfo(request.method ?? "GET", url.pathname, url.searchParams);
     let user = ANONYMOUS;
-    let audited: AuditedRequest | undefined;
+    let call: Call | undefined;
     let failure: ApiError | undefined;
     const warnings: string[] = [];
-    const client = clientOf(request);
-    // the constant reads of cluster components are not worth tracing
-    const act =
-      client.from === "controller" && ["get", "list", "watch"].includes(info.verb)
-        ? undefined
-        : api.trace.begin({
-            verb: info.verb,
-            group: info.group,
-            resource: info.plural,
-            subresource: info.subresource,
-            namespace: info.namespace,
-            name: info.name,
-            uri,
-            ...client,
-          });
+    let decision = "";
+    const act = this.tracing.begin(request, response, url, info);
+    const stages = act?.stages;
     const ended = meters.begin(info);
     const id = newUid();
     response.setHeader("Audit-Id", id);
+    const audited: AuditedRequest = {
+      id,
+      uri,
+      info,
+      user: undefined,
+      impersonated: undefined,
+      address: (request.socket.remoteAddress ?? "").replace(/^::ffff:/, ""),
+      agent: request.headers["user-agent"] ?? "",
+      received: clock.now(),
+    };
     try {
-      const sender = await this.options.authentication.user(request, (how) => void (act && (act.knownBy = how)));
-      user = await actingAs(request.headers, sender, this.options.authorize, refuse);
-      audited = {
-        id,
-        uri,
-        info,
-        user: sender,
-        impersonated: user === sender ? undefined : user,
-        address: (request.socket.remoteAddress ?? "").replace(/^::ffff:/, ""),
-        agent: request.headers["user-agent"] ?? "",
-        received: clock.now(),
-      };
-      audit.report("RequestReceived", audited, undefined, "", clock.now());
-      const call: Call = { request, response, query: url.searchParams, info, user, warnings, act };
-      if (act !== undefined) act.user = user.name;
-      await this.authorizeCall(call);
-      if (info.verb === "watch") audit.report("ResponseStarted", audited, { code: 200 }, "allow", clock.now());
-      await api.trace.within(act, () => withTimeout(info, clock, () => work(call)));
+      user = await this.authenticate(request, audited, act);
+      const authorized: Call = { request, response, query: url.searchParams, info, user, warnings, act };
+      call = authorized;
+      stages?.enter("authorization");
+      decision = "forbid";
+      audited.grant = await this.authorizeCall(call);
+      decision = "allow";
+      if (stages !== undefined) stages.grant = audited.grant;
+      stages?.enter("decoding");
+      if (info.verb === "watch") audit.report("ResponseStarted", audited, { code: 200 }, decision, clock.now());
+      await api.trace.within(act, () => withTimeout(info, clock, () => work(authorized)));
     } catch (error) {
       act?.failed(error);
       failure =
@@ -180,16 +173,18 @@ export class Handler {
     act?.end(response.statusCode);
     const ms = clock.monotonic() - started;
     meters.over(info, response.statusCode, ms);
-    if (audited !== undefined)
-      audit.report(
-        "ResponseComplete",
-        audited,
-        failure === undefined
-          ? { code: response.statusCode }
-          : { code: failure.code, message: failure.message, reason: failure.reason },
-        failure?.code === 403 ? "forbid" : "allow",
-        clock.now(),
-      );
+    // Kubernetes logs the name only if the body could be decoded
+    if (failure?.reason !== "BadRequest") audited.bodyName = call?.bodyName;
+    audit.report(
+      // the only stage at which Kubernetes logs a failed authentication
+      audited.user === undefined ? "ResponseStarted" : "ResponseComplete",
+      audited,
+      failure === undefined
+        ? { code: response.statusCode }
+        : { code: failure.code, message: failure.message, reason: failure.reason },
+      decision,
+      clock.now(),
+    );
     this.options.onRequest({
       verb: info.verb.toUpperCase(),
       uri,
@@ -198,6 +193,27 @@ export class Handler {
       code: response.statusCode,
       ms,
     });
+  }
+
+  /** @returns the user, or the impersonated user @throws ApiError 401, 403 */
+  private async authenticate(request: IncomingMessage, audited: AuditedRequest, act: Call["act"]): Promise<User> {
+    const { authentication, authorize, audit, clock } = this.options;
+    const stages = act?.stages;
+    stages?.enter("authentication");
+    const sender = await authentication.user(request, stages && ((identity) => (stages.identity = identity)));
+    audited.user = sender;
+    if (act !== undefined) act.user = sender.name;
+    try {
+      const user = await actingAs(request.headers, sender, authorize, refuse);
+      if (user === sender) return user;
+      audited.impersonated = user;
+      if (act !== undefined) act.user = user.name;
+      if (stages?.identity !== undefined)
+        stages.identity = { ...stages.identity, impersonated: { name: user.name, groups: user.groups } };
+      return user;
+    } finally {
+      audit.report("RequestReceived", audited, undefined, "", clock.now());
+    }
   }
 
   private async fail(
@@ -214,7 +230,8 @@ export class Handler {
     else await this.answers.failure(response, request.headers.accept ?? "", error, warnings);
   }
 
-  private async authorizeCall({ info, user, request, act }: Call): Promise<void> {
+  /** @throws ApiError 403 */
+  private async authorizeCall({ info, user, request }: Call): Promise<Grant | undefined> {
     const verb =
       info.isResource && request.headers["content-type"]?.startsWith("application/apply-patch") === true
         ? "patch"
@@ -228,8 +245,9 @@ export class Handler {
       name: info.name,
       path: info.isResource ? "" : info.path,
     };
-    if (!(await this.options.authorize(user, attributes, (rule) => void (act && (act.allowedBy = rule)))))
-      refuse(user, attributes);
+    let grant: Grant | undefined;
+    if (!(await this.options.authorize(user, attributes, (found) => (grant = found)))) refuse(user, attributes);
+    return grant;
   }
 
   /** @throws ApiError 404, 405 */
@@ -269,14 +287,12 @@ export class Handler {
     if (info.verb === "patch") patchTypeOf(call.request, type);
     call.warnings.push(...deprecationOf(type, this.options.api.release));
     switch (info.verb) {
-      case "get":
-        await this.answer(
-          call,
-          resource,
-          200,
-          await reads.get(info.namespace, info.name, revisionText(call.query.get("resourceVersion") ?? "")),
-        );
+      case "get": {
+        const version = revisionText(call.query.get("resourceVersion") ?? "");
+        call.act?.stages.enter("storage");
+        await this.answer(call, resource, 200, await reads.get(info.namespace, info.name, version));
         return;
+      }
       case "list":
         await this.list(call, resource);
         return;
@@ -345,6 +361,7 @@ export class Handler {
   }
 
   private async answer(call: Call, { type }: Resource, code: number, object: KubeObject): Promise<void> {
+    call.act?.stages.leave();
     call.act?.about(object.metadata);
     if (call.act !== undefined && call.info.verb !== "get") call.act.owners = this.options.api.ownersOf(object);
     await this.answers.object(call, type, code, object);
@@ -352,7 +369,10 @@ export class Handler {
 
   private async list(call: Call, resource: Resource): Promise<void> {
     const { info, query } = call;
-    const list = await resource.reads.list(info.namespace, listOptions(query, fieldsOf(resource.type)));
+    const options = listOptions(query, fieldsOf(resource.type));
+    call.act?.stages.enter("storage");
+    const list = await resource.reads.list(info.namespace, options);
+    call.act?.stages.leave();
     call.act?.listed(list.resourceVersion, list.items.length);
     await this.answers.list(call, resource.type, list.items, {
       resourceVersion: list.resourceVersion,
@@ -371,6 +391,7 @@ export class Handler {
     const { clock, draw, api } = this.options;
     const form = this.answers.watch(call, resource.type);
     // a trace is reported when it ends, so a watch's trace ends once the watch is open
+    call.act?.stages.enter("storage");
     call.act?.end(200);
     const stream = api.trace.stream({
       group: info.group,
@@ -380,7 +401,8 @@ export class Handler {
       ...clientOf(call.request),
       asked: options.resourceVersion,
     });
-    await serveWatch(response, { resource, namespace: info.namespace, options, form, clock, draw, stream });
+    if (await serveWatch(response, { resource, namespace: info.namespace, options, form, clock, draw, stream }))
+      this.tracing.watchExpired(call.request, info);
   }
 
   private async patch(call: Call, resource: Resource): Promise<void> {
@@ -403,8 +425,6 @@ export class Handler {
 
   private async remove(call: Call, resource: Resource): Promise<void> {
     const { info } = call;
-    if (typeName(resource.type) === "namespaces" && IMMORTAL.includes(info.name))
-      throw forbidden(resource.type, info.name, "this namespace may not be deleted");
     const options = await this.deleteOptions(call, resource);
     const gone = await resource.writes.delete(info.namespace, info.name, options, {
       ...writeContext(call),
@@ -427,10 +447,13 @@ export class Handler {
   private async removeAll(call: Call, resource: Resource): Promise<void> {
     const { info, query } = call;
     const options = await this.deleteOptions(call, resource);
-    const list = await resource.reads.list(info.namespace, listOptions(query, fieldsOf(resource.type)));
+    const context = { ...writeContext(call), dryRun: options.dryRun };
+    const selection = listOptions(query, fieldsOf(resource.type));
+    call.act?.stages.enter("storage");
+    const list = await resource.reads.list(info.namespace, selection);
     for (const { metadata } of list.items) {
       try {
-        await resource.writes.delete(metadata.namespace ?? "", metadata.name!, options);
+        await resource.writes.delete(metadata.namespace ?? "", metadata.name!, options, context);
       } catch (error) {
         // another client deleted it first
         if (!(error instanceof ApiError) || error.reason !== "NotFound") throw error;
@@ -439,21 +462,6 @@ export class Handler {
     call.act?.listed(list.resourceVersion, list.items.length);
     await this.answers.list(call, resource.type, list.items, { resourceVersion: list.resourceVersion });
   }
-}
-
-/**
- * The client as it identifies itself. kubectl sends its command, and one session ID for all requests of that command.
- */
-function clientOf({ headers }: IncomingMessage): Pick<RequestTraceStart, "from" | "agent" | "command" | "session"> {
-  const text = (value: string | string[] | undefined): string => (typeof value === "string" ? value : "");
-  const agent = text(headers["user-agent"]);
-  const controller = controllerBehind(agent);
-  return {
-    from: controller === undefined ? "http" : "controller",
-    agent: controller ?? agent,
-    command: text(headers["kubectl-command"]),
-    session: text(headers["kubectl-session"]),
-  };
 }
 
 function isStatus(value: KubeObject | Status): value is Status {

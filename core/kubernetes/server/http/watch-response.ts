@@ -29,12 +29,13 @@ export interface WatchResponseOptions {
   readonly stream: Stream;
 }
 
-/** Resolves when the watch has closed. @throws ApiError before anything was sent */
+/** @returns once the watch has closed: whether it ended with a 410 @throws ApiError before anything was sent */
 export async function serveWatch(
   response: ServerResponse,
   { resource, namespace, options, form, clock, draw, stream }: WatchResponseOptions,
-): Promise<void> {
+): Promise<boolean> {
   let over = false;
+  let expired = false;
   let updatesBytes = 0;
   const waiting: (Buffer | string)[] = [];
   const begin = (): void => {
@@ -44,6 +45,7 @@ export async function serveWatch(
   };
   const send = (type: string, object: KubeObject | Status): void => {
     if (over) return;
+    expired ||= type === "ERROR" && (object as Status).code === 410;
     const line = form.frame(type, object);
     if (!response.headersSent) return void waiting.push(line);
     response.write(line);
@@ -87,8 +89,9 @@ export async function serveWatch(
   const timer = clock.after(seconds * 1000, finish);
   await done;
   over = true;
-  stream.end(why);
+  stream.end(why, expired);
   timer.cancel();
   end();
   response.end();
+  return expired;
 }

@@ -109,7 +109,7 @@ export async function evict(
       namespace,
       budget.metadata.name!,
       "status",
-      { ...own, manager: "kube-apiserver" },
+      { ...own, manager: "kube-apiserver", isSideEffect: true },
       (found) => charged(found, name, now),
     );
   const target = {

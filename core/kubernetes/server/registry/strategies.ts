@@ -1,7 +1,6 @@
 /**
- * Per-kind fields that the API server sets before it stores an object (kubernetes pkg/registry, each strategy.go, and
- * the admission plugins ServiceAccount and DefaultTolerationSeconds). Pure: logic that needs other objects is in
- * admission/.
+ * Per-kind fields that the API server sets before it stores an object (kubernetes pkg/registry, each strategy.go). Pure:
+ * logic that needs other objects is in admission/.
  */
 import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import { jobLabels, type KubeObject, MIRROR } from "../../schema/index.ts";
@@ -53,7 +52,8 @@ export function isMirror({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[MIRROR] !== undefined;
 }
 
-function tolerateSilence(pod: KubeObject): void {
+/** The admission plugin DefaultTolerationSeconds. */
+export function addDefaultTolerations(pod: KubeObject): void {
   const spec = part(pod, "spec");
   const tolerations = listAt(spec, "tolerations").filter(isPlainObject);
   for (const key of ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]) {
@@ -69,14 +69,9 @@ function tolerateSilence(pod: KubeObject): void {
 }
 
 const pods: Strategy = {
-  update: tolerateSilence,
+  update: addDefaultTolerations,
   create(pod) {
     const spec = part(pod, "spec");
-    if (!isMirror(pod)) {
-      spec["serviceAccountName"] ??= "default";
-      spec["serviceAccount"] = spec["serviceAccountName"];
-    }
-    tolerateSilence(pod);
     if (Number(spec["terminationGracePeriodSeconds"]) < 0) spec["terminationGracePeriodSeconds"] = 1;
     const gated = {
       type: "PodScheduled",
@@ -169,17 +164,11 @@ const definitions: Strategy = {
 /** No pod may be scheduled on a node until it is reported ready (admission plugin TaintNodesByCondition). */
 export const NOT_READY: JsonMap = { key: "node.kubernetes.io/not-ready", effect: "NoSchedule" };
 
-const nodes: Strategy = {
-  create(node) {
-    const taints = listAt(node, "spec.taints");
-    if (
-      !taints.some(
-        (taint) => isPlainObject(taint) && taint["key"] === NOT_READY["key"] && taint["effect"] === NOT_READY["effect"],
-      )
-    )
-      part(node, "spec")["taints"] = [...taints, { ...NOT_READY }];
-  },
-};
+export function taintNotReady(node: KubeObject): void {
+  const taints = listAt(node, "spec.taints");
+  if (!taints.some((taint) => ["key", "effect"].every((field) => textAt(taint, field) === NOT_READY[field])))
+    part(node, "spec")["taints"] = [...taints, { ...NOT_READY }];
+}
 
 const TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
 
@@ -218,7 +207,7 @@ const jobs: Strategy = {
 };
 
 /** Volumes and claims are not deleted while in use (admission plugin StorageObjectInUseProtection). */
-function protect(object: KubeObject, finalizer: string): void {
+export function protect(object: KubeObject, finalizer: string): void {
   object.metadata.finalizers = [...new Set([...(object.metadata.finalizers ?? []), finalizer])];
 }
 
@@ -233,13 +222,11 @@ function nameSourceTwice(claim: KubeObject): void {
 const STRATEGIES: Readonly<Record<string, Strategy>> = {
   pods,
   namespaces,
-  nodes,
   services,
   secrets: { read: takeStringData },
   persistentvolumes: {
     create(volume) {
       volume["status"] = { phase: "Pending", lastPhaseTransitionTime: volume.metadata.creationTimestamp };
-      protect(volume, "kubernetes.io/pv-protection");
     },
   },
   persistentvolumeclaims: {
@@ -247,7 +234,6 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
     create(claim) {
       claim["status"] = { phase: "Pending" };
       nameSourceTwice(claim);
-      protect(claim, "kubernetes.io/pvc-protection");
     },
   },
   "apiservices.apiregistration.k8s.io": {

@@ -38,7 +38,7 @@ export class Subresources {
   /** @throws ApiError */
   async answer(call: Call, resource: Resource): Promise<void> {
     const { info, query, response } = call;
-    const { type, reads, writes } = resource;
+    const { type, writes } = resource;
     const { answers, kinds } = this.options;
     const known = type.subresources.find(({ name }) => name === info.subresource);
     if (known === undefined) throw type.custom ? notFound(type, info.name) : noSuchResource();
@@ -48,7 +48,7 @@ export class Subresources {
       case "status":
       case "approval":
       case "ephemeralcontainers":
-        if (info.verb === "get") await answers.object(call, type, 200, await reads.get(namespace, name));
+        if (info.verb === "get") await answers.object(call, type, 200, await stored(call, resource));
         else if (info.verb === "patch") await this.options.patch(call, resource);
         else
           await answers.object(
@@ -70,7 +70,7 @@ export class Subresources {
         await answers.plain(call, 200, await this.scale(call, resource));
         return;
       case "log":
-        await this.log(call, await reads.get(namespace, name));
+        await this.log(call, await stored(call, resource));
         return;
       case "binding": {
         const binding = await objectOf(call, kinds, known);
@@ -85,25 +85,25 @@ export class Subresources {
         if (textAt(body, "metadata.name") !== name)
           throw badRequest("name in URL does not match name in Eviction object");
         const how = deleteOptions(isPlainObject(body["deleteOptions"]) ? body["deleteOptions"] : undefined, query);
+        call.act?.stages.enter("storage");
         await evict(this.options.api, namespace, name, how, writeContext(call), this.options.now());
         await answers.plain(call, 201, DONE);
         return;
       }
-      case "token":
+      case "token": {
+        const body = await objectOf(call, kinds, known);
         await answers.plain(
           call,
           201,
-          await tokensOrNone(this.options.accounts).issue(
-            await reads.get(namespace, name),
-            await objectOf(call, kinds, known),
-          ),
+          await tokensOrNone(this.options.accounts).issue(await stored(call, resource), body),
         );
         return;
+      }
       case "proxy": {
         // the raw path after /api/v1/nodes/NAME/proxy/
         const below = info.path.split("/").slice(6).join("/");
         await this.options.kubelets.pass(
-          this.options.kubelets.placeOn(await reads.get("", name), below, query),
+          this.options.kubelets.placeOn(await stored(call, resource), below, query),
           response,
         );
         return;
@@ -113,7 +113,7 @@ export class Subresources {
       case "portforward":
         // dial first, as kube-apiserver does, so that an unreachable kubelet is reported even to a client that did not
         // upgrade
-        await this.options.kubelets.pass(await this.place(call, await reads.get(namespace, name)), response);
+        await this.options.kubelets.pass(await this.place(call, await stored(call, resource)), response);
     }
   }
 
@@ -136,11 +136,7 @@ export class Subresources {
     const known = resource.type.subresources.find(({ name }) => name === info.subresource && STREAMS.includes(name));
     if (known === undefined) throw noSuchResource();
     if (!known.verbs.includes(info.verb)) throw methodNotAllowed();
-    await this.options.kubelets.join(
-      await this.place(call, await resource.reads.get(info.namespace, info.name)),
-      request,
-      head,
-    );
+    await this.options.kubelets.join(await this.place(call, await stored(call, resource)), request, head);
   }
 
   private async log(call: Call, pod: KubeObject): Promise<void> {
@@ -181,10 +177,11 @@ export class Subresources {
     return this.options.kubelets.place(pod, node, info.subresource, query);
   }
 
-  private async scale(call: Call, { type, reads, writes }: Resource): Promise<KubeObject> {
+  private async scale(call: Call, resource: Resource): Promise<KubeObject> {
+    const { type, writes } = resource;
     const { kinds } = this.options;
     const { namespace, name, verb } = call.info;
-    if (verb === "get") return scaleOf(await reads.get(namespace, name));
+    if (verb === "get") return scaleOf(await stored(call, resource));
     const context = writeContext(call);
     if (verb === "update") {
       const scale = await objectOf(call, kinds, { kind: "Scale" });
@@ -202,6 +199,14 @@ export class Subresources {
     };
     return scaleOf(await writes.change(namespace, name, "scale", context, change));
   }
+}
+
+/** The object to which the subresource belongs. @throws ApiError */
+async function stored({ info, act }: Call, { reads }: Resource): Promise<KubeObject> {
+  act?.stages.enter("storage");
+  const object = await reads.get(info.namespace, info.name);
+  act?.stages.leave();
+  return object;
 }
 
 function orUndefined(error: unknown): undefined {

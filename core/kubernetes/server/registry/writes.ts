@@ -17,6 +17,7 @@ import type { Write } from "../admission/write.ts";
 import type { User } from "../auth/identity.ts";
 import { awaitingCleanup } from "./crd-conditions.ts";
 import { keepDecisions, SIGNING_REQUESTS } from "./signing-requests.ts";
+import type { StageTrace } from "../tracing/stage-trace.ts";
 import { warningsOf } from "../warnings/index.ts";
 
 /** The options of one write request. */
@@ -31,12 +32,18 @@ export interface WriteContext {
   readonly applied?: ObjectMeta["managedFields"];
   /** absent for an in-process controller */
   readonly user?: User;
+  /** the server writes another object for the request, such as a quota, so this write has no stages in its trace */
+  readonly isSideEffect?: boolean;
 }
 
 /** The admission hooks that the rest of the server provides. */
 export interface Admission {
   /** Fills in what depends on other objects. @throws ApiError */
   mutate(write: Write): Promise<void>;
+  /** Gives a Service its addresses, before validation. @throws ApiError */
+  allocate(write: Write): Promise<void>;
+  /** The part of validation that follows the schema's, such as CEL rules. @throws ApiError */
+  checkRules(write: Write): Promise<void>;
   /** Called for an object that passed schema validation. @throws ApiError */
   validate(write: Write): Promise<void>;
   /** Called when the write has succeeded or failed. */
@@ -48,6 +55,8 @@ export interface WriteDependencies {
   /** the Kubernetes release */
   readonly release: string;
   readonly admission: Admission;
+  /** of the current request; undefined if it is not traced */
+  stages(): StageTrace | undefined;
   /** RFC 3339 */
   now(): string;
   newUid(): string;
@@ -89,13 +98,38 @@ export class Writes {
   }
 
   private async createOnce(namespace: string, body: JsonMap, context: WriteContext): Promise<KubeObject> {
+    const stages = this.stagesOf(context);
+    stages?.enter("decoding");
     const object = withoutStatus(this.type, this.read(structuredClone(body), context));
     this.place(object, namespace);
     const { metadata } = object;
-    if (metadata.resourceVersion !== undefined && metadata.resourceVersion !== "")
-      throw new ApiError(500, "", "resourceVersion should not be set on objects to be created");
     if ((metadata.name ?? "") === "" && (metadata.generateName ?? "") !== "")
       metadata.name = `${metadata.generateName!.slice(0, NAMES_MAX - 5)}${this.around.newSuffix()}`;
+    for (const field of ["deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "managedFields"] as const)
+      delete metadata[field];
+    metadata.uid = this.around.newUid();
+    metadata.creationTimestamp = this.around.now();
+    // the creator owns the submitted fields and their defaults, not the fields that the server adds
+    this.track(undefined, object, context, "");
+    beforeCreate(this.type, object, this.around.release);
+    const write: Write = {
+      operation: "CREATE",
+      type: this.type,
+      subresource: "",
+      object,
+      old: undefined,
+      context,
+      stages,
+    };
+    return this.admitNew(write).finally(() => this.around.admission.ended(write));
+  }
+
+  private async admitNew(write: Write): Promise<KubeObject> {
+    const { object, context, stages } = write;
+    stages?.admit(object, undefined);
+    await this.around.admission.mutate(write);
+    const { metadata } = object;
+    stages?.enter("validation");
     if ((metadata.name ?? "") === "")
       throw invalid(this.type, "", [
         {
@@ -104,24 +138,9 @@ export class Writes {
           field: "metadata.name",
         },
       ]);
-    for (const field of ["deletionTimestamp", "deletionGracePeriodSeconds", "selfLink", "managedFields"] as const)
-      delete metadata[field];
-    metadata.uid = this.around.newUid();
-    metadata.creationTimestamp = this.around.now();
-    // the creator owns the submitted fields and their defaults, not the fields that the server adds
-    this.track(undefined, object, context, "");
-    beforeCreate(this.type, object, this.around.release);
-    const write: Write = { operation: "CREATE", type: this.type, subresource: "", object, old: undefined, context };
-    return this.admitNew(write).finally(() => this.around.admission.ended(write));
-  }
-
-  private async admitNew(write: Write): Promise<KubeObject> {
-    const { object, context } = write;
-    const { metadata } = object;
-    await this.around.admission.mutate(write);
-    this.validate(object, this.around.kinds.validate(object, this.type.schema, this.around.release));
-    this.advise(write);
-    await this.around.admission.validate(write);
+    await this.validateAndAdmit(write, () => this.around.kinds.validate(object, this.type.schema, this.around.release));
+    if (!context.dryRun && (metadata.resourceVersion ?? "") !== "")
+      throw new ApiError(500, "", "resourceVersion should not be set on objects to be created");
     if (!context.dryRun) return this.store.create(object);
     if ((await this.store.get(metadata.namespace ?? "", metadata.name!)) !== undefined)
       throw new ApiError(409, "AlreadyExists", `${typeName(this.type)} "${metadata.name!}" already exists`, {
@@ -129,6 +148,23 @@ export class Writes {
         kind: this.type.plural,
       });
     return this.store.tried(object);
+  }
+
+  /** Runs the stages between mutating admission and storage. @throws ApiError */
+  private async validateAndAdmit(write: Write, errorsOf: () => readonly FieldError[]): Promise<void> {
+    const { admission } = this.around;
+    write.stages?.enter("validation");
+    await admission.allocate(write);
+    this.validate(write.object, errorsOf());
+    await admission.checkRules(write);
+    this.advise(write);
+    write.stages?.enter("admission");
+    await admission.validate(write);
+    write.stages?.enter("storage");
+  }
+
+  private stagesOf(context: WriteContext | undefined): StageTrace | undefined {
+    return context?.isSideEffect === true ? undefined : this.around.stages();
   }
 
   /** @param subresource "", "status", "finalize". @throws ApiError */
@@ -186,36 +222,48 @@ export class Writes {
     context: WriteContext,
     make: Modify,
   ): Promise<KubeObject> {
+    const stages = this.stagesOf(context);
     for (;;) {
+      stages?.enter("storage");
       const current = await this.store.get(namespace, name);
       if (current === undefined) throw notFound(this.type, name);
-      const next = this.next(current, make, subresource, context);
-      const write: Write = { operation: "UPDATE", type: this.type, subresource, object: next, old: current, context };
-      const written = await this.admitChange(namespace, name, write, current).finally(() =>
+      // A patch can be applied only now. A Binding is checked against the stored pod instead.
+      if (subresource !== "binding") stages?.enter("decoding");
+      const object = make(structuredClone(current));
+      const isStale = ![undefined, "", current.metadata.resourceVersion].includes(object.metadata.resourceVersion);
+      stages?.enter("storage");
+      this.checkUid(object, current);
+      this.prepareUpdate(object, current, subresource, context);
+      const write: Write = { operation: "UPDATE", type: this.type, subresource, object, old: current, context, stages };
+      const written = await this.admitChange(namespace, name, write, current, isStale).finally(() =>
         this.around.admission.ended(write),
       );
       if (written !== undefined) return written;
     }
   }
 
-  /** @returns undefined after a write conflict */
+  /** @param isStale the client's object has another resourceVersion @returns undefined after a write conflict */
   private async admitChange(
     namespace: string,
     name: string,
     write: Write,
     current: KubeObject,
+    isStale: boolean,
   ): Promise<KubeObject | undefined> {
-    const { object: next, subresource, context } = write;
+    const { object: next, subresource, context, stages } = write;
+    stages?.admit(next, current);
     await this.around.admission.mutate(write);
-    this.validate(next, [
+    if (isStale) {
+      stages?.enter("storage");
+      throw conflict(this.type, name);
+    }
+    await this.validateAndAdmit(write, () => [
       ...this.newlyWrong(next, current),
       // these subresources change otherwise immutable pod fields, and nothing else
       ...(subresource === "binding" || subresource === "ephemeralcontainers"
         ? []
         : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
     ]);
-    this.advise(write);
-    await this.around.admission.validate(write);
     if (this.isGone(next) && !context.dryRun) {
       const { resourceVersion } = (await this.store.delete(namespace, name, () => undefined, current)).metadata;
       return { ...next, metadata: { ...next.metadata, ...(resourceVersion === undefined ? {} : { resourceVersion }) } };
@@ -275,11 +323,7 @@ export class Writes {
     return overtaken ? undefined : written;
   }
 
-  private next(current: KubeObject, make: Modify, subresource: string, context: WriteContext): KubeObject {
-    const object = make(structuredClone(current));
-    const { metadata } = object;
-    const wanted = metadata.resourceVersion ?? "";
-    if (wanted !== "" && wanted !== current.metadata.resourceVersion) throw conflict(this.type, current.metadata.name!);
+  private checkUid({ metadata }: KubeObject, current: KubeObject): void {
     if (metadata.uid !== undefined && metadata.uid !== "" && metadata.uid !== current.metadata.uid) {
       const { namespace = "", name = "" } = current.metadata;
       const why = `Precondition failed: UID in precondition: ${metadata.uid}, UID in object meta: ${current.metadata.uid ?? ""}`;
@@ -289,7 +333,10 @@ export class Writes {
         `StorageError: invalid object, Code: 4, Key: ${this.store.keyOf(namespace, name)}, ResourceVersion: 0, AdditionalErrorMsg: ${why}`,
       );
     }
-    keepSystemFields(metadata, current.metadata);
+  }
+
+  private prepareUpdate(object: KubeObject, current: KubeObject, subresource: string, context: WriteContext): void {
+    keepSystemFields(object.metadata, current.metadata);
     if (object.apiVersion !== current.apiVersion && !this.type.custom) object.apiVersion = current.apiVersion;
     if (typeName(this.type) === SIGNING_REQUESTS) keepDecisions(object, current, subresource, this.around.now());
     keepOtherParts(this.type, object, current, subresource);
@@ -299,7 +346,6 @@ export class Writes {
     if (subresource === "" || subresource === "scale") beforeUpdate(this.type, object, current);
     if (["", "scale", "ephemeralcontainers"].includes(subresource))
       countChange(this.type, object, current, this.around.release);
-    return object;
   }
 
   private async apply(
@@ -330,6 +376,8 @@ export class Writes {
       if (found.length > 0) throw conflicts(found);
       return this.read(object as unknown as JsonMap, context);
     };
+    const stages = this.stagesOf(context);
+    stages?.enter("storage");
     if ((await this.store.get(namespace, name)) === undefined) {
       if (subresource !== "") throw notFound(this.type, name);
       const uid = textAt(applied, "metadata.uid");
@@ -339,6 +387,7 @@ export class Writes {
           name,
           `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`,
         );
+      stages?.enter("decoding");
       const object = merged(undefined);
       return {
         object: await this.create(namespace, object, {
@@ -381,7 +430,9 @@ export class Writes {
     options: DeleteOptions,
     context?: WriteContext,
   ): Promise<KubeObject | Status> {
+    const stages = this.stagesOf(context);
     for (;;) {
+      stages?.enter("storage");
       const current = await this.store.get(namespace, name);
       if (current === undefined) throw notFound(this.type, name);
       this.checkPreconditions(current, options);
@@ -393,9 +444,13 @@ export class Writes {
           object: current,
           old: current,
           context,
+          stages,
         };
+        stages?.admit(current, undefined);
         await this.around.admission.mutate(write);
+        stages?.enter("admission");
         await this.around.admission.validate(write);
+        stages?.enter("storage");
       }
       // a terminating namespace must be emptied first, regardless of further delete requests
       if (

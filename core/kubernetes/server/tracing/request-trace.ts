@@ -1,7 +1,7 @@
-/** The trace of one request: its etcd calls, the source of its response, and its result. */
+/** The trace of one request: its stages, its etcd calls, the source of its response, and its result. */
 import type { Clock } from "../../../base/platform/clock.ts";
 import type { DeletionStep, EtcdOperation, ObjectName, RequestFact } from "../../../base/probe/apiserver-channel.ts";
-import { ApiError } from "../api-error.ts";
+import { StageTrace } from "./stage-trace.ts";
 
 /** The maximum number of etcd calls reported per request; a list with many pages makes more. */
 const OPERATIONS_MAX = 64;
@@ -40,10 +40,7 @@ export function controllerBehind(agent: string): string | undefined {
 
 export class RequestTrace {
   user = "";
-  /** how the client was authenticated, and which rule authorized it */
-  knownBy = "";
-  allowedBy = "";
-  readonly admitted: string[] = [];
+  readonly stages = new StageTrace();
   owners: readonly ObjectName[];
   private readonly at: number;
   private readonly began: number;
@@ -100,8 +97,10 @@ export class RequestTrace {
   }
 
   failed(error: unknown): void {
-    this.reason = error instanceof ApiError ? error.reason : "InternalError";
-    this.message = (error instanceof Error ? error.message : String(error)).slice(0, TEXT_MAX);
+    const { reason, message } = this.stages.refuse(error);
+    this.reason = reason.slice(0, TEXT_MAX);
+    this.message = message.slice(0, TEXT_MAX);
+    this.name ||= this.stages.objectName.slice(0, TEXT_MAX);
   }
 
   /** Reports the trace once; later calls are not included. @param code the HTTP status; 0 for a controller */
@@ -110,7 +109,7 @@ export class RequestTrace {
     this.over = true;
     const { start, id, at, name, namespace, user, reason, message, resourceVersion, items, operations } = this;
     const { from, verb, group, resource, subresource, uri, agent, command, session } = start;
-    const { owners, knownBy, allowedBy, admitted } = this;
+    const isHeartbeat = from === "controller" && resource === "leases" && message === "";
     const cut = (text: string): string => text.slice(0, TEXT_MAX);
     this.report({
       kind: "request",
@@ -126,9 +125,7 @@ export class RequestTrace {
       name,
       uri: cut(uri),
       user,
-      ...(knownBy !== "" && { knownBy }),
-      ...(allowedBy !== "" && { allowedBy }),
-      ...(admitted.length > 0 && { admitted }),
+      ...(!isHeartbeat && { stages: this.stages.fact() }),
       agent: cut(agent),
       command: cut(command),
       session: cut(session),
@@ -140,8 +137,8 @@ export class RequestTrace {
         this.cached && (operations.length === 0 || verb === "list") ? "cache" : operations.length > 0 ? "etcd" : "own",
       resourceVersion,
       items,
-      owners,
       ...(this.deletions.length > 0 && { deletions: this.deletions }),
+      owners: this.owners,
       operations,
       moreOperations: this.more,
     });

@@ -98,6 +98,7 @@ async function note<T>(
   // capture the calling request now, because the response may arrive after tracing has stopped
   const act = trace.current;
   const writes = op === "put" || op === "delete";
+  if (act !== undefined) act.stages.etcdCalls++;
   try {
     const answer = await call;
     const { conflict = false, ...found } = read(answer);
@@ -126,6 +127,8 @@ async function note<T>(
       error: message,
     });
     throw error;
+  } finally {
+    if (act !== undefined) act.stages.etcdCalls--;
   }
 }
 

@@ -23,6 +23,7 @@ export class Stream {
   private opened = false;
   private endedAt: number | null = null;
   private ended = "";
+  private expired = false;
   private changed = false;
 
   constructor(
@@ -53,8 +54,10 @@ export class Stream {
       this.report({ kind: "told", at: this.clock.now(), stream: this.id, revision, type });
   }
 
-  end(why: string): void {
+  /** @param expired the client was sent a 410 */
+  end(why: string, expired = false): void {
     if (this.endedAt !== null) return;
+    this.expired = expired;
     this.endedAt = this.clock.now();
     this.ended = why;
     this.onEnd();
@@ -69,7 +72,7 @@ export class Stream {
   }
 
   fact(): StreamFact {
-    const { id, openedAt, events, bookmarks, revision, endedAt, ended } = this;
-    return { kind: "stream", id, ...this.start, openedAt, events, bookmarks, revision, endedAt, ended };
+    const { id, openedAt, events, bookmarks, revision, endedAt, ended, expired } = this;
+    return { kind: "stream", id, ...this.start, openedAt, events, bookmarks, revision, endedAt, ended, expired };
   }
 }

@@ -1,3 +1,5 @@
+import { EventEmitter } from "node:events";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { nodeClock } from "../../../base/platform/node/clock.ts";
 import type { Clock } from "../../../base/platform/clock.ts";
@@ -9,6 +11,8 @@ import { StoreError } from "../storage/key-value-store.ts";
 import { EVERYTHING } from "../http/list-options.ts";
 import { MemoryStore } from "../testing/memory-store.ts";
 import { plainKinds } from "../testing/plain-kinds.ts";
+import { requestInfo } from "../http/request-info.ts";
+import { HttpTracing } from "./http-tracing.ts";
 import { Trace } from "./trace.ts";
 import { controllerTraceStart } from "./request-trace.ts";
 import { TraceStore } from "./trace-store.ts";
@@ -193,6 +197,55 @@ describe("API server tracing", () => {
     await create();
     clock.go(1000);
     expect(records("caches").at(-1)!.etcd).toMatchObject({ failure: "", refused: "", revision: store.revision });
+  });
+
+  it("marks storage, not the plugin, when a plugin's read from etcd fails", async () => {
+    trace.start();
+    store.failure = new StoreError("unavailable", "etcdserver: request timed out");
+    await expect(create()).rejects.toThrow("request timed out");
+    expect(only().stages).toEqual({
+      passed: ["decoding"],
+      steps: [],
+      refusal: { stage: "storage", during: "mutation", by: { name: "NamespaceLifecycle" } },
+    });
+  });
+
+  it("reports the stages of a controller's write, but not of its heartbeat", async () => {
+    trace.start();
+    await create();
+    trace.begin({ ...about, resource: "leases" })!.end(200);
+    expect(records("request").map(({ stages }) => stages?.passed)).toEqual([
+      ["decoding", "mutation", "validation", "admission", "storage"],
+      undefined,
+    ]);
+  });
+
+  describe("over HTTP", () => {
+    const url = new URL("https://m1/api/v1/pods");
+    const info = requestInfo("GET", url.pathname, url.searchParams);
+    const from = (agent: string): IncomingMessage => ({ headers: { "user-agent": agent } }) as IncomingMessage;
+
+    it("reports a request as soon as its client gives up, with the stage that it was in", () => {
+      trace.start();
+      const response = new EventEmitter() as ServerResponse;
+      new HttpTracing(trace).begin(from("curl/8"), response, url, info)!.stages.enter("storage");
+      response.emit("close");
+      expect(only()).toMatchObject({
+        code: 0,
+        reason: "ClientDisconnected",
+        stages: { refusal: { stage: "storage" } },
+      });
+    });
+
+    it("traces a component's list only after its watch got a 410", () => {
+      trace.start();
+      const tracing = new HttpTracing(trace);
+      const scheduler = from("kube-scheduler/v1");
+      const isTraced = (): boolean => tracing.begin(scheduler, {} as ServerResponse, url, info) !== undefined;
+      expect(isTraced()).toBe(false);
+      tracing.watchExpired(scheduler, info);
+      expect([isTraced(), isTraced()]).toEqual([true, false]);
+    });
   });
 
   it("reports each cache's revision, and again only when it changes", async () => {
