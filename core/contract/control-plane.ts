@@ -2,8 +2,11 @@
  * What the picture of the control plane draws: connections, traffic, Leases, and step mode for controllers. All of it
  * was observed. It names objects, but holds no object's data and no credential, because recordings store it.
  */
+import type { ObjectLabel, Reconciliation } from "../base/probe/step-facts.ts";
 import type { ComponentName } from "./components.ts";
 import type { ActiveFault } from "./state.ts";
+
+export type { ObjectLabel, Reconciliation };
 
 /** A program on a host. "client" is any other client of the API, such as kubectl; its host is "" outside the lab. */
 export interface Endpoint {
@@ -33,7 +36,7 @@ export interface TrafficMark {
   readonly name: string;
   /** "refused": the API server answered with an error. "failed": the last program of `path` did not answer */
   readonly outcome: "done" | "refused" | "failed";
-  /** a periodic Lease request, or the event of one */
+  /** periodic work, such as renewing a Lease or reporting a node's status, or an event that it caused */
   readonly heartbeat: boolean;
   /** number of similar marks that were merged into this mark; absent means one */
   readonly like?: number;
@@ -53,12 +56,6 @@ export interface LeaseView {
   readonly transitions: number;
 }
 
-export interface ObjectLabel {
-  readonly kind: string;
-  readonly namespace: string;
-  readonly name: string;
-}
-
 /** A watch event that step mode holds before it reaches a component's cache. */
 export interface HeldWatchEvent {
   /** unique in the lab */
@@ -68,22 +65,6 @@ export interface HeldWatchEvent {
   readonly type: "ADDED" | "MODIFIED" | "DELETED";
   readonly object: ObjectLabel;
   readonly revision: number;
-}
-
-/** What one controller did with one object. */
-export interface Reconciliation {
-  /** such as replicaset-controller, default-scheduler or kubelet */
-  readonly controller: string;
-  readonly object: ObjectLabel;
-  /** what it compared: { what: "pods", desired: "2", actual: "0" } */
-  readonly compared: readonly { readonly what: string; readonly desired: string; readonly actual: string }[];
-  /** `error` is "" if the write succeeded */
-  readonly writes: readonly {
-    readonly verb: string;
-    readonly object: ObjectLabel;
-    readonly subresource: string;
-    readonly error: string;
-  }[];
 }
 
 export interface DeliveredEvent {
@@ -97,9 +78,9 @@ export interface DeliveredEvent {
 /** Step mode for controllers. Leases are never held, so leaders and nodes stay alive. */
 export interface ControllerStepView {
   readonly stepping: boolean;
-  /** in order of arrival */
+  /** by revision, so a cause precedes its effects */
   readonly held: readonly HeldWatchEvent[];
-  /** the latest deliveries, newest last */
+  /** the latest deliveries since step mode was turned on, newest last */
   readonly delivered: readonly DeliveredEvent[];
 }
 

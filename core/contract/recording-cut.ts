@@ -1,4 +1,5 @@
 /** Prepares a recording for saving: trims it to the selected period and redacts what the user omits. Pure. */
+import type { ControlPlaneView, HeldWatchEvent, ObjectLabel } from "./control-plane.ts";
 import type { Omission, RecordedChange, RecordedFrame, Segment } from "./recording.ts";
 import { Replay } from "./replay.ts";
 import type { LabState, LogEntryView, StepModeView, TimelineEvent } from "./state.ts";
@@ -61,6 +62,12 @@ export class Redactor {
         return [{ ...change, appended: change.appended.map((entry) => this.entry(entry)) }];
       case "mail":
         return [{ ...change, mail: this.mail(change.mail) }];
+      case "control-plane":
+        return [{ ...change, changed: this.controlPlane(change.changed) }];
+      case "traffic":
+        return this.withoutKeys
+          ? [{ ...change, marks: change.marks.map((mark) => ({ ...mark, name: this.number(mark.name) })) }]
+          : [change];
       default:
         return [change];
     }
@@ -76,6 +83,7 @@ export class Redactor {
         overwritten: log.overwritten.map((entry) => this.entry(entry)),
       })),
       mail: this.mail(state.mail),
+      ...(state.controlPlane && { controlPlane: this.controlPlane(state.controlPlane) }),
     };
   }
 
@@ -93,6 +101,32 @@ export class Redactor {
         ...heldMessage,
         entries: heldMessage.entries.map((entry) => ({ ...entry, key: this.number(entry.key) })),
       })),
+    };
+  }
+
+  /** An object's key in etcd consists of its namespace and its name. A component's Lease has the name of its program or host. */
+  private controlPlane<View extends Partial<ControlPlaneView>>(view: View): View {
+    if (!this.withoutKeys) return view;
+    const { leases, step } = view;
+    const label = ({ kind, namespace, name }: ObjectLabel): ObjectLabel => ({
+      kind,
+      namespace: this.number(namespace),
+      name: this.number(name),
+    });
+    const event = (held: HeldWatchEvent): HeldWatchEvent => ({ ...held, object: label(held.object) });
+    const delivered = step?.delivered.map((one) => ({
+      ...one,
+      event: event(one.event),
+      reconciliations: one.reconciliations.map(({ object, writes, ...rest }) => ({
+        ...rest,
+        object: label(object),
+        writes: writes.map((write) => ({ ...write, object: label(write.object), error: write.error && "an error" })),
+      })),
+    }));
+    return {
+      ...view,
+      ...(leases && { leases: leases.filter(({ holderAt }) => holderAt !== null) }),
+      ...(step && { step: { ...step, held: step.held.map(event), delivered } }),
     };
   }
 

@@ -111,7 +111,7 @@ describe("a recording file", () => {
     expect(lines).toHaveLength(1 + 2 * 11);
     expect(lines[0]).toMatchObject({
       format: "quorum-lab-recording",
-      version: 2,
+      version: 3,
       lab: "practice",
       note: "look at 0:12",
     });
@@ -166,8 +166,8 @@ describe("a recording file", () => {
       offset: 0,
       found: expect.stringMatching(/^50 4b 03 04/) as string,
     });
-    expect((await refusal(await pack('{"format":"quorum-lab-recording","version":3}\n'))).found).toBe(
-      "version 3; this program reads versions 1 to 2",
+    expect((await refusal(await pack('{"format":"quorum-lab-recording","version":4}\n'))).found).toBe(
+      "version 4; this program reads versions 1 to 3",
     );
     expect((await refusal(await pack('{"format":"diary","version":1}\n'))).found).toBe('format "diary"');
     expect((await refusal(await pack("[\n"))).expected).toContain("as JSON");

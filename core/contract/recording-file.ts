@@ -7,8 +7,8 @@ import { checkFacts, checkFrame, checkRecordedKey, checkKeyFrame } from "./recor
 import type { KeyFrame, RecordedFrame, RecordingFacts, Segment, SegmentSpan } from "./recording.ts";
 
 const FORMAT = "quorum-lab-recording";
-/** In version 2, the store's keys follow the segments. */
-const VERSION = 2;
+/** In version 2, the store's keys follow the segments. Version 3 has the changes of the control plane. */
+const VERSION = 3;
 /** Limit on the total uncompressed size of the key parts, which the UI must hold in memory. */
 const KEYS_BYTES_MAX = 256 * 1024 * 1024;
 /** Of the JSON in one line. */

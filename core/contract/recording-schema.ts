@@ -2,7 +2,9 @@
  * Validates the contents of a recording. The file is untrusted: anything that could crash the UI or make it render
  * without bound is rejected. Unknown fields are accepted and not checked.
  */
+import type { Endpoint, HeldWatchEvent } from "./control-plane.ts";
 import type { RecordedKey } from "./key-change-log.ts";
+import { COMPONENT_NAMES } from "./components.ts";
 import { bad, BASE64 } from "./validators.ts";
 import { LOG_WINDOW, OVERWRITTEN_WINDOW, TIMELINE_WINDOW } from "./state.ts";
 import {
@@ -49,9 +51,10 @@ const ifThere =
     void (value === undefined || shape(value, name));
 
 const list =
-  (shape: Shape, most: number): Shape =>
+  (shape: Shape, most: number, least = 0): Shape =>
   (value, name) => {
     if (!Array.isArray(value) || value.length > most) bad(`${name}: expected a list of at most ${most}`);
+    if (value.length < least) bad(`${name}: expected a list of at least ${least}`);
     for (const [at, item] of value.entries()) shape(item, `${name}[${at}]`);
   };
 
@@ -195,7 +198,68 @@ const faults = distinct(fault, MANY, byId);
 const services = distinct(service, MANY, (item) => `${String(item["host"])} ${String(item["name"])}`);
 const terminals = distinct(terminal, HOSTS_MAX, byId);
 
+const endpoint = fields({ host: words, name: one(...COMPONENT_NAMES, "etcd", "client") });
+const trafficMark = fields({
+  id: amount,
+  at: amount,
+  kind: one("request", "event"),
+  path: list(endpoint, HOSTS_MAX, 2),
+  verb: words,
+  resource: words,
+  name: words,
+  outcome: one("done", "refused", "failed"),
+  heartbeat: truth,
+  like: ifThere(amount),
+});
+const objectLabel = fields({ kind: words, namespace: words, name: words });
+const watchEvent = fields({
+  id: words,
+  at: amount,
+  to: endpoint,
+  type: one("ADDED", "MODIFIED", "DELETED"),
+  object: objectLabel,
+  revision: amount,
+});
+const reconciliation = fields({
+  controller: words,
+  object: objectLabel,
+  compared: distinct(fields({ what: words, desired: words, actual: words }), HOSTS_MAX, (item) => item["what"]),
+  writes: list(fields({ verb: words, object: objectLabel, subresource: words, error: words }), HOSTS_MAX),
+});
+const delivery = fields({ event: watchEvent, reconciliations: list(reconciliation, HOSTS_MAX), done: truth });
+const endpointName = (item: unknown): string => `${(item as Endpoint).host} ${(item as Endpoint).name}`;
+const controlPlaneParts = {
+  connections: distinct(
+    fields({ from: endpoint, to: endpoint, watches: amount }),
+    MANY,
+    (item) => `${endpointName(item["from"])} ${endpointName(item["to"])}`,
+  ),
+  leases: distinct(
+    fields({
+      namespace: words,
+      name: words,
+      holder: words,
+      holderAt: orNull(endpoint),
+      renewedAt: amount,
+      durationMs: amount,
+      transitions: amount,
+    }),
+    HOSTS_MAX,
+    (item) => `${String(item["namespace"])}/${String(item["name"])}`,
+  ),
+  embedded: distinct(endpoint, MANY, endpointName),
+  step: fields({
+    stepping: truth,
+    held: distinct(watchEvent, MANY, byId),
+    delivered: distinct(delivery, HOSTS_MAX, (item) => (item["event"] as HeldWatchEvent).id),
+  }),
+};
+const changedParts = Object.fromEntries(
+  Object.entries(controlPlaneParts).map(([part, shape]) => [part, ifThere(shape)]),
+);
+
 const state = fields({
+  controlPlane: ifThere(fields(controlPlaneParts)),
   lab,
   members,
   faults,
@@ -288,6 +352,8 @@ const changes: { readonly [K in RecordedChange["type"]]: Shape } = {
   }),
   timeline: fields({ events: list(event, MANY), replaces: ifThere(truth) }),
   messages: fields({ marks: list(mark, MANY), unsampled: amount }),
+  "control-plane": fields({ changed: fields(changedParts) }),
+  traffic: fields({ marks: list(trafficMark, MANY) }),
   services: fields({ services }),
   terminals: fields({ terminals }),
   "terminal.output": fields({ id: words, data: words }),

@@ -30,6 +30,8 @@ export type RecordedChange = Extract<
       | "log"
       | "timeline"
       | "messages"
+      | "control-plane"
+      | "traffic"
       | "services"
       | "terminals"
       | "terminal.output"

@@ -6,6 +6,7 @@ import type { Address, AddressBook, Connection } from "../base/platform/address-
 
 export class CutLinks {
   private unreachable: ReadonlySet<string> = new Set();
+  private isIsolated = false;
   /** Open connections, with the address of the host that each one goes to. */
   private readonly connections = new Map<Connection, string>();
 
@@ -14,10 +15,16 @@ export class CutLinks {
   readonly dialled = (connection: Connection, { host }: Address): void => {
     if (this.connections.has(connection)) return;
     const address = this.book.resolve({ host, port: 0 }).host;
-    if (this.unreachable.has(address)) return end(connection);
+    if (this.isIsolated || this.unreachable.has(address)) return end(connection);
     this.connections.set(connection, address);
     connection.once("close", () => this.connections.delete(connection));
   };
+
+  /** Makes every host unreachable, including its own. */
+  isolate(on: boolean): void {
+    this.isIsolated = on;
+    if (on) for (const connection of this.connections.keys()) end(connection);
+  }
 
   /** @param addresses all hosts that are unreachable from now on */
   set(addresses: readonly string[]): void {

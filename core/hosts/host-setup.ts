@@ -8,6 +8,7 @@ import type { ComponentFact, ReportingComponent } from "../base/probe/component-
 import type { ProcessState } from "../contract/state.ts";
 import type { EtcdFiles, ShellWorld } from "../userland/world.ts";
 import type { HostAddress } from "./addresses.ts";
+import type { UnansweredRequest } from "./control-plane/socket-owners.ts";
 import { openOwners } from "./files/host-owners.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { provisionHost, type HostPlan } from "./host-files.ts";
@@ -37,6 +38,7 @@ export interface SimulatedHostOptions {
   readonly onApiserverWord: (word: ApiserverMessage) => void;
   /** Called with each report of a component that runs in the lab process. */
   readonly onComponentFact: (component: ReportingComponent, fact: ComponentFact) => void;
+  readonly onUnanswered: (request: UnansweredRequest) => void;
   /** Called when the member's view or a service changes. */
   readonly onChange: () => void;
   readonly onProcess: (state: ProcessState, text: string) => void;

@@ -6,10 +6,10 @@ import { KUBERNETES_VARIABLE } from "../base/platform/kubernetes-versions.ts";
 import { asUser, ROOT } from "../base/platform/permissions/user.ts";
 import { type ApiserverMessage, REHEARSAL, SEPARATE_COMPONENTS } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
-import type { ComponentChannels } from "../base/probe/component-channel.ts";
 import type { ProgramIo } from "../programs/program.ts";
 import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import type { HostApiservers } from "./apiserver/host-apiservers.ts";
+import type { ComponentLinks } from "./control-plane/component-links.ts";
 import { ELECTED_PORTS, type ElectedName, ElectedComponent, idleNotice } from "./control-plane/elected-component.ts";
 import type { FileTree, HostTree } from "./files/host-tree.ts";
 import { isBuiltInProgram, isInstalled } from "./files/installed-programs.ts";
@@ -32,7 +32,7 @@ interface StartingHost extends Pick<
   readonly files: HostTree;
   readonly clock: HostClock;
   readonly apiservers: HostApiservers;
-  readonly channels: ComponentChannels;
+  readonly links: ComponentLinks;
   readonly kubeadm: KubeadmHost | undefined;
 }
 
@@ -149,7 +149,7 @@ export class ProgramStarter {
       onOutput(Buffer.from("lab: kube-proxy does nothing here, because simulated pods receive no traffic\n"), "err");
       return this.options.scripts.run(command, [], (pid) => new SimulatedProcess(pid));
     }
-    const { hostname: host, addressBook: book } = this.host;
+    const { hostname: host, links } = this.host;
     const version = environment[KUBERNETES_VARIABLE] ?? this.host.kubernetesRelease;
     const part = {
       name: name as ElectedName,
@@ -158,8 +158,8 @@ export class ProgramStarter {
       host,
       tree,
       cwd,
-      book,
-      channel: this.host.channels[name as ElectedName],
+      book: links.bookOf(name as ElectedName),
+      channel: links.channels[name as ElectedName],
       clock: this.options.clock,
       hostTime: this.host.clock.now,
       idle: this.options.plan.rehearsal,

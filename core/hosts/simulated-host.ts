@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { UnitFileError } from "../base/systemd/unit-file.ts";
 import type { Daemon, ProgramIo } from "../programs/program.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
-import type { HostAddressBook } from "../base/platform/address-book.ts";
+import type { Address, HostAddressBook } from "../base/platform/address-book.ts";
 import { type EtcdFiles, type ProcessRow, type ShellHost, UnitError } from "../userland/world.ts";
 import { emulatedVersion } from "./member/emulated-version.ts";
 import type { MemberView } from "../contract/state.ts";
@@ -36,7 +36,7 @@ import type { ProcDirectory } from "../userland/kernel/proc-directory.ts";
 import { setUpKernel } from "../userland/kernel/settings.ts";
 import { procDirectoryOf } from "../userland/process-list.ts";
 import { endOrphans } from "../userland/shell/processes.ts";
-import { type ComponentChannels, componentChannels } from "../base/probe/component-channel.ts";
+import { ComponentLinks } from "./control-plane/component-links.ts";
 import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostComponents } from "./control-plane/host-components.ts";
@@ -62,7 +62,7 @@ export class SimulatedHost implements ShellHost {
   readonly address: string;
   readonly addressBook: HostAddressBook;
   readonly cuts: CutLinks;
-  readonly channels: ComponentChannels;
+  readonly links: ComponentLinks;
   readonly clock: HostClock;
   readonly files: HostTree;
   readonly journal: Journal;
@@ -104,8 +104,10 @@ export class SimulatedHost implements ShellHost {
     this.proc = procDirectoryOf(this.files.root, () => this);
     const book = hostAddressBook(options.addresses);
     this.cuts = new CutLinks(book);
-    this.addressBook = { ...book, dialled: this.cuts.dialled };
-    this.channels = componentChannels(options.onComponentFact);
+    const partitioned = { ...book, dialled: this.cuts.dialled };
+    this.apiservers = new HostApiservers(clock, () => options.onChange());
+    this.links = new ComponentLinks(partitioned, this.apiservers, options);
+    this.addressBook = { ...partitioned, observer: this.links.sockets.observerFor("client") };
     this.owners = setUpHostFiles(this.files, options);
     this.names = this.readNames();
     this.hostname = staticHostname(this.files) ?? own.host;
@@ -116,8 +118,13 @@ export class SimulatedHost implements ShellHost {
       lastLine: () => this.memberLog.last("etcd.service")?.text ?? "",
     });
     this.runRealTool = realEtcd && ((tool, io) => runRealTool(tool, io, realEtcd, this.files));
-    this.scripts = new HostScripts({ host: this, tree: this.files, clock, world: options.world });
-    this.apiservers = new HostApiservers(clock, () => options.onChange());
+    this.scripts = new HostScripts({
+      host: this,
+      tree: this.files,
+      clock,
+      world: options.world,
+      onChange: options.onChange,
+    });
     this.processTable = new HostProcessTable(this.member, this.apiservers, this.scripts);
     this.launcher = new EtcdLauncher(this, options, {
       scripts: this.scripts,
@@ -232,7 +239,23 @@ export class SimulatedHost implements ShellHost {
 
   signal(pid: number, signal: NodeJS.Signals): boolean {
     this.services.signalled(pid, signal);
-    return this.processTable.signal(pid, signal);
+    const isSent = this.processTable.signal(pid, signal);
+    if (signal === "SIGSTOP" || signal === "SIGTSTP" || signal === "SIGCONT") this.options.onChange();
+    return isSent;
+  }
+
+  bookOf(component: ComponentName): HostAddressBook {
+    return this.links.bookOf(component);
+  }
+
+  /** undefined if the component has no process of its own now */
+  processOf(component: ComponentName): ProcessRow | undefined {
+    return this.processes().find(({ command }) => command.split(" ")[0]!.split("/").at(-1) === component);
+  }
+
+  /** The API server's address on the local computer. */
+  get apiserverAddress(): Address {
+    return this.addressBook.resolve({ host: this.address, port: this.options.own.apiserverPort });
   }
 
   processes(): readonly ProcessRow[] {
@@ -456,8 +479,8 @@ export class SimulatedHost implements ShellHost {
     return new KubeadmHost({
       host: this,
       tree: this.files,
-      addressBook: this.addressBook,
-      channel: this.channels.kubelet,
+      addressBook: this.bookOf("kubelet"),
+      channel: this.links.channels.kubelet,
       clock: this.options.clock,
       hostTime: this.clock.now,
       startProgram: (...start) => this.starter.inContainer(...start),

@@ -6,6 +6,7 @@ import type { LabsCommands } from "../contract/labs.ts";
 import { isTrainingCommand, type TrainingCommands } from "../contract/training.ts";
 import { UnitError } from "../userland/world.ts";
 import type { DataDir } from "./disk/data-dir.ts";
+import type { ControllerSteps } from "./faults/controller-steps.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
 import type { StepMode } from "./faults/step-mode.ts";
 import type { Keys } from "./keys/keys.ts";
@@ -27,6 +28,7 @@ export interface CommandContext {
   readonly seen: Observation;
   readonly faults: LabFaults;
   readonly mail: StepMode;
+  readonly steps: ControllerSteps;
   readonly keys: Keys;
   readonly pastKeys: PastKeys;
   readonly snapshots: Snapshots;
@@ -50,13 +52,15 @@ type Handlers = {
 };
 
 /** While a drill hides its faults, all other fault commands are refused: what they inject would be hidden too. */
-const ALWAYS_ALLOWED: readonly CommandName[] = ["fault.power", "fault.pace", "fault.undo", "fault.heal"];
+const ALWAYS_ALLOWED: readonly CommandName[] = [
+  "fault.component",
+  "fault.power",
+  "fault.pace",
+  "fault.undo",
+  "fault.heal",
+];
 
 const done = (_: unknown): null => null;
-
-const notYet = (): never => {
-  throw new CommandError("failed", "not available yet");
-};
 
 const handlers: Handlers = {
   "member.kill": async (lab, { host }) => done(await lab.faults.kill(host)),
@@ -70,9 +74,12 @@ const handlers: Handlers = {
   "part.turn": (lab, { host, part, on }) =>
     begun(lab, host, `failed to ${on ? "start" : "stop"} ${part}`, lab.hosts.machine(host).turnPart(part, on)),
   "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
-  "fault.component": notYet,
-  "controllers.step": notYet,
-  "controllers.deliver": notYet,
+  "fault.component": ({ faults }, { host, part, kind }) => {
+    faults.checkAllowed(kind === "component-paused" ? "pause" : "isolate");
+    return faults.component(host, part, kind);
+  },
+  "controllers.step": (lab, { on }) => done(lab.faults.stepControllers(on)),
+  "controllers.deliver": (lab, { event }) => done(lab.steps.deliver(event)),
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),
   "fault.isolate": (lab, { host }) => done(lab.faults.isolate(host)),

@@ -177,6 +177,7 @@ export class Lab implements LabBackend {
     await snapshots.close();
     logs.close();
     registry.close();
+    this.parts.controlPlane.close();
     follower.end();
     keys.close();
     if (graceMs > 0) await Promise.all(this.hosts.map((host) => host.closeClients(graceMs)));
@@ -199,6 +200,7 @@ export class Lab implements LabBackend {
     const { seen, follower, poller } = this.parts;
     const { watched } = seen.feed;
     for (const host of this.hosts) host.member.send({ type: "watch", level: watched ? "on" : "off" });
+    if (this.closing === undefined) this.parts.controlPlane.look(watched);
     if (watched) follower.begin();
     else follower.end();
     poller.set(watched);

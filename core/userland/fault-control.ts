@@ -1,4 +1,6 @@
 /** The shell's interface to fault injection and step mode. */
+import type { ComponentName } from "../contract/components.ts";
+import type { ComponentFaultKind, ControllerStepView } from "../contract/control-plane.ts";
 import type { DiskFaultKind, FileFaultKind } from "../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../contract/link-faults/index.ts";
 
@@ -21,6 +23,17 @@ export interface FaultRow {
 
 /** Step mode. @throws Error with a message for the user */
 export interface StepControl {
+  /** step mode for controllers, which `FaultControl.stepControllers` turns on */
+  readonly controllers: {
+    view(): ControllerStepView;
+    deliver(id: string): void;
+    /** resolves with the first result of `find`; with undefined after the timeout, or if step mode is off */
+    when<T>(
+      find: (view: ControllerStepView) => T | undefined,
+      timeoutMs: number,
+      signal: AbortSignal,
+    ): Promise<T | undefined>;
+  };
   set(on: boolean): void;
   letters(): readonly { readonly id: string; readonly text: string }[];
   settle(ids: readonly string[], fate: "delivered" | "dropped"): void;
@@ -52,6 +65,9 @@ export interface FaultControl {
   startKilled(host: string): void;
   pause(host: string): void;
   resume(host: string): void;
+  component(host: string, part: ComponentName, kind: ComponentFaultKind): FaultRow;
+  resumeComponent(host: string, part: ComponentName): void;
+  stepControllers(on: boolean): void;
   /** the faults that the user may see */
   list(): readonly FaultRow[];
   /** all faults, including those that a drill hides; for tools that measure their effects */

@@ -71,6 +71,8 @@ export interface ShellHost {
   readonly clientUrl: string;
   readonly files: HostFiles;
   readonly addressBook: HostAddressBook;
+  /** The address book with which the lab observes and isolates a component. */
+  bookOf?(component: "haproxy"): HostAddressBook;
   /** absent if the clock is correct */
   readonly clock?: { readonly skewMs: number } | undefined;
   readonly services: ServiceControl;

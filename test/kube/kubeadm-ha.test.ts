@@ -7,6 +7,9 @@ import { LEADS } from "../../core/contract/components.ts";
 import { certificateMap } from "../../core/lab/registry/certificate-map.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { isLoopback, listening } from "../member/harness/listeners.ts";
+import type { Endpoint, TrafficMark } from "../../core/contract/control-plane.ts";
+import { readSegment } from "../../core/contract/recording-file.ts";
+import { readMember, unpack } from "../../core/contract/recording-pack.ts";
 import type { Commands } from "../../core/contract/protocol.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };
@@ -267,6 +270,134 @@ END
     await expect
       .poll(() => state().services.filter(({ name, active }) => name === "kube-scheduler" && active === "active"), WAIT)
       .toHaveLength(3);
+  });
+
+  describe("the picture of the control plane", () => {
+    const marks: TrafficMark[] = [];
+    const pathOf = (path: readonly Endpoint[]): string => path.map(({ host, name }) => `${host}/${name}`).join(" ");
+    const seen = (): string[] =>
+      marks.map(({ path, verb, resource, name, outcome }) => `${verb} ${resource} ${name} ${outcome}: ${pathOf(path)}`);
+    const connections = (): string[] =>
+      state().controlPlane!.connections.map(({ from, to, watches }) => `${pathOf([from, to])} ${watches}`);
+    const holderOf = (lease: string): string | undefined =>
+      state().controlPlane!.leases.find(({ name }) => name === lease)?.holderAt?.host;
+    const like = (pattern: string): unknown => expect.stringMatching(new RegExp(pattern));
+    const faults = (): string[] => state().faults.map(({ id }) => id);
+
+    beforeAll(() =>
+      hosts.lab.subscribe(({ changes }) =>
+        marks.push(...changes.flatMap((one) => (one.type === "traffic" ? one.marks : []))),
+      ),
+    );
+
+    it("has the real connections, and the real path of a request and of an event", async () => {
+      await expect.poll(connections, WAIT).toContainEqual(like("^m4/kubelet m5/haproxy [1-9]"));
+      for (const host of ["m1", "m2", "m3"])
+        await expect.poll(connections, WAIT).toContainEqual(like(`^${host}/kube-apiserver ${host}/etcd [1-9]`));
+      // a burst of similar requests would be merged into one mark, so the request is repeated
+      const label = async (): Promise<string[]> => {
+        await typed("kubectl --kubeconfig /etc/kubernetes/admin.conf label deployment web n=$RANDOM --overwrite", "m2");
+        return seen();
+      };
+      await expect
+        .poll(label, WAIT)
+        .toContainEqual(like("^patch deployments web done: m2/client m5/haproxy (m.)/kube-apiserver \\1/etcd$"));
+      await expect
+        .poll(label, WAIT)
+        .toContainEqual(
+          like("^MODIFIED deployments web done: (m.)/etcd \\1/kube-apiserver .*m./kube-controller-manager$"),
+        );
+      expect(
+        connections().filter((one) => !/ m.\/(haproxy|kube-apiserver) |kube-apiserver m.\/etcd/.test(one)),
+      ).toEqual([]);
+    });
+
+    it("shows a Lease as etcd stores it, whoever wrote it", async () => {
+      await expect.poll(() => holderOf("m4"), WAIT).toBe("m4");
+      const mine = () => state().controlPlane!.leases.find(({ name }) => name === "mine");
+      const lease =
+        "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: mine}, spec: {holderIdentity: me}}";
+      await typed(`echo '${lease}' | kubectl create -f -`);
+      await expect.poll(mine, WAIT).toMatchObject({ holder: "me", holderAt: null });
+      await hosts.lab.execute("keys.delete", { key: btoa("/registry/leases/default/mine") });
+      await expect.poll(mine, WAIT).toBeUndefined();
+    });
+
+    it("replaces a paused leader and an isolated leader, which both exit", async () => {
+      const parts = ["kube-scheduler", "kube-controller-manager"] as const;
+      for (const part of parts)
+        await expect.poll(() => leaderOf(part) !== undefined && holderOf(part) === leaderOf(part), WAIT).toBe(true);
+      const [paused, isolated] = [holderOf(parts[0])!, holderOf(parts[1])!];
+      expect(await typed(`fault pause ${paused} ${parts[0]}; fault isolate ${isolated} ${parts[1]}`)).toBe(
+        `the scheduler on ${paused} is paused\nthe controller manager on ${isolated} is isolated\n`,
+      );
+      await expect.poll(() => holderOf(parts[0]) ?? paused, WAIT).not.toBe(paused);
+      await typed(`fault resume ${paused} ${parts[0]}`);
+      await expect.poll(() => holderOf(parts[1]) ?? isolated, WAIT).not.toBe(isolated);
+      await expect.poll(seen, WAIT).toContainEqual(like(`leases ${parts[1]} failed: ${isolated}/${parts[1]} `));
+      for (const [host, part] of [
+        [paused, parts[0]],
+        [isolated, parts[1]],
+      ])
+        await expect
+          .poll(() => typed(`cat /var/log/pods/kube-system_${part!}-*/*/*.log`, host), WAIT)
+          .toContain("leaderelection lost");
+      // the isolation has outlasted the process
+      expect(faults()).toEqual([`component-isolated:${isolated}/${parts[1]}`]);
+      await expect
+        .poll(() => readFileSync(join(hosts.lab.directory, "state.json"), "utf8"), WAIT)
+        .toMatch(/"version": 2[^]*"component-isolated"/);
+      hosts.lab.faults.heal();
+    });
+
+    it.each([
+      ["pause m5 haproxy", "kubectl get --raw /version", "m1"],
+      ["isolate m5 haproxy", "kubectl get --raw /version", "m1"],
+      ["pause m3 kube-apiserver", "kubectl --server https://m3:6443 get --raw /livez/ping", "m1"],
+      ["isolate m3 kube-apiserver", "kubectl --server https://m3:6443 get --raw /readyz/etcd", "m1"],
+      ["pause m4 kubelet", "curl -s http://127.0.0.1:10248/healthz", "m4"],
+    ])("gets no response after fault %s, until the fault is undone", async (fault, request, host) => {
+      expect(await typed(`fault ${fault}`)).toMatch(/is (paused|isolated)\n$/);
+      await expect.poll(() => typed(`timeout 1 ${request}`, host), WAIT).toMatch(/\(status \d+\)$/);
+      expect(await typed(`fault undo ${faults()[0]!}`)).toBe("no active faults\n");
+      await expect.poll(() => typed(request, host), WAIT).toMatch(/^ok|gitVersion/);
+    });
+
+    it("ends a pause with its process, and refuses a component that does not run", async () => {
+      await typed("kill -STOP $(pgrep kubelet)", "m4");
+      expect(faults()).toEqual(["component-paused:m4/kubelet"]);
+      await typed("systemctl restart kubelet", "m4");
+      await expect.poll(faults, WAIT).toEqual([]);
+      expect(await typed("fault pause m4 kube-scheduler")).toBe(
+        "fault: the scheduler on m4 is not running\n(status 1)",
+      );
+    });
+
+    it("steps a pod through the controller manager, the scheduler and a kubelet, and records it", async () => {
+      await expect.poll(connections, WAIT).toContainEqual(like("^m4/kubelet m5/haproxy [3-9]"));
+      let story = await typed("step controllers on; kubectl create deployment stepped --image nginx");
+      const deliver = async (): Promise<string> => (story += await typed("step controllers go all"));
+      // a component that lists again, as after its restart, would see the objects without an event
+      await expect
+        .poll(
+          async () => (await deliver(), typed("kubectl get deployment stepped -o jsonpath={.status.readyReplicas}")),
+          WAIT,
+        )
+        .toBe("1");
+      expect(await typed("kubectl get pods -l app=stepped -o name")).toMatch(/^pod\/\S+\n$/);
+      expect(story).toMatch(/ reconciled \w+ default\/stepped/);
+      hosts.lab.faults.heal();
+      expect(state().controlPlane!.step).toEqual({ stepping: false, held: [], delivered: [] });
+      await typed("kubectl delete deployment stepped");
+      const { recorder } = hosts.lab.seen;
+      const recorded = new Set<string>();
+      for (const { id } of recorder.span().segments.slice(-3)) {
+        const text = await unpack(readMember(new Uint8Array(await recorder.read(id)), 0, "lab"), "lab");
+        for (const { changes } of readSegment(text, "lab", 0).frames)
+          for (const { type } of changes) recorded.add(type);
+      }
+      expect([...recorded]).toEqual(expect.arrayContaining(["control-plane", "traffic"]));
+    });
   });
 
   it("does not count an API server that runs without reaching etcd", async () => {

@@ -4,6 +4,7 @@
  * ports map to other ports on it. URLs stay as written, because member IDs are hashes of them; the address book is
  * consulted only when dialing or listening.
  */
+import type { Socket } from "node:net";
 import type { StoredAddresses } from "./stored-addresses.ts";
 
 export interface Address {
@@ -19,10 +20,22 @@ export interface AddressBook {
    * Absent if partitions do not apply.
    */
   dialled?(connection: Connection, address: Address): void;
+  /** Absent outside the lab process. */
+  readonly observer?: ConnectionObserver;
   /** The real path of a Unix socket that a program on a lab host names. Absent outside a lab. */
   socket?(path: string): string;
   /** Consult this before dialing an address that was read from etcd. Absent outside a lab. */
   readonly stored?: StoredAddresses;
+}
+
+/** Tells the lab which program is at the near end of a connection to an API server. */
+export interface ConnectionObserver {
+  /** @param relayed the connection that a proxy forwards over this one */
+  opened(socket: Socket, relayed?: Socket): void;
+  /** A child process connects to this real address. @returns a function to call when it has exited */
+  delegated(address: Address): () => void;
+  /** A request to this real address got no response. @param uri path and query */
+  unanswered(address: Address, method: string, uri: string): void;
 }
 
 export interface Connection {

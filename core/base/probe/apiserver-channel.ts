@@ -4,8 +4,9 @@
  * (wall-clock ms with fractions), and contain object keys but no values. An API server that was not started by a lab
  * has no channel and no overhead.
  */
-import type { ComponentFact, ReportingComponent } from "./component-channel.ts";
 import type { RequestStages } from "./request-stages.ts";
+import type { ComponentFact, ComponentOrder, ReportingComponent } from "./component-channel.ts";
+import type { TrafficFact, WatchesFact } from "./traffic-facts.ts";
 
 /** Set in the environment of an API server whose host runs the scheduler, controller manager and kubelet separately. */
 export const SEPARATE_COMPONENTS = "QUORUM_LAB_PARTS_APART";
@@ -14,6 +15,9 @@ export const REHEARSAL = "QUORUM_LAB_REHEARSAL";
 
 /** From the API server to the lab. */
 export type ApiserverMessage = ApiserverHello | ApiserverBatch;
+
+/** From the lab to the API server. "traffic" turns the reports of traffic-facts.ts on or off. */
+export type ApiserverOrder = ComponentOrder | { readonly type: "traffic" | "isolate"; readonly on: boolean };
 
 /** Sent once, when the server starts serving; it is the first message. */
 export interface ApiserverHello {
@@ -38,7 +42,15 @@ export interface ApiserverBatch {
   readonly dropped: number;
 }
 
-export type ApiserverRecord = RequestFact | StreamFact | EtcdEventFact | SentEventFact | CachesFact | EmbeddedFact;
+export type ApiserverRecord =
+  | RequestFact
+  | StreamFact
+  | EtcdEventFact
+  | SentEventFact
+  | CachesFact
+  | EmbeddedFact
+  | TrafficFact
+  | WatchesFact;
 
 /** A report of a component that runs inside this API server. */
 export interface EmbeddedFact {

@@ -52,6 +52,8 @@ export interface ChannelOptions {
    * calls such as watches.
    */
   readonly leavesOnGoaway?: boolean;
+  /** called with each socket that it dials */
+  readonly onSocket?: (socket: Socket) => void;
   /** largest request, bytes; etcd's client: 2 MiB */
   readonly sendBytesMax?: number;
   /** largest response, bytes; etcd's client: the int32 maximum */
@@ -256,6 +258,7 @@ export class Http2Channel implements MemberChannel {
       const timer = setTimeout(() => fail(Object.assign(new Error("dial timed out"), { code: "ETIMEDOUT" })), limitMs);
       this.abandonDial = () => fail(new StatusError(Code.Canceled, "grpc: the client connection is closing"));
       socket.once("error", fail);
+      this.options.onSocket?.(socket);
       socket.once("connect", () => {
         socket.removeListener("error", fail);
         failureText = prefaceFailure;

@@ -1,5 +1,5 @@
 /** A kube-apiserver process on a host, started by the service manager, the kubelet or a user in a shell. */
-import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
+import type { ApiserverMessage, ApiserverOrder } from "../../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../../base/probe/channel.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -40,13 +40,14 @@ export const LISTENING_MESSAGE = "Serving securely on";
 export class ApiserverService implements RunningService {
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceExit>;
-  private readonly process: MemberProcess<never, ApiserverMessage>;
+  private readonly process: MemberProcess<ApiserverOrder, ApiserverMessage>;
   private isReady = false;
   private isPaused = false;
+  private saidHello = false;
   private readonly termination: Termination;
 
   constructor(private readonly start: ApiserverStart) {
-    this.process = start.spawnMember<never, ApiserverMessage>({
+    this.process = start.spawnMember<ApiserverOrder, ApiserverMessage>({
       program: start.program,
       args: realApiserverArgs(start.args, start.tree, start.cwd, start.book, start.isOurs),
       env: serverEnvironment(start.environment, start),
@@ -63,6 +64,7 @@ export class ApiserverService implements RunningService {
         if (!this.isReady && stream === "err") lines.add(data);
       });
       this.process.onWord((word) => {
+        this.saidHello ||= word.type === "hello";
         if (word.type === "hello") serves();
         start.onWord(word);
       });
@@ -94,6 +96,15 @@ export class ApiserverService implements RunningService {
   /** Stopped by SIGSTOP. */
   get paused(): boolean {
     return this.isPaused;
+  }
+
+  /** Only the lab's own API server takes orders, from its hello on. */
+  get hears(): boolean {
+    return this.saidHello;
+  }
+
+  send(order: ApiserverOrder): void {
+    if (this.hears) this.process.send(order);
   }
 
   stop(graceMs: number): void {

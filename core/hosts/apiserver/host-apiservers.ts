@@ -3,6 +3,7 @@
  * port. The upstream scheduler and controller manager binaries are tracked here too.
  */
 import type { Clock } from "../../base/platform/clock.ts";
+import type { ApiserverMessage, ApiserverOrder } from "../../base/probe/apiserver-channel.ts";
 import type { ProcessRow } from "../../userland/world.ts";
 import { ApiserverService, type ApiserverStart } from "./apiserver-service.ts";
 
@@ -15,6 +16,8 @@ interface Row {
 
 export class HostApiservers {
   private readonly rows = new Map<number, Row>();
+  /** the last order of each type, for an API server that starts later */
+  private readonly standing = new Map<ApiserverOrder["type"], ApiserverOrder>();
 
   constructor(
     private readonly clock: Clock,
@@ -23,7 +26,16 @@ export class HostApiservers {
 
   /** @param command as typed on the host */
   start(command: readonly string[], options: Omit<ApiserverStart, "args" | "clock">): ApiserverService {
-    const service = new ApiserverService({ ...options, args: command.slice(1), clock: this.clock });
+    const onWord = (word: ApiserverMessage): void => {
+      if (word.type === "hello") for (const order of this.standing.values()) service.send(order);
+      options.onWord(word);
+    };
+    const service: ApiserverService = new ApiserverService({
+      ...options,
+      onWord,
+      args: command.slice(1),
+      clock: this.clock,
+    });
     const { pid } = service;
     if (pid !== undefined) {
       this.rows.set(pid, { service, pid, startedAt: this.clock.now(), command: command.join(" ") });
@@ -37,6 +49,16 @@ export class HostApiservers {
 
   get runs(): boolean {
     return this.servers.length > 0;
+  }
+
+  /** Whether an API server that takes orders is running. */
+  get hears(): boolean {
+    return this.servers.some(({ service }) => service.hears);
+  }
+
+  send(order: ApiserverOrder): void {
+    if (order.type !== "deliver") this.standing.set(order.type, order);
+    for (const { service } of this.servers) service.send(order);
   }
 
   kill(): void {

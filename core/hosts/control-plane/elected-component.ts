@@ -8,6 +8,7 @@ import { createServer, type Server } from "node:https";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
+import { Suspension } from "../../base/platform/suspension.ts";
 import type { ComponentChannel } from "../../base/probe/component-channel.ts";
 import { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
 import { selfSigned } from "../../base/tls/self-signed.ts";
@@ -18,6 +19,7 @@ import { type ElectionTiming, Leader, leaseRequestMs } from "../../kubernetes/co
 import { CONTROLLER_NAMES, manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
 import { RemoteApiAccess } from "../../kubernetes/controllers/remote-access.ts";
 import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/scheduler.ts";
+import { concernsManager, concernsScheduler } from "../../kubernetes/controllers/stepping/relevance.ts";
 import { flagNotices, noticeText } from "../../kubernetes/settings/notices.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { Klog } from "../kubelet/klog.ts";
@@ -67,10 +69,13 @@ export class ElectedComponent implements RunningService {
   private leader: Leader | undefined;
   private cluster: Cluster | undefined;
   private over = false;
+  private readonly suspension = new Suspension();
+  private readonly options: ElectedOptions;
   private readonly read = (path: string): string =>
     decodeYaml(readFileSync(this.options.tree.real(path, this.options.cwd)));
 
-  constructor(private readonly options: ElectedOptions) {
+  constructor(options: ElectedOptions) {
+    this.options = { ...options, clock: this.suspension.clock(options.clock) };
     this.pid = options.pid;
     this.ended = new Promise((resolve) => (this.finish = resolve));
     this.log = new Klog((line) => void (this.over || options.write(line)), options.clock, 1);
@@ -88,13 +93,23 @@ export class ElectedComponent implements RunningService {
     return "";
   }
 
+  get paused(): boolean {
+    return this.suspension.isPaused;
+  }
+
   stop(graceMs: number): void {
     this.signal(graceMs === 0 ? "SIGKILL" : "SIGTERM");
+    this.suspension.set(false);
   }
 
   signal(signal: NodeJS.Signals): boolean {
     if (signal === "SIGKILL") this.end({ code: null, signal, failure: "" });
-    if (signal !== "SIGTERM" && signal !== "SIGINT") return true;
+    if (signal === "SIGSTOP" || signal === "SIGCONT") this.suspension.set(signal === "SIGSTOP");
+    if (signal === "SIGTERM" || signal === "SIGINT") this.suspension.run(() => this.terminate());
+    return true;
+  }
+
+  private terminate(): void {
     const end = (): void => this.end({ code: 0, signal: null, failure: "" });
     const timer = this.options.clock.after(RELEASE_TIMEOUT_MS, end);
     void this.cluster?.close();
@@ -102,7 +117,6 @@ export class ElectedComponent implements RunningService {
       timer.cancel();
       end();
     });
-    return true;
   }
 
   private begin(flags: ReadonlyMap<string, string>): void {
@@ -124,7 +138,7 @@ export class ElectedComponent implements RunningService {
       readAccess(flags.get(other) ?? kubeconfig, read);
     const [access, agent] = [readAccess(kubeconfig, read), userAgentOf(name, version)];
     const connect = (userAgent: string, timeoutMs?: number): KubeClient => {
-      const client = new KubeClient(access, book, userAgent, { now, timeoutMs });
+      const client = new KubeClient(access, book, userAgent, { now, timeoutMs, suspension: this.suspension });
       this.clients.push(client);
       return client;
     };
@@ -140,6 +154,7 @@ export class ElectedComponent implements RunningService {
         draw: Math.random,
         log,
         channel,
+        concerns: settings === undefined ? concernsScheduler : concernsManager,
       }));
       const scheduler = new Scheduler(cluster);
       cluster.start();
@@ -239,9 +254,8 @@ export class ElectedComponent implements RunningService {
     const { certificate: cert, key } = selfSigned(["localhost", "127.0.0.1"], 1, new Date(this.options.clock.now()));
     this.server = createServer({ cert, key }, ({ url = "" }, response) => {
       const isHealth = /^\/(healthz|livez|readyz)/.test(url);
-      response
-        .writeHead(isHealth ? 200 : 403)
-        .end(isHealth ? "ok" : `forbidden: User "system:anonymous" cannot get path "${url}"`);
+      const text = isHealth ? "ok" : `forbidden: User "system:anonymous" cannot get path "${url}"`;
+      this.suspension.run(() => response.writeHead(isHealth ? 200 : 403).end(text));
     });
     this.server.on("error", () => failed("address already in use")).unref();
     try {
@@ -266,6 +280,7 @@ export class ElectedComponent implements RunningService {
     void this.cluster?.close();
     for (const client of this.clients) client.close();
     this.server?.close().closeAllConnections();
+    this.suspension.set(false);
     this.finish(end);
   }
 }

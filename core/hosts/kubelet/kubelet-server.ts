@@ -9,6 +9,7 @@ import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import { PURPOSE, chainProblem, peerChain } from "../../base/tls/chain-problem.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Suspension } from "../../base/platform/suspension.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { ContainerControl, ContainerLogLine } from "../../userland/containers.ts";
 import type { ShellWorld } from "../../userland/world.ts";
@@ -28,6 +29,7 @@ export interface KubeletServerOptions {
   readonly tree: FileTree;
   readonly book: HostAddressBook;
   readonly clock: Clock;
+  readonly suspension: Suspension;
   /** the host's wall clock, for certificates */
   readonly hostTime: () => number;
   readonly runtime: ContainerRuntime;
@@ -80,9 +82,12 @@ export class KubeletServer {
     this.authorities = ca;
     this.server = createServer(
       { ...options.pair, ...(ca === undefined ? {} : { ca }), requestCert: true, rejectUnauthorized: false },
-      (request, response) => this.answer(request, response),
+      (request, response) => options.suspension.run(() => this.answer(request, response)),
     );
-    this.server.on("upgrade", (request, socket: Socket, head: Buffer) => void this.join(request, socket, head));
+    this.server.on("upgrade", (request, socket: Socket, head: Buffer) => {
+      socket.on("error", () => socket.destroy());
+      options.suspension.run(() => void this.join(request, socket, head));
+    });
     this.server.on("error", (error) => log.error("server.go:245", "Failed to listen and serve", error.message));
     const { host, port } = book.listenAt({ host: address, port: KUBELET_PORT });
     this.server.listen(port, host, () =>
@@ -124,7 +129,6 @@ export class KubeletServer {
     const [what = "", ...place] = steps;
     const refuse = (status: string): void =>
       void socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
-    socket.on("error", () => socket.destroy());
     const container = this.found(place[0], place[1], place[2])[0];
     if (!this.trusts(request)) return refuse("401 Unauthorized");
     if (!STREAMS.includes(what) || container === undefined) return refuse("404 Not Found");

@@ -5,6 +5,7 @@
  */
 import { createServer, type Server } from "node:http";
 import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
+import { Suspension } from "../../base/platform/suspension.ts";
 import type { ComponentChannel } from "../../base/probe/component-channel.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { Access } from "../../kubernetes/client/kubeconfig.ts";
@@ -12,6 +13,7 @@ import { Cluster } from "../../kubernetes/controllers/cluster.ts";
 import { RemoteApiAccess } from "../../kubernetes/controllers/remote-access.ts";
 import { SimulatedPods } from "../../kubernetes/controllers/simulated/pods.ts";
 import { rejectionOf } from "../../kubernetes/controllers/simulated/admission.ts";
+import { concernsKubelet } from "../../kubernetes/controllers/stepping/relevance.ts";
 import { StartupError } from "../control-plane/flags.ts";
 import { type KeyPair, requestCertificate } from "./certificate-request.ts";
 import { loadPair, storePair } from "./certificate-store.ts";
@@ -89,8 +91,11 @@ export class Kubelet implements RunningService {
   private client: KubeClient | undefined;
   private cluster: Cluster | undefined;
   private over = false;
+  private readonly suspension = new Suspension();
+  private readonly options: KubeletOptions;
 
-  constructor(private readonly options: KubeletOptions) {
+  constructor(options: KubeletOptions) {
+    this.options = { ...options, clock: this.suspension.clock(options.clock) };
     const { clock, runtime, address, pid, write } = options;
     this.ended = new Promise((resolve) => (this.finish = resolve));
     this.pid = pid;
@@ -131,7 +136,9 @@ export class Kubelet implements RunningService {
     this.serve(pair, settings);
     if (credentials !== undefined)
       this.register(credentials, node, settings, pair === undefined).catch((error: unknown) => this.failWith(error));
-    this.health = createServer((_, response) => response.setHeader("connection", "close").end("ok")).unref();
+    this.health = createServer((_, response) =>
+      this.suspension.run(() => response.setHeader("connection", "close").end("ok")),
+    ).unref();
     this.health
       .on("error", (error) => log.error("server.go:950", "Failed to start healthz server", error.message))
       .listen(book.listenAt({ host: "127.0.0.1", port: HEALTH_PORT }));
@@ -155,6 +162,7 @@ export class Kubelet implements RunningService {
     this.client?.close();
     return (this.client = new KubeClient(access, this.options.book, userAgentOf("kubelet", this.options.version), {
       now: this.options.hostTime,
+      suspension: this.suspension,
     }));
   }
 
@@ -165,7 +173,7 @@ export class Kubelet implements RunningService {
     this.server =
       pair === undefined
         ? refuseHandshakes(options.book.listenAt({ host: options.address, port: KUBELET_PORT }), log)
-        : new KubeletServer({ ...options, pair, clientCa, config, log });
+        : new KubeletServer({ ...options, pair, clientCa, config, log, suspension: this.suspension });
   }
 
   /** Requests the certificates that it lacks, and joins the cluster as soon as it has a client certificate. */
@@ -219,6 +227,7 @@ export class Kubelet implements RunningService {
       clock,
       draw: Math.random,
       channel: options.channel,
+      concerns: concernsKubelet(node),
       log: (text) => log.error("reflector.go:166", "Unhandled Error", text),
     });
     const pods = new SimulatedPods(this.cluster, { name: node, address }, network);
@@ -231,14 +240,20 @@ export class Kubelet implements RunningService {
     return "";
   }
 
+  get paused(): boolean {
+    return this.suspension.isPaused;
+  }
+
   stop(): void {
     this.end({ code: 0, signal: null, failure: "" });
   }
 
   signal(signal: NodeJS.Signals): boolean {
     if (this.over) return false;
-    if (signal === "SIGKILL" || signal === "SIGTERM" || signal === "SIGINT")
-      this.end({ code: null, signal, failure: "" });
+    const end = (): void => this.end({ code: null, signal, failure: "" });
+    if (signal === "SIGKILL") end();
+    else if (signal === "SIGTERM" || signal === "SIGINT") this.suspension.run(end);
+    else if (signal === "SIGSTOP" || signal === "SIGCONT") this.suspension.set(signal === "SIGSTOP");
     return true;
   }
 
@@ -258,13 +273,14 @@ export class Kubelet implements RunningService {
     this.client?.close();
     for (const worker of this.workers.values()) worker.leave();
     this.workers.clear();
+    this.suspension.set(false);
     this.finish(end);
   }
 
   /** Takes the current pods of the manifest directory. */
   private take(pods: readonly StaticPod[]): void {
     this.wanted = pods;
-    this.step();
+    this.suspension.run(() => this.step());
   }
 
   /** Stops unwanted pods and starts wanted ones. A pod waits for its predecessor of the same name to stop. */
@@ -319,6 +335,7 @@ export class Kubelet implements RunningService {
       clock,
       log: this.log,
       backOff: this.backOff,
+      suspension: this.suspension,
       probe,
       onChange: () => this.mirrors?.changed(),
       onEvent: (event) => this.mirrors?.report(pod, event),

@@ -3,6 +3,7 @@
  * and stops them with their grace period (kubernetes pkg/kubelet/{pod_workers,kuberuntime}). Containers that were
  * running before the kubelet started are adopted.
  */
+import type { Suspension } from "../../base/platform/suspension.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { type BackOff, formatBackOff } from "./back-off.ts";
@@ -25,6 +26,8 @@ export interface PodWorkerOptions {
   readonly runtime: ContainerRuntime;
   readonly tree: FileTree;
   readonly clock: Clock;
+  /** a paused kubelet does not notice that a container has exited */
+  readonly suspension: Suspension;
   readonly log: Klog;
   readonly backOff: BackOff;
   readonly probe: ProbeCall;
@@ -55,7 +58,7 @@ export class PodWorker {
     private readonly options: PodWorkerOptions,
   ) {
     this.removeListener = options.runtime.onEnd((container) => {
-      if (container.sandbox.pod.uid === pod.uid) this.sawEnd(container);
+      if (container.sandbox.pod.uid === pod.uid) options.suspension.run(() => this.sawEnd(container));
     });
   }
 

@@ -20,6 +20,8 @@ export interface HostScriptsOptions {
   readonly clock: Clock;
   /** A function, because the world is created after its hosts. */
   readonly world: () => ShellWorld;
+  /** Called when a process that was sent SIGSTOP has exited. */
+  readonly onChange?: () => void;
 }
 
 interface Row extends ProcessRow {
@@ -28,6 +30,7 @@ interface Row extends ProcessRow {
 
 export class HostScripts {
   private readonly rows = new Map<number, Row>();
+  private readonly everStopped = new Set<number>();
   private count = 0;
 
   constructor(private readonly options: HostScriptsOptions) {}
@@ -58,13 +61,12 @@ export class HostScripts {
   }
 
   processes(): readonly ProcessRow[] {
-    return [...this.rows.values()].map((row) =>
-      row.service instanceof ScriptService && row.service.stopped ? { ...row, state: "Ts" } : row,
-    );
+    return [...this.rows.values()].map((row) => (row.service.paused === true ? { ...row, state: "Ts" } : row));
   }
 
   /** @returns undefined if there is no such process */
   signal(pid: number, signal: NodeJS.Signals): boolean | undefined {
+    if (signal === "SIGSTOP" && this.rows.has(pid)) this.everStopped.add(pid);
     return this.rows.get(pid)?.service.signal(signal);
   }
 
@@ -112,7 +114,10 @@ export class HostScripts {
   private adopt(service: RunningService, command: string, user: string, ports: readonly number[] = []): RunningService {
     const pid = service.pid!;
     this.rows.set(pid, { pid, ports, user, state: "Ss", startedAt: this.options.clock.now(), command, service });
-    void service.ended.then(() => this.rows.delete(pid));
+    void service.ended.then(() => {
+      this.rows.delete(pid);
+      if (this.everStopped.delete(pid)) this.options.onChange?.();
+    });
     return service;
   }
 }

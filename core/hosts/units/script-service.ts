@@ -95,7 +95,7 @@ export class ScriptService implements RunningService {
     this.signal(graceMs === 0 ? "SIGKILL" : "SIGTERM");
   }
 
-  get stopped(): boolean {
+  get paused(): boolean {
     return this.session.state?.process.stoppedBy !== undefined;
   }
 

@@ -10,6 +10,8 @@ export interface RunningService {
   readonly ready: Promise<void>;
   /** Resolves when it has exited. */
   readonly ended: Promise<ServiceExit>;
+  /** Stopped by SIGSTOP. Absent if it cannot be stopped. */
+  readonly paused?: boolean;
   /** systemd's Status: line */
   status(): string;
   /** Asks it to exit, and kills it after `graceMs`; 0 kills immediately. */

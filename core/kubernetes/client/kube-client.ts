@@ -8,7 +8,8 @@ import { isIP } from "node:net";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { checkServerIdentity, createSecureContext } from "node:tls";
-import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { Address, AddressBook } from "../../base/platform/address-book.ts";
+import type { Suspension } from "../../base/platform/suspension.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 import { keyExchangeGroups } from "../../base/tls/key-exchange.ts";
@@ -34,6 +35,8 @@ export interface KubeRequestOptions {
 export interface KubeClientOptions {
   /** the wall-clock time on the client's host */
   readonly now?: () => number;
+  /** while it is paused, the client sends and delivers nothing */
+  readonly suspension?: Suspension;
   /** of each request other than a watch */
   readonly timeoutMs?: number | undefined;
 }
@@ -60,12 +63,18 @@ export class KubeClient {
   async call<T = KubeObject>(method: string, path: string, asked: KubeRequestOptions = {}): Promise<T> {
     let code: number;
     let answer: string;
+    const { suspension } = this.options;
+    if (suspension?.isPaused === true) await suspension.resumed();
     try {
       const response = await this.open(method, path, asked, this.options.timeoutMs ?? CALL_MS).answer;
       code = response.statusCode ?? 0;
       answer = await text(response);
     } catch (error) {
+      if (!this.closed && URL.canParse(this.access.server))
+        this.book.observer?.unanswered(this.book.resolve(this.address), method, path);
       throw this.unanswered(method, path, error as Error);
+    } finally {
+      if (suspension?.isPaused === true) await suspension.resumed();
     }
     const value = jsonOrText(answer);
     if (code >= 200 && code < 300) return value as T;
@@ -102,6 +111,7 @@ export class KubeClient {
       const response = await opened.answer;
       if (response.statusCode !== 200) return;
       for await (const line of createInterface({ input: response })) {
+        if (this.options.suspension?.isPaused === true) await this.options.suspension.resumed();
         const { type, object } = jsonValue(line) as { readonly type: string; readonly object: KubeObject };
         if (over || type === "ERROR") return;
         onEvent(type, object);
@@ -116,6 +126,11 @@ export class KubeClient {
     return stop;
   }
 
+  private get address(): Address {
+    const { hostname, port } = new URL(this.access.server);
+    return { host: hostname, port: Number(port || 443) };
+  }
+
   private open(
     method: string,
     path: string,
@@ -124,10 +139,10 @@ export class KubeClient {
   ): { readonly sent: ClientRequest; readonly answer: Promise<IncomingMessage> } {
     if (this.closed) throw new Error("context canceled");
     const { server, ca, cert, token } = this.access;
-    const { hostname, host, port } = new URL(server);
+    const { hostname, host } = new URL(server);
     const payload = body === undefined ? undefined : Buffer.from(jsonText(body));
     const bearer = as?.token ?? token;
-    const address = { host: hostname, port: Number(port || 443) };
+    const { address } = this;
     const sent = request({
       ...this.book.resolve(address),
       method,
@@ -145,7 +160,10 @@ export class KubeClient {
       ...(ca === undefined && { rejectUnauthorized: false }),
       agent: this.agent(as === undefined && cert !== undefined ? "own" : "plain"),
     });
-    sent.on("socket", (socket) => this.book.dialled?.(socket, address));
+    sent.on("socket", (socket) => {
+      this.book.observer?.opened(socket);
+      this.book.dialled?.(socket, address);
+    });
     sent.on("timeout", () => sent.destroy(Object.assign(new Error("timed out"), { code: "REQUEST_TIMEOUT" })));
     const answer = new Promise<IncomingMessage>((resolve, reject) => sent.on("response", resolve).on("error", reject));
     sent.end(payload);

@@ -12,6 +12,8 @@ import { type JsonMap, textAt, timeText } from "../server/objects/kube-object.ts
 import type { Modify } from "../server/storage/resource-store.ts";
 import type { ApiAccess, Fields } from "./api-access.ts";
 import { type Labels, ObjectCache } from "./object-cache.ts";
+import type { Relevance, WatchEvent } from "./stepping/relevance.ts";
+import { type Comparison, Stepper, type Write } from "./stepping/stepper.ts";
 import { SyncLoop } from "./sync-loop.ts";
 
 /** The resources that controllers watch, some with a field selector. */
@@ -57,6 +59,8 @@ export interface ClusterOptions {
   readonly log: (text: string) => void;
   /** absent outside a lab */
   readonly channel?: ComponentChannel;
+  /** the events that step mode holds; none if absent */
+  readonly concerns?: Relevance;
 }
 
 const AGAIN_MS = 1000;
@@ -67,9 +71,12 @@ const REFUSAL_MS = 60_000;
 class WatchedMirror extends ObjectCache {
   /** the cache is filled and its watch is running */
   live = false;
+  /** of the newest event that has arrived, even if step mode holds it */
   revision = 0;
   /** the newest revision that this process wrote */
   written = 0;
+  /** the same, outside step mode: no controller knows that it must wait for these events, so they are never held */
+  writtenFreely = 0;
   end: (() => void) | undefined;
   failure = "";
 
@@ -93,6 +100,7 @@ export class Cluster {
   private readonly rounds: SyncLoop[] = [];
   /** when a rejection was last reported, by the owner's UID */
   private readonly refused = new Map<string, number>();
+  private readonly stepper: Stepper;
   private closed = false;
   private events = 0;
 
@@ -101,6 +109,9 @@ export class Cluster {
     this.mirrors = new Map(
       Object.entries(options.mirrored).map(([plural, fields]) => [plural, new WatchedMirror(groupOf(plural), fields)]),
     );
+    const { clock, channel, concerns = () => false } = options;
+    const synced = (): Promise<unknown> => Promise.all(this.rounds.map((one) => one.synced()));
+    this.stepper = new Stepper({ clock, channel, concerns, synced });
   }
 
   start(): void {
@@ -110,6 +121,7 @@ export class Cluster {
   /** Resolves when no sync is running. */
   async close(): Promise<void> {
     this.closed = true;
+    this.stepper.close();
     const ended = this.rounds.map((one) => one.close());
     for (const { end } of this.mirrors.values()) end?.();
     for (const timer of this.timers) timer.cancel();
@@ -145,6 +157,41 @@ export class Cluster {
   /** Reports a fact to the lab. */
   observe(fact: ComponentFact): void {
     this.options.channel?.report(fact);
+  }
+
+  get isStepping(): boolean {
+    return this.stepper.isOn;
+  }
+
+  /**
+   * Runs a controller's work on one object, or on all of its objects, so that step mode can attribute the writes.
+   * @returns undefined if step mode skips the work, because the cache lacks the writes of its last run
+   */
+  reconcile<T>(controller: string, object: KubeObject | undefined, work: () => Promise<T>): Promise<T | undefined> {
+    return this.stepper.reconcile(controller, object, work);
+  }
+
+  /** Reconciles each object that is not being deleted. @param sync returns, like this method, ms until the next sync */
+  async reconcileAll(
+    controller: string,
+    plural: CachedResource,
+    sync: (object: KubeObject) => Promise<number>,
+  ): Promise<number> {
+    let next = Infinity;
+    for (const object of this.all(plural))
+      if (object.metadata.deletionTimestamp === undefined)
+        next = Math.min(next, (await this.reconcile(controller, object, () => sync(object))) ?? next);
+    return next;
+  }
+
+  /** The newest version of a cached object that has arrived, even if step mode holds it. */
+  newest(plural: CachedResource, object: KubeObject): KubeObject {
+    return this.stepper.newest(plural, object);
+  }
+
+  /** Tells step mode what a controller's decision about an object is based on. */
+  compared(controller: string, object: KubeObject, comparison: () => Comparison): void {
+    if (this.isStepping) this.stepper.compared({ controller, object }, comparison());
   }
 
   now(): string {
@@ -214,9 +261,10 @@ export class Cluster {
     onRefusal?: (message: string) => void,
   ): Promise<KubeObject | undefined> {
     try {
-      return this.wrote(
-        plural,
-        await unless(["AlreadyExists", "NotFound"], this.api.create(group, plural, object, manager)),
+      const write = { verb: "create", plural, object: object as KubeObject, subresource: "", manager } as const;
+      return await unless(
+        ["AlreadyExists", "NotFound"],
+        this.write(write, this.api.create(group, plural, object, manager)),
       );
     } catch (error) {
       const { ownerReferences: [owner] = [], namespace = "" } = object["metadata"] as KubeObject["metadata"];
@@ -251,10 +299,8 @@ export class Cluster {
     manager: string,
     make: Modify,
   ): Promise<KubeObject | undefined> {
-    return this.wrote(
-      plural,
-      await unless(["NotFound", "Conflict"], this.api.change(group, plural, object, subresource, manager, make)),
-    );
+    const call = this.api.change(group, plural, object, subresource, manager, make);
+    return unless(["NotFound", "Conflict"], this.write({ verb: "update", plural, object, subresource, manager }, call));
   }
 
   async remove(
@@ -270,7 +316,11 @@ export class Cluster {
       uid: object.metadata.uid ?? "",
       ...options,
     };
-    this.wrote(plural, await unless(["NotFound", "Conflict"], this.api.remove(group, plural, object, manager, how)));
+    const call = this.api.remove(group, plural, object, manager, how);
+    await unless(
+      ["NotFound", "Conflict"],
+      this.write({ verb: "delete", plural, object, subresource: "", manager }, call),
+    );
   }
 
   /** Records an Event about an object on behalf of a component. */
@@ -309,11 +359,17 @@ export class Cluster {
     return mirror?.group === group && mirror.live && Object.keys(mirror.fields).length === 0 ? mirror : undefined;
   }
 
-  private wrote(plural: string, object: KubeObject | undefined): KubeObject | undefined {
-    const mirror = this.mirrors.get(plural);
+  private async write(write: Write, call: Promise<KubeObject>): Promise<KubeObject> {
+    const object = await call.catch((error: unknown) => {
+      if (error instanceof ApiError) this.stepper.wrote(write, error);
+      throw error;
+    });
+    this.stepper.wrote(write, object);
+    const mirror = this.mirrors.get(write.plural);
     const shown =
       mirror !== undefined && Object.entries(mirror.fields).every(([path, value]) => textAt(object, path) === value);
     if (shown) mirror.written = Math.max(mirror.written, Number(textAt(object, "metadata.resourceVersion")));
+    if (shown && !this.isStepping) mirror.writtenFreely = mirror.written;
     return object;
   }
 
@@ -334,26 +390,34 @@ export class Cluster {
     const fresh = new WeakSet<KubeObject>();
     const event = (type: string, object: KubeObject): void => {
       const revision = Number(object.metadata.resourceVersion);
-      if (type === "DELETED" || object.metadata.deletionTimestamp !== undefined) this.deletions++;
-      if (type === "DELETED") mirror.delete(object);
-      else if (type !== "BOOKMARK") {
-        mirror.set(object);
+      if (type !== "BOOKMARK") {
+        const apply = (): void => {
+          if (type === "DELETED" || object.metadata.deletionTimestamp !== undefined) this.deletions++;
+          if (type === "DELETED") mirror.delete(object);
+          else mirror.set(object);
+          this.wake();
+        };
+        const { namespace = "", name = "" } = object.metadata;
         if (!mirror.live) fresh.add(object);
+        if (!mirror.live || revision <= mirror.writtenFreely) apply();
+        else
+          this.stepper.take({ plural, type: type as WatchEvent["type"], object, apply }, mirror.get(namespace, name));
       } else if (!mirror.live) {
         // end of the initial events: cached objects that were not among them have been deleted
         for (const known of mirror.all()) if (!fresh.has(known)) mirror.delete(known);
         // the store was restored to an earlier time
-        if (revision < mirror.revision) mirror.revision = mirror.written = 0;
+        if (revision < mirror.revision) mirror.revision = mirror.written = mirror.writtenFreely = 0;
         mirror.live = true;
         mirror.failure = "";
       }
       mirror.revision = Math.max(mirror.revision, revision);
       for (const wake of this.waiting) wake();
-      this.wake();
+      if (type === "BOOKMARK") this.wake();
     };
     const ended = (why: string): void => {
       mirror.live = false;
       if (this.closed) return;
+      this.stepper.lostWatch(plural);
       if (why !== mirror.failure) this.options.log(`failed to list ${plural}: ${why}`);
       mirror.failure = why;
       const timer = this.clock.after(AGAIN_MS, () => {

@@ -109,6 +109,12 @@ async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Pr
     nodeName: textAt(pod, "spec.nodeName"),
   }));
   const [known] = cluster.ownedBy("endpointslices", service);
+  const ready = (of: readonly unknown[]): number => of.filter((one) => at(one, "conditions.ready") === true).length;
+  cluster.compared(SLICES, service, () =>
+    known === undefined
+      ? { EndpointSlices: [1, 0] }
+      : { "ready endpoints": [ready(endpoints), ready(listAt(known, "endpoints"))] },
+  );
   if (known === undefined) {
     const metadata = { generateName: `${name}-`, namespace, labels, ownerReferences: [ownerOf(service)] };
     await cluster.create(
@@ -131,33 +137,44 @@ async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Pr
   }
 }
 
+async function syncSubsets(cluster: Cluster, found: Behind): Promise<void> {
+  const { service } = found;
+  const { name = "", namespace = "" } = service.metadata;
+  const subsets = subsetsOf(found);
+  const known = cluster.get("endpoints", namespace, name);
+  const labels = {
+    ...labelsOf(service),
+    ...(hasChange(cluster.release, "endpointsManagedBy") && { [MANAGED_BY]: NAME }),
+  };
+  const ready = (of: readonly unknown[]): number => of.flatMap((subset) => listAt(subset, "addresses")).length;
+  cluster.compared(NAME, service, () =>
+    known === undefined
+      ? { Endpoints: [1, 0] }
+      : { "ready addresses": [ready(subsets), ready(listAt(known, "subsets"))] },
+  );
+  if (known === undefined)
+    await cluster.create(
+      "",
+      "endpoints",
+      { apiVersion: "v1", kind: "Endpoints", metadata: { name, namespace, labels }, subsets },
+      NAME,
+    );
+  else if (!sameJson(listAt(known, "subsets"), subsets) || !sameJson(known.metadata.labels ?? {}, labels))
+    await cluster.change("", "endpoints", known, "", NAME, (current) => ({
+      ...current,
+      metadata: { ...current.metadata, labels },
+      subsets,
+    }));
+}
+
 /** @param served the UIDs of Endpoints that had a Service; they are deleted with it, regardless of who created them */
 export async function syncEndpoints(cluster: Cluster, served: Set<string>): Promise<void> {
   for (const service of cluster.all("services")) {
     const selector = at(service, "spec.selector");
     if (!isPlainObject(selector) || textAt(service, "spec.type") === "ExternalName") continue;
-    const { name = "", namespace = "" } = service.metadata;
-    const found = behind(service, cluster.labelled("pods", namespace, selector as Labels));
-    const subsets = subsetsOf(found);
-    const known = cluster.get("endpoints", namespace, name);
-    const labels = {
-      ...labelsOf(service),
-      ...(hasChange(cluster.release, "endpointsManagedBy") && { [MANAGED_BY]: NAME }),
-    };
-    if (known === undefined)
-      await cluster.create(
-        "",
-        "endpoints",
-        { apiVersion: "v1", kind: "Endpoints", metadata: { name, namespace, labels }, subsets },
-        NAME,
-      );
-    else if (!sameJson(listAt(known, "subsets"), subsets) || !sameJson(known.metadata.labels ?? {}, labels))
-      await cluster.change("", "endpoints", known, "", NAME, (current) => ({
-        ...current,
-        metadata: { ...current.metadata, labels },
-        subsets,
-      }));
-    await syncSlice(cluster, found);
+    const found = behind(service, cluster.labelled("pods", service.metadata.namespace ?? "", selector as Labels));
+    await cluster.reconcile(NAME, service, () => syncSubsets(cluster, found));
+    await cluster.reconcile(SLICES, service, () => syncSlice(cluster, found));
   }
   for (const endpoints of cluster.all("endpoints")) {
     const { name = "", namespace = "", uid = "", managedFields } = endpoints.metadata;

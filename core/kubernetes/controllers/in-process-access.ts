@@ -28,7 +28,11 @@ const having = (fields: Fields): ListOptions => ({
 });
 
 export class InProcessApiAccess implements ApiAccess {
-  constructor(private readonly api: Api) {}
+  /** @param agent the name under which its watches are traced */
+  constructor(
+    private readonly api: Api,
+    private readonly agent = "controllers",
+  ) {}
 
   stored(): Promise<readonly Kind[]> {
     return Promise.resolve(this.api.stored.map(kindOf));
@@ -62,7 +66,7 @@ export class InProcessApiAccess implements ApiAccess {
       resource: plural,
       namespace: "",
       user: "",
-      agent: "controllers",
+      agent: this.agent,
       command: "",
       session: "",
       asked: "0",

@@ -14,6 +14,7 @@ import { IDLE_MS, manage } from "./manager.ts";
 import { SimulatedNode } from "./simulated/node.ts";
 import { SimulatedPods } from "./simulated/pods.ts";
 import { SCHEDULED, Scheduler } from "./scheduling/scheduler.ts";
+import { concernsKubelet, concernsManager, concernsScheduler, type Relevance } from "./stepping/relevance.ts";
 import type { KeyObject } from "node:crypto";
 
 export interface ControllersOptions extends ApiAddress {
@@ -74,10 +75,10 @@ export class Controllers {
     await Promise.all(this.leaders.map((one) => one.close()));
   }
 
-  private shared(): Omit<ClusterOptions, "mirrored"> {
+  private shared(component?: ReportingComponent): Omit<ClusterOptions, "mirrored"> {
     const { api, clock, draw, log } = this.options;
     return {
-      api: new InProcessApiAccess(api),
+      api: new InProcessApiAccess(api, component),
       release: api.release,
       clock,
       draw,
@@ -88,18 +89,28 @@ export class Controllers {
   private work(): void {
     if (this.closed) return;
     const { node: name, address, rootCa, accountKey } = this.options;
-    const kubelet = this.embed("kubelet", name, { pods: {}, nodes: {}, leases: {} });
+    const kubelet = this.embed("kubelet", name, { pods: {}, nodes: {}, leases: {} }, concernsKubelet(name));
     const [node, pods] = [new SimulatedNode(kubelet, { name, address }), new SimulatedPods(kubelet, { name, address })];
     kubelet.repeat(async () => Math.min(await node.sync(), await pods.sync()));
-    const manager = this.elect("kube-controller-manager", CACHED_RESOURCES);
+    const manager = this.elect("kube-controller-manager", CACHED_RESOURCES, concernsManager);
     manage(manager.cluster, { rootCa, accountKey, isOn: () => true }, manager.leads);
-    const { cluster, leads } = this.elect("kube-scheduler", SCHEDULED);
+    const { cluster, leads } = this.elect("kube-scheduler", SCHEDULED, concernsScheduler);
     const scheduler = new Scheduler(cluster);
     cluster.repeat(async () => (leads() ? scheduler.sync() : IDLE_MS));
   }
 
-  private embed(component: ReportingComponent, identity: string, mirrored: ClusterOptions["mirrored"]): Cluster {
-    const cluster = new Cluster({ ...this.shared(), mirrored, channel: this.options.channels[component] });
+  private embed(
+    component: ReportingComponent,
+    identity: string,
+    mirrored: ClusterOptions["mirrored"],
+    concerns: Relevance,
+  ): Cluster {
+    const cluster = new Cluster({
+      ...this.shared(component),
+      mirrored,
+      concerns,
+      channel: this.options.channels[component],
+    });
     this.clusters.push(cluster);
     cluster.observe({ kind: "identity", identity });
     cluster.start();
@@ -109,10 +120,14 @@ export class Controllers {
   private elect(
     name: ReportingComponent,
     mirrored: ClusterOptions["mirrored"],
+    concerns: Relevance,
   ): { readonly cluster: Cluster; readonly leads: () => boolean } {
     const { clock, identity, log } = this.options;
-    const cluster = this.embed(name, identity, mirrored);
+    let isLeader = false;
+    // a standby does nothing with its events
+    const cluster = this.embed(name, identity, mirrored, (...event) => isLeader && concerns(...event));
     const onChange = (leads: boolean): void => {
+      isLeader = leads;
       log(leads ? `${name}: became leader (lease kube-system/${name})` : `${name}: lost leadership`);
       cluster.wake();
     };

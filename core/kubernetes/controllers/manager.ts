@@ -101,7 +101,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
     for (const [name, sync] of Object.entries(controllers)) {
       if (!leads() || !cluster.filled) break;
       try {
-        const ms = isOn(name) ? await sync(cluster) : undefined;
+        const ms = isOn(name) ? await cluster.reconcile(name, undefined, async () => sync(cluster)) : undefined;
         if (typeof ms === "number") next = Math.min(next, ms);
       } catch (error) {
         // a rejected request of one controller does not block the others

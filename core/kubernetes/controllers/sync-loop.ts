@@ -16,6 +16,8 @@ export class SyncLoop {
   private running: Promise<void> | undefined;
   private again = false;
   private over = false;
+  /** those that wait for the end of the next sync */
+  private readonly waiting: (() => void)[] = [];
 
   /** @param look returns the ms until the next sync */
   constructor(
@@ -29,10 +31,17 @@ export class SyncLoop {
     else this.again = true;
   }
 
+  /** Schedules a sync, and resolves when it has finished. */
+  synced(): Promise<void> {
+    this.wake();
+    return new Promise((resolve) => (this.over ? resolve() : this.waiting.push(resolve)));
+  }
+
   /** Resolves when the running sync has finished. */
   async close(): Promise<void> {
     this.over = true;
     this.timer?.cancel();
+    for (const resolve of this.waiting.splice(0)) resolve();
     await this.running;
   }
 
@@ -43,7 +52,9 @@ export class SyncLoop {
     this.due = due;
     this.timer = this.clock.after(ms, () => {
       this.timer = undefined;
+      const waiting = this.waiting.splice(0);
       this.running = this.look().then((next) => {
+        for (const resolve of waiting) resolve();
         this.running = undefined;
         this.after(this.again ? GATHER_MS : next);
         this.again = false;

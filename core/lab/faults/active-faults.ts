@@ -4,6 +4,8 @@
  */
 import { type LinkFault, type MemberFaults, noDiskFault, noLinkFault } from "../../base/probe/faults.ts";
 import { type DiskFaultKind, diskFaults, hostFaults, isHostFault } from "../../contract/host-faults/index.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../contract/components.ts";
+import type { ComponentFaultKind } from "../../contract/control-plane.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/state.ts";
@@ -12,11 +14,17 @@ import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../
 export const SLOW_MOTION = "slow-motion";
 /** ID of the step-mode fault. */
 export const STEP_MODE = "step-mode";
+/** ID of step mode for controllers. */
+export const CONTROLLER_STEPS = "controller-steps";
+export const componentFaultId = (kind: ComponentFaultKind, host: string, part: string): string =>
+  `${kind}:${host}/${part}`;
 /** The message latency in ms that slow motion multiplies: roughly a network hop plus a disk write. */
 const STRETCHED_MS = 5;
 
 /** The stored form of a fault. Its ID and text are derived from this. */
-export type StoredFault = Pick<ActiveFault, "kind" | "host" | "to" | "amount" | "since">;
+export type StoredFault = Pick<ActiveFault, "kind" | "host" | "to" | "amount" | "since"> & {
+  readonly part?: string | undefined;
+};
 
 export class ActiveFaults {
   private readonly faults = new Map<string, ActiveFault>();
@@ -77,6 +85,16 @@ export class ActiveFaults {
     return this.put(STEP_MODE, "step-mode", "", "", 0, "Raft messages and timers are paused");
   }
 
+  controllerSteps(): ActiveFault {
+    return this.put(CONTROLLER_STEPS, "controller-steps", "", "", 0, "the controllers' watch events are held");
+  }
+
+  component(host: string, part: ComponentName, kind: ComponentFaultKind): ActiveFault {
+    this.known(host);
+    const text = `the ${COMPONENT_LABELS[part]} on ${host} is ${kind === "component-paused" ? "paused" : "isolated"}`;
+    return this.keep({ ...this.put(componentFaultId(kind, host, part), kind, host, "", 0, text), part });
+  }
+
   /** @param skewMs how far the clock is ahead; negative if behind */
   skew(host: string, skewMs: number): ActiveFault {
     this.known(host);
@@ -124,12 +142,17 @@ export class ActiveFaults {
   }
 
   /** @throws CommandError if the fault is invalid */
-  restore({ kind, host, to, amount, since }: StoredFault): ActiveFault {
+  restore({ kind, host, to, amount, since, part }: StoredFault): ActiveFault {
     const make = (): ActiveFault => {
       if (isLinkFault(kind)) return this.link(host, to, kind, amount);
       if (kind === "clock-skew") return this.skew(host, amount);
       if (kind === "powered-off") return this.off(host);
       if (kind === "slow-motion") return this.slowMotion(amount);
+      if (kind === "controller-steps") return this.controllerSteps();
+      if (kind === "component-isolated") {
+        if (part === undefined) throw new CommandError("bad-argument", "part: expected the isolated component");
+        return this.component(host, part as ComponentName, kind);
+      }
       return kind === "step-mode" ? this.stepMode() : this.disk(host, kind as DiskFaultKind, amount);
     };
     return this.keep({ ...make(), since });

@@ -17,13 +17,24 @@ import {
 } from "../../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../../contract/state.ts";
-import { ActiveFaults, SLOW_MOTION, STEP_MODE, type StoredFault } from "./active-faults.ts";
+import {
+  ActiveFaults,
+  componentFaultId,
+  CONTROLLER_STEPS,
+  SLOW_MOTION,
+  STEP_MODE,
+  type StoredFault,
+} from "./active-faults.ts";
 import type { FileFaults } from "./file-faults.ts";
 import { logKernelMessage } from "../../userland/kernel/log.ts";
 import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/simulated-host.ts";
 import { exitText } from "../../hosts/units/service-exit.ts";
 import type { StepMode } from "./step-mode.ts";
-import type { ComponentName } from "../../contract/components.ts";
+import { COMPONENT_NAMES, type ComponentName } from "../../contract/components.ts";
+import type { ComponentFaultKind } from "../../contract/control-plane.ts";
+import type { ControlPlane } from "../observation/control-plane/control-plane.ts";
+import { isPaused, pauseComponent, runningComponent } from "./component-faults.ts";
+import type { ControllerSteps } from "./controller-steps.ts";
 
 const KILLED = exitText({ code: null, signal: "SIGKILL", failure: "" });
 
@@ -36,6 +47,8 @@ export interface FaultParts {
   /** @throws CommandError if no host has this name */
   machine(host: string): SimulatedHost;
   readonly mail: StepMode;
+  readonly steps: ControllerSteps;
+  readonly controlPlane: Pick<ControlPlane, "exists" | "isEmbedded" | "absent">;
   readonly feed: ChangeFeed;
   readonly concealment: Concealment;
   note(what: TimelineNote): void;
@@ -85,10 +98,19 @@ export class LabFaults implements FaultControl {
       this.parts.concealment.checkAllowed(subcommand);
   }
 
-  /** The faults to store in state.json. File faults have their own file, and a reboot is temporary. */
+  /** The faults to store in state.json. File faults have their own file, and a reboot is temporary. A component's pause ends with its process: a kubelet that was paused at its start would run no control plane. */
   lasting(): StoredFault[] {
-    const lasting = this.active().filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault));
-    return lasting.map(({ kind, host, to, amount, since }) => ({ kind, host, to, amount, since }));
+    const lasting = this.active().filter(
+      (fault) => !this.files.has(fault.id) && !this.reboots.has(fault) && fault.kind !== "component-paused",
+    );
+    return lasting.map(({ kind, host, to, amount, since, part }) => ({
+      kind,
+      host,
+      to,
+      amount,
+      since,
+      ...(part && { part }),
+    }));
   }
 
   /** Call before the hosts boot. @throws CommandError */
@@ -99,9 +121,11 @@ export class LabFaults implements FaultControl {
         ({ name, member }) =>
           member.real !== undefined && (host === "" || name === host || name === to) && kind in member.impossibleFaults,
       );
-    for (const { kind, host } of faults.filter(isPossible).map((fault) => this.board.restore(fault))) {
+    for (const { kind, host, part } of faults.filter(isPossible).map((fault) => this.board.restore(fault))) {
       if (kind === "powered-off") this.parts.machine(host).off = true;
       if (kind === "step-mode") this.parts.mail.step(true);
+      if (kind === "controller-steps") this.parts.steps.set(true);
+      if (kind === "component-isolated") this.parts.machine(host).links.isolate(part as ComponentName, true);
     }
     this.parts.feed.setFaults(this.board.list());
     this.report();
@@ -174,6 +198,50 @@ export class LabFaults implements FaultControl {
     const fault = this.faulted(this.board.keep(this.files.misconfigure(this.parts.machine(host), part)));
     this.reread(fault);
     return fault;
+  }
+
+  /** @throws CommandError with the reason */
+  component(host: string, part: ComponentName, kind: ComponentFaultKind): ActiveFault {
+    const known = this.board.find(componentFaultId(kind, host, part));
+    if (known !== undefined) return known;
+    const machine = this.parts.machine(host);
+    const process = runningComponent(machine, part, this.parts.controlPlane.isEmbedded(host, part));
+    if (kind === "component-paused") {
+      pauseComponent(machine, part, process);
+      // `componentsTurned` has listed it
+      return this.board.find(componentFaultId(kind, host, part))!;
+    }
+    if (part === "kube-apiserver" && !machine.apiservers.hears)
+      throw new CommandError("failed", `${host}: only the lab's own API server can be isolated, once it is listening`);
+    machine.links.isolate(part, true);
+    this.parts.controlPlane.absent([{ host, name: part }]);
+    return this.faulted(this.board.component(host, part, kind));
+  }
+
+  /** @throws CommandError if the component is not running */
+  resumeComponent(host: string, part: ComponentName): void {
+    const machine = this.parts.machine(host);
+    machine.signal(runningComponent(machine, part, this.parts.controlPlane.isEmbedded(host, part)).pid, "SIGCONT");
+  }
+
+  /** Lists the host's paused components, however they were paused. A pause ends on SIGCONT, or with its process. */
+  componentsTurned(machine: SimulatedHost): void {
+    for (const part of COMPONENT_NAMES) {
+      const [id, process] = [componentFaultId("component-paused", machine.name, part), machine.processOf(part)];
+      if (isPaused(process) === (this.board.find(id) !== undefined)) continue;
+      if (isPaused(process)) this.faulted(this.board.component(machine.name, part, "component-paused"));
+      else this.removed(this.board.undo(id), process === undefined ? "its process has exited" : "");
+    }
+  }
+
+  /** Step mode for controllers, on or off. @throws CommandError */
+  stepControllers(on: boolean): void {
+    if (on === this.parts.steps.view().stepping) return;
+    if (!on) return void this.undo(CONTROLLER_STEPS);
+    if (!this.parts.controlPlane.exists)
+      throw new CommandError("failed", "no Kubernetes component has run in this lab");
+    this.parts.steps.set(true);
+    this.faulted(this.board.controllerSteps());
   }
 
   /** Makes the component reload its files. A unit must be restarted; the kubelet detects a changed manifest itself. */
@@ -305,6 +373,11 @@ export class LabFaults implements FaultControl {
       return "";
     }
     const { fault, remark } = this.revert(id);
+    this.removed(fault, remark);
+    return remark;
+  }
+
+  private removed(fault: ActiveFault, remark: string): void {
     const over = fault.kind === "powered-off" ? `${fault.host} is powered on` : `fault removed: ${fault.text}`;
     this.parts.note({
       host: fault.host,
@@ -314,7 +387,6 @@ export class LabFaults implements FaultControl {
       ...(whatOf(fault) !== "" && { what: "mended", peer: peerOf(fault) }),
     });
     this.changed();
-    return remark;
   }
 
   private revert(id: string): { readonly fault: ActiveFault; readonly remark: string } {
@@ -328,6 +400,10 @@ export class LabFaults implements FaultControl {
     }
     const fault = this.board.undo(id);
     if (fault.kind === "paused") this.parts.machine(fault.host).member.signal("SIGCONT");
+    if (fault.kind === "controller-steps") this.parts.steps.set(false);
+    if (fault.kind === "component-paused") this.resumeComponent(fault.host, fault.part as ComponentName);
+    if (fault.kind === "component-isolated")
+      this.parts.machine(fault.host).links.isolate(fault.part as ComponentName, false);
     if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
     if (ofFiles) this.reread(fault);
     return { fault, remark };

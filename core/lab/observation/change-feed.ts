@@ -4,6 +4,7 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ChangesFrame } from "../../contract/backend.ts";
+import type { ControlPlaneView } from "../../contract/control-plane.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { reduce } from "../../contract/reduce.ts";
 import {
@@ -48,7 +49,10 @@ const OUTPUT_CHARS = 64 * 1024;
 /** Maximum keys listed in one frame. With more, the UI reloads its keys. */
 const KEYS_MAX = 64;
 
-export type TransientChange = Extract<Change, { type: "snapshots" | "meters" | "watching" | "journal" | "kubernetes" }>;
+export type TransientChange = Extract<
+  Change,
+  { type: "snapshots" | "meters" | "watching" | "journal" | "kubernetes" | "traffic" }
+>;
 
 interface PendingLog {
   appended: LogEntryView[];
@@ -75,6 +79,9 @@ export class ChangeFeed {
   private faults: readonly ActiveFault[] | undefined;
   private mail: StepModeView | undefined;
   private services: readonly ServiceView[] | undefined;
+  private controlPlane: Partial<ControlPlaneView> = {};
+  /** by part: the JSON that was last set */
+  private readonly controlPlaneTexts = new Map<string, string>();
   private terminals: readonly TerminalView[] | undefined;
   /** transient changes, which are not part of the state: samples, watchers, log lines, snapshot files */
   private transient: Change[] = [];
@@ -181,6 +188,16 @@ export class ChangeFeed {
     this.services = services;
     this.arm();
   }
+  /** Only the parts that have changed are sent. @param wait how long they may wait for another change, in ms */
+  setControlPlane(parts: Partial<ControlPlaneView>, wait = 0): void {
+    for (const [name, part] of Object.entries(parts)) {
+      const text = JSON.stringify(part);
+      if (text === this.controlPlaneTexts.get(name)) continue;
+      this.controlPlaneTexts.set(name, text);
+      this.controlPlane = { ...this.controlPlane, [name]: part };
+      this.arm(wait);
+    }
+  }
   setTerminals(terminals: readonly TerminalView[]): void {
     this.terminals = terminals;
     this.arm();
@@ -197,17 +214,17 @@ export class ChangeFeed {
   /**
    * Sends a transient change to the subscribers. A pending full report is replaced by a later one of the same thing.
    */
-  pass(change: TransientChange): void {
+  pass(change: TransientChange, wait = change.type === "meters" ? CALM_MS : 0): void {
     // snapshot files are sent only when they change, so they must be recorded even without subscribers
     if (this.listeners.size === 0 && change.type !== "snapshots") return;
-    if (change.type !== "meters" && change.type !== "journal" && change.type !== "kubernetes") {
+    if (change.type === "snapshots" || change.type === "watching") {
       const same = (one: Change): boolean =>
         one.type === change.type &&
         (one.type !== "watching" || (change.type === "watching" && one.watching.host === change.watching.host));
       this.transient = this.transient.filter((one) => !same(one));
     }
     this.transient.push(change);
-    this.arm(change.type === "meters" ? CALM_MS : 0);
+    this.arm(wait);
   }
   terminalOutput(id: string, data: string): void {
     const last = this.terminalChanges.at(-1);
@@ -298,6 +315,8 @@ export class ChangeFeed {
     if (this.mail !== undefined) changes.push({ type: "mail", mail: this.mail });
     if (this.services !== undefined) changes.push({ type: "services", services: this.services });
     if (this.terminals !== undefined) changes.push({ type: "terminals", terminals: this.terminals });
+    if (Object.keys(this.controlPlane).length > 0) changes.push({ type: "control-plane", changed: this.controlPlane });
+    this.controlPlane = {};
     if (this.timeline.length > 0) changes.push({ type: "timeline", events: this.timeline });
     if (isTime && (this.markPace.dueAt <= now || this.markPace.isNear(now))) {
       const { marks, unsampled } = this.marks.take(now);

@@ -6,7 +6,14 @@ import type { Change } from "../../contract/protocol.ts";
 import type { ActiveFault, FaultKind, RaftRequestTrace, TimelineEvent } from "../../contract/state.ts";
 
 /** Faults whose effect is obvious, so the learner may still inject and undo them. */
-const OBVIOUS: ReadonlySet<FaultKind> = new Set<FaultKind>(["paused", "powered-off", "slow-motion", "step-mode"]);
+const OBVIOUS: ReadonlySet<FaultKind> = new Set<FaultKind>([
+  "paused",
+  "component-paused",
+  "powered-off",
+  "slow-motion",
+  "step-mode",
+  "controller-steps",
+]);
 
 /** @param since wall ms when the concealment began; earlier faults belong to the drill's setup */
 export function isVisible(fault: ActiveFault, since: number): boolean {
@@ -41,6 +48,7 @@ export function redactChange(change: Change, since: number): Change {
     };
   if (change.type === "messages")
     return { ...change, marks: change.marks.map((mark) => ({ ...mark, reason: dropReason(mark.reason) })) };
+  if (change.type === "traffic") return { ...change, marks: change.marks.filter(({ at }) => at >= since) };
   if (change.type === "kubernetes") return { ...change, requests: change.requests.filter(({ at }) => at >= since) };
   return change;
 }

@@ -33,8 +33,8 @@ export interface KeyFollowerOptions {
   readonly client: () => Client;
   readonly clock: Clock;
   readonly book: KeyChangeLog;
-  /** `keys` are base64; empty if any key may have changed */
-  readonly onKeys: (revision: number, keys: readonly string[]) => void;
+  /** `keys` are base64; if any key may have changed, they are empty and `events` is absent */
+  readonly onKeys: (revision: number, keys: readonly string[], events?: readonly Event[]) => void;
 }
 
 function stepOf(event: Event, at: number): KeyVersion {
@@ -187,6 +187,7 @@ export class KeyFollower {
     this.options.onKeys(
       revision,
       events.flatMap((event) => (event.kv === undefined ? [] : [event.kv.key.toString("base64")])),
+      events,
     );
   }
 

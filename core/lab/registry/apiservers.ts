@@ -135,6 +135,8 @@ export class Apiservers {
         return;
       }
       case "embedded":
+      case "traffic":
+      case "watches":
         return;
       case "stream":
         if (server.streams.has(record.id) || server.streams.size < STREAMS_MAX) server.streams.set(record.id, record);

@@ -1,6 +1,10 @@
 /** Routes events from the hosts and their members to the parts of the lab that need them. */
 import type { Clock } from "../../base/platform/clock.ts";
+import { REPORTING_COMPONENTS } from "../../base/probe/component-channel.ts";
+import { COMPONENT_NAMES } from "../../contract/components.ts";
 import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
+import type { ControllerSteps } from "../faults/controller-steps.ts";
+import type { ControlPlane } from "../observation/control-plane/control-plane.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
 import type { StepMode } from "../faults/step-mode.ts";
 import type { ViewSubscriptions } from "../observation/view-subscriptions.ts";
@@ -16,6 +20,8 @@ interface EventTargets {
   readonly hosts: LabHosts;
   readonly seen: Observation;
   readonly mail: StepMode;
+  readonly steps: ControllerSteps;
+  readonly controlPlane: ControlPlane;
   readonly faults: LabFaults;
   readonly registry: Registry;
   readonly subscriptions: ViewSubscriptions;
@@ -25,19 +31,22 @@ interface EventTargets {
 
 export function routeHostEvents(parts: EventTargets): HostListener {
   const { seen, mail, faults, registry, services, keeper } = parts;
+  const { controlPlane, steps } = parts;
   const telemetry = memberTelemetry(parts);
   /** Every report of a scheduler, controller manager or kubelet arrives here, wherever the component runs. */
   const componentFact: HostListener["componentFact"] = (host, name, fact) => {
     if (fact.kind === "scheduling") registry.scheduling.accept(host, fact);
-    if (fact.kind === "identity") identities.set(`${host}/${name}`, fact.identity);
+    if (fact.kind === "identity") controlPlane.identified({ host, name }, fact.identity);
+    if (fact.kind === "step") steps.accept(host, name, fact);
   };
-  const identities = new Map<string, string>();
   return {
     componentFact,
+    unanswered: (host, request) => controlPlane.unanswered(host, request),
     word: (host, word) => telemetry.accept(host, word),
     apiserverWord(host, word) {
       const wasStale = registry.hasStaleCaches(host);
       registry.accept(host, word);
+      controlPlane.apiserverWord(host, word);
       for (const record of word.type === "records" ? word.records : [])
         if (record.kind === "embedded") componentFact(host, record.component, record.fact);
       if (registry.hasStaleCaches(host) !== wasStale) services.reportSoon();
@@ -45,6 +54,11 @@ export function routeHostEvents(parts: EventTargets): HostListener {
     changed(host) {
       seen.feed.member(host.view());
       registry.turned(host.name, host.apiservers.runs);
+      faults.componentsTurned(host);
+      const absent = COMPONENT_NAMES.filter((name) => host.processOf(name) === undefined);
+      controlPlane.absent(absent.map((name) => ({ host: host.name, name })));
+      for (const name of absent.includes("kube-apiserver") ? REPORTING_COMPONENTS : [])
+        if (controlPlane.isEmbedded(host.name, name)) steps.lost(host.name, name);
       services.reportSoon();
       keeper.changed();
     },

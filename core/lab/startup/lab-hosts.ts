@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { configureNetwork } from "../../hosts/kubelet/pod-network.ts";
 import { type HostAddress, hostAddresses, namesOf } from "../../hosts/addresses.ts";
 import { KubernetesPki } from "../../hosts/apiserver/kubernetes-pki.ts";
+import type { UnansweredRequest } from "../../hosts/control-plane/socket-owners.ts";
 import type { HostTree } from "../../hosts/files/host-tree.ts";
 import type { HostPlan } from "../../hosts/host-files.ts";
 import { provisionKubeconfigs, provisionKubelet, provisionManifests } from "../../hosts/kubelet/kubelet-files.ts";
@@ -61,6 +62,7 @@ export interface HostListener {
   word(host: string, word: MemberMessage): void;
   apiserverWord(host: string, word: ApiserverMessage): void;
   componentFact(host: string, component: ReportingComponent, fact: ComponentFact): void;
+  unanswered(host: string, request: UnansweredRequest): void;
   changed(host: SimulatedHost): void;
   processTurned(host: string, state: ProcessState, failure: string): void;
 }
@@ -147,6 +149,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
       onWord: (word) => listeners.forEach((listener) => listener.word(own.host, word)),
       onApiserverWord: (word) => listeners.forEach((listener) => listener.apiserverWord(own.host, word)),
       onComponentFact: (...report) => listeners.forEach((listener) => listener.componentFact(own.host, ...report)),
+      onUnanswered: (request) => listeners.forEach((listener) => listener.unanswered(own.host, request)),
       onChange: () => listeners.forEach((listener) => listener.changed(host)),
       onProcess: (state, failure) => listeners.forEach((listener) => listener.processTurned(own.host, state, failure)),
       world,

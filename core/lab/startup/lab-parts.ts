@@ -11,6 +11,8 @@ import { LAB_USERS } from "../../contract/labs.ts";
 import { RECORDING_MS_MAX } from "../../contract/recording.ts";
 import { DataDir } from "../disk/data-dir.ts";
 import { FileFaults, type ReplacedFile } from "../faults/file-faults.ts";
+import { ControllerSteps } from "../faults/controller-steps.ts";
+import { ControlPlane, type ControlPlaneOptions } from "../observation/control-plane/control-plane.ts";
 import { LabFaults } from "../faults/lab-faults.ts";
 import { StepMode } from "../faults/step-mode.ts";
 import { Keys } from "../keys/keys.ts";
@@ -39,6 +41,7 @@ import { realEtcdNotices } from "../real-etcd/notices.ts";
 export interface LabParts extends CommandContext {
   readonly hosts: LabHosts;
   readonly follower: KeyFollower;
+  readonly controlPlane: ControlPlane;
   readonly poller: BackgroundPoller;
   readonly realMembers: readonly RealMemberPoller[];
   readonly notices: readonly string[];
@@ -49,8 +52,8 @@ export interface LabParts extends CommandContext {
   readonly bootstrap: ClusterBootstrap | undefined;
 }
 
-type Watched = Pick<LabParts, "hosts" | "seen" | "disk"> & { readonly countExpired: () => void };
-type Breakable = Pick<LabParts, "mail" | "faults">;
+type Watched = Pick<LabParts, "hosts" | "seen" | "disk" | "controlPlane"> & { readonly countExpired: () => void };
+type Breakable = Pick<LabParts, "mail" | "steps" | "faults">;
 type Readers = Pick<LabParts, "keys" | "follower" | "pastKeys" | "registry" | "logs" | "snapshots">;
 
 export function assemble(options: LabOptions, directory: LabDirectory): LabParts {
@@ -71,19 +74,31 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
       world: () => world,
     });
   const hosts = move?.isNone === false ? fileFaults.whileReaddressing(furnish) : furnish([]);
-  const watched = watch(options, directory, hosts);
-  const { seen } = watched;
-  const { mail, faults } = makeBreakable(options, watched, fileFaults, () => keeper.changed());
+  const watched = watch(options, directory, hosts, () => readers.keys.connection);
+  const { seen, controlPlane } = watched;
+  const { mail, steps, faults } = makeBreakable(options, watched, fileFaults, () => keeper.changed());
   const keeper: StateKeeper = new StateKeeper({ directory: options.directory, clock, hosts, faults, move });
   if (move !== undefined) renewUnlessExpiredOnPurpose(options, hosts, faults);
   directory.remember();
-  const readers = makeReaders(options, watched, mail);
+  const readers: Readers = makeReaders(options, watched, mail);
   if (shape.auth) readers.keys.assume({ name: "root", password: LAB_USERS.root });
   const { subscriptions, poller } = attend(options, watched, readers);
-  const world: ShellWorld = shellWorld(options, hosts, faults, mail, readers.keys);
+  const world: ShellWorld = shellWorld(options, hosts, faults, mail, steps, readers.keys);
   const services = new ServiceReporter(hosts.all, seen, clock, (host) => readers.registry.hasStaleCaches(host));
   hosts.listen(
-    routeHostEvents({ clock, hosts, seen, mail, faults, registry: readers.registry, subscriptions, services, keeper }),
+    routeHostEvents({
+      controlPlane,
+      steps,
+      clock,
+      hosts,
+      seen,
+      mail,
+      faults,
+      registry: readers.registry,
+      subscriptions,
+      services,
+      keeper,
+    }),
   );
   for (const host of hosts.all) seen.feed.member(host.view());
   services.reportSoon();
@@ -98,6 +113,7 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
     realMembers,
     notices,
     mail,
+    steps,
     faults,
     subscriptions,
     poller,
@@ -109,7 +125,12 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
   };
 }
 
-function watch({ id, directory, version, clock }: LabOptions, { file, shape }: LabDirectory, hosts: LabHosts): Watched {
+function watch(
+  { id, directory, version, clock }: LabOptions,
+  { file, shape }: LabDirectory,
+  hosts: LabHosts,
+  client: ControlPlaneOptions["client"],
+): Watched {
   const lab = {
     ...(id !== undefined && { id }),
     name: file.name,
@@ -140,12 +161,20 @@ function watch({ id, directory, version, clock }: LabOptions, { file, shape }: L
   const countExpired = (): void => {
     for (const [host, certificates] of expired) host.member.observedExpired(certificates.count(clock.now()));
   };
-  return { hosts, seen, disk: new DataDir(), countExpired };
+  const controlPlane = new ControlPlane({
+    clock,
+    feed: seen.feed,
+    hosts: hosts.all,
+    hostOfMember: (member) => hosts.ofMember(member),
+    client,
+    isRehearsal: shape.rehearsal === true,
+  });
+  return { hosts, seen, controlPlane, disk: new DataDir(), countExpired };
 }
 
 function makeBreakable(
   { id, clock }: LabOptions,
-  { hosts, seen, disk, countExpired }: Watched,
+  { hosts, seen, disk, controlPlane, countExpired }: Watched,
   files: FileFaults,
   faultsChanged: () => void,
 ): Breakable {
@@ -155,7 +184,16 @@ function makeBreakable(
     send: (host, word) => hosts.machine(host).member.send(word),
     onChange: (view) => seen.feed.setMail(view),
   });
+  const steps = new ControllerSteps({
+    clock,
+    send(order, host) {
+      for (const { links } of host === undefined ? hosts.all : [hosts.machine(host)]) links.send(order);
+    },
+    onChange: (step) => seen.feed.setControlPlane({ step }),
+  });
   const faults = new LabFaults({
+    steps,
+    controlPlane,
     labId: id,
     files,
     names,
@@ -172,7 +210,7 @@ function makeBreakable(
       countExpired();
     },
   });
-  return { mail, faults };
+  return { mail, steps, faults };
 }
 
 /**
@@ -190,7 +228,7 @@ function renewUnlessExpiredOnPurpose({ directory, clock }: LabOptions, hosts: La
 }
 
 /** Creates the parts that read from the cluster and from the hosts' files. */
-function makeReaders({ clock, programs }: LabOptions, { hosts, seen }: Watched, mail: StepMode): Readers {
+function makeReaders({ clock, programs }: LabOptions, { hosts, seen, controlPlane }: Watched, mail: StepMode): Readers {
   const { feed, ways } = seen;
   const keys = new Keys(
     hosts.all.map((host) => (options) => new HostChannel(host, options)),
@@ -202,7 +240,8 @@ function makeReaders({ clock, programs }: LabOptions, { hosts, seen }: Watched, 
     client,
     clock,
     book,
-    onKeys(revision, changed) {
+    onKeys(revision, changed, events) {
+      controlPlane.keysChanged(events);
       ways.watched(revision, changed, clock.now());
       feed.keysChanged(revision, changed);
     },

@@ -1,6 +1,7 @@
 /** The view of the lab that its hosts' shells get. */
 import type { ShellWorld } from "../../userland/world.ts";
 import { heldMessageText } from "../../contract/held-message-text.ts";
+import type { ControllerSteps } from "../faults/controller-steps.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
 import type { StepMode } from "../faults/step-mode.ts";
 import type { Keys } from "../keys/keys.ts";
@@ -12,6 +13,7 @@ export function shellWorld(
   hosts: LabHosts,
   faults: LabFaults,
   mail: StepMode,
+  controllers: ControllerSteps,
   keys: Keys,
 ): ShellWorld {
   return {
@@ -22,6 +24,7 @@ export function shellWorld(
     ...(observeCommand !== undefined && { observeCommand }),
     faults,
     steps: {
+      controllers,
       set: (on) => faults.step(on),
       letters: () =>
         mail.view().letters.map((letter) => ({

@@ -7,14 +7,28 @@ import { join } from "node:path";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { LinkRule } from "../../userland/commands/network/link-rules.ts";
 import type { UnitState } from "../../hosts/units/unit-state.ts";
+import { COMPONENT_NAMES } from "../../contract/components.ts";
 import { diskFaultKinds } from "../../contract/host-faults/index.ts";
 import { linkFaultKinds } from "../../contract/link-faults/index.ts";
-import { anyText, bad, type Check, id, integer, list, oneOf, record, text } from "../../contract/validators.ts";
+import {
+  anyText,
+  bad,
+  type Check,
+  id,
+  integer,
+  list,
+  oneOf,
+  optional,
+  record,
+  text,
+} from "../../contract/validators.ts";
 import type { StoredFault } from "../faults/active-faults.ts";
 import { readJsonFile } from "../json-file.ts";
 
 export const STATE_FILE = "state.json";
-export const STATE_VERSION = 1;
+export const STATE_VERSION = 2;
+/** A file without these faults is written as version 1, so that earlier releases open the lab. */
+const SINCE_VERSION_2 = ["component-isolated", "controller-steps"] as const;
 
 export interface HostState {
   readonly name: string;
@@ -52,6 +66,7 @@ export function readState(directory: string, names: readonly string[]): StoredSt
     "powered-off",
     "slow-motion",
     "step-mode",
+    ...SINCE_VERSION_2,
   );
   const unit = record<UnitState>({
     name: words,
@@ -60,7 +75,16 @@ export function readState(directory: string, names: readonly string[]): StoredSt
     outcome: words,
   });
   const check = record<StoredState>({
-    faults: many(record<StoredFault>({ kind, host: hostOrNone, to: hostOrNone, amount: finite, since: finite })),
+    faults: many(
+      record<StoredFault>({
+        kind,
+        host: hostOrNone,
+        to: hostOrNone,
+        amount: finite,
+        since: finite,
+        part: optional(oneOf(...COMPONENT_NAMES)),
+      }),
+    ),
     rules: many(
       record<LinkRule>({ number: whole, host, program: oneOf("tc", "iptables", "nft"), text: words, faults: many(id) }),
     ),
@@ -79,6 +103,7 @@ export function readState(directory: string, names: readonly string[]): StoredSt
 
 export function writeState(directory: string, state: StoredState): void {
   const path = join(directory, STATE_FILE);
+  const version = state.faults.some(({ kind }) => SINCE_VERSION_2.some((one) => one === kind)) ? STATE_VERSION : 1;
   if (state.faults.length + state.deletedInUse.length + state.hosts.length === 0) rmSync(path, { force: true });
-  else replaceFile(path, `${JSON.stringify({ version: STATE_VERSION, ...state }, null, 2)}\n`);
+  else replaceFile(path, `${JSON.stringify({ version, ...state }, null, 2)}\n`);
 }

@@ -1,7 +1,7 @@
 /** The background tasks of an API server. */
 import { randomUUID } from "node:crypto";
 import { nodeClock as clock } from "../../base/platform/node/clock.ts";
-import { componentChannels } from "../../base/probe/component-channel.ts";
+import type { ComponentChannels } from "../../base/probe/component-channel.ts";
 import { Controllers } from "../../kubernetes/controllers/index.ts";
 import type { Api } from "../../kubernetes/server/api.ts";
 import { EtcdHealth } from "../../kubernetes/server/http/health.ts";
@@ -21,6 +21,7 @@ interface TaskOptions {
   /** called when the server may report that it is ready */
   readonly onBootstrapped: () => void;
   readonly log: Log;
+  readonly channels: ComponentChannels;
 }
 
 interface Tasks {
@@ -57,7 +58,7 @@ export function startTasks(options: TaskOptions): Tasks {
     rootCa: settings.rootCa,
     accountKey: settings.accounts?.signing,
     work: settings.controllers,
-    channels: componentChannels((component, fact) => api.trace.add({ kind: "embedded", component, fact })),
+    channels: options.channels,
     // without controllers, in this process or beside it, a restored cluster is left as it is
     updatesRoles: settings.controllers || options.separateComponents,
     onBootstrapped() {

@@ -12,7 +12,7 @@ import { releaseIn } from "../../base/platform/kubernetes-versions.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ProgramIo } from "../program.ts";
 import { EncryptionReload, loadedConfigMetric } from "./encryption-reload.ts";
-import { type EtcdLink, linkEtcd } from "./etcd-link.ts";
+import { type EtcdInstruments, type EtcdLink, linkEtcd } from "./etcd-link.ts";
 import { serversOf } from "./etcd-overrides.ts";
 import { kinds } from "./kinds.ts";
 import type { Log } from "./log.ts";
@@ -33,12 +33,18 @@ export interface Storage {
   readonly encryptionMetrics: () => string;
 }
 
-export function createApi(settings: Settings, io: ProgramIo, trace: Trace, log: Log): Storage {
-  const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log);
+export function createApi(
+  settings: Settings,
+  io: ProgramIo,
+  trace: Trace,
+  log: Log,
+  instruments?: EtcdInstruments,
+): Storage {
+  const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log, instruments);
   const others = new Map(
     [...settings.etcd.overrides.values()].map((servers) => [
       servers,
-      linkEtcd(servers, settings.etcd, io.addressBook, secondaryStoreTrace(trace), log),
+      linkEtcd(servers, settings.etcd, io.addressBook, secondaryStoreTrace(trace), log, instruments),
     ]),
   );
   const etcds = [main, ...others.values()];

@@ -9,6 +9,8 @@ import { EventLeases } from "../../kubernetes/server/storage/event-leases.ts";
 import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
 import { type StoreTrace, TraceStore, tracedGrants } from "../../kubernetes/server/tracing/trace-store.ts";
 import type { Log } from "./log.ts";
+import type { Isolation } from "./isolation.ts";
+import { type EtcdObserver, observedChannel } from "./observed-channel.ts";
 import type { Settings } from "./settings.ts";
 
 /** /metrics must respond while etcd is down. */
@@ -26,14 +28,22 @@ export interface EtcdLink {
   close(): void;
 }
 
+/** How a lab observes and cuts the link. */
+export interface EtcdInstruments {
+  readonly observer: EtcdObserver;
+  readonly isolation: Isolation;
+}
+
 export function linkEtcd(
   servers: readonly string[],
   settings: Settings["etcd"],
   addressBook: AddressBook,
   trace: StoreTrace,
   log: Log,
+  instruments?: EtcdInstruments,
 ): EtcdLink {
-  const channel = connectWaitForReady(servers, {
+  const plain = connectWaitForReady(servers, {
+    ...(instruments && { onSocket: instruments.isolation.dialled }),
     addressBook,
     userAgent: "kube-apiserver",
     dialTimeoutMs: 20_000,
@@ -42,6 +52,7 @@ export function linkEtcd(
     leavesOnGoaway: true,
     ...(settings.tls === undefined ? {} : { tls: new TlsDialer(settings.tls, ["h2"]) }),
   });
+  const channel = instruments === undefined ? plain : observedChannel(plain, instruments.observer);
   const client = new Client(channel);
   const watches = new Watches(channel);
   const leases = new EventLeases(tracedGrants(client, trace), nodeClock, {

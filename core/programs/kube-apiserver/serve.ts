@@ -10,11 +10,14 @@ import type { Handler } from "../../kubernetes/server/http/handler.ts";
 import { RequestMeters } from "../../kubernetes/server/metrics/request-meters.ts";
 import { Trace } from "../../kubernetes/server/tracing/trace.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { type ApiserverMessage, SEPARATE_COMPONENTS } from "../../base/probe/apiserver-channel.ts";
+import { type ApiserverMessage, type ApiserverOrder, SEPARATE_COMPONENTS } from "../../base/probe/apiserver-channel.ts";
+import { componentChannels } from "../../base/probe/component-channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 import type { ProgramIo } from "../program.ts";
 import { auditWriter } from "./audit-writer.ts";
 import { startReadOnlyTasks, startTasks } from "./background-tasks.ts";
+import { Isolation } from "./isolation.ts";
+import { TrafficProbe } from "./traffic-probe.ts";
 import type { Log } from "./log.ts";
 import { followServingFiles } from "./serving-files.ts";
 import { type Settings } from "./settings.ts";
@@ -35,15 +38,24 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   const startedAt = clock.now();
   const gone = new AbortController();
   const link = parentChannel<ApiserverMessage>(() => gone.abort());
-  link?.listen();
   const trace = new Trace(clock, link);
-  const storage = createApi(settings, io, trace, log);
+  const [probe, isolation] = [new TrafficProbe(clock, (record) => trace.add(record)), new Isolation()];
+  trace.onRecord = (record) => probe.hear(record);
+  const channels = componentChannels((component, fact) => trace.add({ kind: "embedded", component, fact }));
+  // the lab sends orders only after the hello
+  link?.listen((word) => {
+    const order = word as ApiserverOrder;
+    if (order.type === "step" || order.type === "deliver") for (const one of Object.values(channels)) one.send(order);
+    else if (order.type === "traffic") probe.turn(order.on);
+    else if (!state.ending) isolation.set(order.on, server);
+  });
+  const storage = createApi(settings, io, trace, log, link && { observer: probe, isolation });
   const { api, store, etcds } = storage;
   const meters = new RequestMeters();
   const state: ServerState = { bootstrapped: false, ending: false, port: settings.bind.port };
   const audit = auditWriter(settings.audit, log, (line) => io.stdout.write(line));
   const handler = createHandler(settings, io, log, { storage, state, meters, audit, startedAt });
-  const { server, secure } = createHttpsServer(settings, handler, log);
+  const { server, secure } = createHttpsServer(settings, handler, link && probe, log);
   logStartup(settings, log);
   if (!(await listen(server, settings, io, log))) {
     for (const etcd of etcds) etcd.close();
@@ -76,6 +88,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     settings,
     port: state.port,
     separateComponents: io.env[SEPARATE_COMPONENTS] !== undefined,
+    channels,
     onBootstrapped: () => (state.bootstrapped = true),
     log,
   });
@@ -111,6 +124,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
 function createHttpsServer(
   settings: Settings,
   handler: Handler,
+  probe: TrafficProbe | undefined,
   log: Log,
 ): { readonly server: Server; readonly secure: SecureContextOptions } {
   const cas = [settings.clientCa, settings.frontProxyCa].filter((one) => one !== undefined);
@@ -123,7 +137,10 @@ function createHttpsServer(
     rejectUnauthorized: false,
     keepAliveTimeout: IDLE_MS,
   });
-  server.on("request", (request, response) => void handler.handle(request, response));
+  server.on("request", (request, response) => {
+    const handle = (): Promise<void> => handler.handle(request, response);
+    void (probe?.serve(request, response, handle) ?? handle());
+  });
   server.on("upgrade", (request, socket: Socket, head: Buffer) => void handler.upgrade(request, socket, head));
   server.on("tlsClientError", (error: Error, socket) => {
     if (settings.verbosity >= 2) log(`http: TLS handshake error: ${error.message}`);

@@ -2,6 +2,7 @@
  * A lab without members, for shell tests: hosts with real directories, services that only change state, and programs
  * that only print.
  */
+import { NO_CONTROL_PLANE } from "../../contract/control-plane.ts";
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -184,6 +185,9 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       startKilled: () => undefined,
       pause: (on) => void calls.push(`pause ${on}`),
       resume: (on) => void calls.push(`resume ${on}`),
+      component: (on, part, kind) => put(`${kind}:${on}/${part}`, `${on}: ${part} ${kind}`),
+      resumeComponent: (on, part) => void calls.push(`resume ${on} ${part}`),
+      stepControllers: (on) => void calls.push(`step controllers ${on}`),
       list: () => [...faults.values()],
       active: () => [...faults.values()],
       checkAllowed: () => undefined,
@@ -195,6 +199,11 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       heal: () => faults.clear(),
     },
     steps: {
+      controllers: {
+        view: () => NO_CONTROL_PLANE.step,
+        deliver: (id) => void calls.push(`deliver ${id}`),
+        when: (find) => Promise.resolve(find(NO_CONTROL_PLANE.step)),
+      },
       set: (on) => void calls.push(`step ${on}`),
       letters: () => [{ id: "m1/1", text: "m1 to m2: MsgApp" }],
       settle: (ids, fate) => void calls.push(`${fate} ${ids.join(" ")}`),

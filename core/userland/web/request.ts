@@ -103,6 +103,7 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
           }),
         })
       : plainRequest(options);
+    sent.once("socket", (socket) => book.observer?.opened(socket));
     let answer: IncomingMessage | undefined;
     const limit = (ms: number, words: string): (() => void) => {
       const timer = ms > 0 ? setTimeout(() => (answer ?? sent).destroy(new WebError(28, words)), ms) : undefined;

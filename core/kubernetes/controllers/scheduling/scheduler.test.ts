@@ -39,7 +39,7 @@ beforeEach(async () => {
     clock,
     draw: () => 0.5,
     log: () => undefined,
-    channel: new ComponentChannel((fact) => facts.push(fact)),
+    channel: new ComponentChannel("kube-scheduler", (fact) => facts.push(fact)),
   });
   scheduler = new Scheduler(cluster);
   await make("namespaces", "", { metadata: { name: "default" } });

@@ -56,6 +56,7 @@ export class Scheduler {
     );
     this.lookAround();
     for (const pod of waiting.sort((a, b) => priorityOf(b) - priorityOf(a))) {
+      cluster.compared(NAME, pod, () => ({ "assigned nodes": [1, 0] }));
       if (this.turnedAway.get(pod) === this.situation) continue;
       const volumes = this.volumesOf(pod);
       if (volumes === undefined) continue;

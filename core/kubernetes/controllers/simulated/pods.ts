@@ -50,7 +50,7 @@ export class SimulatedPods {
     // a mirror pod represents a real static pod, which is not simulated
     for (const pod of this.cluster.all("pods"))
       if (textAt(pod, "spec.nodeName") === this.machine.name && !isMirror(pod))
-        next = Math.min(next, await this.syncPod(pod, node));
+        next = Math.min(next, (await this.cluster.reconcile(NAME, pod, () => this.syncPod(pod, node))) ?? next);
     return Math.max(50, next);
   }
 
@@ -58,10 +58,18 @@ export class SimulatedPods {
     const { cluster } = this;
     const now = cluster.clock.now();
     const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata;
+    cluster.compared(NAME, pod, () => ({
+      "running containers": [
+        isActive(pod) ? listAt(pod, "spec.containers").length : 0,
+        listAt(pod, "status.containerStatuses").filter((one) => at(one, "state.running") !== undefined).length,
+      ],
+    }));
+    // in step mode, the reaction belongs to the step
+    const delayMs = cluster.isStepping ? 0 : START_MS;
     if (deletionTimestamp !== undefined) {
       // only a finalizer blocks the removal
       if (deletionGracePeriodSeconds === 0) return IDLE_MS;
-      const left = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1000 + START_MS - now;
+      const left = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1000 + delayMs - now;
       if (left > 0) return left;
       await cluster.report(pod, "Normal", "Killing", "Stopping the simulated containers", NAME);
       await cluster.remove("", "pods", pod, NAME, { grace: 0, propagation: "" });
@@ -70,9 +78,7 @@ export class SimulatedPods {
     if (isPodTerminal(pod)) return IDLE_MS;
     const isNew = textAt(pod, "status.podIP") === "";
     const left =
-      Date.parse(String(conditionOf(pod, "PodScheduled")?.["lastTransitionTime"] ?? creationTimestamp)) +
-      START_MS -
-      now;
+      Date.parse(String(conditionOf(pod, "PodScheduled")?.["lastTransitionTime"] ?? creationTimestamp)) + delayMs - now;
     if (isNew && left > 0) return left;
     if (!(await this.admit(pod, node))) return IDLE_MS;
     const around = {

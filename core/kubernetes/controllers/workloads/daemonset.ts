@@ -1,6 +1,6 @@
 /** DaemonSets: one pod on each node (kubernetes pkg/controller/daemon). */
 import type { KubeObject } from "../../schema/index.ts";
-import { sameJson } from "../../server/objects/kube-object.ts";
+import { numberAt, sameJson } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { msUntilNext } from "./availability.ts";
 import { HASH, planDaemons, podFor } from "./daemon-plan.ts";
@@ -10,11 +10,8 @@ import { keepRevisions, referencedRevisions } from "./revisions.ts";
 const NAME = "daemonset-controller";
 
 /** @returns ms until the next sync */
-export async function syncDaemonSets(cluster: Cluster): Promise<number> {
-  let next = Infinity;
-  for (const set of cluster.all("daemonsets"))
-    if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
-  return next;
+export function syncDaemonSets(cluster: Cluster): Promise<number> {
+  return cluster.reconcileAll(NAME, "daemonsets", (set) => syncOne(cluster, set));
 }
 
 async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
@@ -23,6 +20,13 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   const { hash } = await keepRevisions(cluster, set, HASH, inUse, NAME);
   const now = cluster.clock.now();
   const { create, remove, status } = planDaemons(set, hash, cluster.all("nodes"), pods, now);
+  cluster.compared(NAME, set, () => {
+    const count = (field: string): number => numberAt(status, field, 0);
+    return {
+      "nodes with a pod": [count("desiredNumberScheduled"), count("currentNumberScheduled")],
+      "ready pods": [count("desiredNumberScheduled"), count("numberReady")],
+    };
+  });
   for (const node of create) {
     const pod = await cluster.create("", "pods", podFor(set, hash, node), NAME);
     if (pod !== undefined)

@@ -7,6 +7,7 @@ import { at, isPlainObject, type JsonMap, numberAt, sameJson } from "../../serve
 import type { Cluster } from "../cluster.ts";
 import { isPodTerminal, ownerOf, templateHash } from "../pods.ts";
 import {
+  desiredReplicasOf,
   isResized,
   nextScales,
   proportionalScales,
@@ -45,14 +46,11 @@ function bare(template: unknown): unknown {
 }
 
 /** @returns ms until the next progress deadline */
-export async function syncDeployments(cluster: Cluster): Promise<number> {
-  let next = Infinity;
-  for (const deployment of cluster.all("deployments")) {
-    if (deployment.metadata.deletionTimestamp !== undefined) continue;
+export function syncDeployments(cluster: Cluster): Promise<number> {
+  return cluster.reconcileAll(NAME, "deployments", async (deployment) => {
     await syncOne(cluster, deployment);
-    next = Math.min(next, Math.max(0, deadlineOf(deployment) - cluster.clock.now()) + 1);
-  }
-  return next;
+    return Math.max(0, deadlineOf(deployment) - cluster.clock.now()) + 1;
+  });
 }
 
 async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> {
@@ -71,9 +69,18 @@ async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> 
   const waits =
     recreates(deployment) &&
     old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(isPodTerminal));
+  cluster.compared(NAME, deployment, () => {
+    const wanted = desiredReplicasOf(deployment);
+    if (known === undefined) return { "ReplicaSets with its pod template": [1, 0] };
+    return {
+      "replicas of its ReplicaSet": [wanted, replicasOf(known)],
+      ...(old.length > 0 && { "replicas of old ReplicaSets": [0, old.reduce((sum, set) => sum + replicasOf(set), 0)] }),
+      "available pods": [wanted, sets.reduce((sum, set) => sum + numberAt(set, "status.availableReplicas", 0), 0)],
+    };
+  });
   let current = known && (await keepUp(cluster, deployment, known, revision));
   if (known === undefined && !onlyScales && !waits)
-    current = await cluster.create("apps", "replicasets", setFor(deployment, revision), NAME);
+    current = await createSet(cluster, deployment, setFor(deployment, revision), old);
   const all = current === undefined ? old : [current, ...old];
   let scales: Scales = new Map();
   if (onlyScales) scales = proportionalScales(deployment, all);
@@ -94,6 +101,20 @@ async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> 
     .sort((a, b) => revisionOf(b) - revisionOf(a))
     .slice(numberAt(deployment, "spec.revisionHistoryLimit", 10)))
     await cluster.remove("apps", "replicasets", set, NAME);
+}
+
+/** As in Kubernetes, a new ReplicaSet is created with as many replicas as the rollout allows. */
+async function createSet(
+  cluster: Cluster,
+  deployment: KubeObject,
+  empty: KubeObject,
+  old: readonly KubeObject[],
+): Promise<KubeObject | undefined> {
+  const replicas = nextScales(deployment, { ...empty, metadata: { uid: "" } }, old).get("") ?? 0;
+  const spec = { ...(empty["spec"] as JsonMap), replicas };
+  const set = await cluster.create("apps", "replicasets", { ...empty, spec }, NAME);
+  if (set !== undefined) await reportScale(cluster, deployment, set, 0, replicas);
+  return set;
 }
 
 function setFor(deployment: KubeObject, revision: number): KubeObject {
@@ -132,8 +153,17 @@ function keepUp(cluster: Cluster, deployment: KubeObject, set: KubeObject, least
 }
 
 async function scale(cluster: Cluster, deployment: KubeObject, set: KubeObject, replicas: number): Promise<void> {
-  const before = replicasOf(set);
   await revise(cluster, "replicasets", set, replicaAnnotations(deployment), { replicas });
+  await reportScale(cluster, deployment, set, replicasOf(set), replicas);
+}
+
+async function reportScale(
+  cluster: Cluster,
+  deployment: KubeObject,
+  set: KubeObject,
+  before: number,
+  replicas: number,
+): Promise<void> {
   if (replicas === before) return;
   const message = `Scaled ${replicas > before ? "up" : "down"} replica set ${set.metadata.name!} from ${before} to ${replicas}`;
   await cluster.report(deployment, "Normal", "ScalingReplicaSet", message, NAME);

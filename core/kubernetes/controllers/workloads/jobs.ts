@@ -223,24 +223,27 @@ function backOff(pods: readonly KubeObject[], now: number): number {
 
 /** @returns ms until the next sync */
 export async function syncJobs(cluster: Cluster): Promise<number> {
-  const jobs = cluster.all("jobs");
-  const uids = new Set(jobs.map(({ metadata }) => metadata.uid));
+  const uids = new Set(cluster.all("jobs").map(({ metadata }) => metadata.uid));
   for (const pod of cluster.all("pods"))
     if (
       isTracked(pod) &&
       !pod.metadata.ownerReferences?.some(({ uid, controller }) => controller === true && uids.has(uid))
     )
       await release(cluster, pod);
-  let next = Infinity;
-  for (const job of jobs)
-    if (job.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, job));
-  return next;
+  return cluster.reconcileAll(NAME, "jobs", (job) => syncOne(cluster, job));
 }
 
 async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
   const pods = cluster.ownedBy("pods", job);
   if (isFinished(job)) return expire(cluster, job);
   const plan = planJob(job, pods, cluster.clock.now());
+  cluster.compared(NAME, job, () => {
+    const active = numberAt(plan.status, "active", 0);
+    return {
+      "succeeded pods": [numberAt(job, "spec.completions", 1), numberAt(plan.status, "succeeded", 0)],
+      "active pods": [active + plan.create.length - plan.remove.length, active],
+    };
+  });
   // record terminated pods in the status before removing their finalizers
   if (
     !sameJson(at(job, "status"), plan.status) &&

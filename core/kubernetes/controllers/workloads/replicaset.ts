@@ -21,8 +21,7 @@ const KINDS = [
 export async function syncReplicaSets(cluster: Cluster): Promise<number> {
   let next = Infinity;
   for (const kind of KINDS)
-    for (const set of cluster.all(kind.plural))
-      if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, kind, set));
+    next = Math.min(next, await cluster.reconcileAll(kind.name, kind.plural, (set) => syncOne(cluster, kind, set)));
   return next;
 }
 
@@ -33,6 +32,10 @@ async function syncOne(
 ): Promise<number> {
   const pods = (await claim(cluster, "pods", set, name)).filter(isActive);
   const wanted = numberAt(set, "spec.replicas", 1);
+  cluster.compared(name, set, () => ({
+    pods: [wanted, pods.length],
+    "ready pods": [wanted, pods.filter(isReady).length],
+  }));
   let refusal: string | undefined;
   for (let count = pods.length; count < wanted; count++) {
     const pod = await cluster.create("", "pods", podFrom(set), name, (message) => (refusal = message));
@@ -65,7 +68,8 @@ async function syncOne(
     }),
     ...(refusal !== undefined && { conditions: [failure()] }),
   };
-  if (!sameJson(at(set, "status"), status))
-    await cluster.change(group, plural, set, "status", name, (current) => ({ ...current, status }));
+  const stored = cluster.newest(plural, set);
+  if (!sameJson(at(stored, "status"), status))
+    await cluster.change(group, plural, stored, "status", name, (current) => ({ ...current, status }));
   return msUntilNext(set, pods, now);
 }

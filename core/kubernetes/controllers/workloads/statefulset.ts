@@ -59,11 +59,8 @@ export function nextSteps(set: KubeObject, revision: string, pods: readonly Kube
 }
 
 /** @returns ms until the next sync */
-export async function syncStatefulSets(cluster: Cluster): Promise<number> {
-  let next = Infinity;
-  for (const set of cluster.all("statefulsets"))
-    if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
-  return next;
+export function syncStatefulSets(cluster: Cluster): Promise<number> {
+  return cluster.reconcileAll(NAME, "statefulsets", (set) => syncOne(cluster, set));
 }
 
 async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
@@ -75,6 +72,11 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
     (pod) => pod.metadata.name === `${set.metadata.name!}-${ordinal(pod)}`,
   );
   const now = cluster.clock.now();
+  const wanted = numberAt(set, "spec.replicas", 1);
+  cluster.compared(NAME, set, () => ({
+    pods: [wanted, pods.length],
+    "ready pods": [wanted, pods.filter(isReady).length],
+  }));
   for (const pod of pods) await tieClaims(cluster, set, pod);
   const { name: revision } = await keepRevisions(
     cluster,

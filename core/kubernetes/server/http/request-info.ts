@@ -81,6 +81,24 @@ export function requestInfo(method: string, path: string, query: URLSearchParams
   };
 }
 
+export interface RequestSummary {
+  readonly verb: string;
+  /** plural, with any subresource */
+  readonly resource: string;
+  readonly name: string;
+}
+
+/** The longest name of an object. */
+const NAME_CHARS = 253;
+
+/** @param uri path and query @returns undefined for a non-resource request */
+export function requestSummary(method: string, uri: string): RequestSummary | undefined {
+  const [path = "", query] = uri.split("?");
+  const { isResource, verb, plural, subresource, name } = requestInfo(method, path, new URLSearchParams(query));
+  const resource = subresource === "" ? plural : `${plural}/${subresource}`;
+  return isResource ? { verb, resource: resource.slice(0, NAME_CHARS), name: name.slice(0, NAME_CHARS) } : undefined;
+}
+
 function decode(part: string): string {
   try {
     return decodeURIComponent(part);

@@ -40,6 +40,8 @@ export class Trace {
   } satisfies ObservedEtcd;
   /** the state of all current caches */
   caches: () => readonly CacheFact[] = () => [];
+  /** hears each record at once, in the async context of its request */
+  onRecord: (record: ApiserverRecord) => void = () => undefined;
   private readonly context = new AsyncLocalStorage<RequestTrace>();
   private readonly streams = new Set<Stream>();
   private waiting: ApiserverRecord[] = [];
@@ -136,6 +138,7 @@ export class Trace {
     if (!this.telling) return;
     if (this.waiting.length >= WAITING_MAX) this.dropped++;
     else this.waiting.push(record);
+    this.onRecord(record);
     this.flushTimer ??= this.clock.after(GATHER_MS, () => this.flush());
   }
 

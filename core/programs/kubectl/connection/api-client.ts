@@ -224,6 +224,7 @@ export class ApiClient {
         reject(new KubectlError(`tls: ${(error as Error).message}`));
         return;
       }
+      sent.once("socket", (socket) => io.addressBook.observer?.opened(socket));
       if (target.timeoutMs > 0) {
         const timer = setTimeout(
           () => sent.destroy(Object.assign(new Error("timed out"), { code: "REQUEST_TIMEOUT" })),

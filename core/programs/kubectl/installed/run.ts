@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import type { Address } from "../../../base/platform/address-book.ts";
 import { feed, pass } from "../../child-streams.ts";
 import type { ProgramIo } from "../../program.ts";
 import type { Target } from "../connection/target.ts";
@@ -52,6 +53,7 @@ export async function runInstalled(
       return 1;
     }
     const child = spawn(program, words, { cwd: directory, env: environmentIn(directory), windowsHide: true });
+    const exited = server && io.addressBook.observer?.delegated(server.place);
     const end = (): void => void child.kill("SIGKILL");
     io.signal.addEventListener("abort", end, { once: true });
     if (io.signal.aborted) end();
@@ -78,6 +80,7 @@ export async function runInstalled(
       return 126;
     } finally {
       io.signal.removeEventListener("abort", end);
+      exited?.();
     }
   } finally {
     rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
@@ -88,7 +91,7 @@ export async function runInstalled(
 function kubeconfigOf(
   target: Target,
   { addressBook }: ProgramIo,
-): { readonly config: object; readonly dialled: string; readonly written: string } {
+): { readonly config: object; readonly place: Address; readonly dialled: string; readonly written: string } {
   const url = new URL(target.server);
   const isSecure = url.protocol === "https:";
   const host = url.hostname.replace(/^\[|\]$/g, "");
@@ -118,5 +121,5 @@ function kubeconfigOf(
     contexts: [{ name, context: { cluster: name, user: name, namespace: target.namespace } }],
     "current-context": name,
   };
-  return { config, dialled, written: url.host };
+  return { config, place, dialled, written: url.host };
 }

@@ -1,4 +1,5 @@
 /** fault: injects and removes faults from the terminal. It offers the same faults as the UI. */
+import { COMPONENT_LABELS, COMPONENT_NAMES, type ComponentName } from "../../../contract/components.ts";
 import {
   type DiskFaultKind,
   type FileFaultKind,
@@ -34,6 +35,9 @@ ${ofLinks}                                      with --one-way, affect only traf
   fault isolate A                     isolate A from all other hosts
   fault partition A [B...]            partition these hosts from all other hosts
 ${ofHosts}  fault kill|pause|resume A [B...]    kill, pause or resume the etcd process on each host
+  fault pause|resume|isolate A COMPONENT
+                                      pause, resume or isolate one control-plane component:
+                                      ${COMPONENT_NAMES.join(", ")}
   fault power-off A [B...]            power off these hosts until the faults are undone
   fault undo ID                       undo one fault (see "fault list" for IDs)
   fault heal                          undo all faults, and start killed members
@@ -90,10 +94,24 @@ const fault: ShellCommand = async (io, shell) => {
 function callsOf(world: ShellWorld, verb: string, args: readonly string[], oneWay: boolean): (readonly string[])[] {
   world.faults.checkAllowed(verb, args[0]);
   if (oneWay && !isLinkFault(verb)) throw new Error(`--one-way applies only to ${linkFaultKinds.join(", ")}`);
+  if (componentOf(verb, args) !== undefined) return [args];
   const extra = extraArgument(args, ARGUMENTS.get(verb) ?? Infinity);
   if (extra !== undefined) throw new Error(`${extra}; see fault --help`);
   if (!PER_HOST.includes(verb) || args.length === 0) return [args];
   return [...new Set(args.map((name) => named(world, name)))].map((host) => [host]);
+}
+
+/** The component of a command such as `pause m1 kube-scheduler`. */
+function componentOf(verb: string, args: readonly string[]): ComponentName | undefined {
+  const isOfComponent = ["pause", "resume", "isolate"].includes(verb) && args.length === 2;
+  return isOfComponent ? COMPONENT_NAMES.find((name) => name === args[1]) : undefined;
+}
+
+function onComponent(faults: FaultControl, verb: string, host: string, part: ComponentName): string {
+  if (verb !== "resume")
+    return `${faults.component(host, part, verb === "pause" ? "component-paused" : "component-isolated").text}\n`;
+  faults.resumeComponent(host, part);
+  return `the ${COMPONENT_LABELS[part]} on ${host} was resumed\n`;
 }
 
 /** @returns the output, or undefined if the command is not understood */
@@ -106,6 +124,8 @@ function perform(
   const faults = world.faults;
   const host = (at: number): string => named(world, args[at]);
   if (isLinkFault(verb)) return link(faults, verb, host(0), host(1), args[2], oneWay);
+  const part = componentOf(verb, args);
+  if (part !== undefined) return onComponent(faults, verb, host(0), part);
   const ofHost = hostFaultKinds.find((kind) => hostFaults[kind].verb === verb);
   if (ofHost !== undefined) return onHost(faults, ofHost, host(0), args.slice(1));
   switch (verb) {

@@ -1,11 +1,12 @@
 /**
  * step: controls step mode, in which Raft timers are paused and Raft messages are held until the user delivers them, in
- * any order, or drops them.
+ * any order, or drops them. `step controllers` does the same with the watch events of Kubernetes' controllers.
  */
 import { extraArgument } from "../../../programs/extra-arguments.ts";
 import type { ShellWorld, StepControl } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
+import { stepControllers } from "../../tools/step-controllers.ts";
 
 const USAGE = `step: run Raft one message or timer at a time
   step on               turn on step mode: pause Raft timers and hold Raft messages
@@ -15,20 +16,29 @@ const USAGE = `step: run Raft one message or timer at a time
   step drop ID ...      drop messages ("all": every held message)
   step timer HOST       fire a member's timer: the heartbeat on a leader, the election timeout otherwise
   step ticks N [HOST]   advance the Raft clock of one member, or of all members, by N ticks
+
+step controllers: run Kubernetes' controllers one watch event at a time
+  step controllers on       hold the watch events of the controller manager, the scheduler and the kubelets
+  step controllers off      deliver all held events, and stop holding
+  step controllers list     list held events
+  step controllers go ID ...
+                            deliver events, and print what the controllers compare and write
+                            ("next": the oldest event; "all": every event, until none is left)
 `;
 
 /** How many arguments a verb takes. `go` and `drop` take any number of IDs, or "all" alone. */
 const ARGUMENTS: ReadonlyMap<string, number> = new Map(Object.entries({ on: 0, off: 0, list: 0, timer: 1, ticks: 2 }));
 
-const step: ShellCommand = (io, shell) => {
+const step: ShellCommand = async (io, shell) => {
   const [verb = "list", ...args] = io.argv;
   try {
-    const output = perform(shell.world, verb, args);
+    if (verb === "controllers" && (await stepControllers(shell.world, args, io))) return 0;
+    const output = verb === "controllers" ? undefined : perform(shell.world, verb, args);
     (output === undefined ? io.stderr : io.stdout).write(output ?? USAGE);
-    return Promise.resolve(output === undefined ? 2 : 0);
+    return output === undefined ? 2 : 0;
   } catch (error) {
     io.stderr.write(`step: ${error instanceof Error ? error.message : String(error)}\n`);
-    return Promise.resolve(1);
+    return 1;
   }
 };
 

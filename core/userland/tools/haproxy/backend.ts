@@ -3,6 +3,7 @@ import { once } from "node:events";
 import type { Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Address, AddressBook } from "../../../base/platform/address-book.ts";
+import type { Suspension } from "../../../base/platform/suspension.ts";
 import type { Proxy, Server } from "./configuration.ts";
 import { connect, connectTls } from "../../../base/platform/confinement/sockets.ts";
 
@@ -31,7 +32,7 @@ export class Backend {
   }
 
   /** Runs health checks until the signal aborts. */
-  async watch(server: Server, signal: AbortSignal): Promise<void> {
+  async watch(server: Server, signal: AbortSignal, suspension: Suspension): Promise<void> {
     const { check } = server;
     // at startup, one failure marks the server as down
     let streak = (check?.fall ?? 0) - 1;
@@ -54,6 +55,7 @@ export class Backend {
           this.log(`backend '${this.proxy.name}' has no server available!`);
       }
       await pause(check.everyMs, undefined, { signal }).catch(() => undefined);
+      await suspension.resumed();
     }
   }
 

@@ -1,6 +1,7 @@
 /** A running haproxy: its listeners, connections and health checks. */
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
+import { Suspension } from "../../../base/platform/suspension.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Backend, dial } from "./backend.ts";
 import { backendOf, type Proxy } from "./configuration.ts";
@@ -13,6 +14,7 @@ export class Balancer {
   private readonly backends: readonly Backend[];
   private readonly listeners: Server[] = [];
   private readonly sockets = new Set<Socket>();
+  private readonly suspension = new Suspension();
   private readonly stopping = new AbortController();
 
   constructor(
@@ -42,7 +44,7 @@ export class Balancer {
       }
     }
     for (const backend of this.backends)
-      for (const server of backend.proxy.servers) void backend.watch(server, this.stopping.signal);
+      for (const server of backend.proxy.servers) void backend.watch(server, this.stopping.signal, this.suspension);
     return undefined;
   }
 
@@ -52,12 +54,21 @@ export class Balancer {
     for (const socket of this.sockets) socket.destroy();
   }
 
+  /** As after SIGSTOP, connections are accepted and stay open, but nothing is forwarded. */
+  pause(paused: boolean): void {
+    if (paused === this.suspension.isPaused) return;
+    for (const socket of this.sockets) socket[paused ? "cork" : "uncork"]();
+    this.suspension.set(paused);
+  }
+
   private async listen(proxy: Proxy, host: string, port: number): Promise<void> {
     const listener = createServer(
       (client) =>
-        void serve(this.track(client), proxy, this.backends, (server) =>
-          this.track(dial(this.addressBook, { host: server.host, port: server.port || port })),
-        ).catch(() => client.destroy()),
+        void serve(this.track(client), proxy, this.backends, (server) => {
+          const upstream = this.track(dial(this.addressBook, { host: server.host, port: server.port || port }));
+          this.addressBook.observer?.opened(upstream, client);
+          return upstream;
+        }).catch(() => client.destroy()),
     );
     this.listeners.push(listener);
     await once(listener.listen(this.addressBook.listenAt({ host: host || "*", port })), "listening");
@@ -65,6 +76,7 @@ export class Balancer {
 
   private track(socket: Socket): Socket {
     this.sockets.add(socket);
+    if (this.suspension.isPaused) socket.cork();
     return socket
       .setNoDelay()
       .on("error", () => undefined)

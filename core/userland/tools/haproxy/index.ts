@@ -7,6 +7,7 @@ import { backendOf, type Configuration, readConfiguration } from "./configuratio
 import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 interface HaproxyHost {
+  readonly addressBook: ProgramIo["addressBook"];
   /** Called once it is serving in the foreground. */
   readonly onListening: (ports: readonly number[]) => void;
   /** Returns the daemon's PID. undefined in a unit, which supervises only its foreground process. */
@@ -44,7 +45,7 @@ async function run(io: ProgramIo, { proxies, global }: Configuration, place: Hap
   const has = (flag: string): boolean => io.argv.includes(flag);
   const isDaemon = has("-D") || (global.has("daemon") && !["-d", "-db", "-Ws"].some(has));
   const adopt = isDaemon ? place.adoptDaemon : undefined;
-  const balancer = new Balancer(proxies, io.addressBook, (text) => {
+  const balancer = new Balancer(proxies, place.addressBook, (text) => {
     if (adopt === undefined) report(io, "WARNING", text);
   });
   // first, because two listeners cannot share a port here
@@ -61,7 +62,9 @@ async function run(io: ProgramIo, { proxies, global }: Configuration, place: Hap
   }
   report(io, "NOTICE", "Loading success.");
   place.onListening(balancer.ports);
+  const unlisten = io.job?.onStop((stopped) => balancer.pause(stopped));
   if (!io.signal.aborted) await once(io.signal, "abort");
+  unlisten?.();
   balancer.stop();
   return 0;
 }

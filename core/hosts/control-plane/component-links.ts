@@ -1,0 +1,53 @@
+/**
+ * How the lab reaches into a host's control-plane components: their channels, their sockets, and isolation. It outlasts
+ * their processes, as a firewall rule does.
+ */
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { ApiserverOrder } from "../../base/probe/apiserver-channel.ts";
+import { type ComponentChannels, componentChannels } from "../../base/probe/component-channel.ts";
+import { COMPONENT_NAMES, type ComponentName } from "../../contract/components.ts";
+import type { HostApiservers } from "../apiserver/host-apiservers.ts";
+import { CutLinks } from "../cut-links.ts";
+import type { SimulatedHostOptions } from "../host-setup.ts";
+import { SocketOwners } from "./socket-owners.ts";
+
+export class ComponentLinks {
+  readonly channels: ComponentChannels;
+  readonly sockets: SocketOwners;
+  private readonly cuts: ReadonlyMap<ComponentName, CutLinks>;
+
+  /** @param book the host's, which applies its partitions */
+  constructor(
+    private readonly book: HostAddressBook,
+    private readonly apiservers: HostApiservers,
+    options: Pick<SimulatedHostOptions, "clock" | "onComponentFact" | "onUnanswered">,
+  ) {
+    this.channels = componentChannels(options.onComponentFact);
+    this.sockets = new SocketOwners(options.clock, options.onUnanswered);
+    this.cuts = new Map(COMPONENT_NAMES.map((name) => [name, new CutLinks(book)]));
+  }
+
+  /** The address book of a component that runs in the lab process. */
+  bookOf(component: ComponentName): HostAddressBook {
+    return {
+      ...this.book,
+      observer: this.sockets.observerFor(component),
+      dialled: (connection, address) => {
+        this.book.dialled?.(connection, address);
+        this.cuts.get(component)!.dialled(connection, address);
+      },
+    };
+  }
+
+  isolate(component: ComponentName, on: boolean): void {
+    if (component === "kube-apiserver") this.apiservers.send({ type: "isolate", on });
+    else this.cuts.get(component)!.isolate(on);
+  }
+
+  /** Sends an order to the components that it concerns, wherever they run. */
+  send(order: ApiserverOrder): void {
+    if (order.type === "step" || order.type === "deliver")
+      for (const one of Object.values(this.channels)) one.send(order);
+    this.apiservers.send(order);
+  }
+}

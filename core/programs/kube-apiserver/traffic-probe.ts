@@ -1,0 +1,168 @@
+/**
+ * Reports the API server's traffic to its lab (base/probe/traffic-facts.ts): each request for a resource with its socket
+ * and the etcd member that answered, each watch event, and the open watches. While it is off, it only tracks the watches.
+ */
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Socket } from "node:net";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { ApiserverRecord, RequestFact, StreamFact } from "../../base/probe/apiserver-channel.ts";
+import { REPORTING_COMPONENTS, type ReportingComponent } from "../../base/probe/component-channel.ts";
+import { type Peer, socketKey, type SocketPeer, type TrafficFact } from "../../base/probe/traffic-facts.ts";
+import type { WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { requestSummary, type RequestSummary } from "../../kubernetes/server/http/request-info.ts";
+import type { EtcdObserver } from "./observed-channel.ts";
+
+/** How many of the latest revisions are remembered. */
+const REVISIONS_MAX = 256;
+/** A component opens all of its watches at once. */
+const WATCHES_GATHER_MS = 100;
+
+/** An HTTP request that is being served. */
+interface Call extends RequestSummary {
+  readonly peer: SocketPeer;
+  name: string;
+  member: string;
+  revision: number;
+}
+
+/** The component behind the field manager of an in-process write; undefined for the API server's own writes. */
+function writerOf({ agent }: RequestFact): ReportingComponent | undefined {
+  if (agent === "kube-apiserver") return undefined;
+  return agent === "kubelet" ? agent : agent.endsWith("-scheduler") ? "kube-scheduler" : "kube-controller-manager";
+}
+
+function remember<T>(revisions: Map<number, T>, revision: number, value: T): void {
+  revisions.set(revision, value);
+  if (revisions.size > REVISIONS_MAX) revisions.delete(revisions.keys().next().value!);
+}
+
+export class TrafficProbe implements EtcdObserver {
+  private isOn = false;
+  private readonly calls = new AsyncLocalStorage<Call>();
+  private readonly peers = new WeakMap<Socket, SocketPeer>();
+  /** by the ID of their trace */
+  private readonly watches = new Map<number, { readonly peer: Peer; readonly resource: string }>();
+  private readonly etcdStreams: string[] = [];
+  private areWatchesDue = false;
+  /** by revision: the member that wrote it */
+  private readonly writes = new Map<number, string>();
+  /** by revision: the member that sent its event, and the object's name */
+  private readonly events = new Map<number, { readonly member: string; readonly name: string }>();
+
+  constructor(
+    private readonly clock: Clock,
+    private readonly report: (record: ApiserverRecord) => void,
+  ) {}
+
+  turn(on: boolean): void {
+    this.isOn = on;
+    this.watchesChanged();
+  }
+
+  /** @param handle sends the response */
+  async serve(request: IncomingMessage, response: ServerResponse, handle: () => Promise<void>): Promise<void> {
+    const { method = "GET", url = "/", socket } = request;
+    const summary = this.isOn || url.includes("watch") ? requestSummary(method, url) : undefined;
+    if (summary === undefined) return handle();
+    const call: Call = { ...summary, peer: this.peerOf(socket), member: "", revision: 0 };
+    await this.calls.run(call, handle);
+    const refused = response.statusCode >= 400;
+    if (call.verb !== "watch" || refused) this.passed({ ...call, type: "request", refused });
+  }
+
+  /** Takes a record of the request trace. */
+  hear(record: ApiserverRecord): void {
+    if (record.kind === "stream") this.hearWatch(record);
+    else if (record.kind === "request") this.hearRequest(record);
+    else if (record.kind === "told") {
+      const { revision, type: verb } = record;
+      const watch = this.watches.get(record.stream);
+      const source = this.events.get(revision) ?? { member: "", name: "" };
+      if (watch !== undefined) this.passed({ ...watch, ...source, type: "event", verb, revision, refused: false });
+    }
+  }
+
+  answered(member: string, written: number): void {
+    if (!this.isOn) return;
+    if (written > 0) remember(this.writes, written, member);
+    const call = this.calls.getStore();
+    if (call === undefined || (call.revision > 0 && written === 0)) return;
+    call.member = member;
+    call.revision = written;
+  }
+
+  streams(member: string, isOpen: boolean): void {
+    if (isOpen) this.etcdStreams.push(member);
+    else this.etcdStreams.splice(this.etcdStreams.indexOf(member), 1);
+    this.watchesChanged();
+  }
+
+  heard(member: string, events: WatchResponse["events"]): void {
+    for (const { kv } of this.isOn ? events : [])
+      if (kv !== undefined)
+        remember(this.events, kv.modRevision, { member, name: kv.key.toString("utf8", kv.key.lastIndexOf("/") + 1) });
+  }
+
+  private hearWatch({ id, resource, agent, user, endedAt }: StreamFact): void {
+    if (endedAt === null && this.watches.has(id)) return;
+    const embedded = user === "" ? REPORTING_COMPONENTS.find((name) => name === agent) : undefined;
+    const call = this.calls.getStore();
+    if (endedAt !== null) this.watches.delete(id);
+    else if (embedded !== undefined) this.watches.set(id, { peer: { embedded }, resource });
+    else if (call?.verb === "watch") {
+      this.watches.set(id, { peer: call.peer, resource });
+      this.passed({ ...call, type: "request", refused: false });
+    }
+    this.watchesChanged();
+  }
+
+  private hearRequest(request: RequestFact): void {
+    const { uri, verb, name, subresource, reason } = request;
+    if (uri !== "") {
+      // only the response has a name that was generated
+      const call = this.calls.getStore();
+      if (call !== undefined) call.name = name;
+      return;
+    }
+    const embedded = writerOf(request);
+    if (embedded === undefined) return;
+    const { revision = 0 } =
+      request.operations.findLast(({ op, outcome }) => (op === "put" || op === "delete") && outcome === "done") ?? {};
+    const resource = subresource === "" ? request.resource : `${request.resource}/${subresource}`;
+    const member = this.writes.get(revision) ?? "";
+    this.passed({
+      type: "request",
+      peer: { embedded },
+      member,
+      verb,
+      resource,
+      name,
+      refused: reason !== "",
+      revision,
+    });
+  }
+
+  private passed(fact: Omit<TrafficFact, "kind" | "at">): void {
+    if (this.isOn) this.report({ kind: "traffic", at: this.clock.now(), ...fact });
+  }
+
+  private peerOf(socket: Socket): SocketPeer {
+    const peer = this.peers.get(socket) ?? {
+      socket: socketKey(socket.remotePort, socket.localAddress, socket.localPort),
+      since: this.clock.now(),
+    };
+    this.peers.set(socket, peer);
+    return peer;
+  }
+
+  private watchesChanged(): void {
+    if (!this.isOn || this.areWatchesDue) return;
+    this.areWatchesDue = true;
+    this.clock.after(WATCHES_GATHER_MS, () => {
+      this.areWatchesDue = false;
+      const clients = [...this.watches.values()].flatMap(({ peer }) => ("socket" in peer ? [peer] : []));
+      this.report({ kind: "watches", clients, members: [...this.etcdStreams] });
+    });
+  }
+}
