@@ -46,10 +46,10 @@ export function commandDifference(
   return "";
 }
 
-/** The commands by which the conditions are judged, in the order in which they were typed. */
-export function judgedCommands(conditions: readonly Condition[], commands: readonly TypedCommand[]): TypedCommand[] {
-  const judged = conditions.filter(({ kind }) => isCommandKind(kind)).map((one) => commandResult(one, commands).run);
-  return commands.filter((command) => judged.includes(command));
+/** The commands that the conditions evaluate, in the order in which they were typed. */
+export function matchedCommands(conditions: readonly Condition[], commands: readonly TypedCommand[]): TypedCommand[] {
+  const matched = conditions.filter(({ kind }) => isCommandKind(kind)).map((one) => commandResult(one, commands).run);
+  return commands.filter((command) => matched.includes(command));
 }
 
 async function unmet(condition: Condition, lesson: LessonLab, waitedMs: number): Promise<string> {

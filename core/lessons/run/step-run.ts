@@ -7,7 +7,7 @@ import type { Step } from "../format/lesson.ts";
 import { isCommandKind } from "../format/read-conditions.ts";
 import { RAFT_NUMBERS, variablesIn } from "../format/variables.ts";
 import { remember } from "./captures.ts";
-import { commandDifference, firstUnmet, judgedCommands } from "./conditions.ts";
+import { commandDifference, firstUnmet, matchedCommands } from "./conditions.ts";
 import type { LessonLab } from "./lesson-lab.ts";
 import { Situation } from "./situation.ts";
 import { StepAction } from "./step-action.ts";
@@ -231,7 +231,7 @@ export class StepRun {
     const { until } = this.step;
     const last = this.attempts.at(-1);
     if (last?.status === undefined || this.runs.length > 0) return undefined;
-    if (judgedCommands(until, this.lab.transcript.commands).length > 0) return undefined;
+    if (matchedCommands(until, this.lab.transcript.commands).length > 0) return undefined;
     // Without a condition on the command, the line may still have the wanted effect.
     const mayWork = last.status === 0 && !until.some(({ kind }) => isCommandKind(kind));
     return obstacle(
@@ -243,8 +243,8 @@ export class StepRun {
   /** What the learner ran to complete the step. It can differ from what the step asks for. */
   private get accepted(): TypedCommand[] {
     const { commands } = this.lab.transcript;
-    const judged = judgedCommands(this.step.until, commands);
-    if (judged.length > 0) return judged;
+    const matched = matchedCommands(this.step.until, commands);
+    if (matched.length > 0) return matched;
     const attempts = this.attempts;
     const needsOutput = this.step.until.some(({ kind }) => kind === "output");
     return (attempts.length === 0 && needsOutput ? commands : attempts).slice(-1);
