@@ -288,6 +288,12 @@ describe("checks", () => {
     expect(await verdict(yaml, printing("active\n"))).toEqual({ passed: true, reason: "it runs" });
     expect(await verdict(yaml, printing("$& dead\n"))).toEqual({ passed: false, reason: "the unit is $& dead" });
   });
+  it("count only the recent downtime, if a period is given", async () => {
+    const lab = { availability: ledgerOf("afffaaaaaa"), now: () => 1000 };
+    const passes = async (period: string): Promise<boolean> =>
+      (await verdict(`outage: {longest: 150ms${period}}`, lab)).passed;
+    expect(await Promise.all(["", ", last: 800ms", ", last: 700ms"].map(passes))).toEqual([false, false, true]);
+  });
   it("name the dangerous act that was or was not done", async () => {
     const yaml = "never: {acts: [quorum-lost]}";
     expect(await verdict(yaml, {})).toEqual({

@@ -1,11 +1,14 @@
-/** The `outage` check: limits on the longest outage and the total downtime. */
+/** The `outage` check: limits on the longest outage and the total downtime, in the attempt or at its end. */
 import { downtime, SERVICE_NAMES } from "../../records/availability.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, seconds } from "../verdict.ts";
 
 const evaluate: Evaluate = (args, inspector) => {
-  const { longestMs, totalMs } = downtime(inspector.availability, inspector.attemptStartedAt, inspector.now());
-  const service = SERVICE_NAMES[inspector.availability.service];
+  const now = inspector.now();
+  const since = Math.max(inspector.attemptStartedAt, args.has("last") ? now - args.ms("last") : 0);
+  const { longestMs, totalMs } = downtime(inspector.availability, since, now);
+  const period = args.has("last") ? `in the last ${args.text("last")}, ` : "";
+  const service = period + SERVICE_NAMES[inspector.availability.service];
   const output =
     totalMs === 0
       ? `${service} had no downtime`
@@ -19,7 +22,7 @@ const evaluate: Evaluate = (args, inspector) => {
 
 export const kind: CheckKind = {
   name: "outage",
-  takes: { longest: "duration", total: "duration" },
+  takes: { longest: "duration", total: "duration", last: "duration" },
   needs: "service",
   evaluate,
 };
