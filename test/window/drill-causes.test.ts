@@ -27,6 +27,7 @@ const CASES: Readonly<Record<string, Case>> = {
     cause: /fsync on m\d takes/,
   },
   "corrupt-member": { cause: /etcd stopped/ },
+  "losing-the-lease": { when: variant("timing"), cause: /fsync on m1 takes/ },
   "member-does-not-start": { when: variant("wal"), cause: /crc mismatch/ },
   nospace: { cause: /is disarming the alarm/ },
   "pods-pending": { when: variant("taint"), cause: /maintenance:NoSchedule/ },
@@ -36,6 +37,9 @@ const CASES: Readonly<Record<string, Case>> = {
   "replace-lost-member": { cause: /m\d is powered off/ },
   "slow-disk": { cause: /fsync on m\d takes/ },
   "split-brain": { cause: /is isolated from all other hosts/ },
+  "stuck-namespace": { when: variant("api-service"), cause: /v1beta1\.metrics\.k8s\.io/ },
+  "webhook-lockout": { cause: /failurePolicy|needs the approval/ },
+  "who-deleted-it": { when: variant("impersonation"), cause: /impersonate/ },
   "worker-not-ready": { when: variant("swap"), cause: /swap/i },
 };
 

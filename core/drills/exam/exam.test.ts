@@ -102,14 +102,12 @@ describe("an exam code", () => {
     expect(createExam(withClass, settings)).toMatchObject({ code, tasks });
   });
 
-  it("of an earlier release gives the same tasks, although drills were added", () => {
-    const { tasks } = createExam(new DrillLibrary("resources/drills"), parseExamCode("00097-KEK7X")!);
-    expect(tasks.map(({ name }) => name)).toEqual([
-      "ha-from-empty",
-      "apiserver-down",
-      "rolling-downgrade",
-      "lost-quorum",
-    ]);
+  it.each([
+    ["0.3.0", "00097-KEK7X", ["ha-from-empty", "apiserver-down", "rolling-downgrade", "lost-quorum"]],
+    ["0.4.0", "0005G-RAK4P", ["restore-one-member", "power-loss", "ha-with-tls", "stale-caches"]],
+  ])("of release %s gives the same tasks, although drills were added", (_, code, names) => {
+    const { tasks } = createExam(new DrillLibrary("resources/drills"), parseExamCode(code)!);
+    expect(tasks.map(({ name }) => name)).toEqual(names);
   });
 
   it("that was drawn from a class's drills works with that class, and is refused without it", () => {
