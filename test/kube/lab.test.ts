@@ -100,6 +100,40 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       expect(await at("m3", "rollout", "status", "deploy/web", "--timeout=100s")).toContain("successfully rolled out");
     });
 
+    it("steps the components inside the API servers, and refuses to pause them", async () => {
+      const marks: string[] = [];
+      const unsubscribe = lab.subscribe(({ changes }) => {
+        for (const { verb, resource, path: hops } of changes.flatMap((one) =>
+          one.type === "traffic" ? one.marks : [],
+        ))
+          marks.push(`${verb} ${resource}: ${hops.map(({ name }) => name).join(" ")}`);
+      });
+      const view = () => lab.snapshot().state.controlPlane!;
+      await expect.poll(() => view().embedded, WAIT).toHaveLength(9);
+      await expect.poll(() => marks, WAIT).toContain("update leases: kube-scheduler kube-apiserver etcd");
+      await expect.poll(() => marks, WAIT).toContain("MODIFIED leases: etcd kube-apiserver kube-controller-manager");
+      await expect
+        .poll(() => view().leases.find(({ name }) => name === "kube-scheduler")?.holderAt?.name, WAIT)
+        .toBe("kube-scheduler");
+      await expect(
+        lab.execute("fault.component", { host: "m1", part: "kubelet", kind: "component-paused" }),
+      ).rejects.toThrow("the kubelet on m1 runs inside the API server's process");
+      await lab.execute("controllers.step", { on: true });
+      await at("m1", "create", "deployment", "stepped", "--image=nginx", "--replicas=0");
+      // in case the leader changed, and the new leader found the Deployment in its cache
+      const reconciled = async (): Promise<string[]> => {
+        await at("m1", "label", "deployment", "stepped", `at=${Date.now()}`, "--overwrite");
+        for (const { id } of view().step.held) await lab.execute("controllers.deliver", { event: id });
+        return view().step.delivered.flatMap(({ reconciliations }) =>
+          reconciliations.map(({ controller }) => controller),
+        );
+      };
+      await expect.poll(reconciled, WAIT).toContain("deployment-controller");
+      await lab.execute("fault.heal", {});
+      await at("m1", "delete", "deployment", "stepped");
+      unsubscribe();
+    });
+
     it("the host lists the API server's process and port, and its user has the same kubeconfig", () => {
       const row = apiserverOf("m1");
       expect(row).toMatchObject({ user: "root", state: "Ssl", ports: [6443] });

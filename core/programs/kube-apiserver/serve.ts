@@ -47,7 +47,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     const order = word as ApiserverOrder;
     if (order.type === "step" || order.type === "deliver") for (const one of Object.values(channels)) one.send(order);
     else if (order.type === "traffic") probe.turn(order.on);
-    else if (!state.ending) isolation.set(order.on, server);
+    else if (order.type === "isolate" && !state.ending) isolation.set(order.on, server);
   });
   const storage = createApi(settings, io, trace, log, link && { observer: probe, isolation });
   const { api, store, etcds } = storage;

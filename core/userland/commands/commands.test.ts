@@ -657,6 +657,16 @@ describe("fault", () => {
     await runLines(world, "fault kill m1 m2; fault pause m2 m3; fault resume m2 m3");
     expect(world.calls.slice(-6)).toEqual(["kill m1", "kill m2", "pause m2", "pause m3", "resume m2", "resume m3"]);
   });
+  it("pauses, resumes and isolates a component that follows the host", async () => {
+    const ran = await runLines(
+      world,
+      "fault pause m1 kubelet; fault isolate m2 haproxy; fault resume m1 kubelet; fault heal",
+    );
+    expect(ran.out).toBe(
+      "m1: kubelet component-paused\nm2: haproxy component-isolated\nthe kubelet on m1 was resumed\nall faults are healed\n",
+    );
+    expect(world.calls).toContain("resume m1 kubelet");
+  });
   it("reports the hosts on which it succeeded when it fails on another", async () => {
     const kill = (host: string): Promise<void> =>
       host === "m1" ? Promise.reject(new Error("etcd is not running on m1")) : Promise.resolve();
