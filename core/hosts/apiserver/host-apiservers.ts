@@ -17,7 +17,7 @@ interface Row {
 export class HostApiservers {
   private readonly rows = new Map<number, Row>();
   /** the last order of each type, for an API server that starts later */
-  private readonly standing = new Map<ApiserverOrder["type"], ApiserverOrder>();
+  private readonly orders = new Map<ApiserverOrder["type"], ApiserverOrder>();
 
   constructor(
     private readonly clock: Clock,
@@ -27,7 +27,7 @@ export class HostApiservers {
   /** @param command as typed on the host */
   start(command: readonly string[], options: Omit<ApiserverStart, "args" | "clock">): ApiserverService {
     const onWord = (word: ApiserverMessage): void => {
-      if (word.type === "hello") for (const order of this.standing.values()) service.send(order);
+      if (word.type === "hello") for (const order of this.orders.values()) service.send(order);
       options.onWord(word);
     };
     const service: ApiserverService = new ApiserverService({
@@ -57,7 +57,7 @@ export class HostApiservers {
   }
 
   send(order: ApiserverOrder): void {
-    if (order.type !== "deliver") this.standing.set(order.type, order);
+    if (order.type !== "deliver") this.orders.set(order.type, order);
     for (const { service } of this.servers) service.send(order);
   }
 

@@ -1,4 +1,4 @@
-/** Gathers traffic marks into batches that can be drawn: similar marks are merged, and heartbeats are told apart. */
+/** Gathers traffic marks into batches that can be drawn: similar marks are merged, and heartbeats are flagged. */
 import type { TrafficMark } from "../../../contract/control-plane.ts";
 import { endpointKey } from "./connections.ts";
 

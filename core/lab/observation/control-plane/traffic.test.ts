@@ -86,7 +86,7 @@ const seen = (part: Partial<SeenTraffic>): SeenTraffic => ({
   ...part,
 });
 
-it("tells a node's heartbeat from a user's change of the node", () => {
+it("distinguishes a node's heartbeat from a user's change of the node", () => {
   const marks = new TrafficMarks();
   for (const revision of [1, 2])
     marks.add(seen({ kind: "event", verb: "MODIFIED", path: [server, kubelet], revision }));
