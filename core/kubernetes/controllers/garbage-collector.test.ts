@@ -6,7 +6,7 @@ import { EVERYTHING } from "../server/http/list-options.ts";
 import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
 import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
 import { InProcessApiAccess } from "./in-process-access.ts";
-import { collectGarbage, mayHaveGarbage } from "./garbage-collector.ts";
+import { collectGarbage, hasProgressed, mayHaveGarbage } from "./garbage-collector.ts";
 
 let api: Api;
 let cluster: Cluster;
@@ -45,6 +45,20 @@ it("deletes dependents after their owner in background deletion", async () => {
 });
 it("deletes dependents before their owner in foreground deletion", async () => {
   expect(await left("Foreground")).toEqual([]);
+});
+it("notices when a dependent that no watch covers stops blocking its owner", async () => {
+  const setFinalizers = (finalizers: string[]): Promise<unknown> =>
+    maps.writes.change("default", "b-owned", "", TESTER, (found) => ({
+      ...found,
+      metadata: { ...found.metadata, finalizers },
+    }));
+  await setFinalizers(["example.com/hold"]);
+  expect(await left("Foreground")).toHaveLength(2);
+  const polled = await collectGarbage(cluster);
+  expect(await hasProgressed(cluster, polled)).toBe(false);
+  await setFinalizers([]);
+  expect(await hasProgressed(cluster, polled)).toBe(true);
+  expect(await collectGarbage(cluster)).toEqual([]);
 });
 it("keeps orphaned dependents and removes their owner reference", async () => {
   expect(await left("Orphan")).toEqual([["b-owned", 0]]);

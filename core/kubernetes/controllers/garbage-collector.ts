@@ -5,7 +5,7 @@
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
 import { sameJson } from "../server/objects/kube-object.ts";
 import { typeName } from "../server/served-type.ts";
-import type { Cluster } from "./cluster.ts";
+import { CACHED_RESOURCES, type Cluster } from "./cluster.ts";
 import type { Kind } from "./api-access.ts";
 import { withOwners } from "./workloads/ownership.ts";
 
@@ -15,7 +15,13 @@ const ORPHAN = "orphan";
 /** These objects are created and deleted in large numbers, and own nothing. */
 const SKIPPED = new Set(["events", "leases.coordination.k8s.io", "nodes", "namespaces"]);
 
-interface Found {
+/** Resources whose every change reaches the controllers through a watch. */
+const WATCHED = new Set(
+  Object.entries(CACHED_RESOURCES).flatMap(([plural, fields]) => (Object.keys(fields).length === 0 ? plural : [])),
+);
+const POLLED_MAX = 10;
+
+export interface Found {
   readonly type: Kind;
   readonly object: KubeObject;
 }
@@ -52,8 +58,19 @@ export async function mayHaveGarbage(cluster: Cluster): Promise<boolean> {
     );
 }
 
-/** Makes one pass over all objects. */
-export async function collectGarbage(cluster: Cluster): Promise<void> {
+/** Whether one of the objects that a pass returned has been written or removed since. */
+export async function hasProgressed(cluster: Cluster, polled: readonly Found[]): Promise<boolean> {
+  for (const { type, object } of polled) {
+    const { namespace = "", name = "", resourceVersion } = object.metadata;
+    const now = await cluster.read(type.group, type.plural, namespace, name, NAME);
+    if (now?.metadata.resourceVersion !== resourceVersion) return true;
+  }
+  return false;
+}
+
+/** Makes one pass over all objects. @returns objects on which the next pass depends, and which no watch covers */
+export async function collectGarbage(cluster: Cluster): Promise<readonly Found[]> {
+  const pending: Found[] = [];
   const everything = new Map<string, Found>();
   for (const type of await cluster.api.stored()) {
     if (SKIPPED.has(typeName(type))) continue;
@@ -87,6 +104,7 @@ export async function collectGarbage(cluster: Cluster): Promise<void> {
           await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", {
             propagation: "Foreground",
           });
+      pending.push(...dependents);
       if (blocking.length === 0) await release(cluster, type, object, FOREGROUND);
       continue;
     }
@@ -107,8 +125,12 @@ export async function collectGarbage(cluster: Cluster): Promise<void> {
         { type, object },
         lost.map(({ uid: gone }) => gone),
       );
-    else if (!there.some(Boolean)) await removeIfStillOwned(cluster, { type, object });
+    else if (!there.some(Boolean)) {
+      pending.push({ type, object });
+      await removeIfStillOwned(cluster, { type, object });
+    }
   }
+  return pending.filter(({ type }) => !WATCHED.has(type.plural)).slice(0, POLLED_MAX);
 }
 
 /** Checks the current object, because an owner may have orphaned it since the list, even in this pass. */

@@ -10,7 +10,7 @@ import { syncDeployments } from "./workloads/deployment.ts";
 import { syncBudgets } from "./disruption.ts";
 import { mirrorEndpoints } from "./endpoint-mirrors.ts";
 import { syncEndpoints } from "./endpoints.ts";
-import { collectGarbage, mayHaveGarbage } from "./garbage-collector.ts";
+import { collectGarbage, type Found, hasProgressed, mayHaveGarbage } from "./garbage-collector.ts";
 import { syncJobs } from "./workloads/jobs.ts";
 import { emptyNamespaces } from "./namespace-deletion.ts";
 import { ensureNamespaceDefaults } from "./namespaces.ts";
@@ -62,6 +62,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
   const nodes = new NodeLifecycle(cluster, options.nodeGraceMs);
   const signer = new ClusterInfoSigner(cluster);
   let garbage = { at: -Infinity, deletions: 0, succeeded: false };
+  let polled: readonly Found[] = [];
   /** Some controllers return the ms until their next sync. */
   const controllers: Readonly<Record<string, (cluster: Cluster) => Promise<unknown> | undefined>> = {
     bootstrapsigner: () => signer.sync(hostTime()),
@@ -86,13 +87,15 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
     namespace: async () => ((await emptyNamespaces(cluster)) ? AGAIN_MS : IDLE_MS),
     garbagecollector: async () => {
       const now = cluster.clock.monotonic();
-      const isQuiet = cluster.deletions === garbage.deletions;
-      if (isQuiet && now - garbage.at < GARBAGE_MS) return;
+      const isQuiet = cluster.deletions === garbage.deletions && !(await hasProgressed(cluster, polled));
+      if (isQuiet && now - garbage.at < GARBAGE_MS) return polled.length > 0 ? AGAIN_MS : IDLE_MS;
+      polled = [];
       // after a failure, a watch cache may be unable to fill, and a request for it would block the other controllers
       const isRoutine = isQuiet && garbage.succeeded;
       garbage = { at: now, deletions: cluster.deletions, succeeded: false };
-      if (!isRoutine || (await mayHaveGarbage(cluster))) await collectGarbage(cluster);
+      if (!isRoutine || (await mayHaveGarbage(cluster))) polled = await collectGarbage(cluster);
       garbage.succeeded = true;
+      return polled.length > 0 ? AGAIN_MS : IDLE_MS;
     },
   };
   cluster.repeat(async () => {
