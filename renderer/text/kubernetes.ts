@@ -167,7 +167,8 @@ export const kubernetesText = {
     notHeard: "not received yet",
     noneYet: "no write traced",
     asks: ({ verb, subresource }: KubeRequest) => `${verb}${subresource === "" ? "" : ` ${subresource}`} request`,
-    agents: (names: readonly string[]) => names.map((name) => name.replace(/^default-|-controller$/g, "")).join(", "),
+    agents: (names: readonly string[]) =>
+      [...new Set(names.map((name) => name.replace(/^(default|generic)-|-controller$/g, "")))].join(", "),
     more: (n: number, last: number) => `${plural(n, "more revision")}, up to ${last}`,
   },
   lanes: { client: "client", server: "API server", etcd: "etcd", caches: "watch caches", watchers: "watchers" },

@@ -126,7 +126,7 @@ export const objectsText = {
     victims: (priority: number) => `Preempted for this pod, whose priority is ${priority}:`,
     victim: (name: string, priority: number) => `${name} (priority ${priority})`,
     simpler:
-      "The filters are kube-scheduler's. The scoring is simpler: the lab compares the columns from left to right, while kube-scheduler adds up weighted scores and breaks ties at random.",
+      "The lab's scoring is simpler than kube-scheduler's: it compares the columns from left to right, while kube-scheduler adds up weighted scores and breaks ties at random.",
     none: "No scheduling decision",
     mirror: (node: string) =>
       `This is the mirror of a static pod. The kubelet on ${node} runs it from a file, without a scheduler.`,

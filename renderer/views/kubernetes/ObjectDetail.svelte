@@ -62,10 +62,10 @@
   }
 </script>
 
-<section class="detail" aria-label={t.detail} data-testid="object-detail">
+<section class="detail" aria-label={t.detail} tabindex="-1" data-testid="object-detail">
   <div class="bar">
     <h2>
-      {#if found}<span>{found.kind || found.resource}</span>{/if}
+      {#if found}<span class="kind cut">{found.kind || found.resource}</span>{/if}
       <LongName text={found?.name ?? printableKey(key).split("/").at(-1)!} />
     </h2>
     {#if tab !== undefined && tabs.length > 1}<Segments
@@ -129,6 +129,20 @@
     height: var(--control);
     white-space: nowrap;
   }
+  .kind {
+    flex-shrink: 1000;
+    min-width: 3ch;
+  }
+  /* The tabs get a line of their own. */
+  @container (max-width: 560px) {
+    .bar {
+      padding-right: var(--s2);
+    }
+    h2 {
+      flex-basis: 100%;
+      padding-right: var(--s8);
+    }
+  }
   .icon {
     position: absolute;
     top: var(--s1);
@@ -137,6 +151,7 @@
   .page {
     padding: var(--s1) var(--s4) var(--s2);
   }
+  .detail:focus-visible,
   .page:focus-visible {
     box-shadow: inset 0 0 0 2px var(--accent);
     border-radius: 0;

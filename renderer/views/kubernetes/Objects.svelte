@@ -122,7 +122,7 @@
     border-top: 1px solid var(--line);
   }
   .with-tree {
-    --tree-column: minmax(132px, 200px);
+    --tree-column: clamp(132px, 26cqw, 200px);
   }
   /* The selected object is below the table when narrow, and beside it when wide. */
   .panes.open {

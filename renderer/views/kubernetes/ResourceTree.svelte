@@ -17,6 +17,9 @@
   const idOf = (resource: string, namespace: string): string =>
     namespace === "" ? resource : `${resource} ${namespace}`;
 
+  /** kubectl's notation, widgets.example.com, has the distinguishing part before the API group. */
+  const labelOf = (resource: string): string => resource.replace(/^([^/]*\.[^/]*)\/(.*)$/, "$2.$1");
+
   function rowOf(resource: string, namespace: string, objects: number, leaf: boolean): Row {
     const id = idOf(resource, namespace);
     const title = namespace === "" ? `/registry/${resource}` : `/registry/${resource}/${namespace}`;
@@ -51,7 +54,11 @@
   ontoggle={({ resource }) => expanded.delete(resource) || expanded.add(resource)}
 >
   {#snippet content(row)}
-    <span class="name grow"><LongName text={row.namespace || row.resource} /></span><span class="faint n">
+    <span class="name grow">
+      {#if row.namespace === ""}<span class="cut">{labelOf(row.resource)}</span>{:else}<LongName
+          text={row.namespace}
+        />{/if}
+    </span><span class="faint n">
       {count(row.objects)}
     </span>
   {/snippet}

@@ -1,5 +1,5 @@
 /** The state of an object's page: the tab that was chosen, and answers that follow the changes in etcd. */
-import { untrack } from "svelte";
+import { tick, untrack } from "svelte";
 import { lab } from "../../state/app.ts";
 import { ThrottledReload } from "../../state/throttled-reload.ts";
 import { kubernetes } from "./store.svelte.ts";
@@ -11,9 +11,17 @@ const REFRESH_MS = 200;
 /** The tab applies only to the object with this key. */
 export const chosenTab = $state<{ key: string; tab: ObjectTab }>({ key: "", tab: "both" });
 
+/** Follows a link to an object, and lists the object's resource in the table. */
 export function openObject(key: string, tab: ObjectTab): void {
   Object.assign(chosenTab, { key, tab });
   kubernetes.show(key);
+  // The link that had the focus is gone.
+  void tick().then(() => document.querySelector<HTMLElement>("[data-testid=object-detail]")?.focus());
+  kubernetes.load(
+    lab.call("kubernetes.object", { key, revision: 0 }).then(({ found }) => {
+      if (found !== null && found.resource !== kubernetes.resource) kubernetes.open(found.resource, "");
+    }),
+  );
 }
 
 /** Create it while a component initializes. */
