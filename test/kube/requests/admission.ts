@@ -153,4 +153,8 @@ export const ADMISSION: readonly ApiRequest[] = [
   range("a", { min: 1, max: 2, names: ["a", "b"] }),
   range("a", { min: 1, max: 2, zone: "x" }),
   { method: "PATCH", path: `${RANGES}/a`, type: MERGE, body: { spec: { zone: "y" } } },
+  {
+    method: "DELETE",
+    path: "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/ranges.rules.example.com?dryRun=All",
+  },
 ];

@@ -13,7 +13,7 @@ export function awaitingCleanup(crd: KubeObject, now: string): KubeObject {
   const finalizers = [...new Set([...(crd.metadata.finalizers ?? []), CRD_CLEANUP])];
   const message = "CustomResourceDefinition marked for deletion; CustomResource deletion will begin soon";
   return withStatusCondition(
-    { ...crd, metadata: { ...crd.metadata, finalizers } },
+    { ...crd, metadata: { ...crd.metadata, deletionTimestamp: now, finalizers } },
     { type: "Terminating", status: "True", reason: "InstanceDeletionPending", message },
     now,
   );

@@ -504,7 +504,8 @@ export class Writes {
   /** The object as marked for deletion, in case it is not removed immediately. */
   private marked(object: KubeObject, options: DeleteOptions): KubeObject {
     const { metadata } = object;
-    const needsCleanup = typeName(this.type) === CRDS && metadata.deletionTimestamp === undefined;
+    if (typeName(this.type) === CRDS && metadata.deletionTimestamp === undefined)
+      return awaitingCleanup(object, this.around.now());
     const finalizers = new Set(metadata.finalizers);
     if (options.propagation === "Orphan") finalizers.add(ORPHAN).delete(FOREGROUND);
     else if (options.propagation === "Foreground") finalizers.add(FOREGROUND).delete(ORPHAN);
@@ -524,7 +525,7 @@ export class Writes {
     }
     if (typeName(this.type) === "namespaces")
       object["status"] = { ...(isPlainObject(object["status"]) ? object["status"] : {}), phase: "Terminating" };
-    return needsCleanup ? awaitingCleanup(object, this.around.now()) : object;
+    return object;
   }
 
   private grace(object: KubeObject, { grace }: DeleteOptions): number {
