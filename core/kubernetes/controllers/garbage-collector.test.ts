@@ -53,12 +53,32 @@ it("notices when a dependent that no watch covers stops blocking its owner", asy
       metadata: { ...found.metadata, finalizers },
     }));
   await setFinalizers(["example.com/hold"]);
+  await maps.writes.change("default", "b-owned", "", TESTER, (found) => {
+    found.metadata.ownerReferences![0]!.blockOwnerDeletion = true;
+    return found;
+  });
   expect(await left("Foreground")).toHaveLength(2);
   const polled = await collectGarbage(cluster);
   expect(await hasProgressed(cluster, polled)).toBe(false);
   await setFinalizers([]);
   expect(await hasProgressed(cluster, polled)).toBe(true);
   expect(await collectGarbage(cluster)).toEqual([]);
+});
+it("keeps a dependent that has another owner in foreground deletion", async () => {
+  const other = await maps.writes.create("default", { metadata: { name: "c-owner" } }, TESTER);
+  await maps.writes.change("default", "b-owned", "", TESTER, (found) => {
+    found.metadata.ownerReferences!.push({
+      apiVersion: "v1",
+      kind: "ConfigMap",
+      name: "c-owner",
+      uid: other.metadata.uid!,
+    });
+    return found;
+  });
+  expect(await left("Foreground")).toEqual([
+    ["b-owned", 1],
+    ["c-owner", 0],
+  ]);
 });
 it("keeps orphaned dependents and removes their owner reference", async () => {
   expect(await left("Orphan")).toEqual([["b-owned", 0]]);

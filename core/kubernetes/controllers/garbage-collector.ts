@@ -92,6 +92,10 @@ export async function collectGarbage(cluster: Cluster): Promise<readonly Found[]
     if (!asked.has(place)) asked.set(place, isThere(cluster, owner, namespace));
     return asked.get(place)!;
   };
+  const hasLiveOwner = async ({ metadata: { ownerReferences = [], namespace = "" } }: KubeObject): Promise<boolean> => {
+    const others = ownerReferences.filter((owner) => !waitsForDependents(seen(owner, namespace)));
+    return (await Promise.all(others.map((owner) => exists(owner, namespace)))).includes(true);
+  };
   for (const { type, object } of everything.values()) {
     const { ownerReferences = [], namespace = "", deletionTimestamp, finalizers = [], uid } = object.metadata;
     if (waitsForDependents(object)) {
@@ -99,11 +103,12 @@ export async function collectGarbage(cluster: Cluster): Promise<readonly Found[]
       const blocking = dependents.filter((one) =>
         one.object.metadata.ownerReferences!.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
       );
-      for (const { type: of, object: dependent } of dependents)
-        if (dependent.metadata.deletionTimestamp === undefined)
-          await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", {
-            propagation: "Foreground",
-          });
+      for (const { type: of, object: dependent } of dependents) {
+        if (dependent.metadata.deletionTimestamp !== undefined || (await hasLiveOwner(dependent))) continue;
+        await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", {
+          propagation: dependentsOf(dependent.metadata.uid).length > 0 ? "Foreground" : "Background",
+        });
+      }
       pending.push(...dependents);
       if (blocking.length === 0) await release(cluster, type, object, FOREGROUND);
       continue;

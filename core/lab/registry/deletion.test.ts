@@ -153,7 +153,7 @@ describe("the deletion of a Deployment", () => {
     expect(await treeOf(command)).toEqual([
       "web terminating [kubectl] foregroundDeletion",
       "  web-1 terminating [gc] foregroundDeletion",
-      "    web-1-x terminating [gc gc] kubelet",
+      "    web-1-x terminating [gc] kubelet",
     ]);
     expect((await rowsOf(command))[0]!.waits).toMatchObject([{ count: 1, blockers: [{ name: "web-1" }] }]);
     await stopPod();
@@ -182,14 +182,14 @@ describe("the deletion of a Deployment", () => {
     await collect();
     await stopPod();
     await collect();
-    expect(await treeOf(command)).toContain(`  held terminating [gc gc] ${HOLD}`);
+    expect(await treeOf(command)).toContain(`  held terminating [gc] ${HOLD}`);
     expect(await treeOf(await remove(held))).toEqual(await treeOf(command));
     time += 600_000;
     const patch = await release(held);
     await collect();
     expect(await treeOf(patch)).toEqual(await treeOf(command));
     expect(await treeOf(patch)).toEqual(
-      expect.arrayContaining(["web removed [kubectl gc]", "  held removed [gc gc kubectl]"]),
+      expect.arrayContaining(["web removed [kubectl gc]", "  held removed [gc kubectl]"]),
     );
     expect(effectsOf(patch)).toEqual(["update web: unblocked"]);
   });
