@@ -209,10 +209,11 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         await expect.poll(at).not.toBe(before);
       }
       await press("Enter");
-      await page.getByTestId("object-list").getByText("/registry/deployments/default/shop").waitFor();
+      await page.getByTestId("object-list").getByRole("option", { name: /^shop/ }).waitFor();
       await tabTo("object-list");
       await press("ArrowDown", "Enter");
       await page.getByTestId("object-yaml").getByText("name: shop").waitFor();
+      await page.getByTestId("object-detail").getByText("/registry/deployments/default/shop").waitFor();
       const [version, revision] = await page.getByTestId("object-revision").locator("b").allInnerTexts();
       expect(version).toMatch(/^\d+$/);
       expect(revision).toBe(version);

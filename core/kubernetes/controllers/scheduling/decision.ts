@@ -53,7 +53,7 @@ export function decide(
     const { crowded: _, ...rejection } = misfit;
     return { node: all[index]!.node.metadata.name!, rejection };
   });
-  const verdicts = [...ranked, ...rejected];
+  const verdicts = [...ranked, ...rejected.sort((a, b) => a.node.localeCompare(b.node, "en", { numeric: true }))];
   if (ranked[0] !== undefined) return { verdicts, node: ranked[0].node };
   const why = tally(
     all.length,

@@ -5,7 +5,7 @@
 import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { NodeRejection } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { amountIn, amountText, containersOf, podAmount, sum } from "../../server/objects/amounts.ts";
+import { amountIn, amountText, containersOf, podAmount, sum, ZERO_QUANTITY } from "../../server/objects/amounts.ts";
 import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../server/objects/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
@@ -103,7 +103,9 @@ function lacks(pod: KubeObject, { node, pods }: NodeInfo): Pick<NodeRejection, "
     const [own, all] = [podAmount(pod, "requests", name), amountIn(has, name)];
     const taken = sum(pods.map((one) => podAmount(one, "requests", name)));
     if (own.nanos === 0n || own.nanos + taken.nanos <= (all?.nanos ?? 0n)) return [];
-    const detail = `${name}: the pod requests ${amountText(own)}, and other pods ${amountText(taken)} of the node's ${amountText(all)}`;
+    const text = (amount = ZERO_QUANTITY): string =>
+      name === "cpu" ? `${amount.nanos / 1_000_000n}m` : amountText(amount);
+    const detail = `${name}: the pod requests ${text(own)}, and ${text(taken)} of ${text(all)} is taken`;
     return { name, detail };
   });
   return {

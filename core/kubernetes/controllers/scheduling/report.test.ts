@@ -42,15 +42,15 @@ it("names the plugin that rejected each node, and ranks the others by their unre
       { node: "calm", score: { free: 47 } },
       { node: "busy", score: { free: 25 } },
       { node: "cordoned", rejection: { plugin: "NodeUnschedulable" } },
-      { node: "tainted", rejection: { plugin: "TaintToleration", detail: "gpu=yes:NoSchedule" } },
       {
         node: "full",
         rejection: {
           plugin: "NodeResourcesFit",
           reasons: ["Insufficient cpu"],
-          detail: "cpu: the pod requests 1, and other pods 1500m of the node's 2",
+          detail: "cpu: the pod requests 1000m, and 1500m of 2000m is taken",
         },
       },
+      { node: "tainted", rejection: { plugin: "TaintToleration", detail: "gpu=yes:NoSchedule" } },
     ],
   });
 });
