@@ -141,7 +141,7 @@ export function statusMessageOf(
         ? t.leads(clusterStatus.leader.host, term)
         : t.readOnly(clusterStatus.leader.host, term, full.host);
     const whole = clusterStatus.serving === clusterStatus.members && full === undefined;
-    const trouble = full === undefined ? (controlPlaneProblem(state.services) ?? expiry) : undefined;
+    const trouble = full === undefined ? (controlPlaneProblem(state) ?? expiry) : undefined;
     if (trouble !== undefined)
       return {
         first: t.serve(clusterStatus.serving, clusterStatus.members),

@@ -33,8 +33,8 @@ function withAbsent(parts: readonly ComponentView[]): ComponentView[] {
   return [...parts, ...absent];
 }
 
-/** @returns undefined if every installed component is running, and no cache is stale */
-export function controlPlaneProblem(services: readonly ServiceView[]): ControlPlaneProblem | undefined {
+/** @returns undefined if every installed component is running without a fault, and no cache is stale */
+export function controlPlaneProblem({ services, faults }: LabState): ControlPlaneProblem | undefined {
   const t = text.sentence;
   const parts = withAbsent(services.filter(isComponent));
   const hosts = (name: ComponentName, runs: boolean): string[] =>
@@ -48,6 +48,9 @@ export function controlPlaneProblem(services: readonly ServiceView[]): ControlPl
     return { words: t.noBalancer(hosts("haproxy", false), hosts("kube-apiserver", true)), tone: "bad" };
   if (allDown("kube-controller-manager")) return { words: t.noControllers, tone: "bad" };
   if (allDown("kube-scheduler")) return { words: t.noScheduler, tone: "bad" };
+  const hindered = faults.findLast(({ kind }) => kind === "component-paused" || kind === "component-isolated");
+  if (hindered !== undefined) return { words: t.componentFault(hindered.text), tone: "warn" };
+  if (faults.some(({ kind }) => kind === "controller-steps")) return { words: t.controllerSteps, tone: "warn" };
   const stale = parts.filter(({ staleCaches }) => staleCaches === true).map(({ host }) => host);
   if (stale.length > 0) return { words: t.staleCaches(stale), tone: "warn" };
   const down = hosts("kube-apiserver", false);

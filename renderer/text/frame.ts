@@ -54,6 +54,8 @@ export const frameText = {
       `The load balancer on ${list(balancers)} is down: kubectl cannot connect through it. API servers are up on ${list(servers)}.`,
     noControllers: "No controller manager is running: Deployments do not scale and node failures go undetected.",
     noScheduler: "No scheduler is running: new pods stay Pending.",
+    componentFault: (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`,
+    controllerSteps: "Step mode: watch events wait until you deliver them.",
     apiserverDown: (down: readonly string[], up: readonly string[], balanced: boolean) =>
       `The API server is down on ${list(down)} and up on ${list(up)}${balanced ? ", behind the load balancer" : ""}.`,
     staleCaches: (hosts: readonly string[]) =>

@@ -142,6 +142,15 @@ describe("the frame around the views", () => {
     expect(without(/./)).toContain("No API server is running");
   });
 
+  test.each([
+    ["component-paused", "The scheduler on m1 is paused."],
+    ["controller-steps", "Step mode: watch events wait"],
+  ] as const)("the status bar is not green with the fault %s", (kind, words) => {
+    const services = [{ host: "m1", name: "kube-apiserver", active: "active", detail: "" }] as const;
+    const fault = { id: kind, kind, host: "m1", to: "", amount: 0, since: 0, text: "the scheduler on m1 is paused" };
+    expect(say({ ...base, services, faults: [fault] })).toContain(`warn: 5 of 5 members serving. ${words}`);
+  });
+
   test("the status bar warns of stale caches, unless a drill conceals causes", () => {
     const services = [{ host: "m1", name: "kube-apiserver", active: "active", detail: "", staleCaches: true }] as const;
     expect(say({ ...base, services })).toMatch(/^warn: .* API server caches on m1 may be stale/);
