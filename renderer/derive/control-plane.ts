@@ -1,6 +1,6 @@
 /** Whether a lab has a Kubernetes control plane, and its most severe problem for the status bar. */
 import { isComponent, type ComponentName, type ComponentView } from "../../core/contract/components.ts";
-import type { LabState, ServiceView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export interface ControlPlaneProblem {
