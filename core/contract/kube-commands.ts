@@ -33,7 +33,7 @@ export function agentName(agent: string): string {
 }
 
 /** Whether the request is not for a resource, such as API discovery. */
-export function isDiscoveryRequest(request: KubeRequest): boolean {
+function isDiscoveryRequest(request: KubeRequest): boolean {
   return request.from === "http" && request.resource === "";
 }
 

@@ -20,7 +20,9 @@
   import { kubernetes } from "./store.svelte.ts";
 
   let events = $state(false);
-  let chosenDetails = $state<boolean | undefined>();
+  /** Expanding the stages lasts. Collapsing them holds for one command, so that the next refusal is not hidden. */
+  let expanded = $state(false);
+  let collapsedCommand = $state("");
   /** The requests that were opened; only they render their stages. */
   const opened = new SvelteSet<string>();
   const followed = $derived(kubernetes.followed ?? []);
@@ -32,8 +34,15 @@
   const command = $derived(kubernetes.commandShown);
   /** The stages make room for a write's effects, unless a lesson or the user asks for them. */
   const showsDetails = $derived(
-    chosenDetails ?? (!wrote || !shows("command-requests") || (command !== undefined && isFailure(command.main))),
+    command !== undefined &&
+      command.id !== collapsedCommand &&
+      (expanded || !wrote || !shows("command-requests") || isFailure(command.main)),
   );
+
+  function toggleDetails(): void {
+    expanded = !showsDetails;
+    collapsedCommand = expanded ? "" : (command?.id ?? "");
+  }
 
   const who = ({ request }: FollowedRequest): string =>
     request.command !== "" ? request.command : agentName(request.agent);
@@ -95,7 +104,7 @@
         {#if showsDetails}<h3>{stagesText.title}</h3>{:else}<RequestStages request={command.main} compact isMain />{/if}
         <span class="grow"></span>
         {#if shows("command-requests")}
-          <button class="btn toggle" aria-expanded={showsDetails} onclick={() => (chosenDetails = !showsDetails)}>
+          <button class="btn toggle" aria-expanded={showsDetails} onclick={toggleDetails}>
             {stagesText.details}
           </button>
         {/if}

@@ -34,7 +34,7 @@
     <span class="faint mono micro">{clock(request.at)}</span>
     {request.verb}
     {t.what(request)}
-    <span class="badge" class:bad={request.code >= 400} class:good={request.code < 400}>{t.answered(request)}</span>
+    <span class="badge {request.message === '' ? 'good' : 'bad'}">{t.answered(request)}</span>
     {#if request.message !== ""}<span class="bad">{request.message}</span>{:else if request.resourceVersion !== ""}<span
         class="muted"
       >
