@@ -98,6 +98,9 @@
     text-align: left;
     vertical-align: top;
   }
+  td {
+    overflow-wrap: anywhere;
+  }
   thead th {
     padding-block: 0;
     font-weight: 400;
