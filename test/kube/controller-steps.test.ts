@@ -193,6 +193,16 @@ it("steps a Deployment to its running pods", async () => {
   expect(await phases()).toEqual(["Running", "Running"]);
 });
 
+it("does not wake the ReplicaSet controller with the event of a Deployment", async () => {
+  await create("apps", "deployments", { ...SET, replicas: 1 });
+  await step("go all");
+  const scaled = { metadata: { name: "web" }, spec: { ...SET, replicas: 2 } };
+  await api.named("apps", "deployments")!.writes.update("default", "web", "", scaled, TESTER);
+  const output = await step("go next");
+  expect(output).toMatch(/MODIFIED Deployment web\n\tdeployment-controller [^]*wrote: update ReplicaSet web-SET/);
+  expect(output).not.toContain("replicaset-controller");
+});
+
 it("holds no heartbeat, and creates no pod twice while timed syncs see a stale cache", async () => {
   await pass(25_000, 1000);
   expect(await step("list")).toBe("no held events\n");

@@ -32,6 +32,11 @@ function writerOf({ agent }: RequestFact): ReportingComponent | undefined {
   return agent === "kubelet" ? agent : agent.endsWith("-scheduler") ? "kube-scheduler" : "kube-controller-manager";
 }
 
+/** A read by a kubectl that does not name its command: lessons and drills poll like this, unseen by the learner. */
+function isCheck({ method, headers }: IncomingMessage): boolean {
+  return method === "GET" && headers["user-agent"]?.startsWith("kubectl/") === true && !("kubectl-command" in headers);
+}
+
 function remember<T>(revisions: Map<number, T>, revision: number, value: T): void {
   revisions.set(revision, value);
   if (revisions.size > REVISIONS_MAX) revisions.delete(revisions.keys().next().value!);
@@ -68,6 +73,7 @@ export class TrafficProbe implements EtcdObserver {
     const call: Call = { ...summary, peer: this.peerOf(socket), member: "", revision: 0 };
     await this.calls.run(call, handle);
     const refused = response.statusCode >= 400;
+    if (isCheck(request)) return;
     if (call.verb !== "watch" || refused) this.passed({ ...call, type: "request", refused });
   }
 

@@ -1,6 +1,6 @@
 /**
  * Attributes a component's work to the delivered events. The controllers reconcile all objects after each change, so an
- * event lists only the reconciliations that wrote something, and those of its object, its owner or a dependent.
+ * event lists only the reconciliations that wrote something, and those of its object or its owner.
  */
 import type { DeliveryFact, Reconciliation } from "../../../base/probe/step-facts.ts";
 import type { KubeObject } from "../../schema/index.ts";
@@ -29,8 +29,11 @@ export const keyOf = ({ controller, object }: Subject): string =>
 const owns = (owner: KubeObject, { metadata }: KubeObject): boolean =>
   metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) === true;
 
-const areRelated = (a: KubeObject, b: KubeObject): boolean =>
-  a.metadata.uid === b.metadata.uid || owns(a, b) || owns(b, a);
+/** A controller watches its own objects and their dependents, but not their owners. */
+const wakes = (changed: KubeObject, reconciled: KubeObject): boolean =>
+  changed.metadata.uid === reconciled.metadata.uid || owns(reconciled, changed);
+
+const areRelated = (a: KubeObject, b: KubeObject): boolean => wakes(a, b) || owns(a, b);
 
 export class Deliveries {
   private latest: Delivery[] = [];
@@ -52,10 +55,12 @@ export class Deliveries {
 
   compared(subject: Subject, compared: Reconciliation["compared"]): void {
     this.comparisons.set(keyOf(subject), compared);
-    const delivery = this.latest.findLast(({ event, done }) => !done && areRelated(event.object, subject.object));
+    const delivery = this.latest.findLast(({ event, done }) => !done && wakes(event.object, subject.object));
     // the comparison that led to the writes stays
     if (delivery !== undefined)
-      this.update(delivery, subject, (was) => (was.writes.length > 0 && was.compared.length > 0 ? was : { ...was, compared }));
+      this.update(delivery, subject, (was) =>
+        was.writes.length > 0 && was.compared.length > 0 ? was : { ...was, compared },
+      );
   }
 
   /** A write after the last delivery is done, as a timer causes it, belongs to the last event of its subject. */
