@@ -1,4 +1,5 @@
 /** A control plane of real programs only: etcd, kube-apiserver and kube-controller-manager. No kubelet runs. */
+import type { ChildProcess } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
@@ -39,6 +40,7 @@ function encryptionConfig(): string {
 
 export class RealCluster {
   protected readonly servers = new Servers();
+  protected apiserver: ChildProcess | undefined;
   private members: ClusterProcesses | undefined;
   readonly directory = this.servers.directory;
   readonly encryptionConfig = join(this.directory, "encryption.json");
@@ -94,7 +96,7 @@ export class RealCluster {
       users: [{ name: "admin", user }],
     };
     writeFileSync(this.kubeconfig, JSON.stringify(kubeconfig));
-    servers.run(apiserver!, [
+    this.apiserver = servers.run(apiserver!, [
       ...servers.secure(port),
       ...(await this.apiserverFlags()),
       "--etcd-compaction-interval=0",

@@ -89,8 +89,10 @@ export class Servers {
     return url;
   }
 
-  run(program: string, args: readonly string[]): void {
-    this.keep(spawn(program, args, { stdio: "ignore", cwd: this.directory }));
+  run(program: string, args: readonly string[]): ChildProcess {
+    const child = spawn(program, args, { stdio: "ignore", cwd: this.directory });
+    this.keep(child);
+    return child;
   }
 
   /** Stops this process along with the others. */

@@ -5,7 +5,8 @@ import { writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { componentProgram, RealCluster } from "../../backup/real-cluster.ts";
+import { vi } from "vitest";
+import { componentProgram, PATIENCE, RealCluster } from "../../backup/real-cluster.ts";
 
 export interface Component {
   readonly name: string;
@@ -17,7 +18,10 @@ const AUDIT_POLICY = {
   apiVersion: "audit.k8s.io/v1",
   kind: "Policy",
   omitStages: ["RequestReceived"],
-  rules: [{ level: "Metadata", verbs: ["create", "update", "patch", "delete"] }],
+  rules: [
+    { level: "Metadata", verbs: ["create", "update", "patch", "delete"] },
+    { level: "Metadata", resources: [{ resources: ["secrets", "pods", "configmaps"] }, { group: "apps" }] },
+  ],
 };
 
 export class LessonCluster extends RealCluster {
@@ -74,6 +78,20 @@ export class LessonCluster extends RealCluster {
     await this.kubectl(["taint", "node", name, "node.kubernetes.io/not-ready-"]);
   }
 
+  /** The scheduler is replaced meanwhile, because it would lose its Lease and exit on a slow computer. */
+  async restartApiserver(): Promise<void> {
+    const [scheduler] = this.components.splice(this.components.indexOf(this.component("kube-scheduler")), 1);
+    const { spawnfile, spawnargs } = this.apiserver!;
+    for (const [child, signal] of [
+      [scheduler!.process, "SIGTERM"],
+      [this.apiserver!, "SIGKILL"],
+    ] as const)
+      if (child.kill(signal)) await once(child, "exit");
+    this.apiserver = this.servers.run(spawnfile, spawnargs.slice(1));
+    await vi.waitFor(() => this.kubectl(["get", "--raw", "/readyz"]), PATIENCE);
+    this.startComponent("kube-scheduler", []);
+  }
+
   /** Ends the delay, and continues the components that were stopped with SIGSTOP. */
   heal(): void {
     this.etcdDelayMs = 0;
@@ -81,7 +99,8 @@ export class LessonCluster extends RealCluster {
   }
 
   override async close(): Promise<void> {
-    this.heal();
+    // After a restart, the API server would be stopped first, and wait a minute for its clients.
+    for (const child of [this.apiserver, ...this.components.map((one) => one.process)]) child?.kill("SIGKILL");
     await super.close();
     this.etcdProxy.close();
   }
