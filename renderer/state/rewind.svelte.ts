@@ -343,7 +343,7 @@ export class RewindStore {
     }
     this.at = at;
     const passed = this.#show(this.#replay.replay, at);
-    for (const change of passed) if (change.type === "messages") this.#lab.replay(change);
+    for (const change of passed) if (change.type === "messages" || change.type === "traffic") this.#lab.replay(change);
     const next = this.segments.find((one) => one.id > span.id);
     // A failure is reported when playback reaches the segment.
     if (next !== undefined && next.from - at < AHEAD_MS * this.speed) void this.#read(next).catch(() => undefined);

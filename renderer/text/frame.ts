@@ -210,7 +210,7 @@ export const frameText = {
       paused: "paused",
       "slow-motion": "slow",
       "step-mode": "step mode",
-      "controller-steps": "controller step mode",
+      "controller-steps": "step mode",
       "component-paused": "paused",
       "component-isolated": "isolated",
       "powered-off": "off",

@@ -165,8 +165,10 @@ describe("traffic", () => {
         mark(1, "list", "m1c m1a"),
         mark(1, "update", "m1c m1a m1e", { heartbeat: true }),
         mark(1, "create", "m1c m1a m1e", { resource: "events" }),
+        mark(1, "update", "m1c m1a", { outcome: "refused" }),
+        mark(1, "create", "m1c m1a", { outcome: "refused" }),
       ].map(isNotable),
-    ).toEqual([true, true, true, false, false, false]);
+    ).toEqual([true, true, true, false, false, false, false, true]);
   });
 
   test("is shown in its real order, with an event going to all its watchers at once", () => {
@@ -174,6 +176,14 @@ describe("traffic", () => {
     queue.add([mark(2, "MODIFIED", "m2e m2a m2s"), mark(3, "MODIFIED", "m1e m1a m1c")]);
     queue.add([mark(1, "patch", "m1- m1a m1e"), mark(4, "MODIFIED", "m2e m2a m2s")]);
     expect(turnsOf(queue)).toEqual([[1], [2, 3], [4]]);
+  });
+
+  test("of an earlier command is skipped when a client writes, but not when it reads", () => {
+    const queue = new TrafficQueue();
+    queue.add([mark(1, "create", "m1c m1a m1e")]);
+    expect(queue.add([mark(5000, "list", "m1- m1a")])).toBe(0);
+    expect(queue.add([mark(9000, "delete", "m1- m1a m1e")])).toBe(2);
+    expect(turnsOf(queue)).toEqual([[9000]]);
   });
 
   test("that would lag too far is counted and dropped, but a client's request is kept", () => {

@@ -20,7 +20,9 @@
       <dl>
         {#if compared.length > 0}<dt>{t.compared}</dt>{/if}
         {#each compared as { what, desired, actual }, row (row)}
-          <dd>{what}: {t.desired} <b>{desired}</b>, {t.actual} <b class:warn={desired !== actual}>{actual}</b></dd>
+          <dd>
+            {what}: {t.desired}&nbsp;<b>{desired}</b>, {t.actual}&nbsp;<b class:warn={desired !== actual}>{actual}</b>
+          </dd>
         {/each}
         <dt>{t.wrote}</dt>
         {#each writes as write, row (row)}

@@ -38,7 +38,8 @@
       for (const mark of change.marks) {
         const [from, to] = mark.path;
         // A standby only reads the Lease, and stays idle.
-        const isShown = mark.heartbeat && mark.kind === "request" && (mark.verb !== "get" || mark.outcome === "failed");
+        const isRenewal = mark.resource === "leases" && mark.verb !== "get";
+        const isShown = mark.heartbeat && mark.kind === "request" && (isRenewal || mark.outcome === "failed");
         if (isShown && from !== undefined && to !== undefined) coming.set(linkKey(from, to), mark);
       }
     });

@@ -92,7 +92,7 @@
   }
   .beside {
     flex-basis: var(--queue-width);
-    grid-template: minmax(0, 1fr) minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: minmax(0, 2fr) minmax(0, 3fr) / minmax(0, 1fr);
     border-left: 1px solid var(--line);
   }
   .queue,

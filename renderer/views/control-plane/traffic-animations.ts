@@ -81,9 +81,11 @@ export class TrafficAnimations {
     this.#isPlaying = turn !== undefined;
     if (turn === undefined) return;
     const labeled = turn.marks.reduce((a, b) => (b.path.length > a.path.length ? b : a));
+    // Two labels would cover each other. A refusal keeps its label, because it ends there.
+    for (const label of this.#marks.querySelectorAll("[data-outcome=done] span")) label.remove();
     const arrivalMs = Math.max(...turn.marks.map((mark) => this.#show(mark, mark === labeled)));
     this.#options.onshown(labeled);
-    this.#after(Math.min(arrivalMs, turn.patienceMs), () => this.#play());
+    this.#after(Math.min(arrivalMs + REST_MS[labeled.outcome], turn.patienceMs), () => this.#play());
   }
 
   /** @returns the time until the mark arrives, in ms */
@@ -99,6 +101,7 @@ export class TrafficAnimations {
 
     const element = this.#marks.appendChild(document.createElement("div"));
     element.className = `mark ${mark.kind}`;
+    element.dataset["outcome"] = mark.outcome;
     element.classList.toggle("minor", !isNotable(mark));
     element.append(document.createElement("i"));
     const label = isLabeled ? element.appendChild(document.createElement("span")) : undefined;

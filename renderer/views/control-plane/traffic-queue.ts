@@ -4,19 +4,28 @@
  */
 import type { TrafficMark } from "../../../core/contract/control-plane.ts";
 
-const GAP_MS_MIN = 350;
+/** The least time in which a label can be read. */
+const GAP_MS_MIN = 800;
 /** The time in which to show all waiting marks, if the least gap allows it. */
 const BACKLOG_MS = 9000;
 const WAITING_MAX = 30;
+/** Marks that are this much older than a client's write belong to an earlier command. */
+const EARLIER_MS = 2000;
+/** Writes that only accompany the work of a component. */
+const ROUTINE: ReadonlySet<string> = new Set(["events", "serviceaccounts/token"]);
 const READS: ReadonlySet<string> = new Set(["get", "list", "watch"]);
 
 const isFromClient = ({ kind, path }: TrafficMark): boolean => kind === "request" && path[0]?.name === "client";
 
+const isClientWrite = (mark: TrafficMark): boolean => isFromClient(mark) && !READS.has(mark.verb);
+
 /** Whether a mark gets a label and its own turn: a write, its watch events, or a client's request for objects. */
 export function isNotable(mark: TrafficMark): boolean {
   if (mark.heartbeat || mark.resource === "") return false;
-  // Event objects only report what other writes did.
-  return isFromClient(mark) || (mark.resource !== "events" && !READS.has(mark.verb));
+  if (isFromClient(mark)) return true;
+  // A controller's update often meets a conflict, and so does a bid for a Lease. A red label would look like a fault.
+  if (mark.outcome === "refused" && (mark.verb === "update" || mark.resource === "leases")) return false;
+  return !ROUTINE.has(mark.resource) && !READS.has(mark.verb);
 }
 
 const isSameEvent = (a: TrafficMark, b: TrafficMark): boolean =>
@@ -38,7 +47,9 @@ export class TrafficQueue {
     }
     // Hosts report separately, so an event may arrive before the write that caused it.
     this.#turns.sort(([a], [b]) => a!.at - b!.at);
-    let dropped = 0;
+    // A new command does not wait for the rest of an earlier command.
+    const since = (marks.find(isClientWrite)?.at ?? -Infinity) - EARLIER_MS;
+    let dropped = this.#turns.splice(0, this.#turns.filter(([first]) => first!.at < since).length).flat().length;
     while (this.#turns.length > WAITING_MAX) {
       // What the user did is dropped last.
       const at = this.#turns.findLastIndex(([first]) => !isFromClient(first!));
@@ -52,6 +63,6 @@ export class TrafficQueue {
     const marks = this.#turns.shift();
     if (marks === undefined) return undefined;
     const share = Math.max(GAP_MS_MIN, BACKLOG_MS / (this.#turns.length + 1));
-    return { marks, patienceMs: isFromClient(marks[0]!) && !READS.has(marks[0]!.verb) ? BACKLOG_MS : share };
+    return { marks, patienceMs: isClientWrite(marks[0]!) ? BACKLOG_MS : share };
   }
 }

@@ -1,0 +1,131 @@
+/** The picture of the control plane in a live kubeadm lab with one host, operated with the keyboard. */
+import { join } from "node:path";
+import type { Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { quorumLabSync } from "../shell/quorum-lab.ts";
+import { violationsInThemes } from "./axe.ts";
+import { chromiumPath } from "./browser.ts";
+import { programIsBuilt, ProgramWindow } from "./program-window.ts";
+
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
+  "the picture of the control plane (apt-get install chromium; npm run build)",
+  { timeout: 240_000 },
+  () => {
+    let window: ProgramWindow;
+    let page: Page;
+
+    beforeAll(async () => {
+      window = await ProgramWindow.open(180_000, (base) => {
+        const shape = ["--template", "kubeadm", "--members", "1"];
+        expect(quorumLabSync(["lab", "create", "kube", ...shape, "--labs", join(base, "labs")]).status).toBe(0);
+        return ["--lab", "kube"];
+      });
+      ({ page } = window);
+      await page.getByTestId("welcome-close").click();
+    }, 240_000);
+    afterAll(() => window?.close(), 60_000);
+    beforeEach((context) => window.pictureOnFailure(context));
+
+    const box = (name: string): Locator => page.getByRole("button", { name, exact: true });
+    const focused = (id: string): Promise<void> => page.locator(`[data-testid="${id}"]:focus`).waitFor();
+    const press = async (...keys: string[]): Promise<void> => {
+      for (const key of keys) await page.keyboard.press(key);
+    };
+    const palette = async (words: string): Promise<void> => {
+      await press("F1");
+      await page.keyboard.type(words);
+      await press("Enter");
+    };
+
+    test("is the first view, with the observed connections and Leases; E shows etcd's ring", async () => {
+      await box("controller manager on m1, leader").waitFor();
+      await box("scheduler on m1, leader").waitFor();
+      await page
+        .getByTestId("lease-kube-scheduler")
+        .filter({ hasText: /held by\s*m1\s*\d+ s/ })
+        .waitFor();
+      await page.getByTestId("lease-m1").getByText(/\d+ s/).waitFor();
+      for (const link of [
+        "m1-kube-scheduler m1-kube-apiserver",
+        "m1-kubelet m1-kube-apiserver",
+        "m1-kube-apiserver m1-etcd",
+      ])
+        await page.locator(`[data-link="${link}"]`).waitFor({ state: "attached" });
+      expect(await page.locator("[data-link$=etcd]").count()).toBe(1);
+      expect(await violationsInThemes(page)).toEqual([]);
+      await page.getByTestId("component-clients").focus();
+      await press("e");
+      await page.getByTestId("node-m1").waitFor();
+      await press("e");
+      await page.getByTestId("component-clients").waitFor();
+    });
+
+    test("step mode holds an event, and shows who woke, what it compared and what it wrote", async () => {
+      await palette("step mode for controllers");
+      await page.getByTestId("watch-queue").waitFor();
+      await page.getByTestId("terminal-input-m1").focus();
+      await page.keyboard.type("kubectl create deployment web --image=nginx\n");
+      await page
+        .getByTestId("latest-traffic")
+        .getByText(/create deployments web, from clients to API server on m1/)
+        .waitFor({ state: "attached" });
+      await page
+        .getByRole("option", { name: /ADDED Deployment/ })
+        .filter({ hasText: "web" })
+        .first()
+        .click();
+      await press("Enter");
+      const reaction = page.getByTestId("reconciliation");
+      await reaction.getByRole("heading", { name: "deployment-controller woke for Deployment web" }).waitFor();
+      await reaction
+        .getByText(/desired/)
+        .first()
+        .waitFor();
+      await reaction.getByText(/create ReplicaSet web-/).waitFor();
+      await page.getByTestId("woke").waitFor();
+      await page
+        .getByRole("option", { name: /ADDED ReplicaSet/ })
+        .filter({ hasText: "web-" })
+        .first()
+        .waitFor();
+      expect(await violationsInThemes(page)).toEqual([]);
+      await page.getByTestId("deliver-next").press("Enter");
+      await reaction.getByText("ADDED Deployment web reached").waitFor({ state: "detached" });
+      await page.getByTestId("step-controllers").press("Enter");
+      await page.getByTestId("watch-queue").waitFor({ state: "detached" });
+    });
+
+    test("a component is isolated and paused, and rewind shows that without allowing a change", async () => {
+      await page.getByTestId("component-clients").focus();
+      await press("ArrowRight", "ArrowRight", "ArrowRight");
+      await focused("component-m1-kubelet");
+      await press("i");
+      await box("kubelet on m1, isolated").waitFor();
+      await press("i");
+      await box("kubelet on m1, running").waitFor();
+      await press("Enter");
+      await page.getByRole("menuitem", { name: "Pause the kubelet on m1" }).press("Enter");
+      await box("kubelet on m1, paused").waitFor();
+
+      const then = page.getByTestId("then");
+      await press("r");
+      await then.waitFor();
+      await page.getByTestId("scrub").press("Home");
+      await box("kubelet on m1, paused").waitFor({ state: "detached" });
+      // The countdown runs by the rewound time, so the first Lease has not expired.
+      const nextSecond = async (): Promise<string[]> => {
+        // A step beyond the end returns to the present.
+        await page.getByTestId("scrub").press((await then.count()) > 0 ? "ArrowRight" : "Home");
+        return (await then.count()) > 0 ? page.getByTestId("lease-kube-scheduler").allInnerTexts() : [];
+      };
+      await expect.poll(nextSecond, { timeout: 180_000 }).toEqual([expect.stringMatching(/\d+ s/)]);
+      await page.getByTestId("component-m1-kube-scheduler").press("Enter");
+      await page.getByRole("menuitem", { name: "Pause the scheduler on m1", disabled: true }).waitFor();
+      expect(await page.getByRole("menuitem", { disabled: false }).count()).toBe(0);
+      await press("Escape", "r");
+      await box("kubelet on m1, paused").waitFor();
+      await palette("resume the kubelet");
+      await box("kubelet on m1, running").waitFor();
+    });
+  },
+);
