@@ -12,6 +12,7 @@ import { Figures, printMarkdown, printTable } from "./figures.ts";
 import { growth } from "./growth.ts";
 import { failovers, type Plan, singleMember, snapshots, starts, threeMembers } from "./measures.ts";
 import { builtProgram, hasReal, referenceEtcd } from "./pair.ts";
+import { pictureFigures } from "./picture.ts";
 import { shellFigures } from "./shell.ts";
 import { hasChromium, windowFigures } from "./window.ts";
 
@@ -77,6 +78,9 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   drills: () => drillStarts(figures, startRounds),
   window: async () => {
     for (let round = 0; hasChromium && round < startRounds; round++) await windowFigures(figures);
+  },
+  picture: async () => {
+    if (hasChromium) await pictureFigures(figures, plan.rounds);
   },
 };
 for (const name of values.only?.split(",") ?? Object.keys(measures)) {

@@ -4,7 +4,7 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -13,7 +13,7 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { chromiumPath } from "../window/browser.ts";
 import { VALUE } from "./calls.ts";
 import { type Figures, median } from "./figures.ts";
-import { residentMegabytes } from "./process-figures.ts";
+import { family, residentMegabytes } from "./process-figures.ts";
 import { telemetryCost } from "./telemetry-cost.ts";
 import {
   agesOfEntries,
@@ -26,27 +26,6 @@ import {
 
 const project = fileURLToPath(new URL("../../", import.meta.url));
 export const hasChromium = chromiumPath !== undefined;
-
-/** A process and all its descendants. */
-function family(root: number): number[] {
-  const parents = new Map<number, number>();
-  for (const name of readdirSync("/proc")) {
-    if (!/^\d+$/.test(name)) continue;
-    const stat = join("/proc", name, "stat");
-    if (existsSync(stat))
-      parents.set(
-        Number(name),
-        Number(
-          readFileSync(stat, "utf8")
-            .replace(/^.*\) /, "")
-            .split(" ")[1],
-        ),
-      );
-  }
-  const found = [root];
-  for (const pid of found) for (const [child, parent] of parents) if (parent === pid) found.push(child);
-  return found;
-}
 
 /** Sequential puts on an otherwise idle cluster. */
 const QUIET_PUTS = 20;

@@ -76,12 +76,15 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         .click();
       await press("Enter");
       const reaction = page.getByTestId("reconciliation");
-      await reaction.getByRole("heading", { name: "deployment-controller woke for Deployment web" }).waitFor();
+      await reaction.getByRole("heading", { name: "deployment-controller woke for Deployment web" }).first().waitFor();
       await reaction
         .getByText(/desired/)
         .first()
         .waitFor();
-      await reaction.getByText(/create ReplicaSet web-/).waitFor();
+      await reaction
+        .getByText(/create ReplicaSet web-/)
+        .first()
+        .waitFor();
       await page.getByTestId("woke").waitFor();
       await page
         .getByRole("option", { name: /ADDED ReplicaSet/ })

@@ -1,21 +1,17 @@
 /**
- * `npm run pictures [-- window|backups|diagnosis]`: creates the README's pictures in resources from a real run.
+ * `npm run pictures [-- window|backups|diagnosis|control-plane]`: creates the README's pictures in resources from a real run.
  * - window.png shows five members under load, just after the leader was killed, with latency on one link, because a
  *   failover shows more than an idle cluster.
+ * - control-plane.png shows three control planes and two workers, while the pods of a new Deployment are scheduled.
  * - backups.png shows what fills the snapshot of a real cluster.
  * - diagnosis.png shows why a real cluster does not start after a power loss. It needs real etcd.
  */
-import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
-import { start } from "../shell/quorum-lab.ts";
-import { chromiumPath, launchChromium } from "./browser.ts";
+import { chromiumPath } from "./browser.ts";
+import { WINDOW_SIZE as SIZE, withLabInBrowser } from "./lab-in-browser.ts";
 import { powerLoss } from "./power-loss.ts";
-import { addressOf } from "./program-address.ts";
-
-const SIZE = { width: 1280, height: 800 };
 
 if (chromiumPath === undefined)
   throw new Error("pictures need Chromium: apt-get install chromium, or CHROMIUM=/path/to/it");
@@ -30,6 +26,7 @@ async function failover(page: Page): Promise<void> {
   await page.emulateMedia({ colorScheme: "dark" });
   await page.getByTestId("view-cluster").click();
   const sentence = page.getByTestId("sentence");
+  await sentence.getByText("5 of 5 members serving.").waitFor();
   await type(page, "for i in 1 2 3 4 5 6; do etcdctl put /shop/carts/$i full; done; clear");
   await page.getByTestId("faults").waitFor();
   await type(page, "fault delay m2 m4 40");
@@ -76,7 +73,7 @@ async function backupSize(page: Page): Promise<void> {
     .hover();
 }
 
-async function diagnosis(page: Page): Promise<void> {
+async function diagnosis(page: Page, directory: string): Promise<void> {
   await powerLoss(directory, 3);
   // The fix would show the temporary directories of this computer.
   for (const log of ["m1", "m2", "m3"].map((member) => join(directory, `${member}.log`)))
@@ -98,32 +95,59 @@ async function diagnosis(page: Page): Promise<void> {
   await page.mouse.move(5, SIZE.height - 5);
 }
 
-const PICTURES = { backups: backupSize, diagnosis, window: failover };
-const wanted = process.argv.slice(2);
-const directory = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
-const { child: lab } = start(["--no-open", "--members", "5", "--lab", join(directory, "lab")], {
-  env: { ...process.env, XDG_DATA_HOME: join(directory, "data") },
-});
-lab.stderr.pipe(process.stderr);
-const browser = await launchChromium();
-try {
-  const page = await browser.newPage({ viewport: SIZE });
-  page.setDefaultTimeout(60_000);
-  await page.goto(await addressOf(lab));
-  await page.getByTestId("welcome-close").click();
-  await page.getByTestId("sentence").getByText("5 of 5 members serving.").waitFor();
-  for (const [name, arrange] of Object.entries(PICTURES)) {
-    if (wanted.length > 0 && !wanted.includes(name)) continue;
-    const path = resolve(`resources/${name}.png`);
-    await arrange(page);
-    await page.screenshot({ path });
-    process.stdout.write(`${path}: ${statSync(path).size} bytes\n`);
-  }
-} finally {
-  await browser.close();
-  if (lab.exitCode === null) {
-    lab.kill("SIGINT");
-    await once(lab, "exit");
-  }
-  rmSync(directory, { recursive: true, force: true });
+async function controlPlane(page: Page): Promise<void> {
+  await page.emulateMedia({ colorScheme: "light" });
+  // The guide's cluster has one worker. The load balancer's host becomes the second.
+  const script = `${readFileSync("test/kube/documented-ha.sh", "utf8")}
+ssh m5 "echo '$(address m5) cluster-endpoint' >> /etc/hosts"
+grep -A1 '^kubeadm join' init.txt | ssh m5
+until kubectl wait --for=condition=Ready node m5; do sleep 1; done
+kubectl -n kube-system rollout status deployment coredns`;
+  await page.getByTestId("terminal-input-m1").focus();
+  await page.keyboard.insertText(`echo ${btoa(script)} | base64 -d > setup.sh`);
+  await type(page, "; bash setup.sh > /dev/null; clear; kubectl get nodes");
+  await page
+    .getByTestId("terminal")
+    .getByText(/m5 +Ready/)
+    .first()
+    .waitFor({ timeout: 600_000 });
+  // Let the last writes of the setup pass.
+  await page.waitForTimeout(5000);
+  await type(page, "kubectl create deployment web --image=nginx --replicas=2; kubectl get deployment web --watch");
+  await page.mouse.move(5, SIZE.height - 5);
+  // Stop the marks while the scheduler's request is on its way, however long the screenshot takes.
+  await page.evaluate(`new Promise((resolve) => {
+    const marks = document.querySelector("[data-testid=traffic]");
+    new MutationObserver(() => {
+      const mark = [...marks.children].find((one) => one.textContent.includes("pods/binding"));
+      if (mark === undefined) return;
+      for (const animation of document.getAnimations()) animation.pause();
+      for (const animation of mark.getAnimations({ subtree: true })) animation.currentTime = 380;
+      for (let timer = setTimeout(() => {}); timer > 0; timer--) clearTimeout(timer);
+      resolve();
+    }).observe(marks, { childList: true });
+  })`);
 }
+
+const wanted = process.argv.slice(2);
+
+/** Takes the wanted pictures of one lab. @param options of `quorum-lab lab create` */
+async function take(
+  lab: string,
+  options: readonly string[],
+  pictures: Readonly<Record<string, (page: Page, directory: string) => Promise<void>>>,
+): Promise<void> {
+  const chosen = Object.entries(pictures).filter(([name]) => wanted.length === 0 || wanted.includes(name));
+  if (chosen.length === 0) return;
+  await withLabInBrowser(lab, options, async (page, directory) => {
+    for (const [name, arrange] of chosen) {
+      const path = resolve(`resources/${name}.png`);
+      await arrange(page, directory);
+      await page.screenshot({ path });
+      process.stdout.write(`${path}: ${statSync(path).size} bytes\n`);
+    }
+  });
+}
+
+await take("lab", ["--members", "5"], { backups: backupSize, diagnosis, window: failover });
+await take("kubernetes", ["--template", "empty-hosts", "--spare", "5"], { "control-plane": controlPlane });
