@@ -15,7 +15,7 @@
       pod=$(kubectl -n {{home}} get deployment image-policy -o json | jq '.spec.template | .apiVersion = "v1" | .kind = "Pod"
         | .metadata.generateName = "image-policy-" | .spec.containers[0].image |= sub(":[^:]*$"; ":latest")')
       closed=$(kubectl get validatingwebhookconfigurations -o json | jq -r '.items[].webhooks[]? | select(.failurePolicy == "Fail") | .name')
-      for namespace in shop default; do
+      for namespace in shop default kube-public; do
         if response=$(echo "$pod" | kubectl -n $namespace create --dry-run=server -f - --validate=false --as system:serviceaccount:kube-system:replicaset-controller 2>&1); then
           fail "a pod with that tag and the webhook's own labels is admitted in $namespace"
         fi

@@ -51,6 +51,7 @@ spec:
           ports: [{containerPort: 8443}]
 YAML
 kubectl -n shop create deployment {{app}} --image nginx:1.27 --replicas 2 > /dev/null
+kubectl -n kube-system delete pods -l k8s-app=kube-dns --wait=false > /dev/null
 for namespace in shop {{home}}; do
   until kubectl -n $namespace get events | grep -q FailedCreate; do sleep 0.3; done
 done

@@ -23,7 +23,7 @@
   passed: it is the ID of the request that caused the deletion
   failed: "/root/request.txt does not identify the tool's request: {output}"
 - id: revoked
-  name: That tool can read and update ConfigMaps, but has no way to delete them
+  name: That tool can read and update ConfigMaps, but not delete them
   can-i:
     host: m1
     kubeconfig: /root/tools/{{culprit}}.conf
