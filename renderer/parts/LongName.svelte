@@ -28,7 +28,7 @@
   }
   /* Leaves room for the directory's ellipsis. */
   .directory + .name {
-    max-width: calc(100% - min(1ch, 10%));
+    max-width: calc(100% - min(3ch, 25%));
   }
   .cut,
   .tail {
