@@ -110,7 +110,9 @@ export class KubeClient {
       sent = opened.sent;
       const response = await opened.answer;
       if (response.statusCode !== 200) return;
-      for await (const line of createInterface({ input: response })) {
+      // The reader emits the response's "aborted" also after the loop has returned and no longer listens.
+      const lines = createInterface({ input: response }).on("error", () => undefined);
+      for await (const line of lines) {
         if (this.options.suspension?.isPaused === true) await this.options.suspension.resumed();
         const { type, object } = jsonValue(line) as { readonly type: string; readonly object: KubeObject };
         if (over || type === "ERROR") return;
