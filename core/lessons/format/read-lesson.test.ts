@@ -41,6 +41,16 @@ describe("a valid lesson", () => {
     ]);
   });
 
+  test("has spare hosts after its members, as far as a lab has room for them", () => {
+    const needing = (needs: string): string => step("view: log").replace("minutes: 1", `minutes: 1\nneeds: ${needs}`);
+    expect(read(needing("{ members: 1, spare: 2 }")).lesson?.needs).toMatchObject({
+      members: 1,
+      hosts: ["m1", "m2", "m3"],
+      shape: { voters: 1, spare: 2 },
+    });
+    expect(problems(needing("{ members: 5, spare: 5 }"))).toEqual([expect.stringContaining("a lab must have 1 to")]);
+  });
+
   test("a heading or a choice inside a code block is text", () => {
     const { lesson } = read(`${FRONT}## One\n\`\`\`sh\n## comment\n### Why\n\`\`\`\n`);
     expect(lesson?.steps).toMatchObject([{ text: "```sh\n## comment\n### Why\n```", why: "" }]);

@@ -105,15 +105,17 @@ function readHead(
 function readNeeds(front: Fields): LessonNeeds {
   const flavour = front.oneOf("flavour", ["systemd", "kubeadm"]) ?? "systemd";
   const fields = front.map("needs");
-  fields.only(["members", "hosts", "learners", "tls", "kubernetes"]);
+  fields.only(["members", "hosts", "learners", "spare", "tls", "kubernetes"]);
   const members = fields.integer("members", 3, 1, HOSTS_MAX);
   const learners = fields.integer("learners", 0, 0, LEARNERS_MAX);
   const hosts = fields.has("hosts") ? fields.integer("hosts", members, members, HOSTS_MAX) : members + learners;
   if (learners > 0 && hosts !== members + learners) fields.fail("hosts", "hosts cannot be combined with learners");
+  const spare = fields.integer("spare", 0, 0, HOSTS_MAX);
   const shape = normalizeShape({
     ...PLAIN_SHAPE,
     voters: hosts - learners,
     learners,
+    spare,
     tls: fields.flag("tls"),
     kubernetes: fields.flag("kubernetes"),
     kubernetesVersion: front.oneOf("kubernetes-version", LAB_KUBERNETES) ?? UNNAMED_KUBERNETES,
@@ -121,7 +123,7 @@ function readNeeds(front: Fields): LessonNeeds {
     flavour,
   });
   if (shapeProblem(shape) !== "") front.fail("needs", shapeProblem(shape));
-  return { shape, members, hosts: Array.from({ length: hosts }, (_, at) => `m${at + 1}`) };
+  return { shape, members, hosts: Array.from({ length: hosts + spare }, (_, at) => `m${at + 1}`) };
 }
 
 function readBody(
