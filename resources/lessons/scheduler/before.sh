@@ -1,0 +1,2 @@
+# With one copy of each there is nobody to elect, and neither can lose a Lease on a busy computer.
+sed -i 's/--leader-elect=true/--leader-elect=false/' /etc/kubernetes/manifests/kube-{scheduler,controller-manager}.yaml
