@@ -29,6 +29,7 @@ const mark: TrafficMark = {
   resource: "pods",
   name: "private-pod",
   outcome: "done",
+  revision: 7,
   heartbeat: false,
 };
 

@@ -20,6 +20,8 @@ export interface Connection {
   readonly to: Endpoint;
   /** number of open watches on it */
   readonly watches: number;
+  /** `from` has no connection that works, and this was its last */
+  readonly lost?: true;
 }
 
 /** A request or a watch event, for the animation. Sampled when there are too many. */
@@ -36,6 +38,8 @@ export interface TrafficMark {
   readonly name: string;
   /** "refused": the API server answered with an error. "failed": the last program of `path` did not answer */
   readonly outcome: "done" | "refused" | "failed";
+  /** the revision that a request wrote, or that of an event; otherwise 0 */
+  readonly revision: number;
   /** periodic work, such as renewing a Lease or reporting a node's status, or an event that it caused */
   readonly heartbeat: boolean;
   /** number of similar marks that were merged into this mark; absent means one */

@@ -208,6 +208,7 @@ const trafficMark = fields({
   resource: words,
   name: words,
   outcome: one("done", "refused", "failed"),
+  revision: amount,
   heartbeat: truth,
   like: ifThere(amount),
 });
@@ -230,7 +231,7 @@ const delivery = fields({ event: watchEvent, reconciliations: list(reconciliatio
 const endpointName = (item: unknown): string => `${(item as Endpoint).host} ${(item as Endpoint).name}`;
 const controlPlaneParts = {
   connections: distinct(
-    fields({ from: endpoint, to: endpoint, watches: amount }),
+    fields({ from: endpoint, to: endpoint, watches: amount, lost: ifThere(truth) }),
     MANY,
     (item) => `${endpointName(item["from"])} ${endpointName(item["to"])}`,
   ),

@@ -22,7 +22,7 @@ const shortened = (name: string): string => (name.length > NAME_MAX ? `${name.sl
 function connection({ to, watches, kind }: { to: Endpoint; watches: number; kind: string }): string {
   if (kind === "embedded") return `Runs inside the process of the ${program(to)}.`;
   const other = to.name === "etcd" ? program(to) : `the ${program(to)}`;
-  if (kind === "cut") return `Cut off from ${other}.`;
+  if (kind === "cut") return `No working connection to ${other}.`;
   return `Connected to ${other}${watches > 0 ? `, with ${plural(watches, "watch", "watches")}` : ""}.`;
 }
 
@@ -43,6 +43,7 @@ export const pictureText = {
     paused: "paused",
     isolated: "isolated",
     staleCaches: "stale caches",
+    noEtcd: "waiting for etcd",
   },
   lease: "Lease",
   leases: "Leases",
@@ -68,6 +69,7 @@ export const pictureText = {
     refused: "refused or failed",
     leader: "leader",
     embedded: "same process",
+    behind: (seconds: number) => `Slow motion: ${seconds} s behind`,
     click: "Click a component for its actions",
     notRecorded: "This recording has no connections, Leases or requests.",
   },

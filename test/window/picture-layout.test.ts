@@ -112,6 +112,19 @@ describe("a component's status", () => {
     expect(linksOf(state).filter(({ kind }) => kind === "cut")).toMatchObject([{ from: at("m4k") }]);
   });
 
+  test("of an API server is impaired while its etcd member does not serve", () => {
+    const connections = [{ from: at("m2a"), to: at("m2e"), watches: 1 }];
+    const paused = (...hosts: string[]): LabState => ({
+      ...ha,
+      controlPlane: { ...ha.controlPlane!, connections },
+      faults: hosts.map((host) => ({ id: host, kind: "paused", host, to: "", amount: 0, since: 0, text: "" })),
+      members: ha.members.map((one) => (hosts.includes(one.host) ? { ...one, process: "paused" } : one)),
+    });
+    expect([status(paused(), "m2a"), linksOf(paused())[0]!.kind]).toEqual(["good running", "open"]);
+    expect([status(paused("m2"), "m2a"), linksOf(paused("m2"))[0]!.kind]).toEqual(["warn waiting for etcd", "cut"]);
+    expect(status(paused("m2", "m3"), "m1a")).toBe("warn waiting for etcd");
+  });
+
   test("of an embedded component is that of its API server", () => {
     const state: LabState = {
       ...ha,
@@ -148,6 +161,7 @@ describe("traffic", () => {
     resource: "pods",
     name: "web",
     outcome: "done",
+    revision: 7,
     heartbeat: false,
     ...more,
   });
@@ -176,6 +190,14 @@ describe("traffic", () => {
     queue.add([mark(2, "MODIFIED", "m2e m2a m2s"), mark(3, "MODIFIED", "m1e m1a m1c")]);
     queue.add([mark(1, "patch", "m1- m1a m1e"), mark(4, "MODIFIED", "m2e m2a m2s")]);
     expect(turnsOf(queue)).toEqual([[1], [2, 3], [4]]);
+  });
+
+  test("does not merge an event into the same kind of event from before its cause", () => {
+    const queue = new TrafficQueue();
+    const bound = { revision: 8 };
+    queue.add([mark(1, "ADDED", "m1e m1a m1s"), mark(3, "ADDED", "m1e m1a m1k", bound)]);
+    queue.add([mark(2, "create", "m1s m1a m1e", bound)]);
+    expect(turnsOf(queue)).toEqual([[1], [2], [3]]);
   });
 
   test("of an earlier command is skipped when a client writes, but not when it reads", () => {

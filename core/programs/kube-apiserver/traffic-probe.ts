@@ -21,6 +21,8 @@ const WATCHES_GATHER_MS = 100;
 /** An HTTP request that is being served. */
 interface Call extends RequestSummary {
   readonly peer: SocketPeer;
+  /** when it arrived, which is before the events that it causes */
+  readonly at: number;
   name: string;
   member: string;
   revision: number;
@@ -70,7 +72,7 @@ export class TrafficProbe implements EtcdObserver {
     const { method = "GET", url = "/", socket } = request;
     const summary = this.isOn || url.includes("watch") ? requestSummary(method, url) : undefined;
     if (summary === undefined) return handle();
-    const call: Call = { ...summary, peer: this.peerOf(socket), member: "", revision: 0 };
+    const call: Call = { ...summary, peer: this.peerOf(socket), at: this.clock.now(), member: "", revision: 0 };
     await this.calls.run(call, handle);
     const refused = response.statusCode >= 400;
     if (isCheck(request)) return;
@@ -82,10 +84,10 @@ export class TrafficProbe implements EtcdObserver {
     if (record.kind === "stream") this.hearWatch(record);
     else if (record.kind === "request") this.hearRequest(record);
     else if (record.kind === "told") {
-      const { revision, type: verb } = record;
+      const { at, revision, type: verb } = record;
       const watch = this.watches.get(record.stream);
       const source = this.events.get(revision) ?? { member: "", name: "" };
-      if (watch !== undefined) this.passed({ ...watch, ...source, type: "event", verb, revision, refused: false });
+      if (watch !== undefined) this.passed({ ...watch, ...source, type: "event", at, verb, revision, refused: false });
     }
   }
 
@@ -124,11 +126,14 @@ export class TrafficProbe implements EtcdObserver {
   }
 
   private hearRequest(request: RequestFact): void {
-    const { uri, verb, name, subresource, reason } = request;
+    const { at, uri, verb, name, subresource, reason, stages } = request;
     if (uri !== "") {
-      // only the response has a name that was generated
       const call = this.calls.getStore();
-      if (call !== undefined) call.name = name;
+      if (call === undefined) return;
+      // only the response has a name that was generated
+      call.name = name;
+      // an earlier stage may have read from etcd, but the request has ended in the API server
+      if ((stages?.refusal?.stage ?? "storage") !== "storage") call.member = "";
       return;
     }
     const embedded = writerOf(request);
@@ -139,6 +144,7 @@ export class TrafficProbe implements EtcdObserver {
     const member = this.writes.get(revision) ?? "";
     this.passed({
       type: "request",
+      at,
       peer: { embedded },
       member,
       verb,
@@ -149,8 +155,8 @@ export class TrafficProbe implements EtcdObserver {
     });
   }
 
-  private passed(fact: Omit<TrafficFact, "kind" | "at">): void {
-    if (this.isOn) this.report({ kind: "traffic", at: this.clock.now(), ...fact });
+  private passed(fact: Omit<TrafficFact, "kind">): void {
+    if (this.isOn) this.report({ kind: "traffic", ...fact });
   }
 
   private peerOf(socket: Socket): SocketPeer {

@@ -13,8 +13,9 @@
     readonly columns: readonly HostColumn[];
     readonly now: number;
     readonly onundrawn: (count: number) => void;
+    readonly onlag: (ms: number) => void;
   }
-  const { labState, columns, now, onundrawn }: Props = $props();
+  const { labState, columns, now, onundrawn, onlag }: Props = $props();
   /** Rounding must not bring up a scroll bar. */
   const SLACK = 2;
 
@@ -45,7 +46,7 @@
     {#if width > 0}
       <div class="diagram" style:zoom={layout.scale} style:width="{layout.width}px" style:height="{layout.height}px">
         <Lines {layout} {links} {oneCluster} {pointed} />
-        <Traffic {layout} {onundrawn} />
+        <Traffic {layout} {onundrawn} {onlag} />
         <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
         <ul aria-label={t.programs} {onkeydown}>
           {#each layout.boxes as [key, box] (key)}

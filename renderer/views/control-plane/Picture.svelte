@@ -19,6 +19,7 @@
   let width = $state(USUAL.width);
   let height = $state(USUAL.height);
   let undrawn = $state(0);
+  let lagMs = $state(0);
   let undrawnTimer: ReturnType<typeof setTimeout> | undefined;
   const zoom = $derived(Math.max(1, Math.min(width / USUAL.width, height / USUAL.height)));
   // The state changes several times a second, and the columns rarely do.
@@ -40,11 +41,17 @@
 <div class="room" data-testid="control-plane" bind:clientWidth={width} bind:clientHeight={height}>
   <div class="zoomed" class:beside style:zoom style:--queue-width="{QUEUE_WIDTH}px">
     <div class="picture">
-      {#if lab.state !== null}<Diagram labState={lab.state} {columns} {now} onundrawn={noteUndrawn} />{/if}
+      {#if lab.state !== null}<Diagram
+          labState={lab.state}
+          {columns}
+          {now}
+          onundrawn={noteUndrawn}
+          onlag={(ms) => (lagMs = ms)}
+        />{/if}
       <!-- A queue below the picture needs this room. -->
       {#if step === undefined || beside}
         {#if elections.length > 0 && shows("leases")}<Elections leases={elections} {now} />{/if}
-        <PictureLegend {undrawn} />
+        <PictureLegend {undrawn} {lagMs} />
       {/if}
     </div>
     {#if step !== undefined}<WatchQueue {step} {beside} />{/if}

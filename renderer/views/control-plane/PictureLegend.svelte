@@ -1,4 +1,4 @@
-<!-- The legend of the picture, and the number of marks that were not shown. -->
+<!-- The legend of the picture, the number of marks that were not shown, and how late the marks are. -->
 <script lang="ts">
   import Term from "../../glossary/Term.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
@@ -6,7 +6,9 @@
   import { pictureText } from "../../text/control-plane.ts";
   import { text } from "../../text/index.ts";
 
-  const { undrawn }: { undrawn: number } = $props();
+  const { undrawn, lagMs }: { undrawn: number; lagMs: number } = $props();
+  /** A shorter delay misleads nobody. */
+  const LAG_MS_MIN = 2000;
   const t = pictureText.legend;
   const controlPlane = $derived(lab.state?.controlPlane);
 </script>
@@ -23,6 +25,7 @@
   {/if}
   <span><i class="leader"></i><Term id="leader-election" label={t.leader} /></span>
   {#if undrawn > 0}<span class="aside">{text.cluster.notDrawn(undrawn)}</span>
+  {:else if lagMs >= LAG_MS_MIN}<span class="aside">{t.behind(Math.round(lagMs / 1000))}</span>
   {:else if shows("component-buttons") && lab.past === null}<span class="aside" data-testid="component-buttons">
       {t.click}
     </span>{/if}

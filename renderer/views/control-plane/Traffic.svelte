@@ -6,11 +6,17 @@
   import { pictureText as t } from "../../text/control-plane.ts";
   import { displayedTime } from "./displayed-time.ts";
   import type { Layout } from "./layout.ts";
-  import { middleOf, routeOf } from "./routes.ts";
+  import { middleOf, pathOf, routeOf } from "./routes.ts";
   import { linkKey } from "./topology.ts";
   import { TrafficAnimations } from "./traffic-animations.ts";
 
-  const { layout, onundrawn }: { layout: Layout; onundrawn: (count: number) => void } = $props();
+  interface Props {
+    readonly layout: Layout;
+    readonly onundrawn: (count: number) => void;
+    /** Called with the age of the mark that is shown, in ms; with 0 when none is. */
+    readonly onlag: (ms: number) => void;
+  }
+  const { layout, onundrawn, onlag }: Props = $props();
   const LISTED_MAX = 10;
 
   let marks = $state<HTMLElement>();
@@ -21,6 +27,13 @@
   let beats = $state.raw<ReadonlyMap<string, TrafficMark>>(new Map());
   let coming = new Map<string, TrafficMark>();
   const isPast = $derived(lab.past !== null);
+  const situation = $derived(
+    JSON.stringify([
+      lab.state?.faults.map(({ id }) => id),
+      lab.state?.members.map(({ process }) => process),
+      lab.state?.services.map(({ active }) => active),
+    ]),
+  );
   const second = $derived(Math.floor(displayedTime() / 1000));
 
   $effect(() => {
@@ -29,7 +42,10 @@
     const current = new TrafficAnimations(marks!, trails!, {
       layout: () => layout,
       still: () => preferences.still,
-      onshown: (mark) => (latest = [...latest, mark].slice(-LISTED_MAX)),
+      onshown: (mark) => {
+        if (mark !== undefined) latest = [...latest, mark].slice(-LISTED_MAX);
+        onlag(mark === undefined ? 0 : displayedTime() - mark.at);
+      },
       onundrawn,
     });
     animations = current;
@@ -48,7 +64,14 @@
       current.stop();
       coming.clear();
       latest = [];
+      onlag(0);
     };
+  });
+
+  // Late marks would show a program at work after it has stopped.
+  $effect(() => {
+    void situation;
+    untrack(() => animations?.skip());
   });
 
   $effect(() => {
@@ -70,7 +93,10 @@
     {#if route !== undefined}
       {@const { x, y } = middleOf(route)}
       {#if outcome === "done"}<circle class="beat" cx={x} cy={y} r="2.5" />
-      {:else}<path class="missed" d="M{x - 3.5} {y - 3.5}l7 7m0 -7l-7 7" />{/if}
+      {:else}<path class="attempt" d={pathOf(route)} /><path
+          class="missed"
+          d="M{x - 3.5} {y - 3.5}l7 7m0 -7l-7 7"
+        />{/if}
     {/if}
   {/each}
 </svg>
@@ -94,6 +120,11 @@
   }
   .beat {
     fill: var(--ink-3);
+  }
+  .attempt {
+    fill: none;
+    stroke: var(--bad);
+    stroke-dasharray: 2 3;
   }
   .missed {
     stroke: var(--bad);

@@ -2,12 +2,13 @@
 import { LEADS } from "../../../core/contract/components.ts";
 import type { Endpoint } from "../../../core/contract/control-plane.ts";
 import type { ActiveFault, LabState } from "../../../core/contract/state.ts";
-import type { ClusterStatus } from "../../derive/cluster-status.ts";
+import { type ClusterStatus, follows } from "../../derive/cluster-status.ts";
 import { marksOf } from "../../derive/fault-marks.ts";
 import { memberLabel, roleOf } from "../../derive/member-display.ts";
 import { healthOf } from "../../derive/member-health.ts";
 import { pictureText } from "../../text/control-plane.ts";
 import { isElection, leaseOf, remainingMs } from "./leases.ts";
+import { isSame } from "./topology.ts";
 
 export interface ProgramStatus {
   /** "idle": a standby, or a program whose health is not observed. */
@@ -48,6 +49,16 @@ function isLeader({ controlPlane, services }: LabState, endpoint: Endpoint, now:
   return elections.some((lease) => lease.name === name) ? false : undefined;
 }
 
+/** Whether etcd has no leader, or the API server has only connections to members that do not follow the leader. */
+function lacksEtcd({ controlPlane, members }: LabState, cluster: ClusterStatus | null, server: Endpoint): boolean {
+  if (cluster === null) return false;
+  const { leader } = cluster;
+  if (leader === null) return true;
+  const own = controlPlane?.connections.filter(({ from }) => isSame(from, server)) ?? [];
+  const serves = (host: string): boolean => members.some((one) => one.host === host && follows(one, leader));
+  return own.length > 0 && !own.some(({ to }) => serves(to.host));
+}
+
 export function statusOf(
   state: LabState,
   cluster: ClusterStatus | null,
@@ -76,6 +87,7 @@ export function statusOf(
   const isolated = faults.find(({ kind }) => kind === "component-isolated");
   if (isolated !== undefined) return status("warn", t.isolated, isolated);
   if (service.active === "activating") return status("warn", t.starting);
+  if (name === "kube-apiserver" && lacksEtcd(state, cluster, endpoint)) return status("warn", t.noEtcd);
   if (own?.staleCaches === true) return status("warn", t.staleCaches);
   if (leads !== false) return status("good", leads === true ? t.leader : t.running);
   // A holder that cannot renew its Lease is no standby: it is about to exit.

@@ -1,7 +1,7 @@
 /** Which programs and connections the picture of the control plane has. Pure. */
 import { isComponent } from "../../../core/contract/components.ts";
 import type { Endpoint } from "../../../core/contract/control-plane.ts";
-import type { LabState } from "../../../core/contract/state.ts";
+import type { FaultKind, LabState } from "../../../core/contract/state.ts";
 import { hasNoEtcd } from "../../derive/member-display.ts";
 
 export type ProgramName = Endpoint["name"];
@@ -16,7 +16,7 @@ export interface Link {
   readonly from: Endpoint;
   readonly to: Endpoint;
   readonly watches: number;
-  /** "embedded": no connection, because `from` runs in the process of `to`. "cut": one end is isolated. */
+  /** "embedded": no connection, because `from` runs in the process of `to`. "cut": it carries nothing. */
   readonly kind: "open" | "embedded" | "cut";
 }
 
@@ -39,13 +39,17 @@ export function columnsOf({ members, services, controlPlane }: LabState): HostCo
   }));
 }
 
-export function linksOf({ controlPlane, faults }: LabState): Link[] {
-  const isIsolated = ({ host, name }: Endpoint): boolean =>
-    faults.some((fault) => fault.kind === "component-isolated" && fault.host === host && fault.part === name);
+export function linksOf({ controlPlane, faults, services }: LabState): Link[] {
+  const has = (kind: FaultKind, { host, name }: Endpoint): boolean =>
+    faults.some((fault) => fault.kind === kind && fault.host === host && (fault.part ?? "etcd") === name);
+  const runs = ({ host, name }: Endpoint): boolean =>
+    services.some((one) => one.host === host && one.name === name && one.active === "active");
   const links = new Map<string, Link>();
-  for (const { from, to, watches } of controlPlane?.connections ?? []) {
+  for (const { from, to, watches, lost = false } of controlPlane?.connections ?? []) {
+    if (lost && !runs(from)) continue;
     const key = linkKey(from, to);
-    const kind = isIsolated(from) || isIsolated(to) ? "cut" : "open";
+    const isIsolated = has("component-isolated", from) || has("component-isolated", to);
+    const kind = lost || isIsolated || has("paused", to) || has("component-paused", to) ? "cut" : "open";
     links.set(key, { from, to, watches: watches + (links.get(key)?.watches ?? 0), kind });
   }
   for (const from of controlPlane?.embedded ?? []) {

@@ -17,14 +17,16 @@ const PASS_MS = 140;
 const REST_MS = { done: 250, refused: 1500, failed: 1500 } as const;
 /** An animation is removed before its end, because the browser repaints the whole page when one is about to finish. */
 const BEYOND_MS = 200;
+/** A write is reported when it has ended, and so after its events. They wait this long for it. */
+const GATHER_MS = 300;
 /** Unlabeled marks are shown only while there are fewer marks than this. */
 const MINOR_MAX = 10;
 
 export interface TrafficAnimationOptions {
   readonly layout: () => Layout;
   readonly still: () => boolean;
-  /** Called with the mark that has the label of each turn. */
-  readonly onshown: (mark: TrafficMark) => void;
+  /** Called with the mark that has the label of each turn, and without a mark after the last turn. */
+  readonly onshown: (mark?: TrafficMark) => void;
   readonly onundrawn: (count: number) => void;
 }
 
@@ -60,9 +62,18 @@ export class TrafficAnimations {
     if (document.hidden) return;
     for (const mark of marks)
       if (!mark.heartbeat && !isNotable(mark) && this.#marks.childElementCount < MINOR_MAX) this.#show(mark, false);
-    const dropped = this.#queue.add(marks.filter(isNotable));
+    const notable = marks.filter(isNotable);
+    const dropped = this.#queue.add(notable);
     if (dropped > 0) this.#options.onundrawn(dropped);
-    if (!this.#isPlaying) this.#play();
+    if (this.#isPlaying || notable.length === 0) return;
+    this.#isPlaying = true;
+    this.#after(GATHER_MS, () => this.#play());
+  }
+
+  /** Drops the waiting marks. */
+  skip(): void {
+    const dropped = this.#queue.skipTo(Infinity);
+    if (dropped > 0) this.#options.onundrawn(dropped);
   }
 
   /** Removes the marks that are under way. The waiting marks still follow. */
@@ -79,7 +90,7 @@ export class TrafficAnimations {
   #play(): void {
     const turn = this.#queue.next();
     this.#isPlaying = turn !== undefined;
-    if (turn === undefined) return;
+    if (turn === undefined) return this.#options.onshown();
     const labeled = turn.marks.reduce((a, b) => (b.path.length > a.path.length ? b : a));
     // Two labels would cover each other. A refusal keeps its label, because it ends there.
     for (const label of this.#marks.querySelectorAll("[data-outcome=done] span")) label.remove();

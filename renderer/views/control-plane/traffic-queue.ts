@@ -29,7 +29,7 @@ export function isNotable(mark: TrafficMark): boolean {
 }
 
 const isSameEvent = (a: TrafficMark, b: TrafficMark): boolean =>
-  a.kind === "event" && b.kind === "event" && a.verb === b.verb && a.resource === b.resource && a.name === b.name;
+  a.kind === "event" && b.kind === "event" && a.revision === b.revision && a.verb === b.verb && a.name === b.name;
 
 export class TrafficQueue {
   /** Each turn is a request, or one event on its way to all watchers. */
@@ -49,13 +49,18 @@ export class TrafficQueue {
     this.#turns.sort(([a], [b]) => a!.at - b!.at);
     // A new command does not wait for the rest of an earlier command.
     const since = (marks.find(isClientWrite)?.at ?? -Infinity) - EARLIER_MS;
-    let dropped = this.#turns.splice(0, this.#turns.filter(([first]) => first!.at < since).length).flat().length;
+    let dropped = this.skipTo(since);
     while (this.#turns.length > WAITING_MAX) {
       // What the user did is dropped last.
       const at = this.#turns.findLastIndex(([first]) => !isFromClient(first!));
       dropped += this.#turns.splice(Math.max(0, at), 1)[0]!.length;
     }
     return dropped;
+  }
+
+  /** @param at wall ms @returns how many earlier marks were dropped */
+  skipTo(at: number): number {
+    return this.#turns.splice(0, this.#turns.filter(([first]) => first!.at < at).length).flat().length;
   }
 
   /** The marks to show now, and how long the next turn can wait for them to arrive. */

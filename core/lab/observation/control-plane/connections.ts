@@ -14,6 +14,8 @@ export class Connections {
   /** by the host of the API server that reported them: the path of each watch */
   private readonly watches = new Map<string, readonly (readonly Endpoint[])[]>();
   private readonly recent = new Map<string, Hop & { readonly until: number }>();
+  /** by program, for those that always need a connection: the last that worked */
+  private readonly last = new Map<string, Hop>();
 
   /** @param path from the client to the server @returns whether it has a new connection */
   used(path: readonly Endpoint[], now: number): boolean {
@@ -45,6 +47,13 @@ export class Connections {
       else this.recent.delete(key);
     for (const hop of [...this.watches.values()].flat().flatMap(hopsOf))
       all.set(keyOf(hop), { ...hop, watches: (all.get(keyOf(hop))?.watches ?? 0) + 1 });
+    const connected = new Set<string>();
+    for (const { from, to } of all.values()) {
+      connected.add(endpointKey(from));
+      if (from.name !== "client" && from.name !== "haproxy") this.last.set(endpointKey(from), { from, to });
+    }
+    for (const [program, hop] of this.last)
+      if (!connected.has(program)) all.set(keyOf(hop), { ...hop, watches: 0, lost: true });
     return [...all].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, connection]) => connection);
   }
 }

@@ -8,8 +8,7 @@ export const MARKS_MAX = 48;
 const ALIKE_MAX = 4;
 const REVISIONS_MAX = 64;
 
-/** @see TrafficFact for `revision` */
-export type SeenTraffic = Omit<TrafficMark, "id" | "heartbeat" | "like"> & { readonly revision: number };
+export type SeenTraffic = Omit<TrafficMark, "id" | "heartbeat" | "like">;
 
 const isOfHeartbeats = (resource: string): boolean => /^(leases|nodes)\b/.test(resource);
 
@@ -37,9 +36,8 @@ export class TrafficMarks {
     const routes = new Map<string, typeof marks>();
     // an event is sent before the response to the write that caused it
     const order = (a: SeenTraffic, b: SeenTraffic): number => Number(a.kind === "event") - Number(b.kind === "event");
-    for (const seen of this.waiting.sort(order)) {
-      const { revision: _, ...mark } = seen;
-      const heartbeat = this.isHeartbeat(seen);
+    for (const mark of this.waiting.sort(order)) {
+      const heartbeat = this.isHeartbeat(mark);
       const route = [mark.kind, mark.verb, mark.outcome, heartbeat, ...mark.path.map(endpointKey)].join(" ");
       const alike = routes.get(route) ?? [];
       const last = alike.at(-1);

@@ -71,7 +71,8 @@ it("lists a connection while it has a watch, or was used recently", () => {
   expect(connections.list(1000).map(({ watches }) => watches)).toEqual([0, 2]);
   expect(connections.list(60_000)).toEqual([{ from: kubelet, to: server, watches: 2 }]);
   connections.closed(server);
-  expect(connections.list(60_000)).toEqual([]);
+  // A client comes and goes, but a kubelet needs its connection.
+  expect(connections.list(60_000)).toEqual([{ from: kubelet, to: server, watches: 0, lost: true }]);
 });
 
 const seen = (part: Partial<SeenTraffic>): SeenTraffic => ({
