@@ -2,6 +2,7 @@
  * Deletes the contents of a terminating namespace, and reports what remains in its conditions (kubernetes
  * pkg/controller/namespace/deletion).
  */
+import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { NO_RESPONSE } from "../client/kube-client.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
@@ -20,6 +21,8 @@ interface Obstacles {
   readonly errors: readonly string[];
   readonly resources: readonly string[];
   readonly finalizers: readonly string[];
+  /** nothing else is deleted yet; as in Kubernetes, no condition says so */
+  readonly awaitsPods: boolean;
 }
 
 /** @returns whether any object is still being deleted */
@@ -30,9 +33,10 @@ export async function emptyNamespaces(cluster: Cluster): Promise<boolean> {
       continue;
     const obstacles = await empty(cluster, namespace.metadata.name!);
     const reported = await report(cluster, namespace, conditionsOf(obstacles));
-    busy ||= obstacles.resources.length > 0;
+    busy ||= obstacles.awaitsPods || obstacles.resources.length > 0;
     if (
       reported === undefined ||
+      obstacles.awaitsPods ||
       [obstacles.undiscovered, obstacles.errors, obstacles.resources].some(({ length }) => length > 0)
     )
       continue;
@@ -50,10 +54,15 @@ export async function emptyNamespaces(cluster: Cluster): Promise<boolean> {
 async function empty(cluster: Cluster, namespace: string): Promise<Obstacles> {
   const [errors, resources]: [string[], string[]] = [[], []];
   const finalizers = new Map<string, number>();
-  for (const type of await cluster.api.stored()) {
-    if (!type.namespaced) continue;
+  const goesFirst = ({ group, plural }: Kind): boolean =>
+    group === "" && plural === "pods" && hasChange(cluster.release, "orderedNamespaceDeletion");
+  const types = (await cluster.api.stored()).filter(({ namespaced }) => namespaced);
+  let awaitsPods = false;
+  for (const type of types.toSorted((a, b) => Number(goesFirst(b)) - Number(goesFirst(a)))) {
     try {
       const left = await deleteAll(cluster, type, namespace);
+      awaitsPods = goesFirst(type) && left.length > 0;
+      if (awaitsPods) break;
       if (left.length > 0) resources.push(`${type.plural}.${type.group} has ${left.length} resource instances`);
       for (const one of left.flatMap(({ metadata }) => metadata.finalizers ?? []))
         finalizers.set(one, (finalizers.get(one) ?? 0) + 1);
@@ -67,6 +76,7 @@ async function empty(cluster: Cluster, namespace: string): Promise<Obstacles> {
     undiscovered: await cluster.api.undiscovered(),
     errors,
     resources,
+    awaitsPods,
     finalizers: [...finalizers].map(([name, count]) => `${name} in ${count} resource instances`),
   };
 }

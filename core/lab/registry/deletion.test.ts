@@ -252,6 +252,20 @@ it("the deletion of a namespace lists its objects, and waits for their finalizer
   expect((await treeOf(patch))[0]).toBe("shop removed [kubectl namespace-controller]");
 });
 
+it("the deletion of a namespace leaves its other objects until its pods are gone", async () => {
+  await create("v1 ConfigMap", "plain");
+  const spec = { containers: [{ name: "web", image: "nginx" }] };
+  const pod = await create("v1 Pod", "held", { finalizers: [HOLD] }, { spec });
+  const command = await remove(namespace);
+  cluster.start();
+  await expect.poll(() => cluster.filled).toBe(true);
+  expect(await emptyNamespaces(cluster)).toBe(true);
+  expect(effectsOf(command).join()).not.toContain("plain");
+  await release(pod);
+  await emptyNamespaces(cluster);
+  expect(effectsOf(command)).toContain("delete plain: contained");
+});
+
 it("the deletion of a CustomResourceDefinition deletes its objects first, and refuses new objects meanwhile", async () => {
   await api.start();
   const [names, versions] = [{ plural: "widgets", kind: "Widget" }, [{ name: "v1", served: true, storage: true }]];

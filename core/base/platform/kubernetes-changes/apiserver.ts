@@ -51,6 +51,11 @@ export const APISERVER = {
     what: "The `scaleTargetRef` of a HorizontalPodAutoscaler must name an API group.",
     source: "pkg/apis/autoscaling/validation/validation.go",
   },
+  orderedNamespaceDeletion: {
+    since: 33,
+    what: "The other objects of a terminating namespace are deleted only after its pods are gone.",
+    source: "pkg/controller/namespace/deletion/namespaced_resources_deleter.go",
+  },
   volumeAffinityMessage: {
     since: 33,
     what: "The scheduler's message for a pending pod says that a node didn't match the PersistentVolume's node affinity.",
