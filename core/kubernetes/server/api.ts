@@ -11,7 +11,7 @@ import { NodePorts } from "./registry/node-ports.ts";
 import type { TransformerFor } from "./storage/encryption-config.ts";
 import type { KeyValueStore } from "./storage/key-value-store.ts";
 import type { Kinds } from "./kinds.ts";
-import { at, type JsonMap, textAt, timeText } from "./objects/kube-object.ts";
+import { at, type JsonMap, listAt, textAt, timeText } from "./objects/kube-object.ts";
 import { CrdCleanup } from "./registry/crd-cleanup.ts";
 import { established, isEstablished } from "./registry/crd-conditions.ts";
 import { Reads, type WatchSink } from "./registry/reads.ts";
@@ -206,8 +206,9 @@ export class Api {
 
   /** An object's owners, or an Event's involved object, for tracing a change through the controllers. */
   ownersOf(object: JsonMap): ObjectName[] {
-    const { namespace = "", ownerReferences = [] } = (object["metadata"] ?? {}) as KubeObject["metadata"];
-    return [...ownerReferences, at(object, "involvedObject")]
+    // the object may not have been validated yet
+    const namespace = textAt(object, "metadata.namespace");
+    return [...listAt(object, "metadata.ownerReferences"), at(object, "involvedObject")]
       .filter((owner) => textAt(owner, "kind") !== "")
       .map((owner) => {
         const type = this.byKind(textAt(owner, "apiVersion"), textAt(owner, "kind"))?.type;

@@ -4,7 +4,7 @@
  * compared against a revision of the chain, its object's owner was last written by the chain, or it continues a deletion
  * of the chain. Pure.
  */
-import { isDoneWrite } from "../../contract/kube-commands.ts";
+import { isDoneWrite, isFailure } from "../../contract/kube-commands.ts";
 import {
   type DeletionStep,
   type FollowedRequest,
@@ -66,6 +66,7 @@ class Chain {
   private readonly depths = new Map<number, number>();
   /** the last revision of each object, and whether the chain created it */
   private readonly last = new Map<string, { readonly revision: number; readonly ours: boolean }>();
+  private readonly refusals = new Set<string>();
   private readonly steps: DeletionStep[] = [];
   /** the command's deletions that no new object has replaced yet */
   private readonly vacancies: { readonly revision: number; readonly owners: readonly string[] }[] = [];
@@ -78,6 +79,7 @@ class Chain {
         ? ((isRecent ? this.causeOf(request) : undefined) ?? this.deletionBehind(request, isRecent))
         : undefined;
     if (cause !== undefined) {
+      if (this.isRetry(request)) return;
       this.add(request, (this.depths.get(cause.revision) ?? 0) + 1, cause.revision, cause.because);
       return;
     }
@@ -121,6 +123,13 @@ class Chain {
         this.vacancies.push({ revision: step.revision, owners: request.owners.map(nameOf) });
     }
     this.followed.push({ request, depth, cause, because, written });
+  }
+
+  /** A controller repeats a refused create until it is accepted. The first refusal says it all. */
+  private isRetry(request: KubeRequest): boolean {
+    if (request.verb !== "create" || !isFailure(request)) return false;
+    const key = [request.resource, request.code, ...request.owners.map(nameOf)].join(" ");
+    return this.refusals.size === this.refusals.add(key).size;
   }
 
   private causeOf(request: KubeRequest): Cause | undefined {

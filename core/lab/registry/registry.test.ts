@@ -258,6 +258,13 @@ describe("tracing a command", () => {
     expect(names([scale, replicas, pod, bound])).toHaveLength(4);
   });
 
+  it("follows a controller's refused create, but not its retries", () => {
+    const refused = [160, 1160].map((at) =>
+      request({ name: `web-1-${at}`, verb: "create", agent: "replicaset-controller", at, owners: [set], code: 403 }),
+    );
+    expect(names([scale, replicas, ...refused]).map(([name]) => name)).toEqual(["web", "web-1", "web-1-160"]);
+  });
+
   it("stops where another client writes the same object", () => {
     const other = request({
       ...deployment,

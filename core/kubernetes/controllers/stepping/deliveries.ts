@@ -68,7 +68,8 @@ export class Deliveries {
     const open = this.latest.filter(({ done }) => !done);
     const delivery =
       (open.length > 0 ? open : this.latest).findLast(({ event }) => areRelated(event.object, subject.object)) ??
-      open.at(-1);
+      // an unrelated write that fails is a retry, which every sync repeats
+      (write.error === "" ? open.at(-1) : undefined);
     if (delivery !== undefined)
       this.update(delivery, subject, (was) => ({ ...was, writes: [...was.writes, write].slice(0, ROWS_MAX) }));
   }

@@ -299,14 +299,13 @@ export class Handler {
       case "watch":
         await this.watch(call, resource);
         return;
-      case "create":
-        await this.answer(
-          call,
-          resource,
-          201,
-          await writes.create(info.namespace, await objectOf(call, this.options.kinds, type), writeContext(call)),
-        );
+      case "create": {
+        const object = await objectOf(call, this.options.kinds, type);
+        // a refused create has no stored object from which the trace could learn its owner
+        if (call.act !== undefined) call.act.owners = this.options.api.ownersOf(object);
+        await this.answer(call, resource, 201, await writes.create(info.namespace, object, writeContext(call)));
         return;
+      }
       case "update":
         await this.answer(
           call,
