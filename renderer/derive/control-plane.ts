@@ -1,5 +1,5 @@
 /** Whether a lab has a Kubernetes control plane, and its most severe problem for the status bar. */
-import { isComponent, type ComponentName, type ComponentView } from "../../core/contract/components.ts";
+import { isComponent, LEADS, type ComponentName, type ComponentView } from "../../core/contract/components.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
@@ -8,7 +8,8 @@ export interface ControlPlaneProblem {
   readonly tone: "warn" | "bad";
 }
 
-const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
+const ELECTED = ["kube-controller-manager", "kube-scheduler"] as const;
+const STATIC_PODS = ["kube-apiserver", ...ELECTED] as const;
 
 /** The API server's unit is installed on every host, so its service alone does not make a Kubernetes lab. */
 export const hasControlPlane = ({ controlPlane, services }: LabState): boolean =>
@@ -34,7 +35,7 @@ function withAbsent(parts: readonly ComponentView[]): ComponentView[] {
 }
 
 /** @returns undefined if every installed component is running without a fault, and no cache is stale */
-export function controlPlaneProblem({ services, faults }: LabState): ControlPlaneProblem | undefined {
+export function controlPlaneProblem({ services, faults, controlPlane }: LabState): ControlPlaneProblem | undefined {
   const t = text.sentence;
   const parts = withAbsent(services.filter(isComponent));
   const hosts = (name: ComponentName, runs: boolean): string[] =>
@@ -50,6 +51,14 @@ export function controlPlaneProblem({ services, faults }: LabState): ControlPlan
   if (allDown("kube-scheduler")) return { words: t.noScheduler, tone: "bad" };
   const hindered = faults.findLast(({ kind }) => kind === "component-paused" || kind === "component-isolated");
   if (hindered !== undefined) return { words: t.componentFault(hindered.text), tone: "warn" };
+  // Without a known holder, the component may have no leader election, or be a real program that reports none.
+  const leaderless = ELECTED.filter(
+    (name) =>
+      hosts(name, true).length > 0 &&
+      controlPlane?.leases.some(({ holderAt }) => holderAt?.name === name) &&
+      !parts.some((part) => part.name === name && part.detail === LEADS),
+  );
+  if (leaderless.length > 0) return { words: t.leaderless(leaderless), tone: "warn" };
   if (faults.some(({ kind }) => kind === "controller-steps")) return { words: t.controllerSteps, tone: "warn" };
   const stale = parts.filter(({ staleCaches }) => staleCaches === true).map(({ host }) => host);
   if (stale.length > 0) return { words: t.staleCaches(stale), tone: "warn" };
@@ -64,6 +73,6 @@ export function controlPlaneProblem({ services, faults }: LabState): ControlPlan
     parts.some((part) => part.host === host && part.pod === true),
   );
   if (withoutKubelet.length > 0) return { words: t.partDown("kubelet", withoutKubelet), tone: "warn" };
-  const spare = (["kube-controller-manager", "kube-scheduler"] as const).find((name) => hosts(name, false).length > 0);
+  const spare = ELECTED.find((name) => hosts(name, false).length > 0);
   return spare === undefined ? undefined : { words: t.partDown(spare, hosts(spare, false)), tone: "warn" };
 }

@@ -55,6 +55,8 @@ export const frameText = {
     noControllers: "No controller manager is running: Deployments do not scale and node failures go undetected.",
     noScheduler: "No scheduler is running: new pods stay Pending.",
     componentFault: (text: string) => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`,
+    leaderless: (parts: readonly ComponentName[]) =>
+      `No ${parts.map((part) => COMPONENT_LABELS[part]).join(" or ")} is active: none has acquired its Lease.`,
     controllerSteps: "Step mode: watch events wait until you deliver them.",
     apiserverDown: (down: readonly string[], up: readonly string[], balanced: boolean) =>
       `The API server is down on ${list(down)} and up on ${list(up)}${balanced ? ", behind the load balancer" : ""}.`,
@@ -165,7 +167,7 @@ export const frameText = {
     leaveKeys:
       "Key names: each is replaced by a number (also excludes the store, watchers, terminals and typed commands)",
     privacy:
-      "Included: members and their addresses, Raft messages and log entries, the timeline, watchers, leases, snapshot file names, keys and values, and terminal contents. Not included: the lab directory, values over 16 KiB (in a large store, also smaller ones), Kubernetes API requests, and files on disk.",
+      "Included: members and their addresses, Raft messages and log entries, the timeline, watchers, leases, snapshot file names, keys and values, terminal contents, and the verbs and object names of Kubernetes API requests. Not included: the lab directory, values over 16 KiB (in a large store, also smaller ones), the bodies and traces of those requests, and files on disk.",
     saveGo: "Save",
     saved: (name: string) => `Saved as ${name}.`,
     saving: (done: number, all: number) => `Part ${done + 1} of ${all}.`,

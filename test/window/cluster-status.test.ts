@@ -151,6 +151,19 @@ describe("the frame around the views", () => {
     expect(say({ ...base, services, faults: [fault] })).toContain(`warn: 5 of 5 members serving. ${words}`);
   });
 
+  test("the status bar is not green while every scheduler is a standby", () => {
+    const service = (name: string, detail: string) => ({ host: "m1", name, active: "active", detail }) as const;
+    const withScheduler = (detail: string, holderAt: object | null): string =>
+      say({
+        ...base,
+        services: [service("kube-apiserver", ""), service("kube-scheduler", detail)],
+        controlPlane: { leases: [{ holderAt }] },
+      } as unknown as LabState);
+    const holder = { host: "m1", name: "kube-scheduler" };
+    expect(withScheduler("running", holder)).toMatch(/^warn: .* No scheduler is active/);
+    expect([withScheduler("leads", holder), withScheduler("running", null)]).toEqual([say(base), say(base)]);
+  });
+
   test("the status bar warns of stale caches, unless a drill conceals causes", () => {
     const services = [{ host: "m1", name: "kube-apiserver", active: "active", detail: "", staleCaches: true }] as const;
     expect(say({ ...base, services })).toMatch(/^warn: .* API server caches on m1 may be stale/);
