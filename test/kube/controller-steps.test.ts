@@ -203,6 +203,16 @@ it("does not wake the ReplicaSet controller with the event of a Deployment", asy
   expect(output).not.toContain("replicaset-controller");
 });
 
+it("shows the comparison that follows the release of a pod, not the comparison before the event", async () => {
+  await create("apps", "replicasets", { ...SET, replicas: 2 });
+  await step("go all");
+  const pods = api.named("", "pods")!;
+  const pod = (await pods.reads.list("default", EVERYTHING)).items[0]!;
+  const unlabeled = { ...pod, metadata: { ...pod.metadata, labels: {} } };
+  await pods.writes.update("default", pod.metadata.name!, "", unlabeled, TESTER);
+  expect(await step("go all")).toMatch(/compared pods: desired 2, actual 1\n.*\n.*wrote: update Pod/);
+});
+
 it("holds no heartbeat, and creates no pod twice while timed syncs see a stale cache", async () => {
   await pass(25_000, 1000);
   expect(await step("list")).toBe("no held events\n");

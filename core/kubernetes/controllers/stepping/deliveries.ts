@@ -20,6 +20,8 @@ export interface Delivery {
   readonly event: HeldEvent;
   /** by `keyOf` */
   readonly reconciliations: Map<string, Reconciliation>;
+  /** the keys of the subjects that have made a comparison since the event arrived */
+  readonly compared: Set<string>;
   done: boolean;
 }
 
@@ -42,7 +44,7 @@ export class Deliveries {
   private readonly comparisons = new Map<string, Reconciliation["compared"]>();
 
   begin(event: HeldEvent): Delivery {
-    const delivery: Delivery = { event, reconciliations: new Map(), done: false };
+    const delivery: Delivery = { event, reconciliations: new Map(), compared: new Set(), done: false };
     this.latest = [...this.latest, delivery].slice(-DELIVERIES_MAX);
     this.changed.add(delivery);
     return delivery;
@@ -56,11 +58,11 @@ export class Deliveries {
   compared(subject: Subject, compared: Reconciliation["compared"]): void {
     this.comparisons.set(keyOf(subject), compared);
     const delivery = this.latest.findLast(({ event, done }) => !done && wakes(event.object, subject.object));
-    // the comparison that led to the writes stays
-    if (delivery !== undefined)
-      this.update(delivery, subject, (was) =>
-        was.writes.length > 0 && was.compared.length > 0 ? was : { ...was, compared },
-      );
+    if (delivery === undefined) return;
+    // the comparison that led to the writes stays, but a write can also precede it, as the release of a pod does
+    const isFirst = !delivery.compared.has(keyOf(subject));
+    delivery.compared.add(keyOf(subject));
+    this.update(delivery, subject, (was) => (isFirst || was.writes.length === 0 ? { ...was, compared } : was));
   }
 
   /** A write after the last delivery is done, as a timer causes it, belongs to the last event of its subject. */
