@@ -2,12 +2,12 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { LessonEndView } from "../../core/contract/lessons.ts";
-  import { drills, lab } from "../state/app.ts";
+  import { drills, lab, preferences } from "../state/app.ts";
   import type { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
-  import { lessonAfter } from "../views/learn/path.ts";
   import { learn } from "../views/learn/store.svelte.ts";
+  import { lessonAfter, TRACKS } from "../views/learn/tracks.ts";
   import { keepLessonLab, leaveForDrill, leaveLesson, startLesson } from "./start.ts";
   import { lesson } from "./store.svelte.ts";
 
@@ -17,12 +17,14 @@
   const drill = $derived(drills.all.find(({ name }) => name === end.drill));
   /** The list of drills may be slow or fail, and is needed only for the title. */
   const offersDrill = $derived(end.drill !== "" && !drills.absent && (!drills.loaded || drill !== undefined));
-  const following = $derived(lessonAfter(learn.path, lesson.view?.name ?? "") ?? end.next);
+  const following = $derived(lessonAfter(TRACKS[preferences.get("track")], lesson.view?.name ?? "") ?? end.next?.name);
+  /** Like the list of drills, the list of lessons may be slow, and is needed only for the title. */
+  const summary = $derived([end.next, ...learn.lessons].find((one) => one?.name === following));
   /** The way to what the Learn page marks as next. */
   const recommended = $derived.by(() => {
     if (!learn.loaded) return "";
-    const { kind, name } = learn.path.next ?? {};
-    if (kind === "lesson" && name === following?.name) return "following";
+    const { kind, name } = learn.next ?? {};
+    if (kind === "lesson" && name === following) return "following";
     return kind === "drill" && name === end.drill ? "drill" : "learn";
   });
 
@@ -49,9 +51,9 @@
 {#if end.notSaved !== ""}<p class="bad" role="alert">{t.notSaved(end.notSaved)}</p>{/if}
 {#if end.summary !== ""}<Markdown text={end.summary} />{/if}
 <div class="ways">
-  {#if following !== null}
-    {@const { name, number, title } = following}
-    {@render way("following", t.nextLesson, t.title(number, title), () => startLesson(name, { resume: true }))}
+  {#if following !== undefined}
+    {@const detail = summary ? t.title(summary.number, summary.title) : ""}
+    {@render way("following", t.nextLesson, detail, () => startLesson(following, { resume: true }))}
   {/if}
   {#if offersDrill}{@render way("drill", t.drill, drill?.title ?? "", () => leaveForDrill(end.drill))}{/if}
   {@render way("learn", t.toLearn, "", () => leaveLesson("learn"))}

@@ -3,8 +3,8 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { matchesWords, wordsOf } from "../../renderer/derive/word-search.ts";
-import { keyOf, lessonAfter, pathOf, type Step } from "../../renderer/views/learn/path.ts";
-import { type StepName, TRACKS } from "../../renderer/views/learn/tracks.ts";
+import { keyOf, pathOf, type Step } from "../../renderer/views/learn/path.ts";
+import { lessonAfter, type StepName, TRACKS } from "../../renderer/views/learn/tracks.ts";
 
 const builtIn = (kind: StepName["kind"]): string[] =>
   readdirSync(`resources/${kind}s`).filter((name) => existsSync(join(`resources/${kind}s`, name, `${kind}.md`)));
@@ -18,6 +18,11 @@ describe("the tracks", () => {
   test("name every built-in lesson and drill, and nothing else", () => {
     expect(named("drill")).toEqual(builtIn("drill").sort());
     expect(named("lesson")).toEqual(builtIn("lesson").sort());
+  });
+
+  test("have their own order of lessons", () => {
+    const after = (name: string): string | undefined => lessonAfter(TRACKS.internals, name);
+    expect(["kubectl-apply", "restore-kubernetes", "reads"].map(after)).toEqual(["request-path", undefined, undefined]);
   });
 
   test("have no step twice", () => {
@@ -61,12 +66,6 @@ describe("a path", () => {
     const next = (elections: Partial<Step>): string | undefined =>
       pathOf(TRACKS.new, [step("drill", "first-key"), step("lesson", "elections", elections)]).next?.name;
     expect([{}, { place: "step 2 of 6" }, { done: true }].map(next)).toEqual(["first-key", "elections", "first-key"]);
-  });
-
-  test("has its own order of lessons", () => {
-    const installed = ["kubectl-apply", "control-plane", "request-path", "reads"].map((name) => step("lesson", name));
-    const after = (name: string): string | undefined => lessonAfter(pathOf(TRACKS.internals, installed), name)?.name;
-    expect(installed.map(({ name }) => after(name))).toEqual(["request-path", undefined, "control-plane", undefined]);
   });
 
   test("continues with added material, even if a drill is named like a built-in lesson", () => {

@@ -81,12 +81,6 @@ function wasSkipped(steps: readonly Step[], at: number): boolean {
   return steps[at]?.kind === "drill" && following !== undefined && (following.done || following.place !== "");
 }
 
-/** The track's lesson after this lesson; undefined if the track has none, or does not have this lesson. */
-export function lessonAfter({ topics }: Path, name: string): Step | undefined {
-  const lessons = topics.flatMap(({ steps }) => steps.filter(({ kind }) => kind === "lesson"));
-  return lessons.find((_, at) => lessons[at - 1]?.name === name);
-}
-
 /** Steps that are not installed are skipped, and so are topics without any. */
 export function pathOf(track: Track, installed: readonly Step[]): Path {
   const byKey = new Map(installed.map((step) => [keyOf(step), step]));

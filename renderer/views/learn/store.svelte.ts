@@ -1,7 +1,7 @@
 /** The state of the Learn page that outlives it. */
 import type { LessonSummary } from "../../../core/contract/lessons.ts";
 import { drills, lab, preferences } from "../../state/app.ts";
-import { type Path, pathOf, stepsOf } from "./path.ts";
+import { pathOf, type Step, stepsOf } from "./path.ts";
 import { TRACKS } from "./tracks.ts";
 
 class LearnStore {
@@ -17,9 +17,9 @@ class LearnStore {
   starting = $state("");
   #loadedChanges = -1;
 
-  /** The chosen track. */
-  get path(): Path {
-    return pathOf(TRACKS[preferences.get("track")], stepsOf(this.lessons, drills.all));
+  /** What the chosen track recommends. */
+  get next(): Step | undefined {
+    return pathOf(TRACKS[preferences.get("track")], stepsOf(this.lessons, drills.all)).next;
   }
 
   /** Lists the lessons and the drills. */

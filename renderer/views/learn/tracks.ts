@@ -149,3 +149,9 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
     exam: "Timed tasks, without hints or visible checks.",
   },
 };
+
+/** The name of the track's lesson after this lesson; undefined if the track has none, or does not have this lesson. */
+export function lessonAfter({ topics }: Track, name: string): string | undefined {
+  const own = topics.flatMap(({ steps }) => steps.filter(({ kind }) => kind === "lesson"));
+  return own.find((_, at) => own[at - 1]?.name === name)?.name;
+}
