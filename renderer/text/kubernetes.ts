@@ -204,7 +204,8 @@ export const kubernetesText = {
         return "grant a lease";
     }
   },
-  outcome: ({ op, key, outcome, revision, found, error }: EtcdOperation): string => {
+  outcome: ({ op, key, asked, outcome, revision, found, error }: EtcdOperation): string => {
+    if (outcome === "conflict" && asked === 0) return "conflict: the key exists";
     if (outcome === "conflict")
       return found === 0 ? "conflict: the key does not exist" : `conflict: already at revision ${found}`;
     if (outcome !== "done") return error;
