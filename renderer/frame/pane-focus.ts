@@ -11,6 +11,8 @@ const PANES = [
   "[data-pane=views]",
 ] as const;
 
+const isVisible = (element: HTMLElement): boolean => element.checkVisibility({ visibilityProperty: true });
+
 function focus(pane: HTMLElement | undefined): void {
   if (pane === undefined) return;
   // The pane is not a tab stop: the next Tab moves to its first control.
@@ -24,7 +26,11 @@ export function focusNextPane(step: 1 | -1): void {
     (pane) => pane.getClientRects().length > 0,
   );
   const at = panes.findIndex((pane) => pane.contains(document.activeElement));
-  focus(panes.at(at < 0 ? 0 : (at + step) % panes.length));
+  const next = panes.at(at < 0 ? 0 : (at + step) % panes.length);
+  // Whoever goes to the terminal wants to type.
+  const prompt = [...(next?.querySelectorAll<HTMLElement>(".xterm-helper-textarea") ?? [])].find(isVisible);
+  if (prompt === undefined) focus(next);
+  else prompt.focus();
 }
 
 /**

@@ -94,8 +94,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       throw new Error(`ten stops do not lead to ${id}`);
     };
     const toPane = async (pane: "drill" | "terminals" | "exam"): Promise<void> => {
-      for (let panes = 0; panes < 7 && (await page.evaluate("document.activeElement.dataset.pane")) !== pane; panes++)
-        await press("F6");
+      // In the terminals' pane, F6 focuses the prompt.
+      const focused = `(document.activeElement.closest("[data-pane=terminals]") ?? document.activeElement).dataset.pane`;
+      for (let panes = 0; panes < 7 && (await page.evaluate(focused)) !== pane; panes++) await press("F6");
     };
     const type = async (line: string): Promise<void> => {
       await toPane("terminals");
