@@ -188,7 +188,8 @@ describe("traffic", () => {
   test("is shown in its real order, with an event going to all its watchers at once", () => {
     const queue = new TrafficQueue();
     queue.add([mark(2, "MODIFIED", "m2e m2a m2s"), mark(3, "MODIFIED", "m1e m1a m1c")]);
-    queue.add([mark(1, "patch", "m1- m1a m1e"), mark(4, "MODIFIED", "m2e m2a m2s")]);
+    queue.add([mark(1, "patch", "m1- m1a m1e"), mark(4, "MODIFIED", "m2e m2a m2s", { revision: 8 })]);
+    queue.add([mark(5, "MODIFIED", "m2e m2a m2s", { revision: 8 })]);
     expect(turnsOf(queue)).toEqual([[1], [2, 3], [4]]);
   });
 

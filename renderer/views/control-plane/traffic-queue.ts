@@ -39,11 +39,10 @@ export class TrafficQueue {
   add(marks: readonly TrafficMark[]): number {
     for (const mark of marks) {
       const target = JSON.stringify(mark.path);
-      const turn = this.#turns.find(
-        (one) => isSameEvent(one[0]!, mark) && one.every(({ path }) => JSON.stringify(path) !== target),
-      );
+      const turn = this.#turns.find(([first]) => isSameEvent(first!, mark));
       if (turn === undefined) this.#turns.push([mark]);
-      else turn.push(mark);
+      // A program with two watches gets the event twice.
+      else if (turn.every(({ path }) => JSON.stringify(path) !== target)) turn.push(mark);
     }
     // Hosts report separately, so an event may arrive before the write that caused it.
     this.#turns.sort(([a], [b]) => a!.at - b!.at);
