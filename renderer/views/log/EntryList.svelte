@@ -1,6 +1,7 @@
 <!-- The log entries as a list, newest first: those of the selected lane, or else of the leader. -->
 <script lang="ts">
   import { clockMs, count, size } from "../../derive/format.ts";
+  import { hasNoEtcd } from "../../derive/member-display.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
@@ -18,6 +19,7 @@
   const host = $derived(chosen?.host ?? lab.clusterStatus?.leader?.host ?? lab.members[0]?.host ?? "");
   const logs = $derived(lab.state?.logs ?? []);
   const entries = $derived([...(logs.find((log) => log.host === host)?.entries ?? [])].reverse());
+  const withEtcd = $derived(lab.members.filter((member) => !hasNoEtcd(member)).length);
 
   function holders(index: number, term: number): number {
     return logs.filter((log) => log.durableIndex >= index && entryAt(log.entries, index)?.term === term).length;
@@ -54,7 +56,7 @@
     <span class="kind cut">{entry.operation}</span>
     <span class="key mono cut" title={entry.key.length > SHORT_KEY ? entry.key : undefined}>{entry.key}</span>
     <span class="n muted">{size(entry.bytes)}</span>
-    <span class="holders muted">{t.of(holders(entry.index, entry.term), lab.members.length)}</span>
+    <span class="holders muted">{t.of(holders(entry.index, entry.term), withEtcd)}</span>
     <span class="when mono faint">{entry.at === 0 ? t.earlier : clockMs(entry.at)}</span>
   {/snippet}
 </VirtualList>
