@@ -68,7 +68,7 @@
     };
   });
 
-  // Late marks would show a program at work after it has stopped.
+  // Delayed marks would show requests from a program that has already stopped.
   $effect(() => {
     void situation;
     untrack(() => animations?.skip());
