@@ -2,6 +2,7 @@
  * The lab library: a lab's shape, the templates and the library commands. Pure, so that the CLI, the backend and the UI
  * validate a shape in the same way.
  */
+import type { HostZones } from "./zones.ts";
 
 /** The etcd version installed on a lab's hosts. Version 1 of lab.json implies 3.6. */
 export type LabEtcd = "3.7" | "3.6";
@@ -41,6 +42,8 @@ export interface LabShape {
   readonly kubernetes: boolean;
   /** the version that the hosts begin with; an upgrade does not change it */
   readonly kubernetesVersion: LabKubernetes;
+  /** absent if no host is in a zone */
+  readonly zones?: HostZones;
   /** kubeadm only, with all hosts spare: the packages are installed, but nothing is set up, not even certificates */
   readonly empty?: true;
   /**

@@ -6,6 +6,7 @@ import type { ComponentFaultKind, ControlPlaneView } from "./control-plane.ts";
 import type { HostFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { RecordingFacts } from "./recording.ts";
+import type { ZoneFaultKind } from "./zones.ts";
 import type { TimelineEventRecord, PeerProgress, Role, StateRecord } from "../base/probe/records.ts";
 
 export type { PeerProgress, Role };
@@ -22,6 +23,8 @@ export interface RaftView extends Omit<StateRecord, "kind" | "at" | "durableInde
 export interface MemberView {
   /** the host's name, which is also the member's: m1, m2, ... */
   readonly host: string;
+  /** absent if the host is in no zone */
+  readonly zone?: string;
   /** etcd is not set up on this host yet */
   readonly spare?: boolean;
   /** the version of real etcd that the host runs or ran last; absent for the built-in etcd */
@@ -52,6 +55,7 @@ export type FaultKind =
   | LinkFaultKind
   | HostFaultKind
   | ComponentFaultKind
+  | ZoneFaultKind
   | "controller-steps"
   | "paused"
   | "slow-motion"
@@ -77,6 +81,10 @@ export interface ActiveFault {
   readonly text: string;
   /** the affected control-plane component */
   readonly part?: string;
+  /** for a zone's fault, whose `host` is "": the zone, or the two zones of a latency */
+  readonly zones?: readonly string[];
+  /** the ID of the zone's fault that causes this fault of a host or a link; it is drawn, but not listed separately */
+  readonly causedBy?: string;
 }
 
 /** Maximum slowdown factor of Raft. */

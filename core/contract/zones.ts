@@ -1,0 +1,40 @@
+/** Zones: the failure domains that a lab's hosts are in, and the faults of a whole zone. */
+import type { ActiveFault } from "./state.ts";
+
+/** The zone of each host, in the order m1, m2, ...; "" for a host that is in no zone. */
+export type HostZones = readonly string[];
+
+export interface Zone {
+  readonly name: string;
+  readonly hosts: readonly string[];
+}
+
+export type ZoneFaultKind = "zone-off" | "zone-isolated" | "zone-latency";
+
+export const ZONE_NAME_CHARS_MAX = 63;
+
+/** Why the name is invalid; "" if it is valid. It must be a valid value of the label topology.kubernetes.io/zone. */
+export function zoneNameProblem(name: string): string {
+  if (name.length > ZONE_NAME_CHARS_MAX) return `a zone's name can have at most ${ZONE_NAME_CHARS_MAX} characters`;
+  return /^[A-Za-z0-9](?:[\w.-]*[A-Za-z0-9])?$/.test(name)
+    ? ""
+    : "a zone's name consists of letters, digits, dashes, dots and underscores, and begins and ends with a letter or digit";
+}
+
+/** In the order of their first hosts. Hosts that are in no zone are left out. */
+export function zonesOf(members: readonly { readonly host: string; readonly zone?: string | undefined }[]): Zone[] {
+  const names = new Set(members.flatMap(({ zone }) => (zone === undefined || zone === "" ? [] : [zone])));
+  return [...names].map((name) => ({
+    name,
+    hosts: members.filter(({ zone }) => zone === name).map(({ host }) => host),
+  }));
+}
+
+/** Each reply is the zone's fault. `fault.undo` with its ID reverses everything that it did. */
+export interface ZoneCommands {
+  "zone.powerOff": { args: { zone: string }; reply: ActiveFault };
+  /** Cuts the zone's hosts off from all other hosts, in both directions. */
+  "zone.isolate": { args: { zone: string }; reply: ActiveFault };
+  /** Adds `amount` ms in each direction. Setting it again replaces it. */
+  "zone.latency": { args: { zone: string; other: string; amount: number }; reply: ActiveFault };
+}
