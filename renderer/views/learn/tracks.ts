@@ -1,6 +1,6 @@
 /** The tracks through the built-in lessons and drills. Each of those is in at least one track. */
 
-export const TRACK_IDS = ["new", "internals", "cka", "on-call"] as const;
+export const TRACK_IDS = ["new", "internals", "ha", "cka", "on-call"] as const;
 export type TrackId = (typeof TRACK_IDS)[number];
 
 export interface StepName {
@@ -84,6 +84,29 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
           ...lessons("transactions", "restore-kubernetes"),
           ...drills("stale-caches"),
         ],
+      },
+    ],
+  },
+  ha: {
+    name: "High availability",
+    goal: "Plan a control plane that survives the loss of a zone.",
+    topics: [
+      {
+        title: "Build it",
+        steps: [
+          ...lessons("majority"),
+          ...drills("ha-from-empty", "ha-with-tls"),
+          ...lessons("control-plane"),
+          ...drills("kubeadm-ha", "external-etcd", "broken-load-balancer"),
+        ],
+      },
+      {
+        title: "Zones",
+        steps: [...lessons("membership"), ...drills("learner", "move-cluster")],
+      },
+      {
+        title: "Maintain it",
+        steps: drills("replace-control-plane", "rolling-upgrade"),
       },
     ],
   },
