@@ -26,6 +26,7 @@ export const viewParts = Object.fromEntries(
 
 /** The Overview of a Kubernetes lab. */
 export const picturePart: Load = part(() => import("./views/control-plane/Picture.svelte"));
+export const survivalPart: Load = part(() => import("./views/survival/Survival.svelte"));
 /** Shown beside any view while a drill is open. */
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));
 export const examBarPart: Load = part(() => import("./views/drills/ExamBar.svelte"));
@@ -49,6 +50,7 @@ export function prefetchComponents(): void {
         welcomePart,
         keepingPart,
         picturePart,
+        survivalPart,
       ]),
     QUIET_MS,
   );

@@ -23,6 +23,8 @@ export const LESSON_PARTS = [
   "leases",
   "component-buttons",
   "watch-queue",
+  // What does this survive?
+  "survival-buttons",
   // Log
   "legend-committed",
   "legend-uncommitted",

@@ -24,7 +24,7 @@ export interface LessonSummary {
 
 /** The views that a lesson can open, each with its tabs. */
 export const LESSON_VIEWS = {
-  cluster: ["etcd", "control-plane"],
+  cluster: ["etcd", "control-plane", "survival"],
   log: [],
   keys: [],
   timeline: [],

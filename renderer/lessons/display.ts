@@ -20,7 +20,7 @@ export function show(display: LessonDisplay): () => void {
     terminals.active = terminal;
     preferences.set("dockOpen", true);
   }
-  if (view === "cluster") screen.overviewTab = tab === "control-plane" ? tab : "etcd";
+  if (view === "cluster") screen.overviewTab = tab === "control-plane" || tab === "survival" ? tab : "etcd";
   if (view === "members" && member !== undefined) preferences.set("memberHost", member);
   if (view === "members" && tab !== undefined) preferences.set("memberTab", tab as MemberTab);
   if (view === "kubernetes") {

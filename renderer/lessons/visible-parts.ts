@@ -14,6 +14,7 @@ const ELEMENTS: Readonly<Partial<Record<LessonPart, RegExp>>> = {
   "legend-health": /^health-legend$/,
   leases: /^lease-(kube-|m\d+$)/,
   "watch-queue": /^(reconciliation|deliver-next|held-events)$/,
+  "survival-buttons": /^survival-try-/,
   "step-queue": /^(letters|mail-count)$/,
   "step-timers": /^(fire-m\d+|pass-time)$/,
   "database-internals": /^(database-facts|buckets|page-rows|page-facts)$/,

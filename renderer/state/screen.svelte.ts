@@ -17,8 +17,8 @@ export type Selection =
   | { readonly kind: "message"; readonly mark: MessageMark }
   | { readonly kind: "event"; readonly event: TimelineEvent };
 
-/** What the Overview of a Kubernetes lab shows: the picture of the control plane, or etcd's members. */
-export type OverviewTab = "control-plane" | "etcd";
+/** What the Overview shows. Without Kubernetes, "control-plane" shows etcd's members too. */
+export type OverviewTab = "control-plane" | "etcd" | "survival";
 
 /** A page of the labs dialog: the list, or an operation on a lab. */
 export type LabsPage =

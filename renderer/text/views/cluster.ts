@@ -15,6 +15,8 @@ export const clusterText = {
   controlPlane: "Control plane",
   etcdRing: "etcd ring",
   etcdRows: "etcd rows",
+  survival: "Survival",
+  survivalQuestion: "What does this survive?",
   role: "role",
   commit: "commit",
   applied: "applied",

@@ -1,9 +1,12 @@
-<!-- The Overview: the picture of a Kubernetes control plane, or the etcd cluster as an animated ring or as a table. -->
+<!--
+  The Overview: the picture of a Kubernetes control plane, the etcd cluster as an animated ring or as a table, or the
+  failures that the cluster survives.
+-->
 <script lang="ts">
   import { controllerStepAction } from "../../actions/control-plane.ts";
   import { hasControlPlane } from "../../derive/control-plane.ts";
   import { hasNoEtcd } from "../../derive/member-display.ts";
-  import { picturePart } from "../../lazy.ts";
+  import { picturePart, survivalPart } from "../../lazy.ts";
   import Lazy from "../../parts/Lazy.svelte";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
@@ -20,24 +23,30 @@
   const t = text.cluster;
   const isKubernetes = $derived(lab.state !== null && hasControlPlane(lab.state));
   const showsPicture = $derived(isKubernetes && screen.overviewTab === "control-plane");
-  const layout = $derived(showsPicture ? "control-plane" : preferences.get("layout"));
+  const showsSurvival = $derived(screen.overviewTab === "survival");
+  const layout = $derived(showsSurvival ? "survival" : showsPicture ? "control-plane" : preferences.get("layout"));
   const choices = $derived<readonly (readonly [typeof layout, string])[]>(
     isKubernetes
       ? [
           ["control-plane", t.controlPlane],
           ["ring", t.etcdRing],
           ["rows", t.etcdRows],
+          ["survival", t.survival],
         ]
       : [
           ["ring", t.ring],
           ["rows", t.rows],
+          ["survival", t.survival],
         ],
   );
   const step = $derived(showsPicture ? controllerStepAction() : stepAction());
 
   function choose(choice: typeof layout): void {
-    if (isKubernetes) screen.overviewTab = choice === "control-plane" ? choice : "etcd";
-    if (choice !== "control-plane") preferences.set("layout", choice);
+    if (choice === "control-plane" || choice === "survival") screen.overviewTab = choice;
+    else {
+      if (isKubernetes || showsSurvival) screen.overviewTab = "etcd";
+      preferences.set("layout", choice);
+    }
   }
 </script>
 
@@ -45,7 +54,9 @@
   <div class="pane-head">
     <h1>{text.views.cluster}</h1>
     {#if lab.state !== null}<span class="count">
-        {showsPicture || lab.members.every(hasNoEtcd) ? t.hosts(lab.members.length) : t.members(lab.members.length)}
+        {showsPicture || showsSurvival || lab.members.every(hasNoEtcd)
+          ? t.hosts(lab.members.length)
+          : t.members(lab.members.length)}
       </span>{/if}
     <span class="grow"></span>
     {#if shows("toolbar")}
@@ -59,7 +70,7 @@
       >
         <Icon name="step" size={14} />{t.step}
       </button>
-      {#if !showsPicture}<RaftSpeed />{/if}
+      {#if !showsPicture && !showsSurvival}<RaftSpeed />{/if}
       <Segments label={t.layout} {choices} value={layout} onchange={choose} />
     {/if}
   </div>
@@ -67,6 +78,8 @@
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if lab.members.length === 0}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
+  {:else if showsSurvival}
+    <Lazy load={survivalPart} />
   {:else if showsPicture}
     <Lazy load={picturePart} />
   {:else if layout === "ring"}
