@@ -6,11 +6,13 @@ import {
   LAB_KUBERNETES,
   LAB_TEMPLATES,
   type LabShape,
+  type LabTemplate,
   type RealEtcdChoice,
   normalizeShape,
   shapeProblem,
   defaultEtcd,
 } from "../contract/labs.ts";
+import { assignZones, type HostZones, type Zone } from "../contract/zones.ts";
 import { realEtcdChoices } from "./real-etcd.ts";
 
 export type LabRequest =
@@ -77,7 +79,8 @@ function requestOf(input: CommandInput): LabRequest {
 
 function shapeOf(input: CommandInput): LabShape {
   const ids = LAB_TEMPLATES.map(({ id }) => id);
-  const { shape } = LAB_TEMPLATES[ids.indexOf(input.choice("template", ids) ?? ids[0]!)]!;
+  const template = LAB_TEMPLATES[ids.indexOf(input.choice("template", ids) ?? ids[0]!)]!;
+  const { zones: _, ...shape } = template.shape;
   const flavour = input.choice("flavour", ["systemd", "kubeadm"]) ?? shape.flavour;
   const made = normalizeShape({
     ...shape,
@@ -94,5 +97,24 @@ function shapeOf(input: CommandInput): LabShape {
   });
   const problem = shapeProblem(made);
   if (problem !== "") throw new UsageError(problem);
-  return made;
+  const zones = hostZones(input.list("zone"), template, made.voters + made.learners + made.spare);
+  return { ...made, ...(zones && { zones }) };
+}
+
+/** @param values each is NAME=HOST,...; they replace the template's zones @throws UsageError */
+function hostZones(values: readonly string[], { id, shape }: LabTemplate, hostCount: number): HostZones | undefined {
+  if (values.length === 0) {
+    if (shape.zones === undefined || shape.zones.length === hostCount) return shape.zones;
+    throw new UsageError(
+      `the template ${id} has zones for ${shape.zones.length} hosts, but this lab has ${hostCount}: assign them with --zone`,
+    );
+  }
+  const given = values.map((value): Zone => {
+    const [, name, hosts] = /^([^=]+)=(.+)$/s.exec(value) ?? [];
+    if (name === undefined) throw new UsageError("--zone takes a name and hosts, such as dc1=m1,m2");
+    return { name, hosts: hosts!.split(",") };
+  });
+  const { zones, problem } = assignZones(given, hostCount);
+  if (problem !== "") throw new UsageError(problem);
+  return zones;
 }

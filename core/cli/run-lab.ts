@@ -144,7 +144,7 @@ function labTable(labs: readonly LabEntry[]): string {
 }
 
 function shapeWords(
-  { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes, rehearsal }: LabShape,
+  { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes, rehearsal, zones = [] }: LabShape,
   real: readonly RealEtcdRelease[] = [],
 ): string {
   const counted = (count: number, one: string): string[] =>
@@ -152,6 +152,7 @@ function shapeWords(
   const parts = [...counted(voters, "member"), ...counted(learners, "learner"), ...counted(spare, "empty host")];
   return [
     parts.join(", "),
+    ...counted(new Set(zones.filter((zone) => zone !== "")).size, "zone"),
     ...(tls ? ["TLS"] : []),
     ...(auth ? ["auth"] : []),
     ...(real.length > 0 ? [realEtcdWords(real)] : etcd === "3.6" ? ["etcd 3.6"] : []),

@@ -1,5 +1,6 @@
 /** Validates the arguments of the lab library's commands. */
 import {
+  HOSTS_MAX,
   LAB_KUBERNETES,
   type LabShape,
   type LabsCommands,
@@ -40,7 +41,13 @@ const fields = record<LabShape>({
     value === undefined ? PLAIN_SHAPE.kubernetesVersion : oneOf(...LAB_KUBERNETES)(value, field),
 });
 const shape: Check<LabShape> = (value, field) => {
-  const given = normalizeShape({ ...fields(value), ...((value as LabShape).empty === true && { empty: true }) });
+  const required = fields(value);
+  const { empty, zones } = value as { readonly empty?: unknown; readonly zones?: unknown };
+  const given = normalizeShape({
+    ...required,
+    ...(empty === true && { empty }),
+    ...(zones !== undefined && { zones: list(anyText(1000), HOSTS_MAX)(zones, "zones") }),
+  });
   const problem = shapeProblem(given);
   return problem === "" ? given : bad(`${field}: ${problem}`);
 };

@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkArgs, checkFrame } from "./check.ts";
+import { PLAIN_SHAPE } from "./labs.ts";
 
 describe("arguments of commands", () => {
   test("undeclared fields are dropped and declared ones kept", () => {
@@ -8,7 +9,14 @@ describe("arguments of commands", () => {
     expect(checkArgs("fault.heal", { anything: 1 })).toEqual({});
   });
 
+  test("a new lab keeps its zones", () => {
+    const shape = { ...PLAIN_SHAPE, zones: ["a", "", "b"] };
+    expect(checkArgs("labs.create", { name: "a", shape }).shape).toEqual(shape);
+  });
+
   test.each([
+    ["labs.create", { name: "a", shape: { ...PLAIN_SHAPE, zones: ["a"] } }],
+    ["labs.create", { name: "a", shape: { ...PLAIN_SHAPE, zones: ["a", "b", null] } }],
     ["member.kill", {}],
     ["member.kill", { host: "" }],
     ["member.kill", { host: "m1/../m2" }],

@@ -2,7 +2,7 @@
  * The lab library: a lab's shape, the templates and the library commands. Pure, so that the CLI, the backend and the UI
  * validate a shape in the same way.
  */
-import type { HostZones } from "./zones.ts";
+import { type HostZones, zonesProblem } from "./zones.ts";
 
 /** The etcd version installed on a lab's hosts. Version 1 of lab.json implies 3.6. */
 export type LabEtcd = "3.7" | "3.6";
@@ -55,7 +55,8 @@ export interface LabShape {
 
 /** Applies the implied settings: kubeadm hosts always have an API server, and etcd with TLS. */
 export function normalizeShape(shape: LabShape): LabShape {
-  const { empty, ...rest } = shape;
+  const { empty, zones, ...others } = shape;
+  const rest = { ...others, ...(zones?.some((zone) => zone !== "") === true && { zones }) };
   if (shape.flavour !== "kubeadm") return rest;
   return { ...rest, kubernetes: true, tls: true, ...(empty === true && shape.voters === 0 && { empty }) };
 }
@@ -80,7 +81,7 @@ export function shapeProblem(shape: LabShape): string {
   if (shape.auth && (shape.kubernetes || shape.flavour === "kubeadm"))
     return "auth cannot be combined with Kubernetes: kube-apiserver cannot use an etcd password";
   if (shape.auth && shape.voters === 0) return "auth requires at least one voting member";
-  return "";
+  return shape.zones === undefined ? "" : zonesProblem(shape.zones, hosts);
 }
 
 export interface LabTemplate {
@@ -95,7 +96,10 @@ export interface LabTemplate {
     | "from-nothing"
     | "kubernetes"
     | "kubeadm"
-    | "empty-hosts";
+    | "empty-hosts"
+    | "three-zones"
+    | "two-data-centers"
+    | "tiebreaker";
   readonly shape: LabShape;
 }
 
@@ -116,6 +120,11 @@ export const PLAIN_SHAPE: LabShape = {
   kubernetesVersion: LAB_KUBERNETES[0],
 };
 
+const KUBEADM_SHAPE = normalizeShape({ ...PLAIN_SHAPE, flavour: "kubeadm", etcd: defaultEtcd("kubeadm") });
+
+/** A control-plane host in each of these zones. */
+const kubeadmIn = (...zones: HostZones): LabShape => ({ ...KUBEADM_SHAPE, voters: zones.length, zones });
+
 /** The first is the default. */
 export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "three", shape: PLAIN_SHAPE },
@@ -127,18 +136,11 @@ export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "flags-3.4", shape: { ...PLAIN_SHAPE, flags: "3.4" } },
   { id: "from-nothing", shape: { ...PLAIN_SHAPE, voters: 0, spare: 3 } },
   { id: "kubernetes", shape: { ...PLAIN_SHAPE, tls: true, kubernetes: true } },
-  { id: "kubeadm", shape: normalizeShape({ ...PLAIN_SHAPE, flavour: "kubeadm", etcd: defaultEtcd("kubeadm") }) },
-  {
-    id: "empty-hosts",
-    shape: normalizeShape({
-      ...PLAIN_SHAPE,
-      voters: 0,
-      spare: 5,
-      flavour: "kubeadm",
-      etcd: defaultEtcd("kubeadm"),
-      empty: true,
-    }),
-  },
+  { id: "kubeadm", shape: KUBEADM_SHAPE },
+  { id: "empty-hosts", shape: { ...KUBEADM_SHAPE, voters: 0, spare: 5, empty: true } },
+  { id: "three-zones", shape: kubeadmIn("zone-a", "zone-b", "zone-c") },
+  { id: "two-data-centers", shape: kubeadmIn("dc1", "dc1", "dc2") },
+  { id: "tiebreaker", shape: kubeadmIn("dc1", "dc1", "dc2", "dc2", "site3") },
 ];
 
 /** Users and passwords of a lab with auth. They are not secret: labs listen on loopback and are for practice. */

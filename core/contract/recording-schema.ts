@@ -17,6 +17,7 @@ import {
   TERMINAL_TAIL_CHARS,
   TRACES_RECORDED,
 } from "./recording.ts";
+import { ZONE_NAME_CHARS_MAX } from "./zones.ts";
 
 type Shape = (value: unknown, name: string) => void;
 
@@ -135,6 +136,7 @@ const member = fields({
   raft: orNull(raft),
   impossible: ifThere(named(words, HOSTS_MAX)),
   spare: ifThere(truth),
+  zone: ifThere(upTo(ZONE_NAME_CHARS_MAX)),
   real: ifThere(words),
   expired: ifThere(amount),
 });

@@ -230,6 +230,7 @@ export class SimulatedHost implements ShellHost {
   view(): MemberView {
     return {
       host: this.name,
+      ...(this.options.plan.zone !== "" && { zone: this.options.plan.zone }),
       ...(this.wasBare && !this.member.hasRun && { spare: true }),
       clientUrl: this.outsideUrl,
       peerUrl: peerUrlOf(this.options.own, this.options.plan.member.tls),

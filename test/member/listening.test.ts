@@ -129,7 +129,8 @@ describe.skipIf(!able)(
       return changed;
     }
 
-    it.each(LAB_TEMPLATES.filter(({ shape }) => shape.voters > 0).map(({ id }) => id))(
+    // The templates with zones differ from the kubeadm template only in their zones and size.
+    it.each(LAB_TEMPLATES.filter(({ shape }) => shape.voters > 0 && shape.zones === undefined).map(({ id }) => id))(
       "%s: each host listens on its own address, and nothing listens on an external interface",
       async (template) => {
         const lab = await make(template);

@@ -28,6 +28,23 @@ describe("a drill directory", () => {
     expect(drill?.kubernetesVersion).toBe(version);
   });
 
+  const withZones = (zones: string): Record<string, string> => ({
+    "drill.md": DRILL.replace("level: 2", `level: 2\nzones: ${zones}`),
+  });
+
+  it("has the zone of each host", () => {
+    expect(readDrill(files(withZones("{dc1: [m3, m1]}")), 1).drill?.zones).toEqual(["dc1", "", "dc1"]);
+  });
+
+  it.each([
+    ["[dc1]", "zones must map each zone to a list of hosts, such as {dc1: [m1, m2], dc2: [m3]}"],
+    ["{dc1: m1}", "zones must map each zone to a list of hosts, such as {dc1: [m1, m2], dc2: [m3]}"],
+    ["{dc1: []}", "zones: zone dc1 has no hosts"],
+    ["{dc1: [m4]}", 'zones: unknown host "m4" in zone dc1; the hosts are m1, m2, m3'],
+  ])("with the zones %s is refused", (zones, message) => {
+    expect(readDrill(files(withZones(zones)), 1).problems).toEqual([{ file: "drill.md", line: 4, message }]);
+  });
+
   it.each([
     [
       { "drill.md": DRILL.replace("level: 2", "level: 2\nkubernetes-version: 1.35") },
@@ -51,7 +68,7 @@ describe("a drill directory", () => {
     ],
     [
       { "drill.md": DRILL.replace("title", "titel") },
-      "drill.md:2: front matter has no field titel; its fields are title, level, topic, minutes, flavour, kubernetes-version, needs, host, writes, allow, keep, vars, chaos, stable, version, skip-health",
+      "drill.md:2: front matter has no field titel; its fields are title, level, topic, minutes, flavour, kubernetes-version, needs, zones, host, writes, allow, keep, vars, chaos, stable, version, skip-health",
     ],
     [{ "drill.md": DRILL.replace("title", "stable: yes\ntitle") }, "drill.md:2: stable must be true or false"],
     [

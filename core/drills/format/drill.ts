@@ -5,6 +5,7 @@ import type { ChaosSpec } from "./chaos-spec.ts";
 import type { HealthSpec } from "./health-spec.ts";
 import type { DrillTopic } from "../../contract/drills.ts";
 import type { LabKubernetes } from "../../contract/labs.ts";
+import type { HostZones } from "../../contract/zones.ts";
 
 /** The dangerous actions that are detected; `records/dangers.ts` has the rule for each. */
 export const DANGERS = [
@@ -68,6 +69,8 @@ export interface DrillNeeds {
   readonly kubernetes: boolean;
   readonly kubernetesVersion: LabKubernetes;
   readonly flavour: DrillFlavour;
+  /** absent if no host is in a zone */
+  readonly zones?: HostZones;
 }
 
 /** The drill starts with a Kubernetes cluster, so its downtime is measured at the Kubernetes API. */
@@ -93,6 +96,8 @@ export interface Drill {
   /** an API server runs on every host of the cluster */
   readonly kubernetes: boolean;
   readonly kubernetesVersion: LabKubernetes;
+  /** absent if no host is in a zone */
+  readonly zones?: HostZones;
   /** The faults injected during the attempt; undefined if there are none. */
   readonly chaos: ChaosSpec | undefined;
   /** The host of the learner's shell. */

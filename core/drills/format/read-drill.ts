@@ -21,6 +21,7 @@ import { reportDeepMarkdown } from "./markdown-limits.ts";
 import { readChecks, valueOf } from "./read-checks.ts";
 import { readConditions } from "./read-conditions.ts";
 import { readSolutions } from "./read-solutions.ts";
+import { readZones } from "./read-zones.ts";
 import { solutionSteps } from "./solution-steps.ts";
 import {
   draw,
@@ -57,6 +58,7 @@ const FRONT = [
   "flavour",
   "kubernetes-version",
   "needs",
+  "zones",
   "host",
   "writes",
   "allow",
@@ -115,7 +117,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
   const filled = new Map<string, string>();
   const inField = (field: string, message: string): void =>
     say(TEXT, lineOfField(filled.get(TEXT) ?? raw, field), message);
-  const size = needs(front.values, (message) => inField("needs", message));
+  const size = needs(front.values, inField);
   const table: VariableTable = readVariables(front.values.vars, (_name, message) => inField("vars", message));
   const drawn = draw(table, seed);
   const values = {
@@ -236,7 +238,8 @@ const kubernetesNamed = (value: unknown): LabKubernetes | undefined =>
   LAB_KUBERNETES.find((one) => one === value || Number(one) === value);
 
 /** The kubeadm flavor always has an API server and TLS, regardless of `needs`. */
-function needs(head: Front["values"], say: (message: string) => void): DrillNeeds {
+function needs(head: Front["values"], inField: (field: string, message: string) => void): DrillNeeds {
+  const say = (message: string): void => inField("needs", message);
   const value = head.needs;
   const flavour = head.flavour === "kubeadm" ? "kubeadm" : "systemd";
   const given = (typeof value === "object" && value !== null ? value : {}) as Record<string, unknown>;
@@ -253,13 +256,16 @@ function needs(head: Front["values"], say: (message: string) => void): DrillNeed
     if (given[name] !== undefined && typeof given[name] !== "boolean") say(`needs: ${name} must be true or false`);
     return given[name] === true || flavour === "kubeadm";
   };
+  const hostCount = whole(hosts, 1, HOSTS_MAX) ? hosts : 3;
+  const zones = readZones(head.zones, hostCount, (message) => inField("zones", message));
   return {
-    hosts: whole(hosts, 1, HOSTS_MAX) ? hosts : 3,
+    hosts: hostCount,
     members: whole(members, 0, HOSTS_MAX) ? members : 3,
     tls: flag("tls"),
     kubernetes: flag("kubernetes"),
     kubernetesVersion: kubernetesNamed(head["kubernetes-version"]) ?? UNNAMED_KUBERNETES,
     flavour,
+    ...(zones && { zones }),
   };
 }
 

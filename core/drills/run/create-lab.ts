@@ -7,7 +7,7 @@ export function createDrillLab(
   options: DrillRunOptions,
   hooks: Required<Pick<LabOptions, "programs" | "onCommand">>,
 ): Promise<Lab> {
-  const { hosts, members, tls, kubernetes, kubernetesVersion, flavour } = options.library.needs(options.name);
+  const { hosts, members, tls, kubernetes, kubernetesVersion, flavour, zones } = options.library.needs(options.name);
   options.onStep?.("hosts");
   return createLab({
     directory: options.directory,
@@ -23,6 +23,7 @@ export function createDrillLab(
       flavour,
       kubernetes,
       kubernetesVersion,
+      ...(zones && { zones }),
       ...(flavour === "kubeadm" && members === 0 && { voters: 0, spare: hosts, empty: true }),
     },
     ...options.ownLab?.options,

@@ -88,10 +88,16 @@ describe("shapes and names", () => {
     [{ voters: 1.5 }, "non-negative integers"],
     [{ kubernetes: true, auth: true }, "cannot use an etcd password"],
     [{ flavour: "kubeadm", flags: "3.4" }, "requires 3.6 flags"],
+    [{ zones: ["a", "b"] }, "the zones are given for 2 hosts, but the lab has 3"],
+    [{ zones: ["a", "", "b c"] }, 'invalid zone "b c"'],
+    [{ zones: ["a", "", "b".repeat(64)] }, "at most 63 characters"],
   ])("%j is refused", (change, words) => expect(shapeProblem({ ...shape, ...change })).toContain(words));
   it("a kubeadm lab always has Kubernetes and TLS", () => {
     expect(normalizeShape({ ...shape, flavour: "kubeadm" })).toMatchObject({ kubernetes: true, tls: true });
     expect(normalizeShape(shape)).toEqual(shape);
+  });
+  it("a shape whose hosts are in no zone has no zones", () => {
+    expect(normalizeShape({ ...shape, zones: ["", "", ""] })).toEqual(shape);
   });
   it.each(["", " a", "a/b", "a\\b", "a\u0007", "a\u202eb", "x".repeat(61)])("rejects the name %j", (name) =>
     expect(nameProblem(name)).not.toBe(""),
@@ -175,6 +181,9 @@ describe("the library", () => {
     [{ version: 6 }, "was written by a later release of Quorum Lab: its format version is 6"],
     [{ shape: { ...shape, kubernetesVersion: "1.30" } }, "the Kubernetes version must be 1.36 or 1.32"],
     [{ shape: { ...shape, etcd: "3.5" } }, "an unknown shape"],
+    [{ shape: { ...shape, zones: "abc" } }, "zones must be a list of names"],
+    [{ shape: { ...shape, zones: ["a", "b", 3] } }, "zones must be a list of names"],
+    [{ shape: { ...shape, zones: ["a", "b", "c\u009b\n"] } }, 'invalid zone "c?\\n"'],
     [{ version: "1" }, "an unknown format version"],
   ])("refuses a lab.json that %j", (change, words) => {
     const id = catalog.create("a", shape);

@@ -171,11 +171,14 @@ function fileProblem(value: unknown): string {
     kubernetes = false,
     kubernetesVersion = UNNAMED_KUBERNETES,
     rehearsal = true,
+    zones,
   } = shape as Partial<LabShape>;
   const known =
     isEtcdMinor(etcd) && (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
   if (!known || rehearsal !== true || [tls, auth, kubernetes].some((one) => typeof one !== "boolean"))
     return "has an unknown shape";
+  if (zones !== undefined && !(Array.isArray(zones) && zones.every((zone) => typeof zone === "string")))
+    return "has an invalid shape: zones must be a list of names";
   const given = {
     voters: Number(voters),
     learners: Number(learners),
@@ -187,6 +190,7 @@ function fileProblem(value: unknown): string {
     flavour,
     kubernetes,
     kubernetesVersion,
+    ...(zones !== undefined && { zones }),
   };
   const problem = shapeProblem(given);
   if (problem !== "") return `has an invalid shape: ${problem}`;

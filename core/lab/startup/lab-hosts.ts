@@ -205,6 +205,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: 
   return {
     all: plan,
     spare: at >= plan.length - spare,
+    zone: shape.zones?.[at] ?? "",
     auth,
     flavour,
     kubernetes,

@@ -51,6 +51,13 @@ describe("a valid lesson", () => {
     expect(problems(needing("{ members: 5, spare: 5 }"))).toEqual([expect.stringContaining("a lab must have 1 to")]);
   });
 
+  test("has zones, also for its spare hosts", () => {
+    const placing = (zones: string): string =>
+      step("view: log").replace("minutes: 1", `minutes: 1\nneeds: { members: 1, spare: 1 }\nzones: ${zones}`);
+    expect(read(placing("{ a: [m1], b: [m2] }")).lesson?.needs.shape.zones).toEqual(["a", "b"]);
+    expect(problems(placing("{ a: [m1], b: [m1] }"))).toEqual(["lesson.md:6: zones: m1 is in two zones, a and b"]);
+  });
+
   test("a heading or a choice inside a code block is text", () => {
     const { lesson } = read(`${FRONT}## One\n\`\`\`sh\n## comment\n### Why\n\`\`\`\n`);
     expect(lesson?.steps).toMatchObject([{ text: "```sh\n## comment\n### Why\n```", why: "" }]);

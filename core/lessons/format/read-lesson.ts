@@ -12,6 +12,7 @@ import { laterFormat } from "../../contract/later-format.ts";
 import { missingMessage, type Problem, PROBLEMS_MAX } from "../../drills/format/drill.ts";
 import { reportDeepMarkdown } from "../../drills/format/markdown-limits.ts";
 import type { DrillFiles } from "../../drills/format/read-drill.ts";
+import { readZones } from "../../drills/format/read-zones.ts";
 import { Fields } from "./fields.ts";
 import type { ClosingQuestion, Lesson, LessonNeeds, Report, Step } from "./lesson.ts";
 import { linesOf, readQuestion, type Section, sectionsOf, textOf } from "./markdown.ts";
@@ -32,6 +33,7 @@ const FRONT = [
   "flavour",
   "kubernetes-version",
   "needs",
+  "zones",
 ];
 const CLOSING_SECTIONS = ["Questions", "Summary", "Sources"];
 const HOSTS_MAX = 9;
@@ -111,6 +113,7 @@ function readNeeds(front: Fields): LessonNeeds {
   const hosts = fields.has("hosts") ? fields.integer("hosts", members, members, HOSTS_MAX) : members + learners;
   if (learners > 0 && hosts !== members + learners) fields.fail("hosts", "hosts cannot be combined with learners");
   const spare = fields.integer("spare", 0, 0, HOSTS_MAX);
+  const zones = readZones(front.value("zones"), hosts + spare, (message) => front.fail("zones", message));
   const shape = normalizeShape({
     ...PLAIN_SHAPE,
     voters: hosts - learners,
@@ -121,6 +124,7 @@ function readNeeds(front: Fields): LessonNeeds {
     kubernetesVersion: front.oneOf("kubernetes-version", LAB_KUBERNETES) ?? UNNAMED_KUBERNETES,
     etcd: defaultEtcd(flavour),
     flavour,
+    ...(zones && { zones }),
   });
   if (shapeProblem(shape) !== "") front.fail("needs", shapeProblem(shape));
   return { shape, members, hosts: Array.from({ length: hosts + spare }, (_, at) => `m${at + 1}`) };

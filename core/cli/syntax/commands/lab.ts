@@ -48,6 +48,11 @@ export const lab: CommandGroup = {
         members: { value: "N", help: "the number of voting members, 0 to 9" },
         learners: { value: "N", help: "the number of learners, 0 to 2" },
         spare: { value: "N", help: "the number of hosts without a member, 0 to 9" },
+        zone: {
+          value: "NAME=HOST,...",
+          multiple: true,
+          help: "put these hosts in a zone; can be repeated, and replaces the template's zones",
+        },
         tls: { help: "use TLS for clients and peers" },
         auth: { help: "enable etcd's authentication" },
         kubernetes: { help: "also run a Kubernetes API server" },
@@ -67,7 +72,12 @@ export const lab: CommandGroup = {
         labs,
       },
       ignores,
-      examples: ["lab create demo", "lab create secure --members 5 --tls", "lab create kube --template kubeadm"],
+      examples: [
+        "lab create demo",
+        "lab create secure --members 5 --tls",
+        "lab create kube --template kubeadm",
+        "lab create sites --zone dc1=m1,m2 --zone dc2=m3",
+      ],
     },
     {
       name: "lab set-etcd",
