@@ -64,8 +64,10 @@ describe.skipIf(missing)(`drills${missing ? " (skipped: dist/bin/quorum-lab not 
   if (runs.length === 0) throw new Error("DRILL_SOLUTIONS: no such solution");
   it.concurrent.each(runs)("%s, seed %i, %s", { timeout: TIMEOUT }, async (name, seed, solution) => {
     const mistake = MISTAKES.find((one) => one.name === solution);
-    if (mistake === undefined) expect((await verifySolution(name, seed, solution)).problems).toEqual([]);
-    else expect((await reportWithMistake(name, seed, mistake)).points).toBeLessThan(100);
+    if (mistake === undefined) return expect((await verifySolution(name, seed, solution)).problems).toEqual([]);
+    const { points, dangers } = await reportWithMistake(name, seed, mistake);
+    expect(points).toBeLessThan(100);
+    if (mistake.danger !== undefined) expect(dangers.map((danger) => danger.name)).toContain(mistake.danger);
   });
 
   const omitted = all.filter((run) => !runs.includes(run));

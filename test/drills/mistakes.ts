@@ -7,6 +7,8 @@ export interface Mistake {
   /** Runs on the last host that runs this program, under `set -e`. */
   readonly where: string;
   readonly script: string;
+  /** The dangerous action that must be reported. */
+  readonly danger?: string;
 }
 
 const isSystemd = ({ flavour }: Drill): boolean => flavour === "systemd";
@@ -39,10 +41,14 @@ export const MISTAKES: readonly Mistake[] = [
   podLeftOff("kube-controller-manager", hasControlPlanePods),
   {
     name: "member-wiped",
+    danger: "wiped-member-kept-id",
     // without a member that has its data, this would be a new cluster
     applies: (drill) => isSystemd(drill) && drill.members >= 3 && !drill.allow.includes("wiped-member-kept-id"),
     where: "etcd",
+    // The member starts late, as on a busy computer, so that the drill's own checks have ended by then.
     script: `systemctl stop etcd; rm -r /var/lib/etcd/member
+      mkdir -p /etc/systemd/system/etcd.service.d
+      printf "[Service]\\nExecStartPre=/bin/sleep 2\\n" > /etc/systemd/system/etcd.service.d/late.conf; systemctl daemon-reload
       sed -i "s/^initial-cluster-state:.*/initial-cluster-state: existing/" /etc/etcd/etcd.conf.yml
       systemctl start --no-block etcd`,
   },

@@ -60,9 +60,17 @@ export class DrillMonitor {
       );
   }
 
-  stop(): void {
+  /**
+   * Stops polling, but still follows the members' logs. A member that the learner's last command started may take until
+   * the health check to log that it has no data.
+   */
+  stopPolling(): void {
     this.stopped = true;
     this.timer?.cancel();
+  }
+
+  stop(): void {
+    this.stopPolling();
     for (const unsubscribe of this.unsubscribes) unsubscribe();
   }
 

@@ -265,6 +265,7 @@ export class DrillRun {
   async close(): Promise<void> {
     this.phase = "over";
     this.stopMonitoring();
+    this.drillMonitor.stop();
     await this.day?.stop();
     await this.writer?.stop();
     this.apiProbe?.close();
@@ -413,7 +414,7 @@ export class DrillRun {
   private stopMonitoring(): void {
     this.isMonitored = false;
     this.monitor.close();
-    this.drillMonitor.stop();
+    this.drillMonitor.stopPolling();
     this.history.stop();
     this.eventHistory.stop();
   }
@@ -425,6 +426,7 @@ export class DrillRun {
   private async end(solution: string, gaveUp: boolean): Promise<Report> {
     const observed = await this.observeResult(solution, gaveUp);
     const health = await this.health?.run(observed.checks, observed.endedAt);
+    this.drillMonitor.stop();
     const reboot = await this.reboot?.run(observed.checks, gaveUp, observed.endedAt);
     const checks = observed.checks.concat(health ?? [], reboot ?? []);
     this.phase = "over";
