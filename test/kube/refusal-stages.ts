@@ -21,7 +21,6 @@ export interface ObservedRefusal {
 }
 
 const REJECTION = /^apiserver_admission_(controller|webhook)_admission_duration_seconds_count\{.*rejected="true"/;
-/** Only the tests use ConfigMaps, apart from lists and watches. */
 const ETCD_CALL = /^etcd_requests_total\{.*operation="(get|create|update|delete)",resource="configmaps"/;
 
 async function counters(servers: BothApiServers): Promise<string[]> {
@@ -31,7 +30,21 @@ async function counters(servers: BothApiServers): Promise<string[]> {
     .filter((sample) => REJECTION.test(sample) || ETCD_CALL.test(sample));
 }
 
+/** The server's own controllers also call etcd now and then. A call counts only if it accompanies every attempt. */
+const ATTEMPTS = 3;
+
 export async function realRefusal(
+  servers: BothApiServers,
+  webhooks: RecordingWebhooks,
+  request: ApiRequest,
+): Promise<ObservedRefusal> {
+  for (let attempt = 1; ; attempt++) {
+    const refusal = await observeRefusal(servers, webhooks, request);
+    if (refusal.stage !== "storage" || refusal.called.length > 0 || attempt === ATTEMPTS) return refusal;
+  }
+}
+
+async function observeRefusal(
   servers: BothApiServers,
   webhooks: RecordingWebhooks,
   request: ApiRequest,
