@@ -57,7 +57,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       lab.start();
       await lab.whenRestored(signal);
       const expected = lab.hosts.some((one) => one.member.pid !== undefined);
-      const waitMs = mayElectLeader(lab.hosts, lab.faults.list()) ? LEADER_WAIT_MS : NO_QUORUM_WAIT_MS;
+      const waitMs = mayElectLeader(lab.hosts, lab.faults.active()) ? LEADER_WAIT_MS : NO_QUORUM_WAIT_MS;
       if (expected && !(await lab.waitForLeader(waitMs, signal)) && !signal.aborted) {
         terminal.err("lab: no member is serving; running the script anyway\n");
       } else if (!(await lab.whenFounded(LEADER_WAIT_MS)) && !signal.aborted) {

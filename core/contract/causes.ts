@@ -23,6 +23,12 @@ const CHAIN_MAX = 8;
 
 type Match = (earlier: TimelineEvent) => boolean;
 
+/** A zone's fault is one event, which stands for an event on each of its hosts or links. */
+function perHost(event: TimelineEvent): readonly TimelineEvent[] {
+  const { hosts, peers = [event.peer] } = event;
+  return hosts?.flatMap((host) => peers.map((peer) => ({ ...event, host, peer }))) ?? [event];
+}
+
 /** Whether the event is a fault on the link between these two hosts, in either direction. */
 function isBetween(event: TimelineEvent, a: string, b: string): boolean {
   const goes = (from: string, to: string): boolean =>
@@ -35,7 +41,7 @@ const handsOver = (earlier: TimelineEvent, leader: string, { term }: TimelineEve
   earlier.what === "hands-over" && earlier.host === leader && earlier.term >= term - 1;
 
 /** Whether `later` reports that the fault was removed, or that the member, component or node has recovered. */
-function ends(later: TimelineEvent, { what, host, peer }: TimelineEvent): boolean {
+function ends(later: TimelineEvent, { what, host, peer, hosts, peers }: TimelineEvent): boolean {
   if (what === "down" || what === "failed" || what === "stopping") return later.what === "up" && later.host === host;
   if (what === "stepped-down" || what === "leader-lost")
     return (later.what === "leader-elected" || later.what === "leader-followed") && later.host === host;
@@ -47,6 +53,12 @@ function ends(later: TimelineEvent, { what, host, peer }: TimelineEvent): boolea
       (later.tone === "plain" || later.tone === "good")
     );
   if (later.what !== "mended" || !what.endsWith("-fault")) return false;
+  if (later.hosts !== undefined) {
+    if (later.peers === undefined) return what === "part-fault" && peer === ALL_PEERS && later.hosts.includes(host);
+    // Other faults may affect the same links, and outlast this one.
+    return String(later.hosts) === String(hosts) && String(later.peers) === String(peers);
+  }
+  if (peers !== undefined && later.host !== "") return false;
   return later.host === "" ? later.peer === "" || what === "link-fault" : later.host === host && later.peer === peer;
 }
 
@@ -179,11 +191,11 @@ export function causeOf(
           earlier.at <= latest(earlier) &&
           earlier.at >= event.at - LOOK_BACK_MS &&
           earlier.id !== event.id &&
-          match(earlier),
+          perHost(earlier).some(match),
       )
       // batches from different members overlap, so the list is not in chronological order
       .sort((a, b) => a.at - b.at)
-      .findLast((earlier) => !wasOver(earlier))
+      .findLast((earlier) => perHost(earlier).some((part) => match(part) && !wasOver(part)))
   );
 }
 

@@ -31,10 +31,12 @@ import {
   record,
   revision,
   searchText,
+  text,
   bool,
 } from "./validators.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
 import { INPUT_CHARS_MAX } from "./terminal-input.ts";
+import { ZONE_NAME_CHARS_MAX } from "./zones.ts";
 
 /** Maximum size of a frame from the UI, in bytes of JSON. A value at etcd's default limit (1.5 MiB) fits as base64. */
 export const UI_FRAME_BYTES_MAX = 4 * 1024 * 1024;
@@ -44,6 +46,9 @@ const HELD_MESSAGES_MAX = 4096;
 const SETTINGS_CHARS_MAX = 64 * 1024;
 const columns = integer(2, 1000);
 const rows = integer(1, 1000);
+const zone = anyText(ZONE_NAME_CHARS_MAX);
+/** Longer than other IDs, because it can contain the names of two zones. */
+const faultId = text(/^[\x21-\x7e]{1,256}$/, "an ID");
 
 const linkFault = record<Commands["fault.link"]["args"]>({
   from: host,
@@ -116,7 +121,10 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
     host: (value, name) => (value === "" ? "" : host(value, name)),
     count: integer(0, 100),
   }),
-  "fault.undo": record<Commands["fault.undo"]["args"]>({ id }),
+  "zone.powerOff": record<Commands["zone.powerOff"]["args"]>({ zone }),
+  "zone.isolate": record<Commands["zone.isolate"]["args"]>({ zone }),
+  "zone.latency": record<Commands["zone.latency"]["args"]>({ zone, other: zone, amount: amount(1e12) }),
+  "fault.undo": record<Commands["fault.undo"]["args"]>({ id: faultId }),
   "fault.heal": record<Record<string, never>>({}),
   "keys.list": record<Commands["keys.list"]["args"]>(keysList),
   "keys.get": record<Commands["keys.get"]["args"]>(keysGet),

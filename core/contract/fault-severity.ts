@@ -4,7 +4,9 @@ import type { FaultKind } from "./state.ts";
 
 /** Whether the fault makes something unavailable, rather than only slow or inaccurate. The UI shows these in red. */
 export function isSevere(kind: FaultKind): boolean {
-  return isHostFault(kind) ? hostFaults[kind].hard : ["cut", "powered-off", "component-isolated"].includes(kind);
+  return isHostFault(kind)
+    ? hostFaults[kind].hard
+    : ["cut", "powered-off", "component-isolated", "zone-off", "zone-isolated"].includes(kind);
 }
 
 /** A lesson uses the step modes and slow motion to teach. In its lab, the UI neither counts nor heals them as faults. */

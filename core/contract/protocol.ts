@@ -27,6 +27,7 @@ import type {
   TimelineEvent,
 } from "./state.ts";
 import type { WatchingCommands, WatchingView } from "./watching.ts";
+import type { ZoneCommands } from "./zones.ts";
 import type { ComponentName } from "./components.ts";
 
 /** A key in a list. Keys and values are bytes, so they are sent as base64. */
@@ -74,6 +75,7 @@ export interface Commands
     MemberPageCommands,
     WatchingCommands,
     FileFaultCommands,
+    ZoneCommands,
     LabsCommands,
     BackupCommands,
     TrainingCommands,

@@ -5,6 +5,7 @@
 import type { Endpoint, HeldWatchEvent } from "./control-plane.ts";
 import type { RecordedKey } from "./key-change-log.ts";
 import { COMPONENT_NAMES } from "./components.ts";
+import { HOSTS_MAX as ZONE_HOSTS_MAX } from "./labs.ts";
 import { bad, BASE64 } from "./validators.ts";
 import { LOG_WINDOW, OVERWRITTEN_WINDOW, TIMELINE_WINDOW } from "./state.ts";
 import {
@@ -141,7 +142,17 @@ const member = fields({
   expired: ifThere(amount),
 });
 const entry = fields({ index: amount, term: amount, operation: words, key: words, bytes: amount, at: amount });
-const fault = fields({ id: words, kind: words, host: words, to: words, amount, since: amount, text: words });
+const fault = fields({
+  id: words,
+  kind: words,
+  host: words,
+  to: words,
+  amount,
+  since: amount,
+  text: words,
+  zones: ifThere(list(upTo(ZONE_NAME_CHARS_MAX), 2, 1)),
+  causedBy: ifThere(words),
+});
 const heldMessageEntry = fields({ term: amount, operation: words, key: words });
 const heldMessage = fields({
   id: words,
@@ -170,6 +181,8 @@ const event = fields({
   tone: tones,
   what: words,
   peer: words,
+  hosts: ifThere(list(words, ZONE_HOSTS_MAX)),
+  peers: ifThere(list(words, ZONE_HOSTS_MAX)),
 });
 const mark = fields({
   id: amount,

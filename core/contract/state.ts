@@ -201,6 +201,10 @@ export interface TimelineEvent {
    * component, its name; otherwise ""
    */
   readonly peer: string;
+  /** for a zone's fault, whose `host` is "": the hosts that it affects */
+  readonly hosts?: readonly string[];
+  /** if that fault affects links: the hosts at their other ends */
+  readonly peers?: readonly string[];
 }
 
 /** A message between members (`from` and `to` are host names), for the animation. Sampled when there are too many. */

@@ -10,7 +10,14 @@ export interface Zone {
   readonly hosts: readonly string[];
 }
 
-export type ZoneFaultKind = "zone-off" | "zone-isolated" | "zone-latency";
+export const ZONE_FAULT_KINDS = ["zone-off", "zone-isolated", "zone-latency"] as const;
+export type ZoneFaultKind = (typeof ZONE_FAULT_KINDS)[number];
+
+export const zoneFaultId = (kind: ZoneFaultKind, zones: readonly string[]): string =>
+  `${kind}:${zones.toSorted().join("+")}`;
+
+/** The ID of a link's fault that a zone's fault causes. It differs from `id`, because the link can have both. */
+export const causedFaultId = (causeId: string, id: string): string => `${causeId}/${id}`;
 
 export const ZONE_NAME_CHARS_MAX = 63;
 

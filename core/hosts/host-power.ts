@@ -16,6 +16,8 @@ export class HostPower {
   rebooting: Promise<void> | undefined;
   /** Set until the last process has exited. */
   private shuttingDown: Promise<void> | undefined;
+  /** The host was switched on during its shutdown, and not off again since. */
+  private bootsAfterShutdown = false;
   private readonly closing = new AbortController();
 
   constructor(private readonly actions: PowerActions) {}
@@ -26,15 +28,19 @@ export class HostPower {
 
   async switchOff(graceMs: number): Promise<void> {
     this.off = true;
+    this.bootsAfterShutdown = false;
     const shuttingDown = (this.shuttingDown = this.actions.shutDown(graceMs));
     await shuttingDown;
-    if (this.shuttingDown === shuttingDown) this.shuttingDown = undefined;
+    if (this.shuttingDown !== shuttingDown) return;
+    this.shuttingDown = undefined;
+    if (this.bootsAfterShutdown) this.switchOn();
   }
 
   /** Waits for a shutdown in progress first. Does nothing if the host is on or closed. */
   switchOn(): void {
     if (this.closed || !this.off) return;
-    if (this.shuttingDown !== undefined) return void this.shuttingDown.then(() => this.switchOn());
+    this.bootsAfterShutdown = this.shuttingDown !== undefined;
+    if (this.bootsAfterShutdown) return;
     this.off = false;
     this.actions.startUp();
   }

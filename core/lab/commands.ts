@@ -55,6 +55,7 @@ type Handlers = {
 const ALWAYS_ALLOWED: readonly CommandName[] = [
   "fault.component",
   "fault.power",
+  "zone.powerOff",
   "fault.pace",
   "fault.undo",
   "fault.heal",
@@ -85,6 +86,9 @@ const handlers: Handlers = {
   "fault.isolate": (lab, { host }) => done(lab.faults.isolate(host)),
   "fault.power": async (lab, { host }) => done(await lab.faults.powerOff(host)),
   "fault.partition": (lab, { side }) => done(lab.faults.partition(side)),
+  "zone.powerOff": (lab, { zone }) => lab.faults.zones.powerOff(zone),
+  "zone.isolate": (lab, { zone }) => lab.faults.zones.isolate(zone),
+  "zone.latency": (lab, { zone, other, amount }) => lab.faults.zones.latency(zone, other, amount),
   "fault.skew": (lab, { host, amount }) => done(lab.faults.skew(host, amount)),
   "fault.flip": (lab, { host, ...flip }) => lab.faults.flip(host, flip),
   "fault.file": (lab, { host, kind }) => lab.faults.damage(host, kind),
@@ -104,11 +108,7 @@ const handlers: Handlers = {
     return done(lab.faults.undo(id));
   },
   "fault.heal": ({ faults, seen }) =>
-    done(
-      seen.concealment.isActive
-        ? faults.list().map(({ id }) => faults.undo(id))
-        : faults.heal({ keepLessonPace: true }),
-    ),
+    done(seen.concealment.isActive ? faults.undoVisible() : faults.heal({ keepLessonPace: true })),
   "keys.list": (lab, args) => lab.keys.list(args, lab.pastKeys.knownSize),
   "keys.get": (lab, args) => lab.keys.get(args),
   "keys.history": (lab, args) => lab.keys.history(args),
@@ -197,7 +197,7 @@ function isOwn(name: CommandName): name is OwnCommand {
 export async function executeCommand(lab: CommandContext, name: CommandName, args: unknown): Promise<unknown> {
   if (isTrainingCommand(name)) throw new CommandError("no-drills", "drills are not available in a standalone lab");
   if (!isOwn(name)) throw new CommandError("no-library", "the lab library is not available in a standalone lab");
-  if (name.startsWith("fault.") && !ALWAYS_ALLOWED.includes(name)) lab.seen.concealment.checkAllowed();
+  if (/^(?:fault|zone)\./.test(name) && !ALWAYS_ALLOWED.includes(name)) lab.seen.concealment.checkAllowed();
   try {
     return await (handlers[name] as (lab: CommandContext, args: unknown) => unknown)(lab, args);
   } catch (error) {

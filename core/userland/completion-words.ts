@@ -30,7 +30,7 @@ export const COMMAND_WORDS: Readonly<Record<string, readonly string[]>> = {
     "cat daemon-reload disable enable is-active is-enabled is-failed kill list-unit-files list-units reset-failed restart show start status stop",
   ),
   fault: [
-    ...words("heal isolate kill list partition pause power-off resume slow-motion undo"),
+    ...words("heal isolate kill list partition pause power-off resume slow-motion undo zone"),
     ...linkFaultKinds,
     ...hostFaultKinds.map((kind) => hostFaults[kind].verb),
   ].sort(),

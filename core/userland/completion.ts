@@ -1,4 +1,5 @@
 /** Tab completion for commands, subcommands, flags, hosts, services, files and keys. */
+import { ZONE_ACTIONS } from "./commands/lab/fault-zone.ts";
 import { ownCommands } from "./commands/index.ts";
 import type { Completion } from "./line-editor/line-editor.ts";
 import type { ShellSession } from "./shell-session.ts";
@@ -55,6 +56,10 @@ export class Completer {
         return positional.length === 0 ? hosts : undefined;
       case "fault":
         if (positional.length === 0) return COMMAND_WORDS.fault!.map((word) => `${word} `);
+        if (positional[0] === "zone")
+          return (positional.length === 2 ? ZONE_ACTIONS : this.world.faults.zones.all.map((zone) => zone.name)).map(
+            (word) => `${word} `,
+          );
         return positional[0] === "undo" ? this.world.faults.list().map((fault) => `${fault.id} `) : hosts;
       case "systemctl":
         return positional.length === 0 ? [...COMMAND_WORDS.systemctl!, "--now"].map((word) => `${word} `) : units();

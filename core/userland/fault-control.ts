@@ -3,6 +3,7 @@ import type { ComponentName } from "../contract/components.ts";
 import type { ComponentFaultKind, ControllerStepView } from "../contract/control-plane.ts";
 import type { DiskFaultKind, FileFaultKind } from "../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../contract/link-faults/index.ts";
+import type { Zone } from "../contract/zones.ts";
 
 /** The bit to flip: at the file's checksum-protected start, its middle, its end, or a given byte offset. */
 export interface BitLocation {
@@ -19,6 +20,17 @@ export interface FaultRow {
   readonly since: number;
   /** in the fault's unit: milliseconds, a fraction of 1, or bytes per second; 0 if it has no amount */
   readonly amount: number;
+  /** the ID of the zone's fault that causes it */
+  readonly causedBy?: string;
+}
+
+/** The faults of whole zones. @throws Error with a message for the user */
+export interface ZoneFaultControl {
+  readonly all: readonly Zone[];
+  powerOff(zone: string): Promise<FaultRow>;
+  isolate(zone: string): FaultRow;
+  /** @param amount ms in each direction */
+  latency(zone: string, other: string, amount: number): FaultRow;
 }
 
 /** Step mode. @throws Error with a message for the user */
@@ -43,6 +55,7 @@ export interface StepControl {
 
 /** @throws Error with a message for the user */
 export interface FaultControl {
+  readonly zones: ZoneFaultControl;
   link(from: string, to: string, kind: LinkFaultKind, amount: number): FaultRow;
   disk(host: string, kind: DiskFaultKind, amount: number): FaultRow;
   /** slows Raft down by this factor on all members; 1 is real time */
@@ -70,7 +83,7 @@ export interface FaultControl {
   stepControllers(on: boolean): void;
   /** the faults that the user may see */
   list(): readonly FaultRow[];
-  /** all faults, including those that a drill hides; for tools that measure their effects */
+  /** all faults, including those that a drill hides or a zone's fault causes; for tools that measure their effects */
   active(): readonly FaultRow[];
   /** throws if a drill does not allow this subcommand of `fault`, with this first argument */
   checkAllowed(subcommand: string, id?: string): void;

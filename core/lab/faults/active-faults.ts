@@ -9,6 +9,8 @@ import type { ComponentFaultKind } from "../../contract/control-plane.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/state.ts";
+import { type Zone, zoneFaultId } from "../../contract/zones.ts";
+import { isZoneLinkFault, ZoneLayout } from "./zone-layout.ts";
 
 /** ID of the slow-motion fault, which affects all members. */
 export const SLOW_MOTION = "slow-motion";
@@ -18,25 +20,43 @@ export const STEP_MODE = "step-mode";
 export const CONTROLLER_STEPS = "controller-steps";
 export const componentFaultId = (kind: ComponentFaultKind, host: string, part: string): string =>
   `${kind}:${host}/${part}`;
+export const powerFaultId = (host: string): string => `off:${host}`;
 /** The message latency in ms that slow motion multiplies: roughly a network hop plus a disk write. */
 const STRETCHED_MS = 5;
 
 /** The stored form of a fault. Its ID and text are derived from this. */
 export type StoredFault = Pick<ActiveFault, "kind" | "host" | "to" | "amount" | "since"> & {
   readonly part?: string | undefined;
+  readonly zones?: readonly string[] | undefined;
+  readonly causedBy?: string | undefined;
 };
 
 export class ActiveFaults {
+  readonly layout: ZoneLayout;
   private readonly faults = new Map<string, ActiveFault>();
 
   /** @param now wall ms */
   constructor(
     private readonly hosts: readonly string[],
     private readonly now: () => number,
-  ) {}
+    zones: readonly Zone[] = [],
+  ) {
+    this.layout = new ZoneLayout(hosts, zones);
+  }
 
-  list(): readonly ActiveFault[] {
+  injected(): ActiveFault[] {
     return [...this.faults.values()];
+  }
+
+  /** Includes the link faults that zones' faults cause. A link is cut only once, but its delays add up. */
+  list(): readonly ActiveFault[] {
+    const all = this.injected();
+    for (const caused of all.flatMap((fault) => this.layout.linkFaults(fault))) {
+      const isSameCut = ({ kind, host, to }: ActiveFault): boolean =>
+        kind === "cut" && host === caused.host && to === caused.to;
+      if (caused.kind !== "cut" || !all.some(isSameCut)) all.push(caused);
+    }
+    return all;
   }
 
   find(id: string): ActiveFault | undefined {
@@ -65,7 +85,7 @@ export class ActiveFaults {
   off(host: string, reboots = false): ActiveFault {
     this.known(host);
     return this.put(
-      `off:${host}`,
+      powerFaultId(host),
       "powered-off",
       host,
       "",
@@ -119,9 +139,15 @@ export class ActiveFaults {
   partition(side: readonly string[]): { readonly cut: ActiveFault[]; readonly healed: ActiveFault[] } {
     for (const host of side) this.known(host);
     const inside = new Set(side);
-    const healed = this.list().filter(
-      (fault) => fault.kind === "cut" && inside.has(fault.host) && inside.has(fault.to),
-    );
+    const isInside = ({ kind, host, to }: ActiveFault): boolean => kind === "cut" && inside.has(host) && inside.has(to);
+    // A zone that regains a link is no longer isolated. Its other links stay cut, like those of an isolated host.
+    for (const fault of this.injected()) {
+      const cuts = this.layout.linkFaults(fault);
+      if (!cuts.some(isInside)) continue;
+      this.faults.delete(fault.id);
+      for (const { host, to } of cuts) this.link(host, to, "cut", 0);
+    }
+    const healed = this.list().filter(isInside);
     for (const fault of healed) this.faults.delete(fault.id);
     const others = this.hosts.filter((host) => !inside.has(host));
     const cut = [...inside].flatMap((host) =>
@@ -130,9 +156,10 @@ export class ActiveFaults {
     return { cut, healed };
   }
 
-  /** A cut in either direction prevents a connection. */
-  isCut(a: string, b: string): boolean {
-    return this.faults.has(`cut:${a}>${b}`) || this.faults.has(`cut:${b}>${a}`);
+  /** The hosts to which `host` cannot connect. A cut in either direction prevents a connection. */
+  cutFrom(host: string): Set<string> {
+    const cuts = this.list().filter((fault) => fault.kind === "cut" && (fault.host === host || fault.to === host));
+    return new Set(cuts.map((fault) => (fault.host === host ? fault.to : fault.host)));
   }
 
   /** Adds a fault that was created elsewhere, such as a file fault. */
@@ -142,10 +169,17 @@ export class ActiveFaults {
   }
 
   /** @throws CommandError if the fault is invalid */
-  restore({ kind, host, to, amount, since, part }: StoredFault): ActiveFault {
+  restore({ kind, host, to, amount, since, part, zones = [], causedBy }: StoredFault): ActiveFault {
     const make = (): ActiveFault => {
       if (isLinkFault(kind)) return this.link(host, to, kind, amount);
       if (kind === "clock-skew") return this.skew(host, amount);
+      if (kind === "zone-off" || isZoneLinkFault(kind)) return this.layout.fault(kind, zones, amount, since);
+      if (kind === "powered-off" && causedBy !== undefined) {
+        const zone = this.layout.zones.find(({ hosts }) => hosts.includes(host));
+        if (zone === undefined || causedBy !== zoneFaultId("zone-off", [zone.name]) || !this.faults.has(causedBy))
+          throw new CommandError("bad-argument", `causedBy: ${causedBy} has not powered off ${host}`);
+        return { ...this.off(host), causedBy };
+      }
       if (kind === "powered-off") return this.off(host);
       if (kind === "slow-motion") return this.slowMotion(amount);
       if (kind === "controller-steps") return this.controllerSteps();
@@ -161,7 +195,11 @@ export class ActiveFaults {
   /** @returns the removed fault */
   undo(id: string): ActiveFault {
     const fault = this.faults.get(id);
-    if (fault === undefined) throw new CommandError("unknown-fault", `unknown fault ${id}`);
+    if (fault === undefined) {
+      const caused = this.list().find((one) => one.id === id);
+      if (caused === undefined) throw new CommandError("unknown-fault", `unknown fault ${id}`);
+      throw new CommandError("failed", `${caused.text} because of ${caused.causedBy!}: undo that fault`);
+    }
     this.faults.delete(id);
     return fault;
   }
@@ -187,7 +225,7 @@ export class ActiveFaults {
       for (const [other, id] of ids)
         if (other !== host) outgoing[id] = { ...noLinkFault, delayMs: (slowMotion - 1) * STRETCHED_MS };
     }
-    for (const fault of this.faults.values()) {
+    for (const fault of this.list()) {
       const { kind, amount } = fault;
       if (isLinkFault(kind)) {
         const to = ids.get(fault.to);

@@ -7,7 +7,7 @@ import type { ChangeFeed } from "../observation/change-feed.ts";
 import type { Concealment } from "../observation/concealment.ts";
 import type { TimelineNote } from "../observation/observation.ts";
 import { CommandError } from "../../contract/backend.ts";
-import { isLessonPace, isSevere } from "../../contract/fault-severity.ts";
+import { isLessonPace } from "../../contract/fault-severity.ts";
 import {
   type DiskFaultKind,
   diskFaults,
@@ -16,11 +16,13 @@ import {
   isHostFault,
 } from "../../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
-import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../../contract/state.ts";
+import type { ActiveFault, FaultKind } from "../../contract/state.ts";
+import type { Zone } from "../../contract/zones.ts";
 import {
   ActiveFaults,
   componentFaultId,
   CONTROLLER_STEPS,
+  powerFaultId,
   SLOW_MOTION,
   STEP_MODE,
   type StoredFault,
@@ -35,6 +37,15 @@ import type { ComponentFaultKind } from "../../contract/control-plane.ts";
 import type { ControlPlane } from "../observation/control-plane/control-plane.ts";
 import { isPaused, pauseComponent, runningComponent } from "./component-faults.ts";
 import type { ControllerSteps } from "./controller-steps.ts";
+import {
+  healedNote,
+  injectedNote,
+  isPowerFault,
+  PARTITION_HEALED,
+  partitionNotes,
+  removedNote,
+} from "./fault-notes.ts";
+import { ZoneFaults } from "./zone-faults.ts";
 
 const KILLED = exitText({ code: null, signal: "SIGKILL", failure: "" });
 
@@ -42,6 +53,7 @@ export interface FaultParts {
   readonly labId?: string | undefined;
   readonly files: FileFaults;
   readonly names: readonly string[];
+  readonly zones: readonly Zone[];
   readonly now: () => number;
   readonly hosts: readonly SimulatedHost[];
   /** @throws CommandError if no host has this name */
@@ -58,15 +70,8 @@ export interface FaultParts {
   faultsChanged(): void;
 }
 
-/** The fault's target: a component, everything on a host, or the link to another host. */
-const peerOf = ({ part, to, kind }: ActiveFault): string => (kind === "powered-off" ? ALL_PEERS : (part ?? to));
-
-function whatOf({ part, to, kind }: ActiveFault): TimelineEvent["what"] {
-  if (part !== undefined || kind === "powered-off") return "part-fault";
-  return to !== "" ? "link-fault" : isHostFault(kind) && hostFaults[kind].ofDisk ? "disk-fault" : "";
-}
-
 export class LabFaults implements FaultControl {
+  readonly zones: ZoneFaults;
   private readonly board: ActiveFaults;
   private readonly files: FileFaults;
   private readonly reboots = new WeakSet<ActiveFault>();
@@ -76,15 +81,23 @@ export class LabFaults implements FaultControl {
   private readonly reinstated = new Map<string, () => void>();
 
   constructor(private readonly parts: FaultParts) {
-    this.board = new ActiveFaults(parts.names, parts.now);
+    this.board = new ActiveFaults(parts.names, parts.now, parts.zones);
+    this.zones = new ZoneFaults({
+      board: this.board,
+      now: parts.now,
+      machine: (host) => parts.machine(host),
+      staysOff: (host) => this.lastingPowerFault(host) !== undefined,
+      checkPossible: (kind, hosts) => this.checkReal(kind, hosts),
+      faulted: (fault) => this.faulted(fault),
+    });
     this.files = parts.files;
     for (const fault of this.files.list()) this.board.keep(fault);
     parts.feed.setFaults(this.board.list());
   }
 
-  /** The faults that the user may see. */
+  /** The faults that the user may see. A zone's fault stands for the faults that it causes. */
   list(): readonly ActiveFault[] {
-    return this.active().filter((fault) => this.parts.concealment.shows(fault));
+    return this.active().filter((fault) => fault.causedBy === undefined && this.parts.concealment.shows(fault));
   }
 
   /** All faults, including those that a drill hides. */
@@ -93,24 +106,18 @@ export class LabFaults implements FaultControl {
   }
 
   /** A hidden fault gets the same error as one that does not exist. @throws CommandError */
-  checkAllowed(subcommand: string, id?: string): void {
-    if (subcommand !== "undo" || !this.list().some((fault) => fault.id === id))
+  checkAllowed(subcommand: string, id = ""): void {
+    const fault = this.board.find(id);
+    if (subcommand !== "undo" || fault === undefined || !this.parts.concealment.shows(fault))
       this.parts.concealment.checkAllowed(subcommand);
   }
 
   /** The faults to store in state.json. File faults have their own file, and a reboot is temporary. A component's pause ends with its process: a kubelet that was paused at its start would run no control plane. */
   lasting(): StoredFault[] {
-    const lasting = this.active().filter(
-      (fault) => !this.files.has(fault.id) && !this.reboots.has(fault) && fault.kind !== "component-paused",
-    );
-    return lasting.map(({ kind, host, to, amount, since, part }) => ({
-      kind,
-      host,
-      to,
-      amount,
-      since,
-      ...(part && { part }),
-    }));
+    return this.board
+      .injected()
+      .filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault) && fault.kind !== "component-paused")
+      .map(({ id: _id, text: _text, ...stored }) => stored);
   }
 
   /** Call before the hosts boot. @throws CommandError */
@@ -121,12 +128,15 @@ export class LabFaults implements FaultControl {
         ({ name, member }) =>
           member.real !== undefined && (host === "" || name === host || name === to) && kind in member.impossibleFaults,
       );
-    for (const { kind, host, part } of faults.filter(isPossible).map((fault) => this.board.restore(fault))) {
+    for (const fault of faults.filter(isPossible).map((stored) => this.board.restore(stored))) {
+      const { kind, host, part } = fault;
+      if (!this.board.layout.linkFaults(fault).every(isPossible)) this.board.drop(fault.id);
       if (kind === "powered-off") this.parts.machine(host).off = true;
       if (kind === "step-mode") this.parts.mail.step(true);
       if (kind === "controller-steps") this.parts.steps.set(true);
       if (kind === "component-isolated") this.parts.machine(host).links.isolate(part as ComponentName, true);
     }
+    this.zones.followPower();
     this.parts.feed.setFaults(this.board.list());
     this.report();
   }
@@ -309,14 +319,7 @@ export class LabFaults implements FaultControl {
   isolate(host: string): void {
     this.checkReal("cut");
     this.board.isolate(host);
-    this.parts.note({
-      host,
-      kind: "fault",
-      text: `${host} is isolated from all other hosts`,
-      tone: "bad",
-      what: "link-fault",
-      peer: ALL_PEERS,
-    });
+    for (const note of partitionNotes([host])) this.parts.note(note);
     this.changed();
   }
 
@@ -324,35 +327,24 @@ export class LabFaults implements FaultControl {
   partition(side: readonly string[]): void {
     if (side.length > 0 && side.length < this.parts.names.length) this.checkReal("cut");
     const { cut, healed } = this.board.partition(side);
-    const names = side.length < 2 ? (side[0] ?? "") : `${side.slice(0, -1).join(", ")} and ${side.at(-1)!}`;
-    const verb = side.length === 1 ? "is isolated" : "are partitioned";
-    if (cut.length > 0)
-      for (const host of side)
-        this.parts.note({
-          host,
-          kind: "fault",
-          text: `${names} ${verb} from all other hosts`,
-          tone: "bad",
-          what: "link-fault",
-          peer: ALL_PEERS,
-        });
-    else if (healed.length > 0)
-      this.parts.note({
-        host: "",
-        kind: "fault",
-        text: "the network partition is healed",
-        tone: "good",
-        what: "mended",
-        peer: ALL_PEERS,
-      });
+    if (cut.length > 0) for (const note of partitionNotes(side)) this.parts.note(note);
+    else if (healed.length > 0) this.parts.note(PARTITION_HEALED);
     this.changed();
   }
 
   /** Powers off the whole host, not only its etcd. */
   async powerOff(host: string): Promise<void> {
     const machine = this.parts.machine(host);
-    this.faulted(this.board.off(host));
+    const known = this.lastingPowerFault(host);
+    // Replacing a fault that a drill hides would let the learner undo it.
+    if (known === undefined || this.parts.concealment.shows(known)) this.faulted(this.board.off(host));
     await machine.switchOff();
+  }
+
+  /** undefined if the host is on, or only rebooting */
+  private lastingPowerFault(host: string): ActiveFault | undefined {
+    const fault = this.board.find(powerFaultId(host));
+    return fault === undefined || this.reboots.has(fault) ? undefined : fault;
   }
 
   shutDown(host: string, reboots: boolean): void {
@@ -372,20 +364,22 @@ export class LabFaults implements FaultControl {
       this.step(false);
       return "";
     }
+    const poweredOn = this.zones.poweredOffBy(id);
     const { fault, remark } = this.revert(id);
-    this.removed(fault, remark);
+    this.removed(fault, remark, poweredOn);
     return remark;
   }
 
-  private removed(fault: ActiveFault, remark: string): void {
-    const over = fault.kind === "powered-off" ? `${fault.host} is powered on` : `fault removed: ${fault.text}`;
-    this.parts.note({
-      host: fault.host,
-      kind: "fault",
-      text: remark === "" ? over : `${over} (${remark})`,
-      tone: "good",
-      ...(whatOf(fault) !== "" && { what: "mended", peer: peerOf(fault) }),
-    });
+  /** Undoes the faults that the user may see. */
+  undoVisible(): void {
+    // Powering on the last host of a zone also ends the zone's fault.
+    for (const { id } of this.list()) if (this.board.find(id) !== undefined) this.undo(id);
+  }
+
+  /** @param poweredOn for a zone that was off: the hosts that its fault had powered off */
+  private removed(fault: ActiveFault, remark: string, poweredOn: readonly string[] = []): void {
+    const sides = fault.kind === "zone-off" ? { hosts: poweredOn } : fault.zones && this.board.layout.sides(fault);
+    this.parts.note({ ...removedNote(fault, remark), ...sides });
     this.changed();
   }
 
@@ -405,6 +399,7 @@ export class LabFaults implements FaultControl {
     if (fault.kind === "component-isolated")
       this.parts.machine(fault.host).links.isolate(fault.part as ComponentName, false);
     if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
+    for (const host of this.zones.poweredOffBy(id)) this.revert(powerFaultId(host));
     if (ofFiles) this.reread(fault);
     return { fault, remark };
   }
@@ -418,12 +413,11 @@ export class LabFaults implements FaultControl {
     if (!stays("step-mode")) this.step(false);
     // newest first, since faults may have changed the same file; hosts last, so that they boot with their files
     // restored
-    const isPower = ({ kind }: ActiveFault): number => Number(kind === "powered-off");
     const faults = this.board
       .list()
-      .filter(({ kind }) => !stays(kind))
+      .filter(({ kind, causedBy }) => causedBy === undefined && !stays(kind))
       .toReversed()
-      .sort((a, b) => isPower(a) - isPower(b));
+      .sort((a, b) => Number(isPowerFault(a)) - Number(isPowerFault(b)));
     const failures: string[] = [];
     for (const { id, host } of faults) {
       try {
@@ -435,16 +429,7 @@ export class LabFaults implements FaultControl {
         this.parts.note({ host, kind: "fault", text: error.message, tone: "warn" });
       }
     }
-    if (faults.length > failures.length) {
-      // no count: an isolated member is one fault to the user, but four links here
-      const text =
-        failures.length > 0
-          ? "the other faults are healed"
-          : faults.length === 1
-            ? "the fault is healed"
-            : "all faults are healed";
-      this.parts.note({ host: "", kind: "fault", text, tone: "good", what: "mended" });
-    }
+    if (faults.length > failures.length) this.parts.note(healedNote(faults.length - failures.length, failures.length));
     this.changed();
     if (failures.length > 0) throw new CommandError("failed", failures.join("\n"));
   }
@@ -512,20 +497,13 @@ export class LabFaults implements FaultControl {
   }
 
   private faulted(fault: ActiveFault): ActiveFault {
-    const what = whatOf(fault);
-    this.parts.note({
-      host: fault.host,
-      kind: "fault",
-      text: fault.text,
-      tone: isSevere(fault.kind) ? "bad" : "warn",
-      what,
-      peer: peerOf(fault),
-    });
+    this.parts.note({ ...injectedNote(fault), ...(fault.zones && this.board.layout.sides(fault)) });
     this.changed();
     return fault;
   }
 
   private changed(): void {
+    this.zones.followPower();
     this.parts.feed.setFaults(this.board.list());
     this.report();
     this.parts.faultsChanged();
@@ -538,9 +516,7 @@ export class LabFaults implements FaultControl {
     );
     const deaf = new Set(this.parts.hosts.filter((host) => !host.member.hears).map((host) => host.name));
     for (const host of this.parts.hosts) {
-      host.cuts.set(
-        this.parts.hosts.flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])),
-      );
+      host.cuts.set([...this.board.cutFrom(host.name)].map((name) => this.parts.machine(name).address));
       const faults = this.board.membersFaults(host.name, ids, deaf);
       host.clock.setSkew(faults.clockSkewMs);
       host.member.send({ type: "faults", faults });

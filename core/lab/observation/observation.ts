@@ -16,7 +16,7 @@ import { type LabNames, Timeline } from "./timeline.ts";
 
 /** A timeline event, before it gets its ID, time and term. */
 export type TimelineNote = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> &
-  Partial<Pick<TimelineEvent, "what" | "peer">>;
+  Partial<Pick<TimelineEvent, "what" | "peer" | "hosts" | "peers">>;
 
 interface KnownHosts extends LabNames {
   /** the term of that host's member; 0 if it has none or the host does not exist */

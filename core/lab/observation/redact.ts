@@ -10,6 +10,7 @@ const OBVIOUS: ReadonlySet<FaultKind> = new Set<FaultKind>([
   "paused",
   "component-paused",
   "powered-off",
+  "zone-off",
   "slow-motion",
   "step-mode",
   "controller-steps",

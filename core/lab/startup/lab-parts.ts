@@ -9,6 +9,7 @@ import type { CommandContext } from "../commands.ts";
 import { KeyChangeLog } from "../../contract/key-change-log.ts";
 import { LAB_USERS } from "../../contract/labs.ts";
 import { RECORDING_MS_MAX } from "../../contract/recording.ts";
+import { zonesOf } from "../../contract/zones.ts";
 import { DataDir } from "../disk/data-dir.ts";
 import { FileFaults, type ReplacedFile } from "../faults/file-faults.ts";
 import { ControllerSteps } from "../faults/controller-steps.ts";
@@ -197,6 +198,7 @@ function makeBreakable(
     labId: id,
     files,
     names,
+    zones: zonesOf(hosts.all.map((host) => host.view())),
     now: () => clock.now(),
     hosts: hosts.all,
     machine: (host) => hosts.machine(host),

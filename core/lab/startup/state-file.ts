@@ -22,13 +22,14 @@ import {
   record,
   text,
 } from "../../contract/validators.ts";
+import { ZONE_FAULT_KINDS } from "../../contract/zones.ts";
 import type { StoredFault } from "../faults/active-faults.ts";
 import { readJsonFile } from "../json-file.ts";
 
 export const STATE_FILE = "state.json";
 export const STATE_VERSION = 2;
 /** A file without these faults is written as version 1, so that earlier releases open the lab. */
-const SINCE_VERSION_2 = ["component-isolated", "controller-steps"] as const;
+const SINCE_VERSION_2 = ["component-isolated", "controller-steps", ...ZONE_FAULT_KINDS] as const;
 
 export interface HostState {
   readonly name: string;
@@ -83,6 +84,8 @@ export function readState(directory: string, names: readonly string[]): StoredSt
         amount: finite,
         since: finite,
         part: optional(oneOf(...COMPONENT_NAMES)),
+        zones: optional(list(text(/^[\w.-]{1,63}$/, "a zone's name"), 2)),
+        causedBy: optional(id),
       }),
     ),
     rules: many(

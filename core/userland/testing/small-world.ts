@@ -169,6 +169,12 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       hosts.find((one) => one.name === name || one.address === name || one.name.replace("m", "host") === name),
     programs: { etcdctl: talk("etcdctl"), etcdutl: talk("etcdutl"), ...programs },
     faults: {
+      zones: {
+        all: [{ name: "dc1", hosts: ["m1", "m2"] }],
+        powerOff: (zone) => Promise.resolve(put(`zone-off:${zone}`, `${zone} is powered off`)),
+        isolate: (zone) => put(`zone-isolated:${zone}`, `${zone} is isolated`),
+        latency: (zone, other, amount) => put(`zone-latency:${zone}+${other}`, `${zone} to ${other}`, amount),
+      },
       link: (from, to, kind, amount) => put(`${kind}:${from}>${to}`, `${from} to ${to}: ${kind} ${amount}`, amount),
       disk: (on, kind, amount) => put(`${kind}:${on}`, `${on}: ${kind} ${amount}`, amount),
       pace: (slowdown) => void calls.push(`pace ${slowdown}`),

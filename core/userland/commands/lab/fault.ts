@@ -12,6 +12,7 @@ import { extraArgument } from "../../../programs/extra-arguments.ts";
 import type { BitLocation, FaultControl, ShellWorld } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
+import { faultZone } from "./fault-zone.ts";
 
 /** One entry of the usage text. A call that is too long for its column goes on a separate line. */
 function usage(call: string, does: string): string {
@@ -39,6 +40,10 @@ ${ofHosts}  fault kill|pause|resume A [B...]    kill, pause or resume the etcd p
                                       pause, resume or isolate one control-plane component:
                                       ${COMPONENT_NAMES.join(", ")}
   fault power-off A [B...]            power off these hosts until the faults are undone
+  fault zone                          list the zones and their hosts
+  fault zone ZONE off                 power off all its hosts; "fault undo off:A" powers on only A
+  fault zone ZONE isolate             isolate its hosts from all other hosts
+  fault zone ZONE delay OTHER MS      add latency between two zones, in each direction
   fault undo ID                       undo one fault (see "fault list" for IDs)
   fault heal                          undo all faults, and start killed members
   fault forget ID                     remove a file fault from the list: keep the damaged files, delete the originals
@@ -71,9 +76,14 @@ const fault: ShellCommand = async (io, shell) => {
     return 1;
   };
   try {
+    if (oneWay && !isLinkFault(verb)) throw new Error(`--one-way applies only to ${linkFaultKinds.join(", ")}`);
+    if (verb === "zone") {
+      io.stdout.write(await faultZone(shell.world.faults, args));
+      return 0;
+    }
     // All hosts are affected at once, as when a site fails. A failure on one host does not hide what the others did.
     const results = await Promise.allSettled(
-      callsOf(shell.world, verb, args, oneWay).map(async (own) => perform(shell.world, verb, own, oneWay)),
+      callsOf(shell.world, verb, args).map(async (own) => perform(shell.world, verb, own, oneWay)),
     );
     let code = 0;
     for (const result of results) {
@@ -91,9 +101,8 @@ const fault: ShellCommand = async (io, shell) => {
 };
 
 /** Checks the command line before anything is done. @returns the arguments of each call of `perform` @throws Error */
-function callsOf(world: ShellWorld, verb: string, args: readonly string[], oneWay: boolean): (readonly string[])[] {
+function callsOf(world: ShellWorld, verb: string, args: readonly string[]): (readonly string[])[] {
   world.faults.checkAllowed(verb, args[0]);
-  if (oneWay && !isLinkFault(verb)) throw new Error(`--one-way applies only to ${linkFaultKinds.join(", ")}`);
   if (componentOf(verb, args) !== undefined) return [args];
   const extra = extraArgument(args, ARGUMENTS.get(verb) ?? Infinity);
   if (extra !== undefined) throw new Error(`${extra}; see fault --help`);

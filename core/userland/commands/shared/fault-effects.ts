@@ -1,14 +1,19 @@
 /** The effects of injected disk, link and clock faults on the tools that measure a host. */
 import { setImmediate } from "node:timers/promises";
 import { pause } from "../../../base/platform/pause.ts";
+import { causedFaultId } from "../../../contract/zones.ts";
 import type { ShellControl } from "../command.ts";
 import { fdatasyncSync } from "../../../base/platform/confinement/fs.ts";
 
 type Place = Pick<ShellControl, "host" | "world">;
 
-/** @returns undefined if the fault is not active */
-const amountOf = ({ world }: Place, id: string): number | undefined =>
-  world.faults.active().find((fault) => fault.id === id)?.amount;
+/** Includes what the fault of a zone adds. @returns undefined if the fault is not active */
+function amountOf({ world }: Place, wanted: string): number | undefined {
+  const found = world.faults
+    .active()
+    .filter(({ id, causedBy }) => id === (causedBy === undefined ? wanted : causedFaultId(causedBy, wanted)));
+  return found.length === 0 ? undefined : found.reduce((sum, { amount }) => sum + amount, 0);
+}
 
 /** How far the host's wall clock is ahead, in ms. */
 export const skewOf = (place: Place): number => amountOf(place, `clock-skew:${place.host.name}`) ?? 0;
