@@ -4,7 +4,7 @@
  */
 import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
 import type { ImpossibleFaults } from "../contract/state.ts";
-import { linkFaultKinds } from "../contract/link-faults/index.ts";
+import { type LinkFaultKind, linkFaultKinds } from "../contract/link-faults/index.ts";
 
 export interface FaultConditions {
   readonly platform: NodeJS.Platform;
@@ -14,6 +14,8 @@ export interface FaultConditions {
   readonly deaf: boolean;
   /** The host runs real etcd that the user chose. */
   readonly isReal?: boolean;
+  /** The link faults that a relay applies to real etcd. */
+  readonly relayed?: readonly LinkFaultKind[] | undefined;
   /** Why its certificate cannot be replaced with an expired one; "" if it can. */
   readonly noCertificate: string;
 }
@@ -24,19 +26,23 @@ const ASKED = hostFaultKinds.filter((kind) => ["disk", "skew"].includes(hostFaul
 const needsBuiltIn = (kinds: readonly string[], reason: string): ImpossibleFaults =>
   Object.fromEntries(kinds.map((kind) => [kind, `this needs the built-in etcd: ${reason}`]));
 
-const WITH_REAL_ETCD: ImpossibleFaults = {
+const withRealEtcd = (relayed: readonly LinkFaultKind[] = []): ImpossibleFaults => ({
   ...needsBuiltIn(ASKED, "the lab cannot change the disk or the clock of real etcd"),
-  ...needsBuiltIn(linkFaultKinds, "the lab cannot intercept the messages of real etcd"),
+  ...needsBuiltIn(
+    linkFaultKinds.filter((kind) => !relayed.includes(kind)),
+    "the lab cannot intercept the messages of real etcd",
+  ),
   ...needsBuiltIn(["step-mode", "slow-motion"], "the lab cannot hold the messages and timers of real etcd"),
-};
+});
 
-export function impossibleFaults({ platform, runs, deaf, isReal, noCertificate }: FaultConditions): ImpossibleFaults {
+export function impossibleFaults(conditions: FaultConditions): ImpossibleFaults {
+  const { platform, runs, deaf, isReal, relayed, noCertificate } = conditions;
   return {
     ...(platform === "win32" ? { paused: "Windows has no signal that stops a process" } : {}),
     ...(deaf
       ? Object.fromEntries(ASKED.map((kind) => [kind, "this fault needs the lab's own etcd, not an external binary"]))
       : {}),
-    ...(isReal === true ? WITH_REAL_ETCD : {}),
+    ...(isReal === true ? withRealEtcd(relayed) : {}),
     ...(runs ? { "torn-write": "stop or kill it first: a torn write needs a crash" } : {}),
     ...(noCertificate === "" ? {} : { "certificate-expired": noCertificate }),
   };

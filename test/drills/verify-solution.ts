@@ -35,6 +35,12 @@ async function runDrill(
 const timelineText = ({ timeline, startedAt }: Report): string =>
   timeline.map(({ at, host, text }) => `${((at - startedAt) / 1000).toFixed(1)} s ${host} ${text}`).join("\n");
 
+/** The results of the checks, and the timeline. */
+export function reportText(report: Report): string {
+  const checks = report.checks.map(({ passed, id, reason }) => `${passed ? "[x]" : "[ ]"} ${id}: ${reason}`);
+  return [...checks, timelineText(report)].join("\n");
+}
+
 export interface Verification {
   readonly problems: readonly string[];
   readonly report: Report | undefined;
@@ -50,8 +56,7 @@ export async function verifySolution(name: string, seed: number, solutionName: s
   if (report === undefined) return { report, problems: [`no report, exit ${code}: ${text}`] };
   const problems = compareSolution(solution, report);
   if (code !== (report.passed ? 0 : 1)) problems.push(`the exit code is ${code}`);
-  const seen = report.checks.map((check) => `${check.passed ? "[x]" : "[ ]"} ${check.id}: ${check.reason}`).join("\n");
-  return { problems: problems.length === 0 ? [] : [...problems, `${seen}\n${timelineText(report)}`], report };
+  return { problems: problems.length === 0 ? [] : [...problems, reportText(report)], report };
 }
 
 /** Runs the reference solution, followed by a mistake. @throws Error if there is no report, or the mistake was not made */

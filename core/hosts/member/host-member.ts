@@ -112,6 +112,7 @@ export class HostMember {
           deaf,
           noCertificate,
           isReal: this.real !== undefined,
+          relayed: this.options.realEtcd?.installed.relayedFaults,
         }),
       };
     return this.impossible.faults;

@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { minorOf } from "../../base/platform/etcd-versions.ts";
 import type { RealEtcdRelease } from "../../contract/labs.ts";
+import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
 
 export const REAL_PROGRAMS = ["etcd", "etcdctl", "etcdutl"] as const;
 export type RealProgram = (typeof REAL_PROGRAMS)[number];
@@ -15,14 +16,19 @@ export class RealEtcdError extends Error {
   override readonly name = "RealEtcdError";
 }
 
+export interface LabRelease extends RealEtcdRelease {
+  /** The link faults that the lab's creator applies to this release's peer traffic. The lab refuses all others. */
+  readonly relayedFaults?: readonly LinkFaultKind[];
+}
+
 export interface HostReleases {
   /** runs unless a program file or an image tag on the host names another version */
-  readonly installed: RealEtcdRelease;
+  readonly installed: LabRelease;
   readonly all: readonly RealEtcdRelease[];
 }
 
 /** @returns undefined if the host runs the built-in etcd */
-export function releasesOf(host: string, all: readonly RealEtcdRelease[] = []): HostReleases | undefined {
+export function releasesOf(host: string, all: readonly LabRelease[] = []): HostReleases | undefined {
   const installed = all.find(({ hosts }) => hosts.includes(host)) ?? all.find(({ hosts }) => hosts.length === 0);
   return installed && { installed, all };
 }

@@ -24,11 +24,11 @@ import type { ComponentFact, ReportingComponent } from "../../base/probe/compone
 import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { LabShape, RealEtcdRelease } from "../../contract/labs.ts";
+import type { LabShape } from "../../contract/labs.ts";
 import type { ProcessState } from "../../contract/state.ts";
 import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
-import { releasesOf } from "../../hosts/real-etcd/releases.ts";
+import { type LabRelease, releasesOf } from "../../hosts/real-etcd/releases.ts";
 import { unconfined } from "../../base/platform/confinement/roots.ts";
 
 export interface HostsOptions {
@@ -50,7 +50,7 @@ export interface HostsOptions {
   readonly lacksParts: boolean;
   readonly clock: Clock;
   readonly etcdProgram: string;
-  readonly realEtcd?: readonly RealEtcdRelease[];
+  readonly realEtcd?: readonly LabRelease[];
   readonly kubeApiserverProgram?: string;
   readonly spawnMember: SpawnMember;
   /** for the shells of the hosts, which are opened after they have booted */

@@ -3,7 +3,8 @@ import type { Clock } from "../../base/platform/clock.ts";
 import type { SpawnMember } from "../../hosts/member/member-process.ts";
 import type { Program } from "../../programs/program.ts";
 import type { ShellWorld } from "../../userland/world.ts";
-import type { LabShape, RealEtcdRelease } from "../../contract/labs.ts";
+import type { LabShape } from "../../contract/labs.ts";
+import type { LabRelease } from "../../hosts/real-etcd/releases.ts";
 import type { PublishedPort } from "../published-ports.ts";
 
 export interface LabOptions {
@@ -35,7 +36,7 @@ export interface LabOptions {
   /** dist/bin/etcd, or any etcd */
   readonly etcdProgram: string;
   /** the user's own etcd, for the hosts that each release names; never read from the lab's directory */
-  readonly realEtcd?: readonly RealEtcdRelease[];
+  readonly realEtcd?: readonly LabRelease[];
   /** absent: the one in the same directory as etcdProgram */
   readonly kubeApiserverProgram?: string;
   /** etcdctl and etcdutl for the shell */

@@ -1,0 +1,36 @@
+/** Finds the process at the other end of a loopback connection. Linux only: it reads /proc. */
+import { readdirSync, readFileSync, readlinkSync } from "node:fs";
+import type { Socket } from "node:net";
+
+/** @returns undefined if none of the processes has the other end, or if it has been closed */
+export function dialerOf(accepted: Socket, pids: Iterable<number>): number | undefined {
+  const { remoteAddress, remotePort, localAddress, localPort } = accepted;
+  if (remoteAddress === undefined || localAddress === undefined) return undefined;
+  const ends = ` ${procAddress(remoteAddress, remotePort!)} ${procAddress(localAddress, localPort!)} `;
+  const row = readFileSync("/proc/net/tcp", "latin1")
+    .split("\n")
+    .find((line) => line.includes(ends));
+  const inode = row?.trim().split(/\s+/)[9];
+  return inode === undefined ? undefined : [...pids].find((pid) => hasOpen(pid, `socket:[${inode}]`));
+}
+
+/** 127.0.0.1:2380 is 0100007F:094C. */
+function procAddress(address: string, port: number): string {
+  const bytes = Buffer.from(address.split(".").map(Number).reverse());
+  return `${bytes.toString("hex")}:${port.toString(16).padStart(4, "0")}`.toUpperCase();
+}
+
+function hasOpen(pid: number, target: string): boolean {
+  const descriptors = unlessGone(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
+  return descriptors.some((fd) => unlessGone(() => readlinkSync(`/proc/${pid}/fd/${fd}`)) === target);
+}
+
+/** A process can close a file, or exit, at any moment. */
+function unlessGone<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (["ENOENT", "ESRCH", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? "")) return undefined;
+    throw error;
+  }
+}
