@@ -116,7 +116,7 @@ export class ProgramStarter {
       },
       cwd,
       tree,
-      addresses,
+      addresses: { ...addresses, unreachable: this.host.links.unreachable },
       book: this.host.addressBook,
       isOurs: kubeApiserverProgram === undefined,
       spawnMember,

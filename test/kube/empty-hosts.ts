@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import type { HostZones } from "../../core/contract/zones.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
@@ -14,6 +15,8 @@ export const isBuilt = existsSync(etcdProgram);
 export class EmptyHosts {
   lab!: Lab;
   directory = "";
+
+  constructor(private readonly zones?: HostZones) {}
 
   async start(spare: number): Promise<void> {
     this.directory = mkdtempSync(join(tmpdir(), "quorum-lab-empty-"));
@@ -46,6 +49,7 @@ export class EmptyHosts {
         kubernetes: true,
         kubernetesVersion: "1.36",
         empty: true,
+        ...(this.zones && { zones: this.zones }),
       },
       version: "0",
       clock: { ...nodeClock, now: () => nodeClock.now() + laterMs },

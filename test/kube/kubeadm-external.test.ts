@@ -7,7 +7,7 @@ import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 const WAIT = { timeout: 150_000, interval: 1000 };
 
 describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", { timeout: 300_000 }, () => {
-  const hosts = new EmptyHosts();
+  const hosts = new EmptyHosts(["", "", "", "a", "b", "", ""]);
   const { typed } = hosts;
   const kubectl = (words: string): Promise<string> =>
     typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, "m5");
@@ -21,20 +21,23 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
       /node\/m6 condition met\n$/,
     );
     expect(await nodes()).toBe("m4 Ready control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
+    expect(await kubectl(`get nodes -o jsonpath='{.items[*].metadata.labels.topology\\.kubernetes\\.io/zone}'`)).toBe(
+      "a b",
+    );
     expect(hosts.lab.hosts.filter(({ member }) => member.runs).map(({ name }) => name)).toEqual(["m1", "m2", "m3"]);
     expect(await typed("systemctl status kubelet")).toContain(
       "             /etc/systemd/system/kubelet.service.d\n             └─20-etcd-service-manager.conf",
     );
   });
 
-  it("survives the loss of a member, and a partitioned control-plane node", async () => {
-    // A cut link does not affect a kubelet that uses its local API server, so this kubelet uses the load balancer.
+  it("survives the loss of a member, and a control-plane node in an isolated zone", async () => {
+    // With the load balancer as its server, the kubelet itself has a connection across the cut.
     await typed(
       "sed -i 's|server: .*|server: https://cluster-endpoint:6443|' /etc/kubernetes/kubelet.conf; systemctl restart kubelet",
       "m4",
     );
     await hosts.lab.faults.powerOff("m1");
-    await hosts.lab.execute("fault.isolate", { host: "m4" });
+    await hosts.lab.execute("zone.isolate", { zone: "a" });
     await expect
       .poll(() => typed("journalctl -u haproxy", "m7"), WAIT)
       .toMatch(/apiserver\/m4 is DOWN, reason: Layer4 .*No route to host/);
@@ -44,7 +47,7 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
     await expect.poll(() => kubectl("create deployment web --image nginx"), WAIT).toMatch(/created|already exists/);
     await expect.poll(() => kubectl("get pods -o name"), WAIT).toMatch(/^pod\/web-/);
     await expect.poll(nodes, WAIT).toBe("m4 NotReady control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
-    for (const { id, kind } of hosts.lab.faults.list()) if (kind === "cut") hosts.lab.faults.undo(id);
+    hosts.lab.faults.undo("zone-isolated:a");
     await expect.poll(nodes, WAIT).toMatch(/^m4 Ready /);
   });
 

@@ -16,8 +16,14 @@ export const REHEARSAL = "QUORUM_LAB_REHEARSAL";
 /** From the API server to the lab. */
 export type ApiserverMessage = ApiserverHello | ApiserverBatch;
 
-/** From the lab to the API server. "traffic" turns the reports of traffic-facts.ts on or off. */
-export type ApiserverOrder = ComponentOrder | { readonly type: "traffic" | "isolate"; readonly on: boolean };
+/**
+ * From the lab to the API server. "traffic" turns the reports of traffic-facts.ts on or off. "cut" has the
+ * addresses of all hosts that it cannot reach.
+ */
+export type ApiserverOrder =
+  | ComponentOrder
+  | { readonly type: "traffic" | "isolate"; readonly on: boolean }
+  | { readonly type: "cut"; readonly addresses: readonly string[] };
 
 /** Sent once, when the server starts serving; it is the first message. */
 export interface ApiserverHello {

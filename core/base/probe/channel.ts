@@ -52,7 +52,7 @@ export interface LabChannel {
 /** Environment variable that carries a host's address book to the programs started on it, as JSON (`HostAddresses`). */
 export const HOST_ADDRESSES = "QUORUM_LAB_HOST";
 
-/** How names resolve on one host of a lab. */
+/** How names resolve on one host of a lab, and where the host is in the network. */
 export interface HostAddresses {
   /** the host's own name, such as m1 */
   readonly self: string;
@@ -66,4 +66,8 @@ export interface HostAddresses {
   readonly folded?: boolean;
   /** the real path of the lab's address file (address-register.ts) */
   readonly register?: string;
+  /** absent if the host is in no zone */
+  readonly zone?: string;
+  /** for an API server, which connects to etcd before it takes orders: the addresses that are cut off at its start */
+  readonly unreachable?: readonly string[];
 }

@@ -5,7 +5,7 @@
  */
 import type { NetConnectOpts, Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { type AddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
+import { type Address, type AddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
 import type { Pairs } from "../../base/h2/hpack-encoder.ts";
 import type { StreamHandler } from "../../base/h2/stream.ts";
 import { Code, StatusError } from "../../base/proto/errors.ts";
@@ -53,7 +53,7 @@ export interface ChannelOptions {
    */
   readonly leavesOnGoaway?: boolean;
   /** called with each socket that it dials */
-  readonly onSocket?: (socket: Socket) => void;
+  readonly onSocket?: (socket: Socket, address: Address) => void;
   /** largest request, bytes; etcd's client: 2 MiB */
   readonly sendBytesMax?: number;
   /** largest response, bytes; etcd's client: the int32 maximum */
@@ -258,7 +258,7 @@ export class Http2Channel implements MemberChannel {
       const timer = setTimeout(() => fail(Object.assign(new Error("dial timed out"), { code: "ETIMEDOUT" })), limitMs);
       this.abandonDial = () => fail(new StatusError(Code.Canceled, "grpc: the client connection is closing"));
       socket.once("error", fail);
-      this.options.onSocket?.(socket);
+      this.options.onSocket?.(socket, "host" in target ? target : { host: "localhost", port: 0 });
       socket.once("connect", () => {
         socket.removeListener("error", fail);
         failureText = prefaceFailure;

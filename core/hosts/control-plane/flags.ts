@@ -26,7 +26,9 @@ export function componentFlags(program: ComponentProgram, args: readonly string[
     if (setting === undefined) throw new StartupError(`unknown flag: --${name}`);
     // Any other word after a boolean flag is an argument, which the next turn refuses.
     const isValue = (isBoolean(setting) ? /^(true|false)$/ : /^(?!-)/).test(args[at + 1] ?? "-");
-    flags.set(name, value ?? (isValue ? args[++at]! : "true"));
+    const given = value ?? (isValue ? args[++at]! : "true");
+    // Upstream adds each --node-labels to one map, so kubeadm's labels and those in /etc/default/kubelet both apply.
+    flags.set(name, name === "node-labels" && flags.has(name) ? `${flags.get(name)!},${given}` : given);
   }
   return flags;
 }

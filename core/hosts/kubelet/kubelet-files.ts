@@ -79,6 +79,11 @@ export function provisionPackages(tree: HostFiles, release: string): void {
     unlessPathConflict(() => mkdirSync(tree.real(directory), { recursive: true }));
 }
 
+/** Without a cloud provider, the kubelet's flags label its Node. `kubeadm reset` and `upgrade` leave this file alone. */
+export function provisionZoneLabel(tree: HostFiles, zone: string): void {
+  put(tree, "/etc/default/kubelet", `KUBELET_EXTRA_ARGS=--node-labels=topology.kubernetes.io/zone=${zone}\n`);
+}
+
 /** Writes the files that kubeadm creates for the kubelet of a new host. */
 export function provisionKubelet(tree: HostFiles, member: MemberPlan): void {
   const plan = preparedPlan(member);

@@ -25,6 +25,7 @@ export interface ControllersOptions extends ApiAddress {
   /** the holder identity for leader election */
   readonly identity: string;
   readonly node: string;
+  readonly zone?: string | undefined;
   /** of this API server */
   readonly address: string;
   /** the CA with which pods verify the API server; "" if unknown */
@@ -88,9 +89,12 @@ export class Controllers {
 
   private work(): void {
     if (this.closed) return;
-    const { node: name, address, rootCa, accountKey } = this.options;
+    const { node: name, zone, address, rootCa, accountKey } = this.options;
     const kubelet = this.embed("kubelet", name, { pods: {}, nodes: {}, leases: {} }, concernsKubelet(name));
-    const [node, pods] = [new SimulatedNode(kubelet, { name, address }), new SimulatedPods(kubelet, { name, address })];
+    const [node, pods] = [
+      new SimulatedNode(kubelet, { name, address, zone }),
+      new SimulatedPods(kubelet, { name, address }),
+    ];
     kubelet.repeat(async () => Math.min(await node.sync(), await pods.sync()));
     const manager = this.elect("kube-controller-manager", CACHED_RESOURCES, concernsManager);
     manage(manager.cluster, { rootCa, accountKey, isOn: () => true }, manager.leads);

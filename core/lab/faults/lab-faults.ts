@@ -516,7 +516,9 @@ export class LabFaults implements FaultControl {
     );
     const deaf = new Set(this.parts.hosts.filter((host) => !host.member.hears).map((host) => host.name));
     for (const host of this.parts.hosts) {
-      host.cuts.set([...this.board.cutFrom(host.name)].map((name) => this.parts.machine(name).address));
+      const unreachable = [...this.board.cutFrom(host.name)].map((name) => this.parts.machine(name).address);
+      // The hosts of some stored labs share one address, and a host always reaches itself.
+      host.links.cutFrom(unreachable.filter((address) => address !== host.address));
       const faults = this.board.membersFaults(host.name, ids, deaf);
       host.clock.setSkew(faults.clockSkewMs);
       host.member.send({ type: "faults", faults });

@@ -134,13 +134,20 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   const register = join(realpathSync.native(directory), REGISTER_FILE);
   new AddressRegister(register).create(move !== undefined);
   const hosts = plan.map((own): SimulatedHost => {
+    const { zone } = planOf(own);
     const host: SimulatedHost = new SimulatedHost({
       directory,
       own,
       plan: planOf(own),
       isNew: move === undefined,
       pki,
-      addresses: { ...hostAddresses(own.host, plan, original), roots, register, folded: options.folded },
+      addresses: {
+        ...hostAddresses(own.host, plan, original),
+        roots,
+        register,
+        folded: options.folded,
+        ...(zone !== "" && { zone }),
+      },
       clock,
       etcdProgram,
       realEtcd: releasesOf(own.host, options.realEtcd),

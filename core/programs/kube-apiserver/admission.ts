@@ -54,8 +54,9 @@ export function webhookCaller(book: AddressBook): AdmissionDependencies["post"] 
     const { hostname, host, port, pathname, search } = new URL(url);
     const signal = AbortSignal.timeout(timeoutMs);
     try {
+      const address = { host: hostname, port: Number(port || 443) };
       const sent = request({
-        ...book.resolve({ host: hostname, port: Number(port || 443) }),
+        ...book.resolve(address),
         method: "POST",
         path: pathname + search,
         headers: { host, "content-type": "application/json" },
@@ -65,6 +66,9 @@ export function webhookCaller(book: AddressBook): AdmissionDependencies["post"] 
         agent: new HttpsAgent(ca),
         signal,
       });
+      // After the response has begun, its stream reports the same error.
+      sent.on("error", () => undefined);
+      book.dialled?.(sent, address);
       const [response] = (await once(sent.end(jsonText(body)), "response")) as [IncomingMessage];
       return await json(response);
     } catch (error) {

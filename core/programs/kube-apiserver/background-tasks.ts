@@ -16,6 +16,8 @@ interface TaskOptions {
   readonly store: KeyValueStore;
   readonly settings: Settings;
   readonly port: number;
+  /** of the host, and so of its simulated node */
+  readonly zone: string | undefined;
   /** the host runs the scheduler, controller manager and kubelet separately */
   readonly separateComponents: boolean;
   /** called when the server may report that it is ready */
@@ -51,6 +53,7 @@ export function startTasks(options: TaskOptions): Tasks {
     draw: Math.random,
     identity: `${settings.node}_${randomUUID()}`,
     node: settings.node,
+    zone: options.zone,
     address: settings.advertise,
     port,
     serviceAddress: settings.ips.first,

@@ -12,10 +12,11 @@ import { releaseIn } from "../../base/platform/kubernetes-versions.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ProgramIo } from "../program.ts";
 import { EncryptionReload, loadedConfigMetric } from "./encryption-reload.ts";
-import { type EtcdInstruments, type EtcdLink, linkEtcd } from "./etcd-link.ts";
+import { type EtcdLink, linkEtcd } from "./etcd-link.ts";
 import { serversOf } from "./etcd-overrides.ts";
 import { kinds } from "./kinds.ts";
 import type { Log } from "./log.ts";
+import type { EtcdObserver } from "./observed-channel.ts";
 import { type Settings } from "./settings.ts";
 import { webhookCaller } from "./admission.ts";
 
@@ -33,18 +34,12 @@ export interface Storage {
   readonly encryptionMetrics: () => string;
 }
 
-export function createApi(
-  settings: Settings,
-  io: ProgramIo,
-  trace: Trace,
-  log: Log,
-  instruments?: EtcdInstruments,
-): Storage {
-  const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log, instruments);
+export function createApi(settings: Settings, io: ProgramIo, trace: Trace, log: Log, observer?: EtcdObserver): Storage {
+  const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log, observer);
   const others = new Map(
     [...settings.etcd.overrides.values()].map((servers) => [
       servers,
-      linkEtcd(servers, settings.etcd, io.addressBook, secondaryStoreTrace(trace), log, instruments),
+      linkEtcd(servers, settings.etcd, io.addressBook, secondaryStoreTrace(trace), log, observer),
     ]),
   );
   const etcds = [main, ...others.values()];

@@ -1,6 +1,7 @@
 /** An API server's link to one etcd cluster: the connection, the store and the compactor. */
+import type { Socket } from "node:net";
 import { Client, connectWaitForReady, Watches } from "../../etcd/client/index.ts";
-import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { AddressBook, Connection } from "../../base/platform/address-book.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { Compactor } from "../../kubernetes/server/storage/compactor.ts";
@@ -9,7 +10,6 @@ import { EventLeases } from "../../kubernetes/server/storage/event-leases.ts";
 import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
 import { type StoreTrace, TraceStore, tracedGrants } from "../../kubernetes/server/tracing/trace-store.ts";
 import type { Log } from "./log.ts";
-import type { Isolation } from "./isolation.ts";
 import { type EtcdObserver, observedChannel } from "./observed-channel.ts";
 import type { Settings } from "./settings.ts";
 
@@ -28,11 +28,11 @@ export interface EtcdLink {
   close(): void;
 }
 
-/** How a lab observes and cuts the link. */
-export interface EtcdInstruments {
-  readonly observer: EtcdObserver;
-  readonly isolation: Isolation;
-}
+/** Only a dial waits for an error. An established connection notices that its socket is closed. */
+const connectionOf = (socket: Socket): Connection => ({
+  destroy: (error) => socket.destroy(socket.connecting ? error : undefined),
+  once: (event, listener) => socket.once(event, listener),
+});
 
 export function linkEtcd(
   servers: readonly string[],
@@ -40,10 +40,10 @@ export function linkEtcd(
   addressBook: AddressBook,
   trace: StoreTrace,
   log: Log,
-  instruments?: EtcdInstruments,
+  observer?: EtcdObserver,
 ): EtcdLink {
   const plain = connectWaitForReady(servers, {
-    ...(instruments && { onSocket: instruments.isolation.dialled }),
+    onSocket: (socket, address) => addressBook.dialled?.(connectionOf(socket), address),
     addressBook,
     userAgent: "kube-apiserver",
     dialTimeoutMs: 20_000,
@@ -52,7 +52,7 @@ export function linkEtcd(
     leavesOnGoaway: true,
     ...(settings.tls === undefined ? {} : { tls: new TlsDialer(settings.tls, ["h2"]) }),
   });
-  const channel = instruments === undefined ? plain : observedChannel(plain, instruments.observer);
+  const channel = observer === undefined ? plain : observedChannel(plain, observer);
   const client = new Client(channel);
   const watches = new Watches(channel);
   const leases = new EventLeases(tracedGrants(client, trace), nodeClock, {

@@ -9,9 +9,11 @@ import { VERSION } from "../../kubernetes/server/http/discovery.ts";
 import type { Handler } from "../../kubernetes/server/http/handler.ts";
 import { RequestMeters } from "../../kubernetes/server/metrics/request-meters.ts";
 import { Trace } from "../../kubernetes/server/tracing/trace.ts";
+import { CutLinks } from "../../base/platform/cut-links.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { type ApiserverMessage, type ApiserverOrder, SEPARATE_COMPONENTS } from "../../base/probe/apiserver-channel.ts";
 import { componentChannels } from "../../base/probe/component-channel.ts";
+import { hostOf } from "../host-address-book.ts";
 import { parentChannel } from "../parent-channel.ts";
 import type { ProgramIo } from "../program.ts";
 import { auditWriter } from "./audit-writer.ts";
@@ -33,13 +35,17 @@ const IDLE_MS = 90_000;
 const BUSY_MS = 50;
 
 /** @returns the exit code, once the server has shut down */
-export async function serve(settings: Settings, io: ProgramIo, log: Log): Promise<number> {
+export async function serve(settings: Settings, given: ProgramIo, log: Log): Promise<number> {
+  const host = hostOf(given.env);
+  const cuts = new CutLinks(given.addressBook);
+  cuts.set(host?.unreachable ?? []);
+  const io: ProgramIo = { ...given, addressBook: { ...given.addressBook, dialled: cuts.dialled } };
   const clock = nodeClock;
   const startedAt = clock.now();
   const gone = new AbortController();
   const link = parentChannel<ApiserverMessage>(() => gone.abort());
   const trace = new Trace(clock, link);
-  const [probe, isolation] = [new TrafficProbe(clock, (record) => trace.add(record)), new Isolation()];
+  const [probe, isolation] = [new TrafficProbe(clock, (record) => trace.add(record)), new Isolation(cuts)];
   trace.onRecord = (record) => probe.hear(record);
   const channels = componentChannels((component, fact) => trace.add({ kind: "embedded", component, fact }));
   // the lab sends orders only after the hello
@@ -47,9 +53,10 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     const order = word as ApiserverOrder;
     if (order.type === "step" || order.type === "deliver") for (const one of Object.values(channels)) one.send(order);
     else if (order.type === "traffic") probe.turn(order.on);
+    else if (order.type === "cut") cuts.set(order.addresses);
     else if (order.type === "isolate" && !state.ending) isolation.set(order.on, server);
   });
-  const storage = createApi(settings, io, trace, log, link && { observer: probe, isolation });
+  const storage = createApi(settings, io, trace, log, link && probe);
   const { api, store, etcds } = storage;
   const meters = new RequestMeters();
   const state: ServerState = { bootstrapped: false, ending: false, port: settings.bind.port };
@@ -87,6 +94,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     store,
     settings,
     port: state.port,
+    zone: host?.zone,
     separateComponents: io.env[SEPARATE_COMPONENTS] !== undefined,
     channels,
     onBootstrapped: () => (state.bootstrapped = true),

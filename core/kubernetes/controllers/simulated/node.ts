@@ -15,6 +15,7 @@ const HEARTBEAT_MS = 10_000;
 export interface NodeHost {
   readonly name: string;
   readonly address: string;
+  readonly zone?: string | undefined;
 }
 
 export class SimulatedNode {
@@ -45,6 +46,7 @@ export class SimulatedNode {
         "kubernetes.io/os": "linux",
         "kubernetes.io/arch": "amd64",
         "node-role.kubernetes.io/control-plane": "",
+        ...(machine.zone !== undefined && { "topology.kubernetes.io/zone": machine.zone }),
       };
       await cluster.create(
         "",

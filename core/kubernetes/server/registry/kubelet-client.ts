@@ -97,6 +97,7 @@ export class KubeletClient {
           ? resolve()
           : reject(internal(`Get "${url}": ${dialErrorText(error, at(place))}`, { cause: error })),
       );
+      this.book.dialled?.(asked, place);
       asked.end();
     });
   }
@@ -113,6 +114,7 @@ export class KubeletClient {
       made.once("error", (error) =>
         reject(internal(`error dialing backend: ${dialErrorText(error, at(place))}`, { cause: error })),
       );
+      this.book.dialled?.(made, place);
     });
     kubelet.setTimeout(0);
     const lines = [`${request.method ?? "GET"} ${place.path} HTTP/1.1`, `Host: ${at(place)}`];

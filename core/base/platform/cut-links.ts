@@ -1,8 +1,8 @@
 /**
- * Applies network partitions to a host's kubelet, scheduler, controller manager and load balancer. Members apply them
+ * Applies network partitions to the connections that Kubernetes components and load balancers open. Members apply them
  * to peer traffic themselves. The terminal is never partitioned, so that the user can still inspect the cluster.
  */
-import type { Address, AddressBook, Connection } from "../base/platform/address-book.ts";
+import type { Address, AddressBook, Connection } from "./address-book.ts";
 
 export class CutLinks {
   private unreachable: ReadonlySet<string> = new Set();
