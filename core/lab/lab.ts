@@ -185,7 +185,7 @@ export class Lab implements LabBackend {
     seen.close();
     try {
       // the lab may be closed before a member has started
-      for (const id of this.faults.deletedInUse()) this.faults.deleteAgain(id);
+      for (const id of this.faults.deletedData.inUse()) this.faults.deletedData.deleteAgain(id);
       if (graceMs > 0) this.home.remember({ usedAt: this.clock.now() });
     } catch (error) {
       // close the lab even if the disk is full or gone

@@ -37,6 +37,7 @@ import type { ComponentFaultKind } from "../../contract/control-plane.ts";
 import type { ControlPlane } from "../observation/control-plane/control-plane.ts";
 import { isPaused, pauseComponent, runningComponent } from "./component-faults.ts";
 import type { ControllerSteps } from "./controller-steps.ts";
+import { DeletedData } from "./deleted-data.ts";
 import {
   healedNote,
   injectedNote,
@@ -72,13 +73,10 @@ export interface FaultParts {
 
 export class LabFaults implements FaultControl {
   readonly zones: ZoneFaults;
+  readonly deletedData: DeletedData;
   private readonly board: ActiveFaults;
   private readonly files: FileFaults;
   private readonly reboots = new WeakSet<ActiveFault>();
-  /** for each data-deleted fault, by ID: the process that has the deleted files open */
-  private readonly inUse = new Map<string, number | undefined>();
-  /** by the same IDs: directories that are temporarily back on their hosts until the member has started */
-  private readonly reinstated = new Map<string, () => void>();
 
   constructor(private readonly parts: FaultParts) {
     this.board = new ActiveFaults(parts.names, parts.now, parts.zones);
@@ -90,6 +88,7 @@ export class LabFaults implements FaultControl {
       checkPossible: (kind, hosts) => this.checkReal(kind, hosts),
       faulted: (fault) => this.faulted(fault),
     });
+    this.deletedData = new DeletedData(this.board, parts);
     this.files = parts.files;
     for (const fault of this.files.list()) this.board.keep(fault);
     parts.feed.setFaults(this.board.list());
@@ -150,31 +149,6 @@ export class LabFaults implements FaultControl {
     }
   }
 
-  /** The IDs of the faults whose member is still running on the deleted data directory. */
-  deletedInUse(): string[] {
-    const isInUse = ({ id, host }: ActiveFault): boolean =>
-      this.inUse.get(id) !== undefined && this.inUse.get(id) === this.parts.machine(host).member.pid;
-    return this.active().flatMap((fault) => (this.reinstated.has(fault.id) || isInUse(fault) ? [fault.id] : []));
-  }
-
-  /** Puts a deleted data directory back until `deleteAgain`. @returns its host; undefined if it was not put back */
-  reinstate(id: string): string | undefined {
-    const fault = this.board.find(id);
-    const deleteAgain =
-      fault?.kind === "data-deleted" && this.parts.names.includes(fault.host) ? this.files.reinstate(id) : undefined;
-    if (deleteAgain !== undefined) this.reinstated.set(id, deleteAgain);
-    return deleteAgain && fault?.host;
-  }
-
-  deleteAgain(id: string): void {
-    const deleteAgain = this.reinstated.get(id);
-    if (deleteAgain === undefined) return;
-    this.reinstated.delete(id);
-    deleteAgain();
-    this.inUse.set(id, this.parts.machine(this.board.find(id)!.host).member.pid);
-    this.parts.filesChanged();
-  }
-
   link(from: string, to: string, kind: LinkFaultKind, amount: number): ActiveFault {
     this.checkReal(kind, [from, to]);
     return this.faulted(this.board.link(from, to, kind, amount));
@@ -200,7 +174,7 @@ export class LabFaults implements FaultControl {
   async damage(host: string, kind: FileFaultKind): Promise<ActiveFault> {
     this.checkPossible(host, kind);
     const fault = await this.fileFaulted(this.files.damage(this.parts.machine(host), kind));
-    if (kind === "data-deleted") this.inUse.set(fault.id, this.parts.machine(host).member.pid);
+    if (kind === "data-deleted") this.deletedData.deleted(fault.id);
     return fault;
   }
 
@@ -387,7 +361,7 @@ export class LabFaults implements FaultControl {
     const ofFiles = this.files.has(id);
     let remark = "";
     try {
-      if (this.reinstated.delete(id)) this.files.forget(id);
+      if (this.deletedData.keep(id)) this.files.forget(id);
       else if (ofFiles) remark = this.files.undo(id);
     } finally {
       if (ofFiles) this.parts.filesChanged();
@@ -438,7 +412,7 @@ export class LabFaults implements FaultControl {
   forget(id: string): void {
     if (this.board.find(id) !== undefined && !this.files.has(id))
       throw new CommandError("failed", `${id} changed no files: use fault undo`);
-    this.deleteAgain(id);
+    this.deletedData.deleteAgain(id);
     this.files.forget(id);
     const { host, text } = this.board.undo(id);
     this.parts.note({ host, kind: "fault", text: `no longer listed: ${text}`, tone: "plain" });

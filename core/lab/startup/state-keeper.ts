@@ -126,9 +126,13 @@ export class StateKeeper {
    */
   private deleteOnceOpen(id: string): void {
     const { hosts, faults } = this.options;
-    const host = faults.reinstate(id);
+    const host = faults.deletedData.reinstate(id);
     if (host !== undefined)
-      this.steps.add({ kept: {}, isDue: () => hasStarted(hosts.machine(host)), perform: () => faults.deleteAgain(id) });
+      this.steps.add({
+        kept: {},
+        isDue: () => hasStarted(hosts.machine(host)),
+        perform: () => faults.deletedData.deleteAgain(id),
+      });
   }
 
   private write(): void {
@@ -159,7 +163,7 @@ export class StateKeeper {
     return {
       faults: [...lasting, ...kept.flatMap((one) => one.faults ?? [])],
       rules: rulesIn(faults),
-      deletedInUse: faults.deletedInUse(),
+      deletedInUse: faults.deletedData.inUse(),
       hosts: hosts.all
         .map((host) => kept.flatMap((one) => one.hosts ?? []).find(({ name }) => name === host.name) ?? stateOf(host))
         .filter(({ memberId, units }) => memberId !== "" || units.length > 0),
