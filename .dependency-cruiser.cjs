@@ -237,6 +237,7 @@ const may = {
   // bbolt, wal, snap and mvcc are for reading a member's data directory, never for writing.
   // From etcd/server it needs the description of a log entry, for real members.
   lab: [
+    "lab/survival",
     "base/systemd",
     "etcd/server",
     "backup",
@@ -261,6 +262,19 @@ const may = {
     "base/tls",
     "base/platform",
     "base/probe",
+    "base/proto",
+  ],
+  "lab/survival": [
+    "lab",
+    "hosts",
+    "contract",
+    "userland",
+    "userland/tools/haproxy",
+    "programs/kubeadm",
+    "kubernetes/client",
+    "kubernetes/server",
+    "etcd/client",
+    "base/platform",
     "base/proto",
   ],
   // It applies a member's WAL to a copy of its database, with the replay of salvage.

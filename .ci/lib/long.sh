@@ -60,6 +60,11 @@ long_runbooks() {
   RUNBOOK_LAYOUTS=all npm test -- test/rehearsal/runbook-on-hosts.test.ts test/window/rehearsal.test.ts
 }
 
+long_survival() {
+  needs project
+  SURVIVAL=all npm test -- test/kube/survival.test.ts
+}
+
 long_real_etcds() {
   needs everything
   REAL_ETCD=all LIFE_OF=real npm test -- test/live/{check,data}.test.ts test/member/cluster-life.test.ts \

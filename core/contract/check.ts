@@ -126,6 +126,7 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   "zone.latency": record<Commands["zone.latency"]["args"]>({ zone, other: zone, amount: amount(1e12) }),
   "fault.undo": record<Commands["fault.undo"]["args"]>({ id: faultId }),
   "fault.heal": record<Record<string, never>>({}),
+  "survival.read": record<Commands["survival.read"]["args"]>({ probe: bool }),
   "keys.list": record<Commands["keys.list"]["args"]>(keysList),
   "keys.get": record<Commands["keys.get"]["args"]>(keysGet),
   "keys.history": record<Commands["keys.history"]["args"]>(keysHistory),

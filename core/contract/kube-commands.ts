@@ -1,5 +1,6 @@
 /** Groups API requests into the commands that issued them. Pure: the UI groups the requests that it has received. */
 import { KUBE_REQUESTS_MAX, type KubeRequest } from "./kubernetes.ts";
+import { PROBE_AGENT } from "./survival.ts";
 
 export interface KubeCommand {
   /** does not change as requests are added */
@@ -38,12 +39,12 @@ function isDiscoveryRequest(request: KubeRequest): boolean {
 }
 
 /**
- * Whether a user issued the request. Excludes controllers, kubelets, and a kubectl that does not name its command, as
- * in a drill's checks.
+ * Whether a user issued the request. Excludes controllers, kubelets, the lab's probes, and a kubectl that does not name
+ * its command, as in a drill's checks.
  */
 export function isUserRequest({ from, agent, command }: Pick<KubeRequest, "from" | "agent" | "command">): boolean {
   const name = agentName(agent);
-  return from === "http" && name !== "kubelet" && (name !== "kubectl" || command !== "");
+  return from === "http" && name !== "kubelet" && name !== PROBE_AGENT && (name !== "kubectl" || command !== "");
 }
 
 /** Whether a command is worth listing. Discovery and health checks alone are not, unless a user asked or was refused. */

@@ -26,6 +26,7 @@ import type {
   TerminalView,
   TimelineEvent,
 } from "./state.ts";
+import type { SurvivalCommands } from "./survival.ts";
 import type { WatchingCommands, WatchingView } from "./watching.ts";
 import type { ZoneCommands } from "./zones.ts";
 import type { ComponentName } from "./components.ts";
@@ -74,6 +75,7 @@ export interface Commands
     DataDirCommands,
     MemberPageCommands,
     WatchingCommands,
+    SurvivalCommands,
     FileFaultCommands,
     ZoneCommands,
     LabsCommands,

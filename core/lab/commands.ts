@@ -21,6 +21,7 @@ import { readAuditLogs } from "./registry/audit-log.ts";
 import { certificateMap } from "./registry/certificate-map.ts";
 import type { Registry } from "./registry/registry.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
+import type { Survival } from "./survival/survival.ts";
 
 /** The parts of a lab that the commands use. */
 export interface CommandContext {
@@ -36,6 +37,7 @@ export interface CommandContext {
   readonly logs: MemberLogs;
   readonly subscriptions: ViewSubscriptions;
   readonly registry: Registry;
+  readonly survival: Survival;
   readonly terminals: LabTerminals;
 }
 
@@ -155,6 +157,10 @@ const handlers: Handlers = {
     return { ...trace, requests: trace.requests.filter(({ at }) => at >= seen.concealment.since) };
   },
   "kubernetes.follow": (lab, args) => lab.registry.follow(args),
+  "survival.read": ({ survival, seen }, { probe }) => {
+    seen.concealment.checkAllowed();
+    return survival.read(probe);
+  },
   "lease.revoke": async (lab, { lease }) => done(await lab.keys.revokeLease(lease)),
   "request.way": ({ seen }, { index, term }) => {
     const way = seen.ways.of(index, term);

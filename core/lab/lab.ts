@@ -178,6 +178,7 @@ export class Lab implements LabBackend {
     logs.close();
     registry.close();
     this.parts.controlPlane.close();
+    this.parts.survival.close();
     follower.end();
     keys.close();
     if (graceMs > 0) await Promise.all(this.hosts.map((host) => host.closeClients(graceMs)));

@@ -418,6 +418,7 @@ export function allActions(): PaletteAction[] {
       icon: "rows",
       run: () => (preferences.set("layout", "rows"), showOverview("etcd")),
     },
+    { id: "survival", label: text.cluster.survivalQuestion, icon: "power", run: () => showOverview("survival") },
     { id: "dock", label: t.toggleTerminal, keys: "Ctrl `", icon: "terminal", run: () => terminals.toggle() },
     {
       id: "search-terminal",

@@ -1,8 +1,9 @@
-/** Opens a lab from the "empty hosts" template for a test, and runs commands on its hosts. */
+/** Opens a lab for a test, by default from the "empty hosts" template, and runs commands on its hosts. */
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import type { LabShape } from "../../core/contract/labs.ts";
 import type { HostZones } from "../../core/contract/zones.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
@@ -12,15 +13,32 @@ import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");
 export const isBuilt = existsSync(etcdProgram);
 
+const emptyShape = (spare: number): LabShape => ({
+  voters: 0,
+  learners: 0,
+  spare,
+  tls: true,
+  auth: false,
+  etcd: "3.6",
+  flags: "3.6",
+  flavour: "kubeadm",
+  kubernetes: true,
+  kubernetesVersion: "1.36",
+  empty: true,
+});
+
 export class EmptyHosts {
   lab!: Lab;
   directory = "";
+  private shape!: LabShape;
 
   constructor(private readonly zones?: HostZones) {}
 
-  async start(spare: number): Promise<void> {
+  /** @param hosts a number of empty hosts, or another shape */
+  async start(hosts: number | LabShape): Promise<void> {
+    this.shape = typeof hosts === "number" ? { ...emptyShape(hosts), ...(this.zones && { zones: this.zones }) } : hosts;
     this.directory = mkdtempSync(join(tmpdir(), "quorum-lab-empty-"));
-    await this.open(spare, 0);
+    await this.open(0);
     this.lab.start();
   }
 
@@ -29,28 +47,15 @@ export class EmptyHosts {
    */
   async openAfter(ms: number): Promise<void> {
     await this.lab.close("discard");
-    await this.open(this.lab.hosts.length, ms);
+    await this.open(ms);
   }
 
-  private async open(spare: number, laterMs: number): Promise<void> {
+  private async open(laterMs: number): Promise<void> {
     this.lab = await createLab({
       directory: join(this.directory, "lab"),
       name: "empty",
-      members: spare,
-      shape: {
-        voters: 0,
-        learners: 0,
-        spare,
-        tls: true,
-        auth: false,
-        etcd: "3.6",
-        flags: "3.6",
-        flavour: "kubeadm",
-        kubernetes: true,
-        kubernetesVersion: "1.36",
-        empty: true,
-        ...(this.zones && { zones: this.zones }),
-      },
+      members: this.shape.voters + this.shape.learners + this.shape.spare,
+      shape: this.shape,
       version: "0",
       clock: { ...nodeClock, now: () => nodeClock.now() + laterMs },
       spawnMember: spawnNodeMember,

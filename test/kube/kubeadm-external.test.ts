@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
+import { outcomesOf, readSurvival } from "./survival-table.ts";
 
 const WAIT = { timeout: 150_000, interval: 1000 };
 
@@ -28,6 +29,35 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
     expect(await typed("systemctl status kubelet")).toContain(
       "             /etc/systemd/system/kubelet.service.d\n             └─20-etcd-service-manager.conf",
     );
+  });
+
+  it("predicts that the API needs no single host but the load balancer's", async () => {
+    const predicted = async (): Promise<string[]> =>
+      (await readSurvival(hosts.lab)).table.rows
+        .filter(({ kind }) => kind === "host")
+        .map(({ name, predicted: effects }) => `${name}: ${outcomesOf(effects)}: ${effects.api!.reason}`);
+    await expect
+      .poll(predicted, WAIT)
+      .toEqual([
+        ...["m1", "m2", "m3"].map(
+          (m) => `${m}: continues continues continues: the load balancer on m7 uses m4, m5 and m6`,
+        ),
+        "m4: continues continues continues: the load balancer on m7 uses m5 and m6",
+        "m5: continues continues continues: the load balancer on m7 uses m4 and m6",
+        "m6: continues continues continues: the load balancer on m7 uses m4 and m5",
+        "m7: continues continues partial: for clients on m4, m5 and m6, the load balancer is on m7",
+      ]);
+    await hosts.lab.faults.powerOff("m7");
+    expect(await kubectl("get namespace default")).toContain("refused");
+    // The kubelets of control-plane nodes use their own API servers.
+    await expect
+      .poll(() => typed("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node m5 -o name", "m5"), WAIT)
+      .toBe("node/m5\n");
+    await expect
+      .poll(async () => outcomesOf((await readSurvival(hosts.lab, true)).observed!), WAIT)
+      .toBe("continues continues partial");
+    hosts.lab.faults.undo("off:m7");
+    await expect.poll(() => kubectl("get namespace default -o name"), WAIT).toBe("namespace/default\n");
   });
 
   it("survives the loss of a member, and a control-plane node in an isolated zone", async () => {

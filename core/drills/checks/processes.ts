@@ -3,13 +3,10 @@ import { posix } from "node:path";
 import type { ProcessRow } from "../../userland/world.ts";
 import type { ClusterInspector } from "./cluster-inspector.ts";
 
+export { flagValues } from "../../hosts/flag-values.ts";
+
 export function processOf(inspector: ClusterInspector, host: string, program: string): ProcessRow | undefined {
   return inspector.processes(host).find(({ command }) => posix.basename(command.split(" ")[0]!) === program);
-}
-
-/** The values of `--name=value` and `--name value`, in their order; "" where the flag has none. */
-export function flagValues(command: string, name: string): string[] {
-  return [...command.matchAll(new RegExp(` --${name}(?:=| (?!--)|(?= |$))(\\S*)`, "g"))].map(([, value]) => value!);
 }
 
 /** A file's modification time in whole ms, like the times that it is compared with; undefined if it does not exist. */

@@ -141,6 +141,11 @@ export class HostMember {
     );
   }
 
+  /** The settings of any etcd that runs on this host; empty if none has this PID. */
+  settingsOf(pid: number): ReadonlyMap<string, string> {
+    return [...this.running].find(([service]) => service.pid === pid)?.[1].settings ?? new Map();
+  }
+
   /** The etcd with this PID, unless it is the member. */
   neighbour(pid: number | undefined): EtcdService | undefined {
     return [...this.running.keys()].find((service) => service !== this.service && service.pid === pid);

@@ -57,6 +57,26 @@ it("restores a database of 3.7 without a digest into 3.7", SLOW, async () => {
   expect(await inLab(lab, "etcdctl get greeting; etcd --version")).toMatch(/^greeting\nhello\netcd Version: 3\.7\./);
 });
 
+it("probes a restored backup with reads only", SLOW, async () => {
+  const { lab: id } = await library.call("backups.createLab", {
+    id: library.service.openInPlace(await snapshotOf("3.7.0")),
+  });
+  const lab = await library.open(library.catalog.directoryOf(id), id);
+  try {
+    lab.start();
+    await expect
+      .poll(() => lab.execute("survival.read", { probe: true }), SLOW)
+      .toMatchObject({
+        observed: {
+          reads: { outcome: "continues" },
+          writes: { outcome: "unknown", reason: "the lab does not write to a copy of your backup" },
+        },
+      });
+  } finally {
+    await lab.close("discard");
+  }
+});
+
 it("runs a backup of 3.4 on 3.6 and says so, and numbers a second lab of the same file", SLOW, async () => {
   const id = library.service.openInPlace(library.files.fixture("plain-etcd34"));
   const first = await library.call("backups.createLab", { id });

@@ -30,6 +30,7 @@ import { PastKeys } from "../recording/past-keys.ts";
 import { ExpiredCertificates } from "../registry/certificate-map.ts";
 import { Registry } from "../registry/registry.ts";
 import { Snapshots } from "../snapshots/snapshots.ts";
+import { Survival } from "../survival/survival.ts";
 import { routeHostEvents } from "./host-events.ts";
 import type { LabDirectory } from "./lab-directory.ts";
 import { LabHosts } from "./lab-hosts.ts";
@@ -108,9 +109,17 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
   const notices = [...backupNotices(shape, options.published), ...realEtcdNotices(hosts.all, options.realEtcd)];
   for (const text of notices) seen.note({ host: "", kind: "note", text, tone: "warn" });
   const realMembers = pollRealMembers(options, hosts, readers.keys);
+  const survival = new Survival({
+    clock,
+    hosts: hosts.all,
+    faults: () => faults.active(),
+    user: () => readers.keys.user,
+    isRehearsal: shape.rehearsal === true,
+  });
   return {
     ...watched,
     ...readers,
+    survival,
     realMembers,
     notices,
     mail,

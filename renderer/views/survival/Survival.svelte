@@ -1,6 +1,121 @@
-<!-- "What does this survive?" -->
+<!-- "What does this survive?": a one-sentence answer, and a row for the loss of each zone and each host. -->
 <script lang="ts">
+  import { untrack } from "svelte";
+  import Term from "../../glossary/Term.svelte";
+  import Empty from "../../parts/Empty.svelte";
+  import NoEtcd from "../../parts/NoEtcd.svelte";
+  import { shows } from "../../parts/visible.svelte.ts";
+  import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import { survivalText as t } from "../../text/survival.ts";
+  import LossRows from "./LossRows.svelte";
+  import { survival } from "./store.svelte.ts";
+
+  const isConcealed = $derived(lab.state?.lab.concealed === true);
+  const isLive = $derived(lab.connected && !isConcealed && !lab.bare);
+  const displayed = $derived(survival.displayed);
+  const columns = $derived(
+    displayed?.table.rows[0]?.predicted.api === undefined
+      ? (["writes", "reads"] as const)
+      : (["writes", "reads", "api"] as const),
+  );
+
+  survival.forgetUnlessTrying();
+  $effect(() => () => survival.forgetUnlessTrying());
+  $effect(() => {
+    void [lab.epoch, survival.off];
+    return isLive ? untrack(() => survival.poll()) : undefined;
+  });
 </script>
 
-<div class="scroll grow" data-testid="survival"><h2>{text.cluster.survivalQuestion}</h2></div>
+<!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll it) -->
+<section class="scroll grow" data-testid="survival" aria-label={text.cluster.survivalQuestion} tabindex="0">
+  {#if lab.past !== null}
+    <Empty title={t.past} hint={t.pastHint} />
+  {:else if isConcealed}
+    <Empty title={t.concealed} hint={t.concealedHint} />
+  {:else if lab.bare}
+    <NoEtcd />
+  {:else if displayed === null}
+    <Empty title={survival.problem === "" ? t.loading : t.failed(survival.problem)} />
+  {:else}
+    <h2>{text.cluster.survivalQuestion}</h2>
+    <p class="answer" data-testid="survival-answer">{displayed.table.answer}</p>
+    {#if survival.problem !== ""}<p class="bad small" role="alert">{t.failed(survival.problem)}</p>{/if}
+    <table aria-label={t.table}>
+      <thead>
+        <tr>
+          <th scope="col" class="subject">{t.lost}</th>
+          {#each columns as column (column)}
+            <th scope="col">
+              {#if column === "reads"}<Term id="linearizable" label={t.columns.reads} />{:else}{t.columns[column]}{/if}
+            </th>
+          {/each}
+          {#if shows("survival-buttons")}<th scope="col" class="action">{t.tryIt}</th>{/if}
+        </tr>
+      </thead>
+      {#each displayed.table.rows as row (`${row.kind} ${row.name}`)}
+        <LossRows {row} {columns} />
+      {/each}
+    </table>
+    <ul class="small muted" data-testid="survival-notes">
+      {#if displayed.triedAt !== undefined}<li>{survival.isTrying ? t.trying : t.recovering}</li>{/if}
+      {#each displayed.table.notes as note, at (at)}<li>{note}</li>{/each}
+      <li>{t.scope}</li>
+    </ul>
+  {/if}
+</section>
+
+<style>
+  section {
+    display: flex;
+    flex-direction: column;
+    padding: var(--s2) var(--s4) var(--s4);
+  }
+  section:focus-visible {
+    box-shadow: none;
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
+  }
+  h2,
+  p,
+  ul {
+    padding: 0 var(--s2);
+    overflow-wrap: anywhere;
+  }
+  .answer {
+    margin-bottom: var(--s2);
+  }
+  table {
+    flex: none;
+    width: 100%;
+    min-width: 480px;
+    table-layout: fixed;
+    border-collapse: collapse;
+    font-size: var(--t-small);
+    line-height: var(--lh-tight);
+  }
+  th {
+    position: sticky;
+    top: calc(-1 * var(--s2));
+    z-index: 1;
+    height: 28px;
+    padding: 0 var(--s2);
+    border-bottom: 1px solid var(--line);
+    background: var(--background);
+    color: var(--ink-3);
+    font-weight: 500;
+    text-align: left;
+  }
+  .subject {
+    width: 120px;
+  }
+  .action {
+    width: 112px;
+  }
+  ul {
+    display: grid;
+    gap: var(--s1);
+    margin-top: var(--s3);
+  }
+</style>
