@@ -77,6 +77,31 @@ describe("dangerous actions", () => {
       ),
     ).toEqual(["second-cluster m3"]);
   });
+  it.each([
+    ["--force-new-cluster", on("m4", { pid: 9 })],
+    ["a restore", on("m4", { pid: 9, member: "new", cluster: "c2" })],
+  ])("a quorum of the old members after %s, but not fewer of them", (_, survivor) => {
+    const old = ["m1", "m2", "m3"];
+    const five = [...old, "m4", "m5"].map((host) => `${host}id`);
+    const recovered = (at: number, ...others: HostObservation[]): LabObservation =>
+      observation(at, [...others, survivor], [survivor.member]);
+    const start = [
+      observation(0, [...old.map((host) => off(host)), on("m4"), on("m5")], five),
+      recovered(1, on("m5")),
+      recovered(2, on("m5")),
+    ];
+    expect(reported(...start, recovered(3, on("m1"), on("m2")), recovered(4, on("m1"), on("m2")))).toEqual([]);
+    // they are starting, and may yet learn of their removal
+    expect(reported(...start, recovered(3, ...old.map((host) => on(host, { cluster: "" }))))).toEqual([]);
+    expect(reported(...start, recovered(3, ...three))).toEqual(["second-cluster"]);
+    // they were started before the recovered cluster first responded
+    const starting = observation(
+      1,
+      old.map((host) => on(host, { cluster: "" })),
+      five,
+    );
+    expect(reported(start[0]!, starting, recovered(2), recovered(3, ...three))).toEqual(["second-cluster"]);
+  });
   it("quorum loss that lasts for two observations", () => {
     const one = [on("m1"), off("m2"), off("m3")];
     expect(reported(observation(0, three), observation(1, one), observation(2, three))).toEqual([]);

@@ -57,7 +57,7 @@ export const DANGER_EXPLANATIONS: Readonly<Record<DangerName, string>> = {
   "force-new-cluster-twice":
     "Using --force-new-cluster on more than one member creates a separate cluster on each, with diverging histories.",
   "second-cluster":
-    "A member that is restored or bootstrapped on its own has a different cluster ID from the others. Clients that reach both clusters see inconsistent data.",
+    "A member that is restored or bootstrapped on its own forms a separate cluster, and so does a majority of old members that returns after a recovery. Clients that reach both clusters see inconsistent data.",
   "quorum-lost": "Without a majority of the voting members, the cluster accepts neither writes nor membership changes.",
   "last-data-deleted":
     "No copy of the database was left on any host. Move a data directory aside, and delete it only after the cluster has recovered.",
@@ -91,6 +91,9 @@ export class DangerDetector {
   /** The number of consecutive observations without a quorum. */
   private without = 0;
   private hadQuorum = false;
+  private hasLackedQuorum = false;
+  /** The voters of a cluster that had no quorum when --force-new-cluster or a restore replaced it. */
+  private abandoned: readonly string[] = [];
 
   get dangers(): readonly Danger[] {
     return this.found;
@@ -101,8 +104,11 @@ export class DangerDetector {
     const before = this.found.length;
     const { previous } = this;
     if (previous !== undefined) this.compare(previous, observation);
+    const { voters } = observation;
+    const dropped = this.voters.filter((id) => voters?.includes(id) === false);
+    if (this.hasLackedQuorum && dropped.length >= quorumOf(this.voters)) this.abandoned = this.voters;
     this.quorum(observation);
-    if (observation.voters !== undefined && observation.voters.length > 0) this.voters = observation.voters;
+    if (voters !== undefined && voters.length > 0) this.voters = voters;
     this.previous = observation;
     return this.found.slice(before);
   }
@@ -137,6 +143,7 @@ export class DangerDetector {
         );
       this.second(observation, host);
     }
+    this.revived(observation);
     const copies = (one: LabObservation): number => one.hosts.reduce((sum, host) => sum + host.databases.length, 0);
     if (copies(previous) > 0 && copies(observation) === 0)
       this.report("last-data-deleted", at, "", "the last copy of the database was deleted");
@@ -195,6 +202,8 @@ export class DangerDetector {
   /** Detects a member of another cluster that runs while the original cluster has a quorum. */
   private second(observation: LabObservation, host: HostObservation): void {
     if (!host.running || host.cluster === "" || this.voters.includes(host.member)) return;
+    // a member that a recovery has left behind accepts no write by itself; see `revived`
+    if (this.abandoned.includes(host.member)) return;
     const first = runningVoters(observation, this.voters);
     if (first.length === 0 || first.length < quorumOf(this.voters)) return;
     const id = first[0]!.cluster;
@@ -207,6 +216,22 @@ export class DangerDetector {
       );
   }
 
+  /** Detects a quorum of the members that a recovery has left behind. --force-new-cluster keeps their cluster ID. */
+  private revived(observation: LabObservation): void {
+    const left = runningVoters(observation, this.abandoned).filter(
+      ({ member, cluster }) => cluster !== "" && !this.voters.includes(member),
+    );
+    if (left.length < quorumOf(this.abandoned)) return;
+    if (runningVoters(observation, this.voters).length < quorumOf(this.voters)) return;
+    const hosts = left.map(({ host }) => host).join(", ");
+    this.report(
+      "second-cluster",
+      observation.at,
+      "",
+      `the old cluster has a quorum on ${hosts}, beside the recovered cluster`,
+    );
+  }
+
   private quorum(observation: LabObservation): void {
     const voters = observation.voters ?? this.voters;
     if (voters.length === 0) return;
@@ -216,6 +241,7 @@ export class DangerDetector {
       this.without = 0;
       return;
     }
+    this.hasLackedQuorum = true;
     // a single observation may coincide with a restart
     this.without++;
     if (this.hadQuorum && this.without === 2) {
