@@ -84,6 +84,8 @@ export interface DrillCheck {
   readonly hidden?: true;
   /** it has no result until the attempt is finished */
   readonly deferred?: true;
+  /** It is being performed now, and `reason` is its current step. */
+  readonly running?: true;
 }
 
 /** Live figures, available without querying etcd. */

@@ -57,7 +57,8 @@ export const drillsText = {
     leaving: "Stopping the drill lab...",
     debrief: "View debrief",
     ending:
-      "Running the final checks. After Finish, services that are still starting get time to finish. A reboot check takes longer.",
+      "Running the final checks. After Finish, services that are still starting get time to finish. A check that reboots or powers off hosts takes longer.",
+    endingAt: (step: string) => `Final check: ${step}.`,
     over: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}, ${points} of 100 points`,
     overHint: "The drill lab keeps running until you leave.",
     finalLeft: "Only the final checks are left. They run once, when you finish.",

@@ -4,6 +4,7 @@
  */
 import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import type { Zone } from "../../contract/zones.ts";
 import type { ProcessRow, UnitStatus } from "../../userland/world.ts";
 import type { Availability } from "../records/availability.ts";
 import type { Danger } from "../records/dangers.ts";
@@ -28,7 +29,7 @@ export interface MemberStart {
 
 /** Something that a member has logged. */
 export interface MemberEvent {
-  readonly kind: "started" | "learner" | "defrag-started" | "defrag-finished";
+  readonly kind: "started" | "elected" | "learner" | "defrag-started" | "defrag-finished";
   readonly host: string;
   /** Wall-clock ms. */
   readonly at: number;
@@ -90,6 +91,7 @@ export interface CommandResult {
 /** If something is unavailable, a method returns undefined or throws an error whose message can serve as a reason. */
 export interface ClusterInspector {
   readonly hosts: readonly string[];
+  zones(): readonly Zone[];
   readonly ledger: Ledger;
   /** The availability of the service whose downtime counts in this drill. */
   readonly availability: Availability;

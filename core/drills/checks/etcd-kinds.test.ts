@@ -127,6 +127,15 @@ describe("members and cluster", () => {
     hostAt: (_from, name) => (HOSTS.includes(name) ? name : undefined),
     starts: () => [start({ initial: true, member: "b" })],
     status: () => Promise.resolve({ cluster: "c" } as MemberStatus),
+    zones: () => HOSTS.map((host) => ({ name: `zone-${host}`, hosts: [host] })),
+  });
+
+  it("count the zones that have a voter", async () => {
+    const [first, second] = [row("a", "http://m1:2380"), row("b", "http://m2:2380")];
+    expect(await outcome("members: {zones: 2}", cluster(first, second))).toMatch(/^passed/);
+    expect(await outcome("members: {zones: 2}", cluster(first, { ...second, learner: true }))).toBe(
+      "failed: the voters are in zone-m1; they should be in 2 zones",
+    );
   });
   const first = row("a", "http://m1:2380");
 
@@ -351,6 +360,28 @@ describe("checks of an order", () => {
     expect(await after({ ...event("defrag-started", "m2", 30), running: ["m2"] })).toMatch(
       /^failed: .* m1 was stopped/,
     );
+  });
+  it("elected-without refuses an election that follows the start of a listed host", async () => {
+    const given = (...events: MemberEvent[]): Promise<string> =>
+      outcome("elected-without: {hosts: [m1]}", { events: () => [event("started", "m2", 5), ...events] });
+    expect(await given()).toBe("failed: no leader has been elected yet");
+    expect(await given(event("started", "m1", 30), event("elected", "m2", 20))).toBe(
+      "passed: m2 became the leader without m1",
+    );
+    expect(await given(event("elected", "m2", 20), event("started", "m1", 10))).toBe(
+      "failed: etcd started on m1 before the other hosts had a leader",
+    );
+  });
+  it("writes with during-attempt ignores only the losses from before the attempt", async () => {
+    const kvs = [{ key: Buffer.from(Ledger.keyOf(3)), value: Buffer.from(Ledger.valueOf(3)) } as KeyValue];
+    const startedAt = (attemptStartedAt: number): Promise<string> =>
+      outcome("writes: {during-attempt: true}", {
+        attemptStartedAt,
+        ledger: ledgerOf("aaa"),
+        range: () => Promise.resolve({ kvs, revision: 9 }),
+      });
+    expect(await startedAt(150)).toBe("passed: all 1 acknowledged writes of the attempt are present");
+    expect(await startedAt(50)).toBe("failed: 1 of 2 acknowledged writes of the attempt are lost: /ledger/000002");
   });
   it("before-version refuses a snapshot of a partly upgraded cluster, unless it was rolled back", async () => {
     const given = (...events: MemberEvent[]): Promise<string> =>

@@ -22,9 +22,12 @@ export interface CheckKind {
   /** Other accepted names for its arguments, each mapped to the name in `takes`. */
   readonly synonyms?: Readonly<Record<string, string>>;
   /**
-   * What the drill must have: a write workload, a service whose downtime is measured, an API server, or a chaos plan.
+   * What the drill must have: a write workload, a service whose downtime is measured, an API server, a chaos
+   * plan, or zones.
    */
-  readonly needs?: "writes" | "service" | "kubernetes" | "chaos";
+  readonly needs?: "writes" | "service" | "kubernetes" | "chaos" | "zones";
+  /** It disrupts the lab, so `run/final-checks.ts` performs it once, after the attempt. */
+  readonly final?: true;
   /** Expensive, so it is polled less often during the attempt. */
   readonly slow?: true;
   /**

@@ -13,6 +13,7 @@ function inspector(change: Partial<ClusterInspector>): ClusterInspector {
   };
   return {
     hosts: ["m1", "m2"],
+    zones: () => [],
     apiserverVersion: () => Promise.resolve(undefined),
     ledger: ledgerOf("aaa"),
     availability: ledgerOf("aaa"),

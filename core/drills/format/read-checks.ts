@@ -16,13 +16,13 @@ export function valueOf(document: Document, say: (line: number, message: string)
   }
 }
 
-/** Validates the IDs of the checks that a `reboot` check repeats. */
+/** Validates the IDs of the checks that a final check repeats. */
 function problemsOfRepeated(args: unknown, earlier: readonly CheckSpec[]): string[] {
   const ids = (args as { checks?: unknown } | null)?.checks;
   return (Array.isArray(ids) ? ids.map(String) : []).flatMap((id) => {
     const check = earlier.find((one) => one.id === id);
     if (check === undefined) return [`there is no earlier check with the id ${id}`];
-    return check.once || ["uninterrupted", "always-running"].includes(check.kind.name)
+    return check.once || check.kind.final || ["uninterrupted", "always-running"].includes(check.kind.name)
       ? [`the check ${id} cannot be repeated after a reboot`]
       : [];
   });
@@ -37,6 +37,8 @@ export function readChecks(
     readonly kubernetes: boolean;
     readonly kubernetesApi: boolean;
     readonly chaos: boolean;
+    /** the names of the zones */
+    readonly zones?: readonly string[];
     /** the marks that the setup sets */
     readonly marks: ReadonlySet<string>;
   },
@@ -102,10 +104,17 @@ export function readChecks(
         if (!isDanger(String(act))) say(line, `check ${label}: ${String(act)} is not one of ${DANGERS.join(", ")}`);
     if (word === "snapshot" && has.writes === 0 && item.hasIn([word, "before-version"]))
       say(line, `check ${label}: before-version requires a workload, but writes is 0`);
-    if (word === "reboot") {
-      if (item !== document.contents.items.at(-1)) say(line, `check ${label}: a reboot check must be the last check`);
-      for (const problem of problemsOfRepeated(args, checks)) say(line, `check ${label}: ${problem}`);
-    }
+    const { zones = [] } = has;
+    if (kind.needs === "zones" && zones.length < 2)
+      say(line, `check ${label}: ${word} requires at least two zones in the front matter`);
+    else if (word === "zone-return" && !zones.includes(String(item.getIn([word, "zone"]))))
+      say(line, `check ${label}: zone must be one of ${zones.join(", ")}`);
+    if (word === "reboot" && item !== document.contents.items.at(-1))
+      say(line, `check ${label}: a reboot check must be the last check`);
+    if (kind.final) for (const problem of problemsOfRepeated(args, checks)) say(line, `check ${label}: ${problem}`);
+    const earlierFinal = checks.find((check) => check.kind.final && check.kind.name !== "reboot");
+    if (!kind.final && earlierFinal !== undefined)
+      say(line, `check ${label} must come before ${earlierFinal.id}, which runs only at the end`);
     checks.push({
       id: String(id),
       name: String(name),

@@ -158,6 +158,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
       kubernetes: size.kubernetes,
       kubernetesApi: hasKubernetesApi(size),
       chaos: chaos !== undefined,
+      zones: [...new Set(size.zones)].filter((zone) => zone !== ""),
       marks,
     },
     (line, message) => say(CHECKS, line, message),

@@ -2,7 +2,7 @@
 import type { Drill } from "../format/drill.ts";
 import type { CheckOutcome } from "./score.ts";
 
-export type VisibleCheck = CheckOutcome & { readonly hidden?: true; readonly deferred?: true };
+export type VisibleCheck = CheckOutcome & { readonly hidden?: true; readonly deferred?: true; readonly running?: true };
 
 export function hidesCause({ topic, chaos }: Pick<Drill, "topic" | "chaos">): boolean {
   return topic === "troubleshooting" || chaos !== undefined;

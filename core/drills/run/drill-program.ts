@@ -115,7 +115,8 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
     case "finish": {
       if (run.state !== "open") return 1;
       io.stdout.write("Submitted. Running the final checks.\n");
-      if (run.reboot !== undefined) io.stdout.write(`They include ${run.reboot.progress}.\n`);
+      if (run.finalChecks.length > 0)
+        io.stdout.write(`They include ${run.finalChecks.map(({ progress }) => progress).join(", then ")}.\n`);
       await run.finish();
       return 0;
     }

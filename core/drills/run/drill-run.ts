@@ -21,13 +21,13 @@ import { CheckMonitor } from "./check-monitor.ts";
 import { concealChecks, faultSubcommands, hidesCause, type VisibleCheck } from "./concealing.ts";
 import { drillProgram } from "./drill-program.ts";
 import { EventHistory } from "./event-history.ts";
+import type { FinalCheck } from "./final-check.ts";
+import { finalChecksOf } from "./final-checks.ts";
 import { HealthCheck } from "./health/health-check.ts";
 import { clientOf } from "./host-client.ts";
 import { LabInspector } from "./lab-inspector.ts";
 import { Ledger } from "../records/ledger.ts";
 import { MemberHistory } from "./member-history.ts";
-import { RebootCheck } from "./reboot-check.ts";
-import { rebootHosts } from "./reboot-hosts.ts";
 import type { Report } from "./report.ts";
 import type { CheckOutcome } from "./score.ts";
 import { DrillMonitor } from "./drill-monitor.ts";
@@ -54,8 +54,8 @@ export class DrillRun {
   readonly ledger = new Ledger();
   /** The availability of the Kubernetes API if the drill starts with one, otherwise of etcd. */
   readonly availability: Availability;
-  /** Undefined unless the result must survive a reboot. */
-  readonly reboot: RebootCheck | undefined;
+  /** The checks that disrupt the lab, such as a reboot. */
+  readonly finalChecks: readonly FinalCheck[];
   private readonly health: HealthCheck | undefined;
   private readonly apiProbe: ApiProbe | undefined;
   private readonly drillMonitor: DrillMonitor;
@@ -67,7 +67,7 @@ export class DrillRun {
   private isMonitored = true;
   private handover = { at: 0, cluster: "" };
   private atHandover: readonly CheckOutcome[] = [];
-  /** All but the reboot check. */
+  /** All but the final checks. */
   private readonly monitored: readonly CheckSpec[];
   private readonly monitor: CheckMonitor;
   private readonly log = new AttemptLog();
@@ -131,19 +131,14 @@ export class DrillRun {
     this.health =
       drill.health &&
       new HealthCheck(drill.health, { lab, drill, inspector: this.inspector, clock: options.clock, isClosed });
-    const reboot = drill.checks.find(({ kind }) => kind.name === "reboot");
-    this.reboot =
-      reboot &&
-      new RebootCheck(reboot, {
-        drill,
-        inspector: this.inspector,
-        clock: options.clock,
-        reboot: (hosts) => rebootHosts(hosts.map((host) => lab.machine(host))),
-        underWay: () => underWay(lab.hosts, this.inspector),
-        isClosed,
-        onChange: () => this.notify(),
-      });
-    this.monitored = drill.checks.filter((check) => check !== reboot);
+    this.finalChecks = finalChecksOf(lab, {
+      drill,
+      inspector: this.inspector,
+      clock: options.clock,
+      isClosed,
+      onChange: () => this.notify(),
+    });
+    this.monitored = drill.checks.filter(({ kind }) => !kind.final);
     this.monitor = new CheckMonitor({
       checks: this.monitored,
       inspector: this.inspector,
@@ -189,9 +184,12 @@ export class DrillRun {
   /** The checks as the learner may see them. */
   get visibleChecks(): readonly VisibleCheck[] {
     const checks = this.isConcealed ? concealChecks(this.drill, this.atHandover, this.checks) : this.checks;
-    return checks.concat(this.health?.visible ?? [], this.reboot?.visible ?? []);
+    return checks.concat(
+      this.health?.visible ?? [],
+      this.finalChecks.map(({ visible }) => visible),
+    );
   }
-  /** The results of the latest evaluations, without the health check and the reboot check. */
+  /** The results of the latest evaluations, without the health check and the final checks. */
   get checks(): readonly CheckOutcome[] {
     return this.monitor.outcomes;
   }
@@ -420,15 +418,15 @@ export class DrillRun {
   }
 
   /**
-   * The health check and the reboot follow the last measurement, so they cost no time or availability, and are not
-   * dangerous actions. The reboot comes last, because it would repair stale caches.
+   * The health check and the final checks follow the last measurement, so they cost no time or availability, and are
+   * not dangerous actions. The final checks come last, because a reboot would repair stale caches.
    */
   private async end(solution: string, gaveUp: boolean): Promise<Report> {
     const observed = await this.observeResult(solution, gaveUp);
     const health = await this.health?.run(observed.checks, observed.endedAt);
     this.drillMonitor.stop();
-    const reboot = await this.reboot?.run(observed.checks, gaveUp, observed.endedAt);
-    const checks = observed.checks.concat(health ?? [], reboot ?? []);
+    const checks = observed.checks.concat(health ?? []);
+    for (const check of this.finalChecks) checks.push(await check.run(observed.checks, gaveUp, observed.endedAt));
     this.phase = "over";
     this.lab.seen.concealment.end();
     return buildReport(this.drill, {
@@ -462,7 +460,7 @@ export class DrillRun {
       startedAt: this.handover.at,
       submittedAt,
       endedAt,
-      atHandover: this.atHandover.concat(this.reboot?.blockedBy(this.atHandover) ?? []),
+      atHandover: this.atHandover.concat(this.finalChecks.flatMap((check) => check.blockedBy(this.atHandover) ?? [])),
       checks,
       faults: day && { planned: day.state.planned, stories: day.stories, wrongReports: day.wrongReports },
       commands: this.log.commands,

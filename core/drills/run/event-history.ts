@@ -10,6 +10,7 @@ export const fieldOf = (line: string, name: string): string => new RegExp(`"${na
 function eventsIn(line: string): Pick<MemberEvent, "kind" | "subject">[] {
   const message = fieldOf(line, "msg");
   if (message === "starting etcd server") return [{ kind: "started", subject: fieldOf(line, "local-server-version") }];
+  if (message.includes(" became leader at term ")) return [{ kind: "elected", subject: "" }];
   if (message === "starting defragment") return [{ kind: "defrag-started", subject: "" }];
   if (message === "finished defragment") return [{ kind: "defrag-finished", subject: "" }];
   const learners = /switched to configuration .* learners=\(([\da-f ]+)\)/.exec(message)?.[1]?.split(" ") ?? [];

@@ -6,6 +6,7 @@ import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts"
 import { type SnapshotStatus, snapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { CallOptions, Client } from "../../etcd/client/index.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
+import type { Zone } from "../../contract/zones.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
@@ -45,6 +46,7 @@ const TIMED_OUT = 124;
 const PAGE = 5000;
 /** A larger file is not something that the learner wrote, and is read as empty. */
 const FILE_MAX = 4 * 1024 * 1024;
+const PROBE_KEY = Buffer.from("/quorum-lab/write-probe");
 const ALARMS: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT" };
 
 type Call<T> = (client: Client, within: CallOptions) => Promise<T>;
@@ -90,6 +92,9 @@ export class LabInspector implements ClusterInspector {
   }
   get firstCluster(): string {
     return this.options.handover().cluster;
+  }
+  zones(): readonly Zone[] {
+    return this.options.lab.faults.zones.all;
   }
   now(): number {
     return this.options.now();
@@ -202,6 +207,19 @@ export class LabInspector implements ClusterInspector {
       return true;
     } catch {
       // any failure means that the member is not healthy
+      return false;
+    }
+  }
+
+  /** Whether the member acknowledges a write. The key is deleted again. */
+  async acceptsWrite(host: string): Promise<boolean> {
+    if (!this.runs(host)) return false;
+    try {
+      await this.request(host, "quorum", (client, within) => client.put({ key: PROBE_KEY }, within));
+      await this.request(host, "quorum", (client, within) => client.deleteRange({ key: PROBE_KEY }, within));
+      return true;
+    } catch {
+      // the caller repeats this while an election could still succeed
       return false;
     }
   }

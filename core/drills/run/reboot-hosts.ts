@@ -12,7 +12,7 @@ async function shutDown(host: Host): Promise<void> {
     if (!/\bdrill finish\b/.test(line)) process.kill("SIGKILL");
 }
 
-function disabledUnits(host: Host): string[] {
+export function disabledUnits(host: Host): string[] {
   return host.services
     .list()
     .filter(({ activity, fileState }) => activity === "active" && fileState === "disabled")

@@ -57,7 +57,7 @@ export function score({ atHandover, checks, hints, dangers, allow, wrongReports 
   const isUnhealthy = failed.some(({ id }) => id === HEALTH_CHECK && !atHandover.some((check) => check.id === id));
   if (isUnhealthy)
     account.push(
-      `the cluster is not healthy${broken > 1 ? ", and does not survive a reboot" : ""}: minus ${earned - base} points`,
+      `the cluster is not healthy${broken > 1 ? ", and fails a final check" : ""}: minus ${earned - base} points`,
     );
   else if (broken > 0)
     account.push(

@@ -60,7 +60,7 @@ export function serviceOf(drill: Drill): DrillService | null {
   return hasKubernetesApi(drill) ? "kubernetes" : drill.writes > 0 ? "etcd" : null;
 }
 
-export function checkOf({ id, name, passed, reason, greenAt, hidden, deferred }: VisibleCheck): DrillCheck {
+export function checkOf({ id, name, passed, reason, greenAt, hidden, deferred, running }: VisibleCheck): DrillCheck {
   return {
     id,
     name,
@@ -69,6 +69,7 @@ export function checkOf({ id, name, passed, reason, greenAt, hidden, deferred }:
     greenAt: greenAt ?? null,
     ...(hidden && { hidden }),
     ...(deferred && { deferred }),
+    ...(running && { running }),
   };
 }
 

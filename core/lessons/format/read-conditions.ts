@@ -9,8 +9,10 @@ import { mapStrings, RAFT_NUMBERS, replaceVariables } from "./variables.ts";
 const PATTERN_KINDS = ["output", "ran", "failed", "held"];
 /** The drills' kinds, except those that judge a whole attempt or its workload. */
 const CHECK_KINDS = [...checkKinds.values()].filter(
-  ({ name, needs = "kubernetes" }) =>
-    needs === "kubernetes" && !["never", "access-control", "reboot", "rolling-defrag"].includes(name),
+  ({ name, final, needs = "kubernetes" }) =>
+    needs === "kubernetes" &&
+    !final &&
+    !["never", "access-control", "elected-without", "rolling-defrag"].includes(name),
 );
 const ROLES = ["leader", "follower", "candidate", "pre-candidate", "learner"];
 const RAFT_FIELDS = ["host", "role", "running", "follows", "durable", ...Object.keys(RAFT_NUMBERS)];

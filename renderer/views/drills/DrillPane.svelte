@@ -16,6 +16,7 @@
   const drill = $derived(drills.drill);
   const green = $derived(drill?.passing ?? 0);
   const all = $derived(drill?.checks.filter(({ deferred }) => !deferred).length ?? 0);
+  const step = $derived(drill?.checks.find(({ running }) => running)?.reason);
   const side = $derived(preferences.get("drillSide") === "right" ? "right" : "left");
   const inDrillsView = $derived(preferences.get("view") === "drills");
   const inExam = $derived(drills.exam !== null);
@@ -117,7 +118,9 @@
     </div>
     <footer>
       {#if drills.leaving}<ConfirmLeave />
-      {:else if drill.phase === "ending"}<p class="small" role="status">{t.ending}</p>
+      {:else if drill.phase === "ending"}<p class="small" role="status">
+          {step === undefined ? t.ending : t.endingAt(step)}
+        </p>
       {:else if inExam}
         {#if asking}<p class="small" role="alert">{examText.noWayBack}</p>{/if}
         <button

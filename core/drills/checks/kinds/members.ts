@@ -1,18 +1,32 @@
-/** The `members` check: the voters, learners, names, hosts and peer ports in the member list. */
+/** The `members` check: the voters, learners, names, hosts, zones and peer ports in the member list. */
 import { plural } from "../../../base/text/numbers.ts";
 import type { ClusterInspector, MemberRow } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
 
-/** A member may have any name, so its host is taken from its peer URL. */
+/** A member may have any name, so its host is taken from its peer URL, as the host `from` resolves it. */
+function hostOf({ peerUrls: [url = ""] }: MemberRow, from: string, inspector: ClusterInspector): string {
+  return inspector.hostAt(from, URL.parse(url)?.hostname ?? "") ?? url;
+}
+
+function checkZones(voters: readonly MemberRow[], wanted: number, inspector: ClusterInspector): Verdict | undefined {
+  const zones = inspector
+    .zones()
+    .filter(({ hosts }) => voters.some((row) => hosts.includes(hostOf(row, hosts[0]!, inspector))))
+    .map(({ name }) => name);
+  return zones.length >= wanted
+    ? undefined
+    : bad(
+        `the voters are in ${zones.length === 0 ? "no zone" : list(zones)}; they should be in ${plural(wanted, "zone")}`,
+      );
+}
+
 function checkHosts(
   rows: readonly MemberRow[],
   wanted: readonly string[],
   inspector: ClusterInspector,
 ): Verdict | undefined {
-  const hosts = rows
-    .map(({ peerUrls: [url = ""] }) => inspector.hostAt(wanted[0]!, URL.parse(url)?.hostname ?? "") ?? url)
-    .sort();
+  const hosts = rows.map((row) => hostOf(row, wanted[0]!, inspector)).sort();
   return hosts.join() === [...wanted].sort().join()
     ? undefined
     : bad(`the members are on ${list(hosts)}; they should be on ${list(wanted)}`);
@@ -83,6 +97,7 @@ const evaluate: Evaluate = async (args, inspector) => {
         ? bad(`members are ${list(names)}; they should be ${list(args.words("names"))}`)
         : undefined,
       args.has("hosts") ? checkHosts(rows, args.words("hosts", inspector.hosts), inspector) : undefined,
+      args.has("zones") ? checkZones(voters, args.number("zones"), inspector) : undefined,
       args.has("peer-port") ? checkPeerPort(rows, args.number("peer-port")) : undefined,
       args.has("replaced") ? checkReplaced(rows, args.words("replaced", inspector.hosts), inspector) : undefined,
       args.has("kept") ? checkKept(rows, args.words("kept", inspector.hosts), inspector) : undefined,
@@ -104,6 +119,7 @@ export const kind: CheckKind = {
     names: "words",
     without: "words",
     hosts: "hosts",
+    zones: "number",
     "peer-port": "number",
     replaced: "hosts",
     kept: "hosts",

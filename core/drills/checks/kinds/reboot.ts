@@ -5,5 +5,6 @@ import { bad } from "../verdict.ts";
 export const kind: CheckKind = {
   name: "reboot",
   takes: { hosts: "hosts!", checks: "words!", within: "duration" },
+  final: true,
   evaluate: () => Promise.resolve(bad("not checked: the hosts have not been rebooted")),
 };

@@ -6,7 +6,10 @@ import { bad, type Evaluate, good } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {
   const { ledger } = inspector;
-  const from = args.has("after") ? (ledger.marks.get(args.text("after"))?.at ?? 0) : 0;
+  const from = Math.max(
+    args.has("after") ? (ledger.marks.get(args.text("after"))?.at ?? 0) : 0,
+    args.flag("during-attempt") ? inspector.attemptStartedAt : 0,
+  );
   const to = args.has("before") ? (ledger.marks.get(args.text("before"))?.at ?? 0) : Number.POSITIVE_INFINITY;
   const due = ledger.acknowledged(from, to);
   const acknowledged = due.length;
@@ -15,7 +18,9 @@ const evaluate: Evaluate = async (args, inspector) => {
     ? ` before the ${args.text("before")}`
     : args.has("after")
       ? ` since the ${args.text("after")}`
-      : "";
+      : args.flag("during-attempt")
+        ? " of the attempt"
+        : "";
   const allowed = args.has("lost-at-most") ? args.number("lost-at-most") : 0;
   if (lost.length > allowed)
     return bad(
@@ -30,7 +35,7 @@ const evaluate: Evaluate = async (args, inspector) => {
 
 export const kind: CheckKind = {
   name: "writes",
-  takes: { before: "text", after: "text", "lost-at-most": "number" },
+  takes: { before: "text", after: "text", "during-attempt": "boolean", "lost-at-most": "number" },
   needs: "writes",
   slow: true,
   evaluate,

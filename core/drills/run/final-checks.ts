@@ -1,0 +1,54 @@
+/** Connects a drill's final checks to its lab. */
+import type { ActiveFault } from "../../contract/state.ts";
+import type { Zone } from "../../contract/zones.ts";
+import type { Lab } from "../../lab/index.ts";
+import type { FinalCheck, FinalCheckOptions } from "./final-check.ts";
+import type { LabInspector } from "./lab-inspector.ts";
+import { RebootCheck } from "./reboot-check.ts";
+import { disabledUnits, rebootHosts } from "./reboot-hosts.ts";
+import { underWay } from "./under-way.ts";
+import type { ZoneControl } from "./zone-check.ts";
+import { ZoneLossCheck } from "./zone-loss-check.ts";
+import { ZoneReturnCheck } from "./zone-return-check.ts";
+
+const PERFORMERS = { reboot: RebootCheck, "zone-loss": ZoneLossCheck, "zone-return": ZoneReturnCheck };
+
+/** Uses the lab's own faults, so that the learner sees them in the picture of the cluster. */
+function zoneControl(lab: Lab): ZoneControl {
+  const { faults } = lab;
+  const hostsOf = ({ hosts }: Zone): Lab["hosts"] => hosts.map((host) => lab.machine(host));
+  // the learner may have healed the fault in the meantime
+  const undoing =
+    ({ id }: ActiveFault) =>
+    (): void => {
+      if (faults.active().some((fault) => fault.id === id)) faults.undo(id);
+    };
+  return {
+    powerOff: async ({ name }) => undoing(await faults.zones.powerOff(name)),
+    isolate: ({ name }) => undoing(faults.zones.isolate(name)),
+    boot: async (zone) => {
+      await rebootHosts(hostsOf(zone));
+      for (const { id, kind, host } of faults.active())
+        if (kind === "powered-off" && zone.hosts.includes(host)) faults.undo(id);
+    },
+    disabledUnits: (zone) => hostsOf(zone).flatMap(disabledUnits),
+  };
+}
+
+/** In the order in which they run. */
+export function finalChecksOf(
+  lab: Lab,
+  given: Omit<FinalCheckOptions, "underWay"> & { readonly inspector: LabInspector },
+): FinalCheck[] {
+  const { drill, inspector } = given;
+  const options = {
+    ...given,
+    underWay: () => underWay(lab.hosts, inspector),
+    reboot: (hosts: readonly string[]) => rebootHosts(hosts.map((host) => lab.machine(host))),
+    zones: zoneControl(lab),
+    acceptsWrite: (host: string) => inspector.acceptsWrite(host),
+  };
+  return drill.checks
+    .filter(({ kind }) => kind.final)
+    .map((spec) => new PERFORMERS[spec.kind.name as keyof typeof PERFORMERS](spec, options));
+}
