@@ -6,7 +6,14 @@ import { DrillLibrary } from "../format/library.ts";
 import { type Candidate, Exam, type ExamTask } from "./exam.ts";
 
 const SEEDS = 1_000_000;
-const ADDED_IN_0_5 = ["losing-the-lease", "stuck-namespace", "webhook-lockout", "who-deleted-it"];
+const ADDED_IN_0_5 = [
+  "losing-the-lease",
+  "lost-data-center",
+  "spread-over-zones",
+  "stuck-namespace",
+  "webhook-lockout",
+  "who-deleted-it",
+];
 /** For each release, the built-in drills that were added since. Class files store exam codes drawn without them. */
 const ADDED_SINCE: Readonly<Record<string, readonly string[]>> = {
   "0.3.0": ["member-does-not-start", "power-loss", ...ADDED_IN_0_5],

@@ -102,7 +102,10 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
       },
       {
         title: "Zones",
-        steps: [...lessons("membership"), ...drills("learner", "move-cluster")],
+        steps: [
+          ...lessons("membership"),
+          ...drills("learner", "move-cluster", "spread-over-zones", "lost-data-center"),
+        ],
       },
       {
         title: "Maintain it",

@@ -11,6 +11,8 @@ import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 const DRILLS: readonly string[] = [
   // The only older drill here: it has a network partition and a restore.
   "split-brain",
+  "spread-over-zones",
+  "lost-data-center",
 ];
 
 const wanted = process.env.REAL_ETCD_DRILLS ?? "";
