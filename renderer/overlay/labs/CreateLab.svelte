@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import {
+    HOSTS_MAX,
     LAB_KUBERNETES,
     LAB_TEMPLATES,
     type LabShape,
@@ -11,12 +12,15 @@
     shapeProblem,
     defaultEtcd,
   } from "../../../core/contract/labs.ts";
+  import { type HostZones, zonesProblem } from "../../../core/contract/zones.ts";
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
+  import { zonesForHosts } from "./host-zones.ts";
   import { RealEtcdForm } from "./real-etcd-form.svelte.ts";
   import RealEtcdFields from "./RealEtcdFields.svelte";
+  import ZoneFields from "./ZoneFields.svelte";
 
   const { first, onback }: { first?: LabTemplate["id"] | undefined; onback: () => void } = $props();
   const t = text.labs;
@@ -26,11 +30,21 @@
   let shape = $state.raw<LabShape>(begin.shape);
   const attempt = new Attempt();
   const real = new RealEtcdForm();
-  const problem = $derived(shapeProblem(shape) || real.problem || (name === "" ? "" : nameProblem(name)));
+  const hostCount = $derived(Math.max(0, Math.min(HOSTS_MAX, shape.voters + shape.learners + shape.spare)));
+  /** `shape` keeps the zones of removed hosts, because the number of hosts is 0 while the user retypes it. */
+  const zones = $derived(zonesForHosts(shape.zones ?? [], hostCount));
+  const areZonesValid = $derived(zonesProblem(zones, hostCount) === "");
+  // The fields of the zones show their own errors.
+  const complete = $derived(normalizeShape({ ...shape, zones: areZonesValid ? zones : [] }));
+  const problem = $derived(shapeProblem(complete) || real.problem || (name === "" ? "" : nameProblem(name)));
 
   function choose(id: typeof template): void {
     template = id;
     shape = LAB_TEMPLATES.find((one) => one.id === id)?.shape ?? shape;
+  }
+
+  function setZones(entered: HostZones): void {
+    shape = { ...shape, zones: [...entered, ...(shape.zones ?? []).slice(hostCount)] };
   }
 
   function amount(event: Event & { currentTarget: HTMLInputElement }): number {
@@ -40,14 +54,14 @@
   async function create(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     await attempt.run(async () => {
-      const id = await labs.create(name, shape, real.choices);
+      const id = await labs.create(name, complete, real.choices);
       screen.dialog = { kind: "labs", page: { name: "open", id } };
     });
   }
 </script>
 
 <form onsubmit={create}>
-  <label class="over">
+  <label class="name">
     {t.name}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" />
   </label>
   <fieldset>
@@ -151,33 +165,36 @@
         />
       </div>{/if}
   </div>
-  <label class="tick">
-    <input
-      type="checkbox"
-      checked={shape.tls}
-      disabled={shape.flavour === "kubeadm"}
-      onchange={(event) => (shape = { ...shape, tls: event.currentTarget.checked })}
-      data-testid="lab-tls"
-    />{t.withTls}
-  </label>
-  <label class="tick">
-    <input
-      type="checkbox"
-      checked={shape.auth}
-      onchange={(event) => (shape = { ...shape, auth: event.currentTarget.checked })}
-      data-testid="lab-auth"
-    />{t.withAuth}
-  </label>
-  <label class="tick">
-    <input
-      type="checkbox"
-      checked={shape.kubernetes}
-      disabled={shape.flavour === "kubeadm"}
-      onchange={(event) => (shape = { ...shape, kubernetes: event.currentTarget.checked })}
-      data-testid="lab-kubernetes"
-    />{t.withKubernetes}
-  </label>
-  <label class="tick"><input type="checkbox" bind:checked={real.on} data-testid="lab-real" />{t.real.use}</label>
+  {#if hostCount > 0}<ZoneFields {zones} onchange={setZones} />{/if}
+  <div class="ticks">
+    <label class="tick">
+      <input
+        type="checkbox"
+        checked={shape.tls}
+        disabled={shape.flavour === "kubeadm"}
+        onchange={(event) => (shape = { ...shape, tls: event.currentTarget.checked })}
+        data-testid="lab-tls"
+      />{t.withTls}
+    </label>
+    <label class="tick">
+      <input
+        type="checkbox"
+        checked={shape.auth}
+        onchange={(event) => (shape = { ...shape, auth: event.currentTarget.checked })}
+        data-testid="lab-auth"
+      />{t.withAuth}
+    </label>
+    <label class="tick">
+      <input
+        type="checkbox"
+        checked={shape.kubernetes}
+        disabled={shape.flavour === "kubeadm"}
+        onchange={(event) => (shape = { ...shape, kubernetes: event.currentTarget.checked })}
+        data-testid="lab-kubernetes"
+      />{t.withKubernetes}
+    </label>
+    <label class="tick"><input type="checkbox" bind:checked={real.on} data-testid="lab-real" />{t.real.use}</label>
+  </div>
   {#if real.on}<RealEtcdFields form={real} />{/if}
   <footer>
     <p class="small {attempt.failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">
@@ -185,12 +202,12 @@
         ? t.creating
         : attempt.failure ||
           problem ||
-          (real.on ? t.real.hint : shape.tls || shape.auth ? t.profile : t.shapeOf(shape))}
+          (real.on ? t.real.hint : shape.tls || shape.auth ? t.profile : t.shapeOf(complete))}
     </p>
     <button type="button" class="btn" onclick={onback}>{t.back}</button>
     <button
       class="btn main"
-      disabled={attempt.busy || !lab.online || name === "" || problem !== ""}
+      disabled={attempt.busy || !lab.online || name === "" || problem !== "" || !areZonesValid}
       data-testid="lab-create"
     >
       {t.createGo}
@@ -221,15 +238,22 @@
     color: var(--ink-2);
     align-content: start;
   }
+  .name {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
   .cards {
     display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 6px;
+    grid-template-columns: repeat(auto-fill, minmax(250px, 1fr));
+    gap: var(--s1);
   }
   .card {
     display: flex;
     gap: var(--s2);
-    padding: 6px var(--s2);
+    padding: 3px var(--s2) 5px;
     border: 1px solid var(--line);
     border-radius: var(--radius);
     align-items: start;
@@ -251,10 +275,19 @@
   .numbers {
     display: flex;
     flex-wrap: wrap;
-    gap: var(--s3) var(--s4);
+    gap: var(--s3);
   }
   .numbers label {
-    width: 84px;
+    white-space: nowrap;
+  }
+  .numbers .field {
+    width: 60px;
+    padding-right: var(--s1);
+  }
+  .ticks {
+    display: grid;
+    grid-template-columns: auto auto;
+    gap: var(--s2) var(--s3);
   }
   .tick {
     display: flex;

@@ -89,7 +89,7 @@
         <span class="shape">
           {#if item.shape === null}<span class="bad cut" title={item.problem}>{t.unreadable}</span>
           {:else}
-            <span class="muted cut">{t.shapeOf(item.shape)}</span>
+            <span class="muted cut" title={t.shapeOf(item.shape)}>{t.shapeOf(item.shape)}</span>
             {#if item.shape.rehearsal}<span class="badge warn" title={t.backupCopy.about(item.name)}>
                 {t.backupCopy.badge}
               </span>{:else if item.shape.tls}<span class="badge">{t.tls}</span>{/if}
@@ -167,7 +167,7 @@
     padding-left: var(--s3);
   }
   .shape {
-    flex: 1 1 240px;
+    flex: 1 1 340px;
     min-width: 170px;
     padding-left: var(--s2);
     display: flex;
