@@ -504,6 +504,13 @@ const entries = {
     definition:
       "The recovery time objective: the longest time that a service may be unavailable after a failure. A drill reports the longest actual outage.",
   },
+  zone: {
+    name: "Zone",
+    topic: "Disaster recovery",
+    aliases: ["availability zone", "data center", "failure domain", "site"],
+    definition:
+      "A group of hosts that can fail together, such as a data center. etcd survives the loss of a zone only if a majority of its voting members is in the other zones.",
+  },
   "fault-injection": {
     name: "Fault injection",
     topic: "Disaster recovery",

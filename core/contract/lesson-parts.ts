@@ -15,6 +15,7 @@ export const LESSON_PARTS = [
   "applied",
   "member-storage",
   "member-buttons",
+  "zone-buttons",
   "election-timer",
   "legend-health",
   "legend-leader",

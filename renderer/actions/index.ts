@@ -4,6 +4,7 @@ import { linkFaultKinds, linkFaults } from "../../core/contract/link-faults/inde
 import { act, offlineOr, realEtcdReason } from "./act.ts";
 import { printableKey } from "../derive/bytes.ts";
 import { sidesOf } from "../derive/partition.ts";
+import { zoneFaultOf } from "../derive/zones.ts";
 import { damageActions } from "./faults.ts";
 import { paneActions } from "./panes.ts";
 import { controlPlaneActions, partActions, showOverview } from "./control-plane.ts";
@@ -18,6 +19,8 @@ import { type View, viewEntries, views } from "../views/index.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { viewActions } from "./views.ts";
+import { zoneActions } from "./zones.ts";
+import { zonesText } from "../text/zones.ts";
 import { welcomeAction } from "../welcome/action.ts";
 import { glossaryAction } from "../glossary/actions.ts";
 
@@ -60,13 +63,23 @@ export function undoFault(fault: ActiveFault): void {
   act(text.faults.undoOf(fault.text), "fault.undo", { id: fault.id });
 }
 
+function undoAction(fault: ActiveFault): Action {
+  return {
+    id: `undo-${fault.id}`,
+    label: text.faults.undoOf(fault.text),
+    icon: "heal",
+    blocked: offlineOr(""),
+    run: () => undoFault(fault),
+  };
+}
+
 function cutsOf(host: string): readonly ActiveFault[] {
-  return lab.faults.filter((fault) => fault.kind === "cut" && (fault.host === host || fault.to === host));
+  return lab.directFaults.filter((fault) => fault.kind === "cut" && (fault.host === host || fault.to === host));
 }
 
 /** The first three are also shown as buttons beside the member. */
 export function memberActions(member: MemberView): Action[] {
-  const host = member.host;
+  const { host, zone = "" } = member;
   const runs = member.process === "running" || member.process === "starting";
   const paused = member.process === "paused";
   const off = offlineOr(runs || paused ? "" : t.deadAlready);
@@ -74,12 +87,14 @@ export function memberActions(member: MemberView): Action[] {
   const others = lab.members.filter((other) => other.host !== host);
   const sides = sidesOf(
     lab.members.map((one) => one.host),
-    cuts.length === 0 ? [] : lab.faults,
+    cuts.length === 0 ? [] : lab.directFaults,
   );
   const isolated =
     others.length > 0 && (cuts.length >= others.length * 2 || (sides.length > 1 && sides[0]?.includes(host) !== true));
   const down = !runs && !paused;
   const power = lab.faults.find((fault) => fault.kind === "powered-off" && fault.host === host);
+  // A single host cannot leave the isolation of its zone, and its button says so.
+  const isZoneIsolated = zoneFaultOf(lab.faults, "zone-isolated", zone) !== undefined;
   const dark = power === undefined ? "" : power.text;
   return [
     down
@@ -117,14 +132,14 @@ export function memberActions(member: MemberView): Action[] {
           blocked: off || (member.impossible?.paused ?? ""),
           run: () => act(t.pauseOf(host), "member.pause", { host }),
         },
-    isolated
+    isolated || isZoneIsolated
       ? {
           id: `join-${host}`,
           label: t.joinOf(host),
           short: t.joinOf(host),
           keys: "I",
           icon: "heal",
-          blocked: offlineOr(""),
+          blocked: offlineOr(isolated ? "" : zonesText.blocked.isolated(zone)),
           run: () => cuts.forEach(undoFault),
         }
       : {
@@ -171,6 +186,7 @@ export function memberActions(member: MemberView): Action[] {
           blocked: offlineOr(""),
           run: () => undoFault(power),
         },
+    ...(zone === "" ? [] : zoneActions(zone)),
     ...partActions(host),
     ...damageActions(member),
   ];
@@ -218,12 +234,13 @@ export function injectFaultAction(): Action {
 }
 
 export function faultOn(from: string, to: string, kind: ActiveFault["kind"]): ActiveFault | undefined {
-  return lab.faults.find((fault) => fault.kind === kind && fault.host === from && fault.to === to);
+  return lab.directFaults.find((fault) => fault.kind === kind && fault.host === from && fault.to === to);
 }
 
 /** One direction of one link. */
 export function linkActions(from: string, to: string): Action[] {
-  const injected = lab.faults.filter((fault) => fault.host === from && fault.to === to);
+  const isOnLink = (fault: ActiveFault): boolean => fault.host === from && fault.to === to;
+  const injected = lab.directFaults.filter(isOnLink);
   const actions = linkFaultKinds.map((fault): Action => {
     const { amount, window } = linkFaults[fault];
     const common = { id: `${fault}-${from}-${to}`, short: window.menu, icon: window.icon };
@@ -252,7 +269,8 @@ export function linkActions(from: string, to: string): Action[] {
       run: () => injected.forEach(undoFault),
     });
   }
-  return actions;
+  const causes = new Set(lab.faults.filter(isOnLink).map(({ causedBy }) => causedBy));
+  return [...actions, ...lab.faults.filter(({ id }) => causes.has(id)).map(undoAction)];
 }
 
 /** Both directions, for the menu of the link between two members. */
@@ -276,7 +294,9 @@ export function pairMenu(a: string, b: string): Action[] {
         act(t.cutOf(from, to), "fault.link", { from, to, kind: "cut", amount: 0 });
     },
   };
-  return [...linkActions(a, b), ...back, both];
+  // Both directions offer to undo the same faults of zones.
+  const there = linkActions(a, b).filter(({ id }) => !back.some((action) => action.id === id));
+  return [...there, ...back, both];
 }
 
 export function putAction(): Action {
@@ -443,15 +463,7 @@ export function allActions(): PaletteAction[] {
     },
     { id: "moving", label: t.moving, icon: "play", run: () => preferences.set("moving", true) },
     { id: "still", label: t.still, icon: "pause", run: () => preferences.set("moving", false) },
-    ...lab.faults.map((fault) =>
-      inLab({
-        id: `undo-${fault.id}`,
-        label: text.faults.undoOf(fault.text),
-        icon: "heal",
-        blocked: offlineOr(""),
-        run: () => undoFault(fault),
-      }),
-    ),
+    ...lab.directFaults.map(undoAction).map(inLab),
     ...viewActions(),
     ...drillActions(),
     examAction(),

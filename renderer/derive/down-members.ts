@@ -6,6 +6,7 @@ import { isLessonPace } from "../../core/contract/fault-severity.ts";
 import type { ActiveFault, LabState, MemberView } from "../../core/contract/state.ts";
 import { clusterMembersOf } from "./cluster-status.ts";
 import { shapeOf } from "./member-display.ts";
+import { directFaultsOf } from "./zones.ts";
 
 /** None while a drill conceals its cause. A powered-off host is not included, because it is an injected fault. */
 export function downMembersOf(state: LabState): MemberView[] {
@@ -19,7 +20,7 @@ export function downMembersOf(state: LabState): MemberView[] {
 
 /** The injected faults that the UI counts and lists. */
 export function listedFaultsOf(labId: string | undefined, faults: readonly ActiveFault[]): ActiveFault[] {
-  return faults.filter(({ kind }) => !isLessonPace(labId, kind));
+  return directFaultsOf(faults).filter(({ kind }) => !isLessonPace(labId, kind));
 }
 
 /** The injected faults and the members that are down, for the time strip. */

@@ -11,6 +11,7 @@ const ELEMENTS: Readonly<Partial<Record<LessonPart, RegExp>>> = {
   toolbar:
     /^(step|step-controllers|pace|put|keys-filter|objects-filter|entry-to-key|snapshot-save|snapshots-(own|backups))$/,
   "member-buttons": /^(kill|start|stop|restart|pause|resume|isolate|join)-m\d+$/,
+  "zone-buttons": /^(power|isolate|latency)-zone-/,
   "legend-health": /^health-legend$/,
   leases: /^lease-(kube-|m\d+$)/,
   "watch-queue": /^(reconciliation|deliver-next|held-events)$/,

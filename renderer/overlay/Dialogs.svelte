@@ -14,6 +14,7 @@
   import ShortcutsDialog from "./ShortcutsDialog.svelte";
   import SkewDialog from "./SkewDialog.svelte";
   import UserDialog from "./UserDialog.svelte";
+  import ZoneLatencyDialog from "./ZoneLatencyDialog.svelte";
   import GlossaryDialog from "../glossary/GlossaryDialog.svelte";
   import ExamDialog from "../views/drills/ExamDialog.svelte";
 
@@ -26,6 +27,7 @@
   {:else if dialog.kind === "delete"}<DeleteDialog name={dialog.key} onclose={close} />
   {:else if dialog.kind === "jump"}<JumpDialog onclose={close} />
   {:else if dialog.kind === "link" || dialog.kind === "disk"}<FaultDialog request={dialog} onclose={close} />
+  {:else if dialog.kind === "zone-latency"}<ZoneLatencyDialog zone={dialog.zone} onclose={close} />
   {:else if dialog.kind === "skew"}<SkewDialog host={dialog.host} onclose={close} />
   {:else if dialog.kind === "flip"}<FlipDialog host={dialog.host} onclose={close} />
   {:else if dialog.kind === "break"}<InjectFaultDialog host={dialog.host} onclose={close} />

@@ -5,6 +5,7 @@
   import { linkFaults } from "../../core/contract/link-faults/index.ts";
   import { act } from "../actions/act.ts";
   import { faultOn } from "../actions/index.ts";
+  import AmountField from "../parts/AmountField.svelte";
   import Dialog from "../parts/Dialog.svelte";
   import { lab } from "../state/app.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
@@ -50,21 +51,7 @@
 
 <Dialog {title} {onclose}>
   <form onsubmit={apply}>
-    <label>
-      {words.label}
-      <span class="amount">
-        <input type="range" min="0" max={range.most} step={range.step} bind:value={amount} aria-label={words.label} />
-        <input
-          class="field right"
-          type="number"
-          min="0"
-          max={range.most}
-          bind:value={amount}
-          aria-label={words.label}
-          data-testid="fault-amount"
-        />
-      </span>
-    </label>
+    <AmountField label={words.label} most={range.most} step={range.step} bind:amount />
     {#if request.kind === "link"}<label class="both">
         <input type="checkbox" bind:checked={both} />{text.link.both}
       </label>{/if}
@@ -80,48 +67,13 @@
     display: grid;
     gap: var(--s3);
   }
-  label {
-    display: grid;
-    gap: var(--s1);
-    font-size: var(--t-small);
-    color: var(--ink-2);
-  }
-  .amount {
-    display: grid;
-    grid-template-columns: 1fr 84px;
-    gap: var(--s3);
-    align-items: center;
-  }
   .both {
     display: flex;
     align-items: center;
     gap: var(--s2);
-    color: var(--ink);
+    font-size: var(--t-small);
   }
   input[type="checkbox"] {
     accent-color: var(--accent-fill);
-  }
-  input[type="range"] {
-    appearance: none;
-    height: 20px;
-    background: linear-gradient(var(--track), var(--track)) center / 100% 2px no-repeat;
-  }
-  input[type="range"]::-webkit-slider-thumb {
-    appearance: none;
-    width: 14px;
-    height: 14px;
-    border-radius: 50%;
-    background: var(--raised);
-    border: 2px solid var(--accent);
-  }
-  input[type="range"]::-moz-range-thumb {
-    width: 10px;
-    height: 10px;
-    border-radius: 50%;
-    background: var(--raised);
-    border: 2px solid var(--accent);
-  }
-  .field {
-    color: var(--ink);
   }
 </style>

@@ -17,6 +17,8 @@ import type { RecordedReplies, Views } from "../../core/contract/recording.ts";
 import type { LabState, StepModeView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
 import type { ViewTopic } from "../../core/contract/watching.ts";
 import { downMembersOf, faultOnsetsOf, listedFaultsOf } from "../derive/down-members.ts";
+import { directFaultsOf, hostGroupsOf, latenciesOf } from "../derive/zones.ts";
+import type { Zone } from "../../core/contract/zones.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { statusMessageOf, clusterStatusOf } from "../derive/cluster-status.ts";
 import { CommandChannel } from "../link/commands.ts";
@@ -138,6 +140,14 @@ export class LabStore {
 
   readonly members = $derived<readonly MemberView[]>(this.state?.members ?? []);
   readonly faults = $derived(this.state?.faults ?? []);
+  /** The faults that the user can undo one by one. */
+  readonly directFaults = $derived(directFaultsOf(this.faults));
+  // The members change several times a second, and their zones do not.
+  readonly #hostGroups = $derived(JSON.stringify(hostGroupsOf(this.members)));
+  /** The zones, and then the hosts that are in no zone. */
+  readonly hostGroups = $derived(JSON.parse(this.#hostGroups) as readonly Zone[]);
+  readonly zones = $derived(this.hostGroups.filter(({ name }) => name !== ""));
+  readonly zoneLatencies = $derived(latenciesOf(this.zones, this.faults));
   readonly #hosts = $derived(this.members.map((member) => member.host).join(" "));
   readonly #labId = $derived(this.state?.lab.id);
   /** The faults, grouped as they are listed and undone. */

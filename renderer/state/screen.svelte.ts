@@ -43,6 +43,7 @@ export type DialogRequest =
   | { readonly kind: "link"; readonly fault: LinkFaultKind; readonly from: string; readonly to: string }
   | { readonly kind: "disk"; readonly fault: DiskFaultKind; readonly host: string }
   | { readonly kind: "skew" | "flip" | "break"; readonly host: string }
+  | { readonly kind: "zone-latency"; readonly zone: string }
   | { readonly kind: "save-recording" }
   | { readonly kind: "labs"; readonly page: LabsPage }
   | { readonly kind: "glossary"; readonly term?: GlossaryId }

@@ -51,7 +51,7 @@
 </script>
 
 <section class="view" aria-label={text.views.cluster} data-testid="cluster">
-  <div class="pane-head">
+  <div class="pane-head" class:crowded={isKubernetes}>
     <h1>{text.views.cluster}</h1>
     {#if lab.state !== null}<span class="count">
         {showsPicture || showsSurvival || lab.members.every(hasNoEtcd)
@@ -93,5 +93,15 @@
 <style>
   .view {
     container: cluster / size;
+  }
+  /* The four tabs of a Kubernetes lab need the room of the count and of the slider's label. */
+  @container cluster (max-width: 740px) {
+    .crowded .count,
+    .crowded :global(label:not(.slow) span) {
+      display: none;
+    }
+    .crowded :global(input) {
+      width: 56px;
+    }
   }
 </style>

@@ -3,6 +3,7 @@
   import { shows } from "../../parts/visible.svelte.ts";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import { zonesText } from "../../text/zones.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { undrawn }: { undrawn: number } = $props();
@@ -20,6 +21,7 @@
       </span>
     {/if}
     {#if shows("legend-leader")}<span><Term id="leader" label={t.leader} /></span>{/if}
+    {#if lab.zones.length > 0 && shows("zone-buttons")}<span><Term id="zone" label={zonesText.legend} /></span>{/if}
     {#if lab.members.length > 1 && builtIn > 0}
       {#if shows("election-timer")}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
       {#if shows("legend-messages")}

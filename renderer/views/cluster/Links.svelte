@@ -52,12 +52,13 @@
 
   /**
    * A cut in both directions gets one mark in the middle. Other faults are marked on their direction, near the sender.
+   * A zone's fault is marked once, on the zone.
    */
   const marks = $derived.by(() => {
     const found: Mark[] = [];
     for (const { a, b, ends } of pairs) {
       const of = (from: string, to: string): ActiveFault[] =>
-        lab.faults.filter((fault) => fault.host === from && fault.to === to);
+        lab.directFaults.filter((fault) => fault.host === from && fault.to === to);
       const there = of(a, b);
       const back = of(b, a);
       const cutThere = there.some((fault) => fault.kind === "cut");

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { MemberView } from "../../../core/contract/state.ts";
   import { memberActions, memberMenu } from "../../actions/index.ts";
+  import ActionIcon from "../../parts/ActionIcon.svelte";
   import Icon from "../../parts/Icon.svelte";
   import { screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -15,17 +16,7 @@
 </script>
 
 {#each memberActions(member).slice(0, count) as action (action.id)}
-  <button
-    class="btn quiet icon"
-    class:danger={action.tone === "bad"}
-    aria-label={action.label}
-    title={action.blocked || action.label}
-    disabled={(action.blocked ?? "") !== ""}
-    data-testid={action.id}
-    onclick={() => action.run()}
-  >
-    <Icon name={action.icon ?? ""} size={14} />
-  </button>
+  <ActionIcon {action} />
 {/each}
 <button class="btn quiet icon" aria-label={text.cluster.more(member.host)} aria-haspopup="menu" onclick={openMenu}>
   <Icon name="more" />

@@ -7,6 +7,8 @@
   import { shows } from "../../parts/visible.svelte.ts";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import { zonesText } from "../../text/zones.ts";
+  import ZoneLabel from "../zones/ZoneLabel.svelte";
   import MemberButtons from "./MemberButtons.svelte";
   import Term from "../../glossary/Term.svelte";
   import { roleTerm } from "../../glossary/terms.ts";
@@ -35,51 +37,59 @@
         </th>
       </tr>
     </thead>
-    <tbody>
-      {#each lab.members as member (member.host)}
-        {@const raft = member.raft}
-        {@const health = healthOf(member, lab.clusterStatus)}
-        <tr
-          class:sel={member.host === selected}
-          class:faint={!isLive(member)}
-          data-testid="member-{member.host}"
-          data-role={roleOf(member) ?? ""}
-          data-process={member.process}
-          data-health={health.tone}
-        >
-          <th scope="row">
-            <button
-              class="name"
-              aria-pressed={member.host === selected}
-              onclick={() => (screen.selection = { kind: "member", host: member.host })}
-            >
-              <span class="dot {health.tone}"></span>{member.host}
-            </button>
-            {#if health.problem !== ""}<span class="badge {health.tone}">{health.problem}</span>{/if}
-          </th>
-          <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>
-            <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
-          </td>
-          {#if shows("terms")}
-            <td>
-              {#if raft !== null}<TermChip term={raft.term} />{/if}
+    {#each lab.hostGroups as group (group.name)}
+      <tbody data-testid={group.name === "" ? undefined : `zone-${group.name}`}>
+        {#if lab.zones.length > 0}
+          <tr class="zone"><th scope="rowgroup" colspan={shows("terms") ? 10 : 9}><ZoneLabel {group} /></th></tr>
+        {/if}
+        {#each lab.members.filter(({ host }) => group.hosts.includes(host)) as member (member.host)}
+          {@const raft = member.raft}
+          {@const health = healthOf(member, lab.clusterStatus)}
+          <tr
+            class:sel={member.host === selected}
+            class:faint={!isLive(member)}
+            data-testid="member-{member.host}"
+            data-role={roleOf(member) ?? ""}
+            data-process={member.process}
+            data-health={health.tone}
+          >
+            <th scope="row">
+              <button
+                class="name"
+                aria-pressed={member.host === selected}
+                onclick={() => (screen.selection = { kind: "member", host: member.host })}
+              >
+                <span class="dot {health.tone}"></span>{member.host}
+              </button>
+              {#if health.problem !== ""}<span class="badge {health.tone}">{health.problem}</span>{/if}
+            </th>
+            <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>
+              <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
             </td>
-          {/if}
-          <td class="right">{raft === null ? "" : count(raft.commit)}</td>
-          <td class="right">{raft === null ? "" : count(raft.applied)}</td>
-          <td class="right">{raft === null ? "" : count(raft.revision)}</td>
-          <td class="right">{raft === null ? "" : count(raft.keys)}</td>
-          <td class="right">{raft === null ? "" : size(raft.dbSize)}</td>
-          <td class="right" class:warn={raft !== null && raft.fsyncMs >= 10}>
-            {raft === null ? "" : milliseconds(raft.fsyncMs)}
-          </td>
-          <td class="actions">
-            <MemberButtons {member} count={2} />
-          </td>
-        </tr>
-      {/each}
-    </tbody>
+            {#if shows("terms")}
+              <td>
+                {#if raft !== null}<TermChip term={raft.term} />{/if}
+              </td>
+            {/if}
+            <td class="right">{raft === null ? "" : count(raft.commit)}</td>
+            <td class="right">{raft === null ? "" : count(raft.applied)}</td>
+            <td class="right">{raft === null ? "" : count(raft.revision)}</td>
+            <td class="right">{raft === null ? "" : count(raft.keys)}</td>
+            <td class="right">{raft === null ? "" : size(raft.dbSize)}</td>
+            <td class="right" class:warn={raft !== null && raft.fsyncMs >= 10}>
+              {raft === null ? "" : milliseconds(raft.fsyncMs)}
+            </td>
+            <td class="actions">
+              <MemberButtons {member} count={2} />
+            </td>
+          </tr>
+        {/each}
+      </tbody>
+    {/each}
   </table>
+  {#each lab.zoneLatencies as { zones, ms } (zones.join(" "))}
+    <p class="latency small muted">{zonesText.latency.between(...zones, ms)}</p>
+  {/each}
 </div>
 
 <style>
@@ -101,6 +111,7 @@
     border-bottom: 1px solid var(--line);
     position: sticky;
     top: 0;
+    z-index: 2;
     background: var(--background);
   }
   td,
@@ -117,6 +128,19 @@
   }
   tbody tr:hover {
     background: var(--hover);
+  }
+  tbody .zone,
+  tbody .zone:hover {
+    height: 32px;
+    background: var(--sunken);
+    border-bottom-color: var(--line-strong);
+  }
+  .zone th {
+    padding: 0 var(--s1);
+  }
+  .latency {
+    margin: var(--s2);
+    overflow-wrap: anywhere;
   }
   .sel {
     background: var(--accent-soft);

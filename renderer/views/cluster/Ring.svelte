@@ -1,21 +1,24 @@
 <!--
-  The members on a ring, with their links and the messages in flight. Positions are fixed for a given set of members,
+  The members on a ring, with their links and the messages in flight. Positions are fixed for given members and zones,
   except that a member that is dragged away is partitioned, and stays there until it is reconnected.
 -->
 <script lang="ts">
   import { act } from "../../actions/act.ts";
-  import { roleOf } from "../../derive/member-display.ts";
+  import { isLive, roleOf } from "../../derive/member-display.ts";
   import { sidesOf } from "../../derive/partition.ts";
   import { lab, preferences, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import { lanesHeight } from "../zones/frames.ts";
+  import ZoneRegions from "../zones/ZoneRegions.svelte";
   import { DragState } from "./drag-state.svelte.ts";
   import type { DraggedMember } from "./drag-state.svelte.ts";
   import { MessageAnimations } from "./message-animations.ts";
-  import { FACTS_WIDTH_TIGHT, isCrossed, isCrowded, ringPlaces } from "./geometry.ts";
+  import { isCrossed } from "./geometry.ts";
   import Legend from "./Legend.svelte";
   import Links from "./Links.svelte";
   import MemberFacts from "./MemberFacts.svelte";
   import MemberNode from "./MemberNode.svelte";
+  import { layOutRing } from "./ring-layout.ts";
 
   /** With more members than this, message labels would overlap them. */
   const WORDED_MAX = 6;
@@ -25,21 +28,17 @@
   let undrawn = $state(0);
   let undrawnUntil = 0;
 
-  const hosts = $derived(lab.members.map((member) => member.host).join(" "));
-  const names = $derived(hosts.split(" "));
-  const roomy = $derived(ringPlaces(names.length, width, height));
-  const tight = $derived(isCrowded(roomy, width));
-  const homes = $derived.by(() => {
-    const found = tight ? ringPlaces(names.length, width, height, FACTS_WIDTH_TIGHT) : roomy;
-    return new Map(found.map((place, at) => [names[at] ?? "", place]));
-  });
+  const names = $derived(lab.hostGroups.flatMap(({ hosts }) => hosts));
+  const below = $derived(lanesHeight(lab.zoneLatencies));
+  const layout = $derived(layOutRing(lab.hostGroups, width, height, below));
 
   const apart = new DragState();
-  const places = $derived(apart.places(homes, width, height));
+  const places = $derived(apart.places(layout.places, layout.width, layout.height));
   const all = $derived([...places.values()]);
-  const sides = $derived(sidesOf(names, lab.faults));
+  // Dragging neither causes nor ends the isolation of a zone.
+  const sides = $derived(sidesOf(names, lab.directFaults));
 
-  $effect(() => apart.follow(names, lab.faults, lab.connected));
+  $effect(() => apart.follow(names, lab.directFaults, lab.connected));
 
   function dropped({ host, side, home }: DraggedMember): void {
     // Dropping a member on the ring joins the members that were not dragged away.
@@ -70,7 +69,7 @@
 
   function fly(layer: HTMLElement): () => void {
     // Restart when the ring is resized, because messages in flight would move to the old positions.
-    void [width, height];
+    void layout;
     const flights = new MessageAnimations(layer, {
       place: (host) => places.get(host) ?? places.get(lab.hostOf(host)),
       termOf: (host) => (lab.member(host) ?? lab.member(lab.hostOf(host)))?.raft?.term ?? 0,
@@ -94,33 +93,36 @@
 
 <div class="stage">
   <div class="ring" bind:clientWidth={width} bind:clientHeight={height}>
-    <svg {width} {height} aria-hidden="true">
-      <Links {places} />
-    </svg>
-    <div class="flights" aria-hidden="true" {@attach fly}></div>
-    <ul aria-label={text.cluster.members(lab.members.length)}>
-      {#each lab.members as member (member.host)}
-        {@const place = places.get(member.host)}
-        {#if place !== undefined}
-          <li data-testid="member-{member.host}" data-role={roleOf(member) ?? ""} data-process={member.process}>
-            <MemberNode
-              {member}
-              {place}
-              {apart}
-              separated={sides.length > 1 && (apart.isAway(member.host) || sides[0]?.includes(member.host) !== true)}
-              ondrop={dropped}
-            />
-            {#if apart.carried?.host !== member.host}<MemberFacts
+    <div class="scaled" style:zoom={layout.scale}>
+      {#if layout.frames.length > 0}<ZoneRegions frames={layout.frames} latencies={lab.zoneLatencies} />{/if}
+      <svg width={layout.width} height={layout.height} aria-hidden="true">
+        <Links {places} />
+      </svg>
+      <div class="flights" aria-hidden="true" {@attach fly}></div>
+      <ul aria-label={text.cluster.members(lab.members.length)}>
+        {#each places as [host, place] (host)}
+          {@const member = lab.member(host)}
+          {#if member !== undefined}
+            <li data-testid="member-{member.host}" data-role={roleOf(member) ?? ""} data-process={member.process}>
+              <MemberNode
                 {member}
                 {place}
-                {tight}
-                {height}
-                short={isCrossed(place, all)}
-              />{/if}
-          </li>
-        {/if}
-      {/each}
-    </ul>
+                {apart}
+                separated={sides.length > 1 && (apart.isAway(member.host) || sides[0]?.includes(member.host) !== true)}
+                ondrop={dropped}
+              />
+              {#if apart.carried?.host !== member.host && layout.cards !== "none"}<MemberFacts
+                  {member}
+                  {place}
+                  tight={layout.cards === "tight"}
+                  height={layout.height}
+                  short={isCrossed(place, all) && (isLive(member) || layout.frames.length === 0)}
+                />{/if}
+            </li>
+          {/if}
+        {/each}
+      </ul>
+    </div>
     <p class="carry" role="status" class:shown={apart.carried !== null} data-testid="carry">
       {apart.carried === null ? "" : text.cluster.carry(apart.carried.host, apart.carried.home, apart.carried.side)}
     </p>
@@ -157,6 +159,10 @@
     flex: 1;
     min-width: 0;
     overflow: hidden;
+  }
+  .scaled {
+    position: absolute;
+    inset: 0;
   }
   /* Scale up on very large screens. */
   @container cluster (min-width: 1900px) and (min-height: 1000px) {

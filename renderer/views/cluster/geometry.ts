@@ -15,7 +15,7 @@ export const NODE_RADIUS = 36;
 /** The width of a member's card. If members are too close for it, the tight card has only two lines. */
 export const FACTS_WIDTH = 156;
 export const FACTS_WIDTH_TIGHT = 92;
-const FACTS_HEIGHT = 118;
+export const FACTS_HEIGHT = 118;
 const FACTS_HEIGHT_SHORT = 62;
 /** The gap between a member and its card, and the width that the card's text fills. */
 const FACTS_GAP = 16;

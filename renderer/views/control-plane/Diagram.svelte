@@ -1,7 +1,10 @@
 <!-- The hosts with their programs, connections and traffic, as large as the room allows. -->
 <script lang="ts">
   import type { LabState } from "../../../core/contract/state.ts";
+  import { lab } from "../../state/app.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
+  import { lanesHeight } from "../zones/frames.ts";
+  import ZoneRegions from "../zones/ZoneRegions.svelte";
   import { layOut, nearestBox } from "./layout.ts";
   import Lines from "./Lines.svelte";
   import ProgramBox from "./ProgramBox.svelte";
@@ -23,7 +26,8 @@
   let height = $state(0);
   let pointed = $state("");
   let focused = $state("");
-  const layout = $derived(layOut(columns, width - SLACK, height - SLACK));
+  const below = $derived(lanesHeight(lab.zoneLatencies));
+  const layout = $derived(layOut(columns, width - SLACK, height - SLACK, below));
   // The state changes several times a second, and the links rarely do.
   const linksText = $derived(JSON.stringify(linksOf(labState)));
   const links = $derived(JSON.parse(linksText) as Link[]);
@@ -45,6 +49,7 @@
   <div class="scroll">
     {#if width > 0}
       <div class="diagram" style:zoom={layout.scale} style:width="{layout.width}px" style:height="{layout.height}px">
+        {#if layout.zones.length > 0}<ZoneRegions frames={layout.zones} latencies={lab.zoneLatencies} />{/if}
         <Lines {layout} {links} {oneCluster} {pointed} />
         <Traffic {layout} {onundrawn} {onlag} />
         <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->

@@ -3,6 +3,7 @@
  * the API, load balancers, API servers, and etcd. Lines run only between layers, so none can join two components.
  */
 import type { Endpoint } from "../../../core/contract/control-plane.ts";
+import { LABEL_HEIGHT, type ZoneFrame } from "../zones/frames.ts";
 import { CLIENTS, type HostColumn, keyOf, type ProgramName } from "./topology.ts";
 
 export interface Rectangle {
@@ -23,6 +24,8 @@ export interface Layout {
   readonly width: number;
   readonly height: number;
   readonly hosts: readonly (Rectangle & { readonly host: string })[];
+  /** Empty in a lab without zones. */
+  readonly zones: readonly ZoneFrame[];
   /** By `keyOf`, in reading order. */
   readonly boxes: ReadonlyMap<string, Box>;
   /** The top of the load balancers' layer; undefined if there is no load balancer. */
@@ -47,6 +50,8 @@ const HEIGHTS = [58, 36, 38, ETCD_SIZE] as const;
 const BANDS = { narrow: 26, wide: 44 } as const;
 const MARGIN = 9;
 const HOST_GAP = 6;
+/** Between the frame of a zone and its hosts. */
+const ZONE_PADDING = 5;
 const PADDING = 5;
 const BOX_GAP = 4;
 /** Above the first layer are the host's name and the Leases. */
@@ -55,6 +60,8 @@ const FOOT = 10;
 const EMPTY_WIDTH = 36;
 /** Below this zoom the text would be unreadable, so the picture scrolls instead. */
 const SCALE_MIN = 0.8;
+/** Five control planes in three zones still fit a window of 1280 by 800. */
+const ZONED_SCALE_MIN = 0.75;
 const SCALE_MAX = 1.3;
 /** How far spare room widens the columns and the boxes, and lengthens the lines. */
 const STRETCH_MAX = { columns: 1.7, boxes: 1.3, bands: 2.4 } as const;
@@ -84,14 +91,20 @@ function arrangeColumn(programs: readonly ProgramName[]): { width: number; cente
   return { width: Math.max(PADDING + inner, left + SHAPES.haproxy.width) + PADDING, centers };
 }
 
+/** The names of the groups of hosts, from left to right; none in a lab without zones. */
+const groupsOf = (columns: readonly HostColumn[]): string[] =>
+  columns.some(({ zone }) => zone !== "") ? [...new Set(columns.map(({ zone }) => zone))] : [];
+
 /** The width that the picture needs at a zoom of 1. */
 export function leastWidth(columns: readonly HostColumn[]): number {
-  return (
-    2 * MARGIN + SHAPES.client.width + sum(columns.map(({ programs }) => HOST_GAP + arrangeColumn(programs).width))
-  );
+  const hosts = sum(columns.map(({ programs }) => HOST_GAP + arrangeColumn(programs).width));
+  return 2 * MARGIN + SHAPES.client.width + hosts + 2 * ZONE_PADDING * groupsOf(columns).length;
 }
 
-export function layOut(columns: readonly HostColumn[], roomWidth: number, roomHeight: number): Layout {
+/** @param below the room for the latencies between zones */
+export function layOut(columns: readonly HostColumn[], roomWidth: number, roomHeight: number, below = 0): Layout {
+  const groups = groupsOf(columns);
+  const [label, padding] = groups.length > 0 ? [LABEL_HEIGHT, ZONE_PADDING] : [0, 0];
   const hasBalancer = columns.some(({ programs }) => programs.includes("haproxy"));
   const layers = Object.values(Layer).filter((layer) => hasBalancer || layer !== Layer.balancers);
   const isEtcdExternal = columns.some(
@@ -101,19 +114,20 @@ export function layOut(columns: readonly HostColumn[], roomWidth: number, roomHe
     if (layer === Layer.clients) return 0;
     return layer === layers[1] || (layer === Layer.etcd && isEtcdExternal) ? BANDS.wide : BANDS.narrow;
   };
-  const fixed = HEAD + FOOT + sum(layers.map((layer) => HEIGHTS[layer]));
+  const fixed = label + HEAD + FOOT + padding + below + sum(layers.map((layer) => HEIGHTS[layer]));
   const bands = sum(layers.map(bandOf));
   const least = { width: leastWidth(columns), height: fixed + bands + PADDING };
 
   const fit = Math.min(roomWidth / least.width, roomHeight / least.height);
   // Spare room goes first to the lines, and only then to the text.
-  const scale = fit < 1 ? Math.max(SCALE_MIN, fit) : clamp(fit / 1.2, 1, SCALE_MAX);
+  const scale =
+    fit < 1 ? Math.max(groups.length > 0 ? ZONED_SCALE_MIN : SCALE_MIN, fit) : clamp(fit / 1.2, 1, SCALE_MAX);
   const width = Math.max(least.width, roomWidth / scale);
   const height = Math.max(least.height, roomHeight / scale);
   const wider = Math.min(STRETCH_MAX.columns, width / least.width);
   const longer = Math.min(STRETCH_MAX.bands, (height - fixed - PADDING) / bands);
 
-  const top = Math.max(0, (height - PADDING - fixed - bands * longer) / 2);
+  const top = label + Math.max(0, (height - PADDING - fixed - bands * longer) / 2);
   const tops = new Map<Layer, number>();
   let y = top + HEAD;
   for (const layer of layers) {
@@ -135,15 +149,20 @@ export function layOut(columns: readonly HostColumn[], roomWidth: number, roomHe
   const areClientsLast = columns.findIndex(({ programs }) => programs.includes("haproxy")) >= columns.length / 2;
   place(CLIENTS, areClientsLast ? width - x - clients / 2 : x + clients / 2);
   x += (areClientsLast ? 0 : clients) - HOST_GAP * wider;
-  const hosts = columns.map(({ host, programs }) => {
+  const hosts = columns.map(({ host, zone, programs }, at) => {
     const column = arrangeColumn(programs);
-    const left = x + HOST_GAP * wider;
-    x = left + column.width * wider;
+    const left = x + (HOST_GAP + (zone === columns[at - 1]?.zone ? 0 : padding)) * wider;
+    x = left + (column.width + (zone === columns[at + 1]?.zone ? 0 : padding)) * wider;
     const own = programs.map((name) => place({ host, name }, left + column.centers.get(name)! * wider));
     const bottom = Math.max(top + HEAD + HEIGHTS[0], ...own.map((box) => box.y + box.height));
-    return { host, x: left, y: top, width: x - left, height: bottom + FOOT - top };
+    return { host, x: left, y: top, width: column.width * wider, height: bottom + FOOT - top };
   });
-  return { scale, width, height, hosts, boxes, balancerTop: tops.get(Layer.balancers) };
+  const zones = groups.map((zone): ZoneFrame => {
+    const own = hosts.filter((_, at) => columns[at]!.zone === zone);
+    const [left, right] = [own[0]!.x - padding, own.at(-1)!.x + own.at(-1)!.width + padding];
+    return { zone, x: left, y: top - label, width: right - left, height: y + FOOT + padding - top + label };
+  });
+  return { scale, width, height, hosts, zones, boxes, balancerTop: tops.get(Layer.balancers) };
 }
 
 /** The box that an arrow key leads to: the next in the same layer, or the nearest in the next layer. */

@@ -6,6 +6,7 @@ import { type ClusterStatus, follows } from "../../derive/cluster-status.ts";
 import { marksOf } from "../../derive/fault-marks.ts";
 import { memberLabel, roleOf } from "../../derive/member-display.ts";
 import { healthOf } from "../../derive/member-health.ts";
+import { directFaultsOf } from "../../derive/zones.ts";
 import { pictureText } from "../../text/control-plane.ts";
 import { isElection, leaseOf, remainingMs } from "./leases.ts";
 import { isSame } from "./topology.ts";
@@ -27,7 +28,11 @@ function etcdStatus(state: LabState, cluster: ClusterStatus | null, host: string
   const { tone, problem } = healthOf(member, cluster);
   const isOwn = (fault: ActiveFault): boolean =>
     (fault.host === host || fault.to === host) && fault.part === undefined && fault.kind !== "paused";
-  const kinds = new Map(state.faults.filter(isOwn).map((fault) => [fault.kind, fault]));
+  const kinds = new Map(
+    directFaultsOf(state.faults)
+      .filter(isOwn)
+      .map((fault) => [fault.kind, fault]),
+  );
   return {
     tone: tone === "faint" ? "idle" : tone,
     state: memberLabel(member),

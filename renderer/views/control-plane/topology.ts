@@ -3,11 +3,14 @@ import { isComponent } from "../../../core/contract/components.ts";
 import type { Endpoint } from "../../../core/contract/control-plane.ts";
 import type { FaultKind, LabState } from "../../../core/contract/state.ts";
 import { hasNoEtcd } from "../../derive/member-display.ts";
+import { hostGroupsOf } from "../../derive/zones.ts";
 
 export type ProgramName = Endpoint["name"];
 
 export interface HostColumn {
   readonly host: string;
+  /** "" if the host is in no zone. */
+  readonly zone: string;
   /** In reading order. */
   readonly programs: readonly ProgramName[];
 }
@@ -29,14 +32,19 @@ export const keyOf = ({ host, name }: Endpoint): string => (name === "client" ? 
 export const isSame = (a: Endpoint | null, b: Endpoint): boolean => a !== null && keyOf(a) === keyOf(b);
 export const linkKey = (from: Endpoint, to: Endpoint): string => `${keyOf(from)} ${keyOf(to)}`;
 
+/** The hosts of a zone are adjacent. */
 export function columnsOf({ members, services, controlPlane }: LabState): HostColumn[] {
   const components = [...services.filter(isComponent), ...(controlPlane?.embedded ?? [])];
-  return members.map((member) => ({
-    host: member.host,
-    programs: ORDER.filter((name) =>
-      name === "etcd" ? !hasNoEtcd(member) : components.some((one) => one.host === member.host && one.name === name),
-    ),
-  }));
+  const order = hostGroupsOf(members).flatMap(({ hosts }) => hosts);
+  return members
+    .toSorted((a, b) => order.indexOf(a.host) - order.indexOf(b.host))
+    .map((member) => ({
+      host: member.host,
+      zone: member.zone ?? "",
+      programs: ORDER.filter((name) =>
+        name === "etcd" ? !hasNoEtcd(member) : components.some((one) => one.host === member.host && one.name === name),
+      ),
+    }));
 }
 
 export function linksOf({ controlPlane, faults, services }: LabState): Link[] {
