@@ -131,5 +131,25 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await palette("resume the kubelet");
       await box("kubelet on m1, running").waitFor();
     });
+
+    test('"What does this survive?" keeps its prediction while a row is tried, and shows the observation', async () => {
+      const cell = (id: string, outcome: string): Promise<void> =>
+        page.getByTestId("survival-host-m1").locator(`[data-testid="${id}"][data-outcome="${outcome}"]`).waitFor();
+      const answer = page.getByTestId("survival-answer");
+      await palette("what does this survive");
+      await answer.getByText("Writes stop if any one host is lost.").waitFor();
+      await cell("predicted-api", "stops");
+      await box("Power off m1").press("Enter");
+      for (const column of ["writes", "reads", "api"]) await cell(`observed-${column}`, "stops");
+      expect(await answer.innerText()).toBe("Writes stop if any one host is lost.");
+      await focused("survival-try-host-m1");
+      expect(await violationsInThemes(page)).toEqual([]);
+      await press("r");
+      await page.getByText("Not available in a recording").waitFor();
+      await press("r");
+      await box("Power on m1").press("Enter");
+      await box("Power off m1").waitFor();
+      await page.getByTestId("observed-writes").waitFor({ state: "detached" });
+    });
   },
 );
