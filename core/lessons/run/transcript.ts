@@ -14,7 +14,7 @@ const PROMPT_LINE = /\w+@[\w.-]+:\S*[#$] .*/g;
 const READ = /^(ls|cat|clear|help|pwd|etcdctl +(get|member +list|endpoint)|kubectl +(get|describe))( [\w ./=:,-]*)?$/;
 /** The UI's commands that change the lab. */
 const CONTROL =
-  /^(fault\.|step\.|controllers\.|part\.|lease\.|member\.(kill|pause|resume|stop|start|restart)|keys\.(put|delete)|snapshots\.(save|restore))/;
+  /^(fault\.|zone\.|step\.|controllers\.|part\.|lease\.|member\.(kill|pause|resume|stop|start|restart)|keys\.(put|delete)|snapshots\.(save|restore))/;
 
 export interface TypedCommand {
   readonly host: string;
