@@ -75,18 +75,18 @@ export class PeerRelay {
 
   private listen(address: string, port: number): Server {
     const options = { pauseOnConnect: true, noDelay: true, allowHalfOpen: true };
-    const server = createServer(options, (socket) => this.accept(socket, address, port));
+    const server = createServer(options, (socket) => void this.accept(socket, address, port));
     // If the port is taken, so is etcd's own, and etcd reports that.
     return server.on("error", () => undefined).listen(port, address);
   }
 
-  private accept(socket: Socket, to: string, port: number): void {
+  private async accept(socket: Socket, to: string, port: number): Promise<void> {
     this.track(socket);
     // The hosts' own programs, such as curl, run in this process, and the lab applies its cuts to them.
-    const pid = dialerOf(socket, [...this.addresses.keys(), process.pid]);
+    const pid = await dialerOf(socket, [...this.addresses.keys(), process.pid]);
     // A connection from an unknown sender could bypass a cut. etcd dials again.
-    if (pid === undefined) return void socket.destroy();
-    const from = this.addresses.get(pid) ?? to;
+    const from = pid === process.pid ? to : this.addresses.get(pid ?? 0);
+    if (from === undefined) return void socket.destroy();
     // etcd compares the source address with the peer's certificate.
     const target = { host: hiddenAddress(to), port, localAddress: from };
     relayConnection(socket, target, [this.link(from, to), this.link(to, from)], (opened) => this.track(opened));

@@ -1,17 +1,28 @@
 /** Finds the process at the other end of a loopback connection. Linux only: it reads /proc. */
-import { readdirSync, readFileSync, readlinkSync } from "node:fs";
+import { readdirSync, readlinkSync } from "node:fs";
+import { readFile } from "node:fs/promises";
 import type { Socket } from "node:net";
+import { setTimeout } from "node:timers/promises";
+
+const BATCH_MS = 50;
+let nextTable: Promise<string> | undefined;
+
+/** The kernel takes tens of milliseconds to list its sockets, so connections that arrive together share one list. */
+function socketTable(): Promise<string> {
+  return (nextTable ??= setTimeout(BATCH_MS).then(() => {
+    nextTable = undefined;
+    return readFile("/proc/net/tcp", "latin1");
+  }));
+}
 
 /** @returns undefined if none of the processes has the other end, or if it has been closed */
-export function dialerOf(accepted: Socket, pids: Iterable<number>): number | undefined {
+export async function dialerOf(accepted: Socket, pids: readonly number[]): Promise<number | undefined> {
   const { remoteAddress, remotePort, localAddress, localPort } = accepted;
   if (remoteAddress === undefined || localAddress === undefined) return undefined;
   const ends = ` ${procAddress(remoteAddress, remotePort!)} ${procAddress(localAddress, localPort!)} `;
-  const row = readFileSync("/proc/net/tcp", "latin1")
-    .split("\n")
-    .find((line) => line.includes(ends));
-  const inode = row?.trim().split(/\s+/)[9];
-  return inode === undefined ? undefined : [...pids].find((pid) => hasOpen(pid, `socket:[${inode}]`));
+  // The state, the queues, the timer, the retransmissions, the user and the probes come before the inode.
+  const inode = new RegExp(String.raw`${ends}(?:\S+ +){6}(\d+)`).exec(await socketTable())?.[1];
+  return inode === undefined ? undefined : pids.find((pid) => hasOpen(pid, `socket:[${inode}]`));
 }
 
 /** 127.0.0.1:2380 is 0100007F:094C. */
