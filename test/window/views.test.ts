@@ -334,6 +334,7 @@ describe.skipIf(chromiumPath === undefined)(
         ["reorder messages m1 to m2", "9", "reorders 9% of its messages"],
         ["jitter m1 to m2", "30", "has up to 30 ms of jitter"],
         ["limit bandwidth m1 to m2", "1024", "is limited to 1024 bytes per second"],
+        ["stall messages m1 to m2", "300", "stalls for 300 ms every 10 seconds"],
       ] as const) {
         await page.keyboard.press("F1");
         await page.keyboard.type(words);

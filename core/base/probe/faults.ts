@@ -18,6 +18,8 @@ export interface LinkFault {
   readonly reorder: number;
   /** bytes per second; 0 = no limit */
   readonly bandwidth: number;
+  /** nothing arrives for this long at the start of each STALL_PERIOD_MS */
+  readonly stallMs: number;
 }
 
 export const noLinkFault: LinkFault = {
@@ -28,7 +30,17 @@ export const noLinkFault: LinkFault = {
   duplicate: 0,
   reorder: 0,
   bandwidth: 0,
+  stallMs: 0,
 };
+
+export const STALL_PERIOD_MS = 10_000;
+
+/**
+ * How long a stall holds a message. Stalls follow the wall clock, so all links stall together, as they do behind one
+ * congested router.
+ * @param dueAt when the message would arrive, in ms since 1970
+ */
+export const stallWaitMs = (stallMs: number, dueAt: number): number => Math.max(0, stallMs - (dueAt % STALL_PERIOD_MS));
 
 export interface DiskFault {
   /** added to every fdatasync of the WAL and of the database */

@@ -20,6 +20,6 @@ export const fault: LinkFaultEntry = {
     badge: "limited",
     title: (from, to) => `Limit bandwidth from ${from} to ${to}`,
     label: "Bytes per second",
-    hint: "Limits the bandwidth in this direction. Snapshots and large values take longer, and heartbeats queue behind them.",
+    hint: "Limits the bandwidth in this direction. Snapshots and large values take longer. A heartbeat waits behind at most 64 KiB of them.",
   },
 };

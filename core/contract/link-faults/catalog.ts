@@ -6,3 +6,4 @@ export { fault as duplicate } from "./duplicate.ts";
 export { fault as jitter } from "./jitter.ts";
 export { fault as loss } from "./loss.ts";
 export { fault as reorder } from "./reorder.ts";
+export { fault as stall } from "./stall.ts";

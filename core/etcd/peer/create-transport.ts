@@ -3,13 +3,18 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { DropReason } from "./link-events.ts";
-import { LinkShaper } from "./link-faults.ts";
+import { type Handling, LinkShaper } from "./link-faults.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";
 import { PeerAgents } from "./outgoing-requests.ts";
 import { PeerRequestHandlers } from "./request-handlers.ts";
 import { RemoteOnly, RemotePeer } from "./remote-peer.ts";
 import { PeerMetrics } from "./peer-metrics.ts";
 import type { DatabaseSource, LinkFaults, PeerCounters, Transport, TransportOptions } from "./transport.ts";
+
+const handlingOf = (type: number): Handling => ({
+  once: type === MessageType.MsgProp,
+  overtakes: type !== MessageType.MsgApp,
+});
 
 /**
  * Starts with no peers. The caller owns the peer port's server, which needs requestTimeout 0 and keepAliveTimeout above
@@ -39,7 +44,7 @@ class HttpTransport implements Transport {
       shapeIncoming: (id, { type }, bytes, deliver, drop) => {
         const shaper = this.incoming.get(id);
         if (!shaper || shaper.idle) deliver();
-        else shaper.submit(bytes, deliver, drop, type === MessageType.MsgProp);
+        else shaper.submit(bytes, deliver, drop, handlingOf(type));
       },
       observe: options.observe,
     };
@@ -187,7 +192,7 @@ class HttpTransport implements Transport {
   private shape(message: Message, go: () => void, drop: (reason: DropReason) => void): void {
     const shaper = this.shapers.get(message.to);
     if (!shaper || shaper.idle) go();
-    else shaper.submit(Message.size(message), go, drop, message.type === MessageType.MsgProp);
+    else shaper.submit(Message.size(message), go, drop, handlingOf(message.type));
   }
 
   private drop(message: Message, reason: DropReason): void {

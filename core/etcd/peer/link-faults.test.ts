@@ -137,6 +137,30 @@ describe("a shaped link", () => {
     expect(shaper.lineDelay(250)).toBe(500);
   });
 
+  it("lets heartbeats overtake all but 64 KiB of a large append, and keeps their order", () => {
+    const { clock, shaper, log, send } = rig({ bandwidth: 65_536 });
+    send("append", 4 * 65_536);
+    for (const name of ["first", "second"])
+      shaper.submit(
+        0,
+        () => log.push(`${name}@${clock.now()}`),
+        () => undefined,
+        { overtakes: true },
+      );
+    clock.advance(5000);
+    expect(log).toEqual(["first@1000", "second@1000", "append@4000"]);
+  });
+
+  it("holds the messages that would arrive during a stall, every ten seconds", () => {
+    const { clock, log, send } = rig({ delayMs: 100, stallMs: 2500 });
+    for (const [name, waitMs] of Object.entries({ a: 0, b: 2000, c: 1000, d: 6950 })) {
+      clock.advance(waitMs);
+      send(name);
+    }
+    clock.advance(5000);
+    expect(log).toEqual(["a@2500", "b@2500", "c@3100", "d@12500"]);
+  });
+
   it("drops messages that exceed its buffer", () => {
     const { log, send, shaper } = rig({ delayMs: 1000 });
     for (const name of names(4100)) send(name);

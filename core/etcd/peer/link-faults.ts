@@ -1,20 +1,33 @@
 /**
- * Injects faults into one direction of a link: partition, packet loss, duplication, reordering, latency and a bandwidth
- * limit. Deterministic for a given Random and order of messages. It works on whole messages, so streams and POSTs are
- * affected alike.
+ * Injects faults into one direction of a link: partition, packet loss, duplication, reordering, latency, stalls and a
+ * bandwidth limit. Deterministic for a given Random and order of messages. It works on whole messages, so streams and
+ * POSTs are affected alike.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Random } from "../../base/platform/random.ts";
-import { type LinkFault, noLinkFault } from "../../base/probe/faults.ts";
+import { type LinkFault, noLinkFault, stallWaitMs } from "../../base/probe/faults.ts";
 import type { DropReason } from "./link-events.ts";
 
 /** the size of a stream's own buffer */
 const IN_FLIGHT_MAX = 4096;
 /** a message held back for reordering is released if no other arrives within this time */
 const REORDER_WAIT_MS = 100;
+/**
+ * Appends and snapshots have TCP connections of their own. On a narrow link, other messages therefore wait only for
+ * the part of them that is already queued in the network.
+ */
+const QUEUED_BYTES_MAX = 65_536;
+
+export interface Handling {
+  /** never duplicate it: Raft tolerates duplicates of every message but a proposal, and TCP never duplicates one */
+  readonly once?: boolean;
+  /** it is not an append, so it can overtake appends that wait for bandwidth */
+  readonly overtakes?: boolean;
+}
 
 interface InFlight {
   readonly at: number;
+  readonly overtakes: boolean;
   deliver(): void;
   drop(reason: DropReason): void;
 }
@@ -27,19 +40,22 @@ function isHealthy(fault: LinkFault): boolean {
     fault.loss === 0 &&
     fault.duplicate === 0 &&
     fault.reorder === 0 &&
-    fault.bandwidth === 0
+    fault.bandwidth === 0 &&
+    fault.stallMs === 0
   );
 }
 
 export class LinkShaper {
   private fault: LinkFault = noLinkFault;
-  /** sorted by delivery time, which never decreases */
+  /** sorted by delivery time */
   private inFlight: InFlight[] = [];
   private heldBack: InFlight | undefined;
   private holdTimer: Timer | undefined;
   private timer: Timer | undefined;
   /** when the link finishes transmitting what it has accepted so far */
   private lineFreeAt = 0;
+  /** the same, for the messages that overtake */
+  private overtakersSentAt = 0;
 
   constructor(
     private readonly clock: Clock,
@@ -66,17 +82,14 @@ export class LinkShaper {
     this.set(noLinkFault);
   }
 
-  /**
-   * @param bytes the message's size, for the bandwidth limit
-   * @param once never duplicate it: Raft tolerates duplicates of every message but a proposal, and TCP never duplicates
-   *   one
-   */
-  submit(bytes: number, deliver: () => void, drop: (reason: DropReason) => void, once = false): void {
+  /** @param bytes the message's size, for the bandwidth limit */
+  submit(bytes: number, deliver: () => void, drop: (reason: DropReason) => void, handling: Handling = {}): void {
     const { fault } = this;
     if (fault.cut) return drop("cut");
     if (fault.loss > 0 && this.random.float() < fault.loss) return drop("loss");
-    this.schedule(bytes, deliver, drop);
-    if (!once && fault.duplicate > 0 && this.random.float() < fault.duplicate) this.schedule(bytes, deliver, drop);
+    const message = { deliver, drop, overtakes: handling.overtakes === true && fault.bandwidth > 0 };
+    this.schedule(bytes, message);
+    if (!handling.once && fault.duplicate > 0 && this.random.float() < fault.duplicate) this.schedule(bytes, message);
   }
 
   /** Milliseconds to wait before sending `bytes` more. For streamed bodies, which bypass the queue. */
@@ -89,13 +102,15 @@ export class LinkShaper {
     this.dropAll("stopped");
   }
 
-  private schedule(bytes: number, deliver: () => void, drop: (reason: DropReason) => void): void {
+  private schedule(bytes: number, message: Omit<InFlight, "at">): void {
     const { fault } = this;
-    if (this.inFlight.length >= IN_FLIGHT_MAX) return drop("buffer full");
+    if (this.inFlight.length >= IN_FLIGHT_MAX) return message.drop("buffer full");
     const now = this.clock.monotonic();
     const jitter = fault.jitterMs > 0 ? this.random.float() * fault.jitterMs : 0;
-    const arrival = this.occupyLine(now, bytes) + fault.delayMs + jitter;
-    const item: InFlight = { at: Math.max(arrival, this.inFlight.at(-1)?.at ?? 0), deliver, drop };
+    const sentAt = message.overtakes ? this.overtake(now, bytes) : this.occupyLine(now, bytes);
+    const due = sentAt + fault.delayMs + jitter;
+    const arrival = due + stallWaitMs(fault.stallMs, this.clock.now() + due - now);
+    const item: InFlight = { ...message, at: Math.max(arrival, this.lastBefore(message)) };
     if (fault.reorder > 0 && this.heldBack === undefined && this.random.float() < fault.reorder) {
       this.heldBack = item;
       this.holdTimer = this.clock.after(REORDER_WAIT_MS, () => this.releaseHeld());
@@ -112,10 +127,25 @@ export class LinkShaper {
     return this.lineFreeAt;
   }
 
+  private overtake(now: number, bytes: number): number {
+    const msPerByte = 1000 / this.fault.bandwidth;
+    const queueEndsAt = Math.min(this.lineFreeAt, now + QUEUED_BYTES_MAX * msPerByte);
+    this.occupyLine(now, bytes);
+    this.overtakersSentAt = Math.max(now, queueEndsAt, this.overtakersSentAt) + bytes * msPerByte;
+    return this.overtakersSentAt;
+  }
+
+  /** The delivery time of the last message that this one has to follow. */
+  private lastBefore({ overtakes }: Pick<InFlight, "overtakes">): number {
+    return this.inFlight.findLast((other) => !overtakes || other.overtakes)?.at ?? 0;
+  }
+
   private put(item: InFlight): void {
     if (this.inFlight.length === 0 && item.at <= this.clock.monotonic()) item.deliver();
     else {
-      this.inFlight.push(item);
+      const index = this.inFlight.findLastIndex((other) => other.at <= item.at) + 1;
+      this.inFlight.splice(index, 0, item);
+      if (index === 0) this.disarm();
       this.arm();
     }
   }
@@ -140,9 +170,13 @@ export class LinkShaper {
     });
   }
 
-  private dropAll(reason: DropReason): void {
+  private disarm(): void {
     this.timer?.cancel();
     this.timer = undefined;
+  }
+
+  private dropAll(reason: DropReason): void {
+    this.disarm();
     this.holdTimer?.cancel();
     const lost = this.heldBack ? [...this.inFlight, this.heldBack] : this.inFlight;
     this.inFlight = [];

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { runLines, type SmallWorld, smallWorld } from "../testing/small-world.ts";
 import { Latencies } from "./system/fio/latencies.ts";
 import { ownCommands } from "./index.ts";
@@ -96,6 +96,13 @@ describe("a link", () => {
     expect(await output("ping -c 1 m3 | grep -o 'DUP!\\|.*loss'")).toBe(
       "DUP!\n1 packets transmitted, 1 received, +1 duplicates, 0% packet loss\n",
     );
+  });
+
+  it("holds ping's packets until a stall ends", async () => {
+    world.faults.link("m1", "m2", "stall", 300);
+    const now = vi.spyOn(Date, "now").mockReturnValue(1_800_000_000_100);
+    onTestFinished(() => now.mockRestore());
+    expect(Number(/rtt \S+ = ([\d.]+)/.exec(await output("ping -c 1 m2"))![1])).toBeGreaterThanOrEqual(200);
   });
 
   it("can be monitored with ping's timestamps and reports of outstanding replies", async () => {

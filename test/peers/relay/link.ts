@@ -1,6 +1,6 @@
 /** One direction of the network between two hosts, as TCP connections experience it: nothing is lost or reordered. */
 import type { Clock, Timer } from "../../../core/base/platform/clock.ts";
-import type { LinkFault } from "../../../core/base/probe/faults.ts";
+import { type LinkFault, stallWaitMs } from "../../../core/base/probe/faults.ts";
 
 /** How soon held segments are retransmitted after a cut has ended. */
 const RETRANSMIT_MS = 50;
@@ -25,11 +25,12 @@ export class Link {
 
   /** @returns the milliseconds until the segment has left the sender's queue */
   send(bytes: number, deliver: () => void): number {
-    const { delayMs, jitterMs, bandwidth } = this.fault();
+    const { delayMs, jitterMs, bandwidth, stallMs } = this.fault();
     const now = this.clock.monotonic();
     this.freeAt = bandwidth === 0 ? now : Math.max(now, this.freeAt) + (bytes / bandwidth) * 1000;
     const queuedMs = this.freeAt - now;
-    this.inFlight.push({ arrivesAt: this.freeAt + delayMs + this.random() * jitterMs, deliver });
+    const dueMs = queuedMs + delayMs + this.random() * jitterMs;
+    this.inFlight.push({ arrivesAt: now + dueMs + stallWaitMs(stallMs, this.clock.now() + dueMs), deliver });
     if (this.timer === undefined) this.deliverDue();
     return queuedMs;
   }

@@ -35,7 +35,9 @@ export class PeerRelay {
 
   constructor(private readonly release: Release) {
     const { directory, version } = release;
-    this.realEtcd = [{ directory, version, hosts: [], relayedFaults: ["cut", "delay", "jitter", "bandwidth"] }];
+    this.realEtcd = [
+      { directory, version, hosts: [], relayedFaults: ["cut", "delay", "jitter", "bandwidth", "stall"] },
+    ];
   }
 
   /** For `LabOptions.spawnMember`. */

@@ -29,6 +29,7 @@ const faults: readonly ((sim: Simulation, host: Host) => void)[] = [
       duplicate: sim.one([0, 0.1]),
       reorder: sim.one([0, 0.1]),
       bandwidth: 0,
+      stallMs: 0,
     };
     host.suffer({
       outgoing: Object.fromEntries(

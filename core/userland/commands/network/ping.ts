@@ -1,6 +1,6 @@
 /**
- * ping between the hosts of a lab. It shows the effect of link faults on peer traffic: latency, jitter, packet loss,
- * duplication and partitions.
+ * ping between the hosts of a lab. It shows the effect of link faults on peer traffic: latency, jitter, stalls, packet
+ * loss, duplication and partitions.
  */
 import { setImmediate } from "node:timers/promises";
 import { resolveHost } from "../../resolve-host.ts";

@@ -1,6 +1,7 @@
 /** The effects of injected disk, link and clock faults on the tools that measure a host. */
 import { setImmediate } from "node:timers/promises";
 import { pause } from "../../../base/platform/pause.ts";
+import { stallWaitMs } from "../../../base/probe/faults.ts";
 import { causedFaultId } from "../../../contract/zones.ts";
 import type { ShellControl } from "../command.ts";
 import { fdatasyncSync } from "../../../base/platform/confinement/fs.ts";
@@ -54,7 +55,10 @@ export function roundTrips(place: Place, other: string): number[] {
   const way = (link: string, before: number): number[] => {
     const amount = (kind: string): number => amountOf(place, `${kind}:${link}`) ?? 0;
     const copies = Math.random() < amount("loss") ? 0 : Math.random() < amount("duplicate") ? 2 : 1;
-    return Array.from({ length: copies }, () => before + amount("delay") + Math.random() * amount("jitter"));
+    return Array.from({ length: copies }, () => {
+      const due = before + amount("delay") + Math.random() * amount("jitter");
+      return due + stallWaitMs(amount("stall"), Date.now() + due);
+    });
   };
   const own = place.host.name;
   return way(`${own}>${other}`, 0).flatMap((there) => way(`${other}>${own}`, there));
