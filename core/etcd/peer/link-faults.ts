@@ -71,6 +71,16 @@ export class LinkShaper {
     return isHealthy(this.fault) && this.inFlight.length === 0 && this.heldBack === undefined;
   }
 
+  /** The mean latency without stalls. For probes, which bypass the queue. */
+  get latencyMs(): number {
+    return this.fault.delayMs + this.fault.jitterMs / 2;
+  }
+
+  /** How long a stall would hold a probe that is sent now. */
+  get stalledMs(): number {
+    return stallWaitMs(this.fault.stallMs, this.clock.now() + this.latencyMs);
+  }
+
   /** Takes effect immediately. A cut drops the messages in flight; other changes do not affect them. */
   set(fault: LinkFault): void {
     this.fault = fault;

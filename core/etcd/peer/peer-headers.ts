@@ -4,6 +4,8 @@ import { idHex } from "../../base/proto/id-hex.ts";
 
 export const INCOMPATIBLE_VERSION = "incompatible version";
 export const CLUSTER_ID_MISMATCH = "cluster ID mismatch";
+/** Not etcd's: the latency that a link fault adds to the response to a probe. Only the responder knows that fault. */
+export const LATENCY_HEADER = "x-lab-latency-ms";
 
 export interface PeerIdentity {
   readonly localId: bigint;

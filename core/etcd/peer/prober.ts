@@ -2,6 +2,7 @@
 import type { Timer } from "../../base/platform/clock.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { PeerContext } from "./peer-context.ts";
+import { header, LATENCY_HEADER } from "./peer-headers.ts";
 import { openRequest, PeerError, readResponse, requestErrorText } from "./outgoing-requests.ts";
 import type { UrlPicker } from "./url-picker.ts";
 
@@ -39,15 +40,21 @@ export class Prober {
     const { clock } = context.options;
     if (context.isCut(this.peer)) throw new PeerError("peer.cut", "link is cut");
     const begun = clock.monotonic();
+    const link = context.outgoing(this.peer);
+    const thereMs = link === undefined ? 0 : link.latencyMs + link.stalledMs;
+    let backMs = 0;
     const request = openRequest(context, this.picker.pick(), "GET", "/raft/probing", {}, true);
     const limit = clock.after(INTERVAL_MS, () => request.destroy(new PeerError("peer.timeout", "i/o timeout")));
     try {
       const answer = await new Promise<string>((resolve, reject) => {
-        request.once("response", (response) => readResponse(response).then(({ body }) => resolve(body), reject));
+        request.once("response", (response) => {
+          backMs = Number(header(response.headers, LATENCY_HEADER)) || 0;
+          readResponse(response).then(({ body }) => resolve(body), reject);
+        });
         request.once("error", reject);
         request.end();
       });
-      const seconds = (clock.monotonic() - begun) / 1000;
+      const seconds = (clock.monotonic() - begun + thereMs + backMs) / 1000;
       context.tally.roundTrip(this.peer, seconds);
       this.checkClock(answer, seconds);
     } finally {

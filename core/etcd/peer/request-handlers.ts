@@ -6,7 +6,7 @@ import { ByteQueue } from "./byte-queue.ts";
 import { FrameError, readLength, SNAPSHOT_MESSAGE_BYTES_MAX, STREAM_MESSAGE_BYTES_MAX } from "./message-frames.ts";
 import type { DropReason } from "./link-events.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";
-import { header, incompatibility, parseHexId, senderOf, urlsOf } from "./peer-headers.ts";
+import { header, incompatibility, LATENCY_HEADER, parseHexId, senderOf, urlsOf } from "./peer-headers.ts";
 
 /** The transport operations that the request handlers use. */
 export interface StreamHost {
@@ -35,7 +35,7 @@ export class PeerRequestHandlers {
     request.on("error", (error) =>
       this.context.options.log?.("debug", "peer request failed", { error: error.message }),
     );
-    if (path === "/raft/probing") this.probing(response);
+    if (path === "/raft/probing") this.probing(request, response);
     else if (path.startsWith("/raft/stream/")) this.stream(request, response, path);
     else if (path === "/raft") this.guarded(request, response, () => this.message(request, response));
     else if (path === "/raft/snapshot") this.guarded(request, response, () => this.snapshot(request, response));
@@ -43,7 +43,9 @@ export class PeerRequestHandlers {
     return true;
   }
 
-  private probing(response: ServerResponse): void {
+  private probing(request: IncomingMessage, response: ServerResponse): void {
+    const latencyMs = this.context.outgoing(senderOf(request.headers) ?? 0n)?.latencyMs ?? 0;
+    if (latencyMs > 0) response.setHeader(LATENCY_HEADER, latencyMs);
     const now = new Date(this.context.options.clock.now()).toISOString();
     response.writeHead(200, { "Content-Type": "text/plain; charset=utf-8" });
     response.end(`${JSON.stringify({ OK: true, Now: now })}\n`);

@@ -493,6 +493,20 @@ describe("a link over a long time", () => {
     expect(one.transport.counters().disconnected.size).toBe(0);
   });
 
+  it("has the latency of both directions in its round trip", async () => {
+    const [one, two] = await start(2, { clock: hurried });
+    // Longer than the timeout of a probe, so a busy computer cannot account for it.
+    one.transport.setFaults(faults([[2n, { delayMs: 200_000 }]]));
+    two.transport.setFaults(faults([[1n, { delayMs: 100_000 }]]));
+    const measured = () => one.transport.counters().roundTripSeconds.get("2") ?? { sum: 0, count: 0 };
+    const before = measured().count;
+    // The next probe may have begun before the faults.
+    await until(() => measured().count > before);
+    const { sum, count } = measured();
+    await until(() => measured().count > count);
+    expect((measured().sum - sum) / (measured().count - count)).toBeGreaterThanOrEqual(300);
+  });
+
   it("whose peer never responds is redialed repeatedly, and reported as down", async () => {
     const one = new FakeMember(1n, { clock: hurried });
     const mute = createServer((socket) => sockets.push(socket));
