@@ -14,9 +14,15 @@ export const SELF_SIGNED = "DEPTH_ZERO_SELF_SIGNED_CERT";
 /**
  * OpenSSL results after which the chain is verified here. Node reports only the last error, so a date error hides all
  * others. Also, OpenSSL treats a certificate with the same subject as its CA (as in the Kubernetes cfssl guide) as
- * self-signed, while Go checks the signature.
+ * self-signed, while Go checks the signature. And of two CAs with the same subject, as during a rotation, OpenSSL tries
+ * only the first unless the certificate has an authority key identifier, while Go tries both.
  */
-const INCONCLUSIVE: ReadonlySet<string> = new Set(["CERT_HAS_EXPIRED", "CERT_NOT_YET_VALID", SELF_SIGNED]);
+const INCONCLUSIVE: ReadonlySet<string> = new Set([
+  "CERT_HAS_EXPIRED",
+  "CERT_NOT_YET_VALID",
+  "CERT_SIGNATURE_FAILURE",
+  SELF_SIGNED,
+]);
 /** Node compares names only after the chain was verified. */
 const VERIFIED: ReadonlySet<string> = new Set(["", "ERR_TLS_CERT_ALTNAME_INVALID"]);
 const UNKNOWN_ISSUER = "UNABLE_TO_VERIFY_LEAF_SIGNATURE";
@@ -117,7 +123,7 @@ function pathToAuthority(
   return undefined;
 }
 
-function isSignedBy(certificate: X509Certificate, authority: X509Certificate): boolean {
+export function isSignedBy(certificate: X509Certificate, authority: X509Certificate): boolean {
   if (!authority.ca || certificate.issuer !== authority.subject) return false;
   const known = signatures.get(certificate) ?? new WeakMap<X509Certificate, boolean>();
   const isSigned = known.get(authority) ?? certificate.verify(authority.publicKey);

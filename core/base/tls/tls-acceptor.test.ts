@@ -8,6 +8,10 @@ import { join } from "node:path";
 import tls from "node:tls";
 import { afterAll, afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { TestCa, hasOpenssl, needsOpenssl, replacePair } from "./testing/test-ca.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "./certificate-authority.ts";
+import { subjectName } from "./requests.ts";
+import { pem } from "./self-signed.ts";
+import { signCertificate, signerOf } from "./signed.ts";
 import { TlsDialer } from "./tls-dial.ts";
 import { type Rejection, TlsAcceptor, verifiedCommonName } from "./tls-acceptor.ts";
 import { type TlsInfo, noTls } from "./tls-info.ts";
@@ -87,6 +91,33 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     while (!condition()) await new Promise((resolve) => setTimeout(resolve, 5));
   };
   const mutual = (): Partial<TlsInfo> => ({ trustedCaFile: authority.caFile, clientCertAuth: true });
+
+  it("tries every CA of a bundle that has the issuer's name, as Go does", async () => {
+    const now = new Date();
+    const keys = [newPrivateKey(), newPrivateKey(), newPrivateKey()];
+    const trustedCaFile = join(directory, "bundle.crt");
+    const bundle = keys.slice(0, 2).map((key) => CertificateAuthority.make("etcd-ca", now, 1, key).certificate);
+    writeFileSync(trustedCaFile, bundle.join(""));
+    const server = await serve({ trustedCaFile });
+    const [subject, issuer] = ["client", "etcd-ca"].map((name) => subjectName({ name, organizations: [] }));
+    const received: string[] = [];
+    for (const { key } of keys) {
+      const own = newPrivateKey();
+      const pair = { certFile: join(directory, "bare.crt"), keyFile: join(directory, "bare.key") };
+      // without extensions, nothing but the signature tells the CAs apart
+      const body = {
+        subject: subject!,
+        issuer: issuer!,
+        serial: Buffer.from([1]),
+        ...validity(now, 1),
+        extensions: [],
+      };
+      writeFileSync(pair.certFile, pem("CERTIFICATE", signCertificate({ ...body, ...own }, signerOf(key))));
+      writeFileSync(pair.keyFile, own.pem);
+      received.push(await server.dial(pair));
+    }
+    expect(received.map((text) => text === "hello")).toEqual([true, true, false]);
+  });
 
   it("accepts a client that trusts the server, and negotiates the protocol", async () => {
     const gate = await serve({});

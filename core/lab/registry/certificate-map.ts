@@ -5,6 +5,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { namesAt } from "../../base/platform/node/path-conflicts.ts";
+import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { CertificateUse, HostCertificate } from "../../contract/kubernetes.ts";
 
@@ -43,10 +44,13 @@ export function certificateMap(files: HostFiles): HostCertificate[] {
   const found = Object.entries(PLACES).flatMap(([use, paths]) =>
     paths.flatMap((path) => {
       const held = heldAt(files, path);
-      return held === undefined ? [] : [{ use: use as CertificateUse, path, certificate: parsed(held) }];
+      return held === undefined ? [] : [{ use: use as CertificateUse, path, held, certificate: parsed(held) }];
     }),
   );
-  const authorities = found.filter(({ use }) => use === "authority");
+  // while a CA is being replaced, its file holds both the old and the new certificate
+  const authorities = found
+    .filter(({ use }) => use === "authority")
+    .flatMap(({ path, held }) => certificatesIn(held).map(({ publicKey }) => ({ path, publicKey })));
   return found.map(({ use, path, certificate }) => ({
     use,
     path,
@@ -54,10 +58,7 @@ export function certificateMap(files: HostFiles): HostCertificate[] {
     names: certificate?.subjectAltName?.replace(/DNS:|IP Address:/g, "") ?? "",
     endsAt: certificate === null ? null : Date.parse(certificate.validTo),
     authority:
-      use === "authority"
-        ? path
-        : (authorities.find((one) => one.certificate !== null && certificate?.verify(one.certificate.publicKey))
-            ?.path ?? ""),
+      use === "authority" ? path : (authorities.find(({ publicKey }) => certificate?.verify(publicKey))?.path ?? ""),
   }));
 }
 

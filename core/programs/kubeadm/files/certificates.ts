@@ -184,7 +184,9 @@ export function loadCa(
   const missing = [`${path}.crt`, `${path}.key`].find((file) => !machine.has(file));
   if (missing !== undefined) throw refuse(`open ${missing}: no such file or directory`);
   const authority = CertificateAuthority.of(machine.read(`${path}.crt`), machine.read(`${path}.key`));
-  if (!authority.isWhole) throw refuse(`${path}.key is not the key of ${path}.crt`);
+  // of several certificates in the file, the first one signs
+  if (!authority.isWhole)
+    throw new KubeadmError("unable to sign certificate: x509: provided PrivateKey doesn't match parent's PublicKey");
   return authority;
 }
 
