@@ -2,10 +2,11 @@
 import { dirname } from "node:path/posix";
 import { statAt } from "../base/platform/node/path-conflicts.ts";
 import { TlsDialer } from "../base/tls/tls-dial.ts";
-import { noTls } from "../base/tls/tls-info.ts";
+import { noTls, readTlsFile } from "../base/tls/tls-info.ts";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { clientUrlOf } from "./member/member-files.ts";
+import { MemberTrust } from "./member/member-trust.ts";
 
 /** Paths as the host sees them; "" if not set. */
 export interface AccessFiles {
@@ -19,11 +20,14 @@ export interface ClientAccess {
   readonly url: string;
   /** undefined for plaintext */
   readonly tls: AccessFiles | undefined;
+  /** The CAs that the member read at startup, in PEM. While a CA is being replaced, the file may have others. */
+  readonly startupCas?: string;
 }
 
 /**
  * What a member with these settings requires of its clients. Like an operator on that host, the lab uses the client
- * certificate next to the member's certificate, or else the member's own.
+ * certificate next to the member's certificate, or else the member's own. It skips a certificate whose CA the member
+ * does not trust, so `tls` changes while certificates are being replaced.
  * @param settings flags by name; config file sections as JSON
  */
 export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>, tree: HostTree): ClientAccess {
@@ -37,14 +41,19 @@ export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>
   const file = (name: string): string => section[name] ?? settings.get(name) ?? "";
   const [cert, key] = [file("cert-file"), file("key-file")];
   const beside = dirname(cert);
-  const pairs = ["client", "healthcheck-client"].map((name) => ({
-    cert: `${beside}/${name}.crt`,
-    key: `${beside}/${name}.key`,
-  }));
-  const pair = pairs.find(
-    (one) => cert !== "" && [one.cert, one.key].every((name) => statAt(tree, name) !== undefined),
-  ) ?? { cert, key };
-  return { url: clientUrlOf(own, true), tls: { ca: file("trusted-ca-file"), ...pair } };
+  const ca = file("trusted-ca-file");
+  const clients = ["client", "healthcheck-client"]
+    .map((name) => ({ ca, cert: `${beside}/${name}.crt`, key: `${beside}/${name}.key` }))
+    .filter((one) => cert !== "" && [one.cert, one.key].every((name) => statAt(tree, name) !== undefined));
+  const candidates = [...clients, { ca, cert, key }];
+  const trust = new MemberTrust(tree, ca);
+  return {
+    url: clientUrlOf(own, true),
+    get tls() {
+      return candidates.find((one) => trust.accepts(one.cert)) ?? candidates[0]!;
+    },
+    startupCas: trust.pem,
+  };
 }
 
 /** The string values of a section of etcd's config file, such as `client-transport-security`. */
@@ -72,14 +81,18 @@ export function dialerOf(
   protocols: readonly string[],
   now?: () => number,
 ): TlsDialer | undefined {
-  if (access.tls === undefined) return undefined;
-  const { ca, cert, key } = access.tls;
+  const { tls, startupCas = "" } = access;
+  if (tls === undefined) return undefined;
+  const { ca, cert, key } = tls;
   const real = (path: string): string => (path === "" ? "" : tree.real(path));
+  const trustedCaFile = real(ca);
+  const read = (name: string): Buffer =>
+    name === trustedCaFile ? Buffer.concat([readTlsFile(name), Buffer.from(`\n${startupCas}`)]) : readTlsFile(name);
   // Without a CA, as with --auto-tls, the lab does not verify its own host.
   return new TlsDialer(
-    { ...noTls, certFile: real(cert), keyFile: real(key), trustedCaFile: real(ca), insecureSkipVerify: ca === "" },
+    { ...noTls, certFile: real(cert), keyFile: real(key), trustedCaFile, insecureSkipVerify: ca === "" },
     protocols,
-    undefined,
+    read,
     now,
   );
 }

@@ -83,8 +83,9 @@ export class HostChannel implements MemberChannel {
    */
   private wanted(): string {
     const { access, files } = this.host;
-    const changed = access.tls === undefined || access.tls.ca === "" ? 0 : (statAt(files, access.tls.ca)?.mtimeMs ?? 0);
-    return `${JSON.stringify(access)} ${changed}`;
+    const { url, tls, startupCas } = access;
+    const changed = tls === undefined || tls.ca === "" ? 0 : (statAt(files, tls.ca)?.mtimeMs ?? 0);
+    return `${url} ${JSON.stringify(tls)} ${changed} ${startupCas}`;
   }
 
   /** @throws ConnectionError if the TLS files are missing, or the member is a learner */

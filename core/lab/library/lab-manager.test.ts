@@ -288,6 +288,7 @@ describe("host provisioning", () => {
     expect(host.access).toEqual({
       url: `https://${host.address}:2379`,
       tls: { ca: PKI.ca, cert: PKI.clientCert, key: PKI.clientKey },
+      startupCas: text(lab, "m1", PKI.ca),
     });
     expect(host.view().peerUrl).toBe(`https://${host.address}:2380`);
     expect(existsSync(host.files.real("/etc/etcd/etcd.conf.yml"))).toBe(false);
