@@ -34,6 +34,8 @@ export interface ApiserverHello {
   readonly port: number;
   /** --etcd-servers */
   readonly etcdServers: readonly string[];
+  /** the CAs that it read from --etcd-cafile, in PEM */
+  readonly etcdCas?: readonly string[];
   /** --etcd-prefix, such as /registry */
   readonly root: string;
   readonly watchCache: boolean;

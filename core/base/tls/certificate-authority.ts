@@ -116,7 +116,12 @@ export class CertificateAuthority {
 
   /** Whether the key matches the certificate. */
   get isWhole(): boolean {
-    return this.own.checkPrivateKey(this.key);
+    return this.holdsKeyOf(this.own);
+  }
+
+  /** Whether the certificate is for this CA's key, whatever its name and dates are. */
+  holdsKeyOf(certificate: X509Certificate): boolean {
+    return certificate.checkPrivateKey(this.key);
   }
 
   /** Whether this CA signed the certificate. */

@@ -29,7 +29,8 @@ class HandshakeError extends Error {
 }
 
 export class TlsDialer {
-  private readonly authorities: readonly string[] | undefined;
+  /** The trusted CAs in PEM, which are read only once; undefined for the system's CAs. */
+  readonly authorities: readonly string[] | undefined;
   private readonly secrets = new TrafficSecrets("CLIENT_HANDSHAKE_TRAFFIC_SECRET");
   private pair: KeyPair | undefined;
   /** from the last handshake; reused while the files are unchanged */

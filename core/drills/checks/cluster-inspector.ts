@@ -3,6 +3,8 @@
  * It gives no access to the learner's commands.
  */
 import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
+import type { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
+import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { Zone } from "../../contract/zones.ts";
 import type { ProcessRow, UnitStatus } from "../../userland/world.ts";
@@ -115,6 +117,15 @@ export interface ClusterInspector {
   status(host: string): Promise<MemberStatus | undefined>;
   /** Whether the member serves a linearizable read. */
   serves(host: string): Promise<boolean>;
+  /** Whether the member runs, and has joined a quorum since its start. */
+  hasJoined(host: string): boolean;
+  /**
+   * Whether the member's client or peer port serves a client with a new certificate from this CA.
+   * @throws Error when the member neither serves nor refuses the client
+   */
+  trusts(host: string, side: "client" | "peer", ca: CertificateAuthority): Promise<boolean>;
+  /** A copy of the CA of the first host's member from before setup.sh; undefined if the host lacked the CA's key. */
+  readonly initialEtcdCa: CertificateAuthority | undefined;
   /** Active alarms, such as "NOSPACE", with the member ID. @throws Error when no member responds */
   alarms(): Promise<readonly { readonly alarm: string; readonly member: string }[]>;
   /** The member's HashKV at a revision. @throws Error when the request fails */
@@ -136,6 +147,10 @@ export interface ClusterInspector {
   apiserverProblem(host: string): Promise<string | undefined>;
   /** The /metrics page of the host's API server. @throws Error when it does not respond */
   apiserverMetrics(host: string): Promise<string>;
+  /** A client of the host's own API server. @throws Error if none is listening */
+  api(host: string): Pick<KubeClient, "call" | "find">;
+  /** The CAs that the running API server read from its --etcd-cafile, in PEM; undefined if none has reported them. */
+  apiserverEtcdCas(host: string): readonly string[] | undefined;
   /** Such as "v1.32.4"; undefined if no API server responds on the host. */
   apiserverVersion(host: string): Promise<string | undefined>;
   /** why the kubelet would not run after a reboot; undefined if it would */

@@ -4,28 +4,12 @@ import { describe, expect, it } from "vitest";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { hashLabel } from "../../kubernetes/server/storage/encryption-config.ts";
 import { Ledger } from "../records/ledger.ts";
-import { Args, problemsOfArgs } from "./args.ts";
+import { checkWith as check } from "../testing/check-with.ts";
+import { Args } from "./args.ts";
 import { checkKinds, evaluate } from "./evaluate.ts";
 import type { CommandResult, ClusterInspector } from "./cluster-inspector.ts";
 
-const HOSTS = ["m1", "m2", "m3"];
 const STARTED_AT = 1000;
-
-/** @returns the reason, after "passed: " or "failed: " */
-async function check(name: string, values: Record<string, unknown>, seen: Partial<ClusterInspector>): Promise<string> {
-  const kind = checkKinds.get(name)!;
-  expect(problemsOfArgs(kind, values, HOSTS)).toEqual([]);
-  const defaults: Partial<ClusterInspector> = {
-    hosts: HOSTS,
-    resolvePath: (_host, path) => posix.resolve(path),
-    hostAt: (_from, host) => HOSTS.find((one) => host === one || host === `10.0.0.${one.slice(1)}`),
-  };
-  const { passed, reason } = await evaluate({ id: "a", name: "a", kind, args: new Args(values), once: false }, {
-    ...defaults,
-    ...seen,
-  } as ClusterInspector);
-  return `${passed ? "passed" : "failed"}: ${reason}`;
-}
 
 const printing = (out: string): Promise<CommandResult> => Promise.resolve({ status: 0, out, err: "" });
 const stored = (key: string, value: string, modRevision = 1): KeyValue =>

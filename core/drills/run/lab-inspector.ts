@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 import { type SnapshotStatus, snapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { CallOptions, Client } from "../../etcd/client/index.ts";
+import type { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
+import { readHostCa } from "../../hosts/member/lab-pki.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { Zone } from "../../contract/zones.ts";
 import type { Lab } from "../../lab/index.ts";
@@ -27,6 +29,7 @@ import type { AccessControl } from "../checks/access-control.ts";
 import type { Availability } from "../records/availability.ts";
 import type { Danger } from "../records/dangers.ts";
 import { reasonOf } from "./api-probe.ts";
+import { trustsCa } from "./ca-probe.ts";
 import type { EventHistory } from "./event-history.ts";
 import { kubeletBootProblem } from "./kubelet-boot.ts";
 import { apiserverUrl, KubernetesClients } from "./kubernetes-clients.ts";
@@ -72,6 +75,7 @@ export interface LabInspectorOptions {
 export class LabInspector implements ClusterInspector {
   readonly hosts: readonly string[];
   readonly initialAccessControl: AccessControl[] = [];
+  initialEtcdCa: CertificateAuthority | undefined;
   private readonly kubernetes: KubernetesClients;
   private readonly clients = new Map<string, Client>();
 
@@ -224,6 +228,20 @@ export class LabInspector implements ClusterInspector {
     }
   }
 
+  hasJoined(host: string): boolean {
+    return this.options.lab.machine(host).member.serves;
+  }
+
+  recordEtcdCa(): void {
+    const { files, access } = this.options.lab.hosts[0]!;
+    this.initialEtcdCa = access.tls && readHostCa(files, access.tls.ca);
+  }
+
+  trusts(name: string, side: "client" | "peer", ca: CertificateAuthority): Promise<boolean> {
+    const host = this.options.lab.machine(name);
+    return trustsCa(side === "client" ? host.clientUrl : host.view().peerUrl, ca, host.addressBook, this.now());
+  }
+
   async alarms(): Promise<readonly { alarm: string; member: string }[]> {
     const answer = await this.ask((client, within) => client.alarm({ action: 0, memberID: 0n, alarm: 0 }, within));
     return answer.alarms.map((one) => ({ alarm: ALARMS[one.alarm] ?? String(one.alarm), member: hexId(one.memberID) }));
@@ -313,7 +331,10 @@ export class LabInspector implements ClusterInspector {
     return String(await this.api(host).call("GET", "/metrics"));
   }
 
-  /** A client of the host's own API server. @throws Error if none is listening */
+  apiserverEtcdCas(host: string): readonly string[] | undefined {
+    return this.options.lab.machine(host).apiservers.etcdCas;
+  }
+
   api(name: string): KubeClient {
     const host = this.options.lab.machine(name);
     const server = apiserverUrl(host);

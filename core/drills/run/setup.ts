@@ -40,6 +40,7 @@ export class DrillSetup {
     if (drill.kubernetes) await this.apiserversUp(signal);
     if (signal.aborted) throw new DrillSetupError(drill.name, "it was interrupted");
     if (!(await lab.whenFounded(HANG_MS))) throw new DrillSetupError(drill.name, "kubeadm did not finish");
+    this.inspector.recordEtcdCa();
     await this.recordAccessControl(true, signal);
   }
 

@@ -1,5 +1,5 @@
 /** A kube-apiserver process on a host, started by the service manager, the kubelet or a user in a shell. */
-import type { ApiserverMessage, ApiserverOrder } from "../../base/probe/apiserver-channel.ts";
+import type { ApiserverHello, ApiserverMessage, ApiserverOrder } from "../../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../../base/probe/channel.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -43,7 +43,7 @@ export class ApiserverService implements RunningService {
   private readonly process: MemberProcess<ApiserverOrder, ApiserverMessage>;
   private isReady = false;
   private isPaused = false;
-  private saidHello = false;
+  private hello: ApiserverHello | undefined;
   private readonly termination: Termination;
 
   constructor(private readonly start: ApiserverStart) {
@@ -64,8 +64,10 @@ export class ApiserverService implements RunningService {
         if (!this.isReady && stream === "err") lines.add(data);
       });
       this.process.onWord((word) => {
-        this.saidHello ||= word.type === "hello";
-        if (word.type === "hello") serves();
+        if (word.type === "hello") {
+          this.hello = word;
+          serves();
+        }
         start.onWord(word);
       });
     });
@@ -100,7 +102,12 @@ export class ApiserverService implements RunningService {
 
   /** Only the lab's own API server takes orders, from its hello on. */
   get hears(): boolean {
-    return this.saidHello;
+    return this.hello !== undefined;
+  }
+
+  /** The CAs with which it verifies etcd, in PEM; undefined until it has reported them. */
+  get etcdCas(): readonly string[] | undefined {
+    return this.hello?.etcdCas;
   }
 
   send(order: ApiserverOrder): void {

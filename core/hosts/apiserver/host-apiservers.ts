@@ -56,6 +56,11 @@ export class HostApiservers {
     return this.servers.some(({ service }) => service.hears);
   }
 
+  /** The CAs with which the running API server verifies etcd, in PEM; undefined if none has reported them. */
+  get etcdCas(): readonly string[] | undefined {
+    return this.servers.find(({ service }) => service.hears)?.service.etcdCas;
+  }
+
   send(order: ApiserverOrder): void {
     if (order.type !== "deliver") this.orders.set(order.type, order);
     for (const { service } of this.servers) service.send(order);

@@ -51,7 +51,7 @@ export class Apiservers {
   /** @returns the requests reported in this message */
   accept(host: string, word: ApiserverMessage): readonly KubeRequest[] {
     if (word.type === "hello") {
-      const { type: _, auditLog, ...hello } = word;
+      const { type: _, etcdCas: __, auditLog, ...hello } = word;
       this.servers.set(host, {
         host,
         life: ++this.lives,

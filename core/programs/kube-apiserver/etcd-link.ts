@@ -18,6 +18,8 @@ const STATUS_MS = 1000;
 
 export interface EtcdLink {
   readonly servers: readonly string[];
+  /** The CAs of --etcd-cafile, in PEM. */
+  readonly authorities: readonly string[] | undefined;
   readonly client: Client;
   readonly store: KeyValueStore;
   /** In bytes; undefined if etcd does not respond. */
@@ -42,6 +44,7 @@ export function linkEtcd(
   log: Log,
   observer?: EtcdObserver,
 ): EtcdLink {
+  const tls = settings.tls && new TlsDialer(settings.tls, ["h2"]);
   const plain = connectWaitForReady(servers, {
     onSocket: (socket, address) => addressBook.dialled?.(connectionOf(socket), address),
     addressBook,
@@ -50,7 +53,7 @@ export function linkEtcd(
     keepaliveTimeMs: 30_000,
     keepaliveTimeoutMs: 10_000,
     leavesOnGoaway: true,
-    ...(settings.tls === undefined ? {} : { tls: new TlsDialer(settings.tls, ["h2"]) }),
+    ...(tls && { tls }),
   });
   const channel = observer === undefined ? plain : observedChannel(plain, observer);
   const client = new Client(channel);
@@ -62,6 +65,7 @@ export function linkEtcd(
   const compactor = new Compactor(client, nodeClock, settings.compactionMs, log);
   return {
     servers,
+    authorities: tls?.authorities,
     client,
     store: new TraceStore(new EtcdStore(client, watches, leases), trace),
     databaseSize: () =>

@@ -76,6 +76,7 @@ export async function serve(settings: Settings, given: ProgramIo, log: Log): Pro
     node: settings.node,
     port: state.port,
     etcdServers: settings.etcd.servers,
+    etcdCas: etcds[0]!.authorities ?? [],
     root: settings.etcd.root,
     watchCache: settings.watchCache,
     ...(settings.audit.path !== "" && settings.audit.policy !== undefined && { auditLog: settings.audit.path }),

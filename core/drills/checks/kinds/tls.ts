@@ -1,12 +1,11 @@
 /** The `tls` check: etcd's client or peer listeners use only TLS, and optionally require a certificate. */
 import type { Args } from "../args.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
+import { REJECTED } from "../curl.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, unreachable, type Verdict } from "../verdict.ts";
 
 const DEFAULT_URLS = { client: "http://localhost:2379", peer: "http://localhost:2380" };
-/** curl's exit codes for a TLS handshake that the server rejected, during it or at the first read */
-const REJECTED = [35, 56];
 
 async function inspect(
   host: string,

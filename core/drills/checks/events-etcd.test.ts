@@ -1,0 +1,108 @@
+/** Tests the `events-etcd` check against a stub. test/drills runs it against real labs. */
+import { expect, it } from "vitest";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { checkWith } from "../testing/check-with.ts";
+import type { ClusterInspector, CommandResult } from "./cluster-inspector.ts";
+
+const HOSTS = ["m1", "m2", "m3"];
+/** Beyond 2^53, like most cluster IDs. */
+const EVENTS_CLUSTER = 2n ** 60n;
+
+interface Scene {
+  /** The value of the flag; "" for none. */
+  readonly override: (host: string) => string;
+  readonly cluster: (host: string) => bigint;
+  readonly memberHosts: readonly string[];
+  readonly peerScheme: string;
+  /** Where the Events of events.k8s.io end up. */
+  readonly storedIn: "events" | "main" | "neither";
+  readonly otherKeys: readonly string[];
+  readonly curlStatus: number;
+  /** A host whose member does not respond. */
+  readonly down: string;
+}
+
+const SOLVED: Scene = {
+  override: (host) => `/events#https://${host}:2382`,
+  cluster: () => EVENTS_CLUSTER,
+  memberHosts: HOSTS,
+  peerScheme: "https",
+  storedIn: "events",
+  otherKeys: [],
+  curlStatus: 56,
+  down: "none",
+};
+
+/** @returns the verdict, and fails the test if the check leaves an Event behind */
+async function check(changes: Partial<Scene>, property?: string): Promise<string> {
+  const scene = { ...SOLVED, ...changes };
+  const stored = new Map<string, Scene["storedIn"]>();
+  const keysIn = (place: string): string[] => [...stored.keys()].filter((key) => stored.get(key) === place);
+  const keyOf = (name: string): string => `/registry/events/kube-system/${name}`;
+  const members = scene.memberHosts.map((host) => ({
+    clientURLs: [`https://${host}:2382`],
+    peerURLs: [`${scene.peerScheme}://${host}:2383`],
+  }));
+  const run = (host: string, line: string): CommandResult => {
+    const printing = (out: string): CommandResult => ({ status: 0, out, err: "" });
+    if (line.startsWith("crictl")) return printing("");
+    if (line.startsWith("curl")) return { status: scene.curlStatus, out: "", err: "" };
+    if (line.includes("'member'"))
+      return printing(`{"header":{"cluster_id":${scene.cluster(host)}},"members":${JSON.stringify(members)}}`);
+    if (line.includes(`//${scene.down}:`)) return { status: 1, out: "", err: "context deadline exceeded" };
+    const prefix = /'get' '(.*?)'/.exec(line)![1]!;
+    return printing([...keysIn("events"), ...scene.otherKeys].filter((key) => key.startsWith(prefix)).join("\n"));
+  };
+  const api = {
+    call: (_method: string, path: string, { body }: { body: { metadata: { name: string } } }) =>
+      stored.set(keyOf(body.metadata.name), path.startsWith("/apis/events.k8s.io/") ? scene.storedIn : "events"),
+    find: (_method: string, path: string) => stored.delete(keyOf(path.split("/").at(-1)!)),
+  } as unknown as ReturnType<ClusterInspector["api"]>;
+  const verdict = await checkWith(
+    "events-etcd",
+    { hosts: "all", ...(property !== undefined && { [property]: true }) },
+    {
+      firstCluster: "1",
+      now: () => 0,
+      api: () => api,
+      run: (host, line) => Promise.resolve(run(host, line)),
+      range: (key) => Promise.resolve({ kvs: keysIn("main").includes(key) ? [{} as KeyValue] : [], revision: 1 }),
+      processes: (host) => {
+        const flag = scene.override(host) && ` --etcd-servers-overrides=${scene.override(host)}`;
+        return [{ pid: 1, user: "root", state: "S", startedAt: 0, command: `kube-apiserver${flag}` }];
+      },
+    },
+  );
+  expect([...stored]).toEqual([]);
+  return verdict;
+}
+
+it.each([undefined, "only-events", "mutual", "redundant"])(
+  "accepts a separate, secure cluster: %s",
+  async (property) => {
+    expect(await check({}, property)).toMatch(/^passed/);
+    const override = (): string => "events.k8s.io/events#https://a:1,/events#https://m1:2382;https://m2:2382";
+    expect(await check({ override }, property)).toMatch(/^passed/);
+  },
+);
+
+it.each<[string, Partial<Scene>, string?]>([
+  ["on m3 runs without", { override: (host) => (host === "m3" ? "" : SOLVED.override(host)) }],
+  ["overrides /event, which has no effect", { override: () => "/event#https://m1:2382" }],
+  ["on m1 and m2 store Events in different", { cluster: (host) => EVENTS_CLUSTER + BigInt(host.slice(1)) }],
+  ["(events.k8s.io/v1) from the API server on m1 is stored in the main", { storedIn: "main" }],
+  ["is in neither etcd cluster", { storedIn: "neither" }],
+  ["names the main etcd cluster", { cluster: () => 1n }, "mutual"],
+  ["also holds /registry/leases/a", { otherKeys: ["/registry/events/a", "/registry/leases/a"] }, "only-events"],
+  ["without TLS at http://m1:2383", { peerScheme: "http" }, "mutual"],
+  ["accepts a client without a certificate", { curlStatus: 0 }, "mutual"],
+  ["not checked, because https://m1:2382 does not respond", { curlStatus: 7 }, "mutual"],
+  ["would lose its quorum with m1", { memberHosts: ["m1", "m2"] }, "redundant"],
+  ["would lose its quorum with m2", { memberHosts: ["m1", "m2", "m2"] }, "redundant"],
+  ["on m2 reaches the cluster for Events only through m1", { override: () => "/events#https://m1:2382" }, "redundant"],
+  ["https://m3:2382 does not serve m3", { down: "m3" }, "redundant"],
+])("refuses with the reason: %s", async (reason, changes, property) => {
+  const verdict = await check(changes, property);
+  expect(verdict).toMatch(/^failed/);
+  expect(verdict).toContain(reason);
+});

@@ -1,0 +1,66 @@
+/** The `new-ca` check: each host has a CA with a new key that all members trust, or certificates that it signed. */
+import type { X509Certificate } from "node:crypto";
+import { CertificateAuthority } from "../../../base/tls/certificate-authority.ts";
+import { certificatesIn, isSignedBy } from "../../../base/tls/chain-problem.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
+import { findPort, oldCa } from "../etcd-ca.ts";
+import type { CheckKind } from "../kind.ts";
+import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
+
+/** Like kubeadm, it signs with the first certificate of the file. @throws Error if it cannot sign */
+function signerOn(host: string, file: string, inspector: ClusterInspector): CertificateAuthority {
+  const keyFile = file.replace(/crt$/, "key");
+  const read = (path: string): string => inspector.file(host, path)?.toString() ?? "";
+  let ca: CertificateAuthority;
+  try {
+    ca = CertificateAuthority.of(read(file), read(keyFile));
+  } catch (error) {
+    throw new Error(`${file} or ${keyFile} on ${host} is missing or invalid`, { cause: error });
+  }
+  if (!ca.isWhole) throw new Error(`${keyFile} on ${host} is not the key of the first certificate in ${file}`);
+  return ca;
+}
+
+function newCasOn(host: string, file: string, inspector: ClusterInspector): X509Certificate[] {
+  return certificatesIn(inspector.file(host, file)).filter((one) => !oldCa(inspector).holdsKeyOf(one));
+}
+
+async function inspectSigners(hosts: readonly string[], file: string, inspector: ClusterInspector): Promise<Verdict> {
+  const tried = new Set<string>();
+  for (const host of hosts) {
+    const ca = signerOn(host, file, inspector);
+    if (!newCasOn(host, file, inspector).some((one) => ca.holdsKeyOf(one)))
+      return bad(`the CA in ${file} on ${host} still has the old key`);
+    if (tried.has(ca.certificate)) continue;
+    tried.add(ca.certificate);
+    const port = await findPort(inspector, hosts, ca, false);
+    if (port !== undefined)
+      return bad(`etcd on ${port.host} refuses a certificate from the CA of ${host} on its ${port.side} port`);
+  }
+  return good(`the CA on ${list(hosts)} has a new key, and every member accepts a certificate that it signs`);
+}
+
+function inspectSigned(host: string, file: string, path: string, inspector: ClusterInspector): Verdict | undefined {
+  const [certificate] = certificatesIn(inspector.file(host, path));
+  if (certificate === undefined) return bad(`${path} on ${host} is missing or invalid`);
+  if (oldCa(inspector).issued(certificate)) return bad(`${path} on ${host} is signed with the old key`);
+  return newCasOn(host, file, inspector).some((ca) => isSignedBy(certificate, ca))
+    ? undefined
+    : bad(`${path} on ${host} is not signed by a CA in ${file}`);
+}
+
+const evaluate: Evaluate = async (args, inspector) => {
+  const [hosts, file] = [args.words("hosts", inspector.hosts), args.text("file")];
+  if (!args.has("signed")) return inspectSigners(hosts, file, inspector);
+  return all(
+    hosts.flatMap((host) => args.words("signed").map((path) => inspectSigned(host, file, path, inspector))),
+    `the new CA signed the certificates on ${list(hosts)}`,
+  );
+};
+
+export const kind: CheckKind = {
+  name: "new-ca",
+  takes: { hosts: "hosts!", file: "text!", signed: "words" },
+  slow: true,
+  evaluate,
+};
