@@ -21,7 +21,7 @@ const podLeftOff = (pod: string, applies: Mistake["applies"]): Mistake => ({
   name: `${pod}-pod-left-off`,
   applies,
   where: pod,
-  script: `mv /etc/kubernetes/manifests/${pod}.yaml /root/; while crictl ps --name ${pod} -q | grep -q .; do sleep 0.3; done`,
+  script: `mv /etc/kubernetes/manifests/${pod}.yaml /root/; while crictl ps --name "^${pod}$" -q | grep -q .; do sleep 0.3; done`,
 });
 const systemctl = (name: string, verb: string, unit: string, applies: Mistake["applies"]): Mistake => ({
   name,
