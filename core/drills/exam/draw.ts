@@ -7,8 +7,10 @@ import { type Candidate, Exam, type ExamTask } from "./exam.ts";
 
 const SEEDS = 1_000_000;
 const ADDED_IN_0_5 = [
+  "events-cluster",
   "losing-the-lease",
   "lost-data-center",
+  "rotate-etcd-ca",
   "spread-over-zones",
   "stuck-namespace",
   "webhook-lockout",

@@ -109,7 +109,7 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
       },
       {
         title: "Maintain it",
-        steps: drills("replace-control-plane", "rolling-upgrade"),
+        steps: drills("replace-control-plane", "rolling-upgrade", "rotate-etcd-ca", "events-cluster"),
       },
     ],
   },

@@ -36,6 +36,6 @@ rolling_restart
 # Test it with an old client certificate. Both ports of every member must refuse it with a TLS alert.
 for host in m1 m2 m3; do
   for port in 2379 2380; do
-    curl -sS --cacert /root/new/etcd/ca.crt --cert /root/pki.before/etcd/healthcheck-client.crt --key /root/pki.before/etcd/healthcheck-client.key https://$host:$port/version || echo "$host:$port refused it"
+    curl -sS --cacert /root/new/etcd/ca.crt --cert /root/pki.before/etcd/healthcheck-client.crt --key /root/pki.before/etcd/healthcheck-client.key https://$host:$port/version 2>&1 | grep alert
   done
 done

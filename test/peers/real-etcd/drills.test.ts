@@ -13,6 +13,7 @@ const DRILLS: readonly string[] = [
   "split-brain",
   "spread-over-zones",
   "lost-data-center",
+  "rotate-etcd-ca",
 ];
 
 const wanted = process.env.REAL_ETCD_DRILLS ?? "";
