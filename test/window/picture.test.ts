@@ -16,7 +16,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
 
     beforeAll(async () => {
       window = await ProgramWindow.open(180_000, (base) => {
-        const shape = ["--template", "kubeadm", "--members", "1", "--zone", "dc1=m1"];
+        const shape = ["--template", "kubeadm", "--members", "1"];
         expect(quorumLabSync(["lab", "create", "kube", ...shape, "--labs", join(base, "labs")]).status).toBe(0);
         return ["--lab", "kube"];
       });
@@ -51,7 +51,6 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         "m1-kube-apiserver m1-etcd",
       ])
         await page.locator(`[data-link="${link}"]`).waitFor({ state: "attached" });
-      await page.getByRole("group", { name: "m1 in zone dc1" }).waitFor();
       expect(await page.locator("[data-link$=etcd]").count()).toBe(1);
       expect(await violationsInThemes(page)).toEqual([]);
       await page.getByTestId("component-clients").focus();
