@@ -1,11 +1,9 @@
 /** Actions on a whole zone: powering it off, isolating it, and setting its latency to another zone. */
-import { act, offlineOr, realEtcdReason } from "./act.ts";
-import { zoneFaultOf } from "../derive/zones.ts";
+import { act, offlineOr } from "./act.ts";
+import { obstacleTo, zoneFaultOf } from "../derive/zones.ts";
 import { lab, screen } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { zonesText as t } from "../text/zones.ts";
-
-const concealedReason = (): string => (lab.state?.lab.concealed === true ? t.blocked.concealed : "");
 
 function powerAction(zone: string): Action {
   const fault = zoneFaultOf(lab.faults, "zone-off", zone);
@@ -25,24 +23,22 @@ function powerAction(zone: string): Action {
 function isolateAction(zone: string): Action {
   const fault = zoneFaultOf(lab.faults, "zone-isolated", zone);
   const label = (fault === undefined ? t.actions.isolate : t.actions.reconnect)(zone);
-  const reason = lab.hostGroups.length < 2 ? t.blocked.noOtherHost : concealedReason() || realEtcdReason("cut");
   return {
     id: `isolate-zone-${zone}`,
     label,
     icon: fault === undefined ? "isolate" : "heal",
-    blocked: offlineOr(fault === undefined ? reason : ""),
+    blocked: offlineOr(fault === undefined ? obstacleTo("cut", zone, lab.state) : ""),
     run: () =>
       fault === undefined ? act(label, "zone.isolate", { zone }) : act(label, "fault.undo", { id: fault.id }),
   };
 }
 
 function latencyAction(zone: string): Action {
-  const hasOther = lab.zones.some(({ name }) => name !== zone);
   return {
     id: `latency-zone-${zone}`,
     label: t.actions.latency(zone),
     icon: "clock",
-    blocked: offlineOr(hasOther ? concealedReason() || realEtcdReason("delay") : t.blocked.noOtherZone),
+    blocked: offlineOr(obstacleTo("delay", zone, lab.state)),
     run: () => (screen.dialog = { kind: "zone-latency", zone }),
   };
 }

@@ -1,6 +1,7 @@
 /** How the pictures group hosts by zone, and which faults belong to a zone. */
-import type { ActiveFault } from "../../core/contract/state.ts";
+import type { ActiveFault, LabState } from "../../core/contract/state.ts";
 import { type Zone, type ZoneFaultKind, zonesOf } from "../../core/contract/zones.ts";
+import { zonesText } from "../text/zones.ts";
 
 /** The zones, followed by a group named "" for the hosts that are in no zone. A lab without zones has only that group. */
 export function hostGroupsOf(members: Parameters<typeof zonesOf>[0]): Zone[] {
@@ -27,6 +28,19 @@ export function statesOf({ name, hosts }: Zone, faults: readonly ActiveFault[]):
   if (zoneFaultOf(faults, "zone-off", name) !== undefined) states.push(hosts.every(isOff) ? "off" : "partly-off");
   if (zoneFaultOf(faults, "zone-isolated", name) !== undefined) states.push("isolated");
   return states;
+}
+
+/** Why the links from a zone cannot be cut or delayed; "" if they can. */
+export function obstacleTo(kind: "cut" | "delay", zone: string, state: LabState | null): string {
+  const members = state?.members ?? [];
+  const outside = members.filter((member) => member.zone !== zone && (kind === "cut" || member.zone !== undefined));
+  if (outside.length === 0) return kind === "cut" ? zonesText.blocked.noOtherHost : zonesText.blocked.noOtherZone;
+  if (state?.lab.concealed === true) return zonesText.blocked.concealed;
+  const reasonIn = (name: string | undefined): string =>
+    members.find((member) => member.zone === name && member.impossible?.[kind] !== undefined)?.impossible?.[kind] ?? "";
+  const reasons = outside.map((member) => reasonIn(member.zone));
+  // A cut affects all other hosts, but a latency needs only one other zone.
+  return reasonIn(zone) || (kind === "delay" && reasons.includes("") ? "" : (reasons.find((why) => why !== "") ?? ""));
 }
 
 /** Leaves out the faults of hosts and links that a zone's fault causes. They are shown and undone with the zone. */

@@ -4,7 +4,7 @@ import type { ActiveFault, LabState } from "../../core/contract/state.ts";
 import type { Zone } from "../../core/contract/zones.ts";
 import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
 import { listedFaultsOf } from "../../renderer/derive/down-members.ts";
-import { hostGroupsOf, LANES_MAX, latenciesOf, statesOf } from "../../renderer/derive/zones.ts";
+import { hostGroupsOf, LANES_MAX, latenciesOf, obstacleTo, statesOf } from "../../renderer/derive/zones.ts";
 import { zonesForHosts } from "../../renderer/overlay/labs/host-zones.ts";
 import { NODE_RADIUS, type Point, ringPlaces } from "../../renderer/views/cluster/geometry.ts";
 import { layOutRing } from "../../renderer/views/cluster/ring-layout.ts";
@@ -29,6 +29,12 @@ const belowLabel = (frame: Rectangle): Rectangle => ({
 });
 const areSideBySide = (frames: readonly Rectangle[], width: number): boolean =>
   frames.every((frame, n) => frame.x >= 0 && frame.x + frame.width <= (frames[n + 1]?.x ?? width));
+
+function stateOf(hosts: string, zones: string): LabState {
+  const state = controlPlaneState(hosts, 0);
+  const members = state.members.map((member, n) => (zones[n] === "-" ? member : { ...member, zone: zones[n]! }));
+  return { ...state, members };
+}
 
 function distanceToLink(point: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
@@ -111,12 +117,6 @@ describe("etcd's picture", () => {
 });
 
 describe("the control plane's picture", () => {
-  function stateOf(hosts: string, zones: string): LabState {
-    const state = controlPlaneState(hosts, 0);
-    const members = state.members.map((member, n) => (zones[n] === "-" ? member : { ...member, zone: zones[n]! }));
-    return { ...state, members };
-  }
-
   test.each([
     ["cskae", "a", "m1"],
     ["cskae cskae cskae kl k", "abcab", "m1 m4 m2 m5 m3"],
@@ -163,6 +163,27 @@ describe("the control plane's picture", () => {
     expect(statusOf(state, clusterStatusOf(state), at("m1e"), 0).faults).toBe("+10 ms");
     expect(listedFaultsOf("lab", state.faults)).toEqual([own, latency("ab")]);
   });
+});
+
+test.each([
+  ["cut", "aab", "", ""],
+  ["cut", "aa-", "", ""],
+  ["cut", "aaa", "", "All hosts are in this zone"],
+  ["delay", "aa-", "", "The lab has no other zone"],
+  ["cut", "abc", "drill", "Not available while the drill hides its faults"],
+  ["cut", "abc", "m3", "real etcd"],
+  ["delay", "abc", "m1", "real etcd"],
+  ["delay", "aab", "m3", "real etcd"],
+  ["delay", "abc", "m3", ""],
+] as const)("a %s of zone a in the zones %s, with the obstacle %j, is blocked by %j", (kind, zones, obstacle, why) => {
+  const { lab, members, ...rest } = stateOf("cskae cskae cskae", zones);
+  const impossible = { cut: "real etcd", delay: "real etcd" };
+  const state: LabState = {
+    ...rest,
+    lab: { ...lab, ...(obstacle === "drill" && { concealed: true }) },
+    members: members.map((member) => (member.host === obstacle ? { ...member, impossible } : member)),
+  };
+  expect(obstacleTo(kind, "a", state)).toBe(why);
 });
 
 test("each latency has one line, and neighbors share a row", () => {

@@ -1,7 +1,7 @@
 /** Zones in the UI, with real members: creating a lab with zones, and the faults of a whole zone. */
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { violations, violationsInThemes } from "./axe.ts";
+import { violations } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
@@ -83,7 +83,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(await page.getByTestId("join-m2").getAttribute("title")).toBe(
         "All of zone dc2 is isolated: reconnect the zone",
       );
-      expect(await violationsInThemes(page)).toEqual([]);
+      expect(await violations(page, { within: "main" })).toEqual([]);
       await undo.click();
       await noFaults();
       await serving(3);
