@@ -37,6 +37,7 @@ const CASES: Readonly<Record<string, Case>> = {
   "replace-lost-member": { cause: /m\d is powered off/ },
   "slow-disk": { cause: /fsync on m\d takes/ },
   "split-brain": { cause: /is isolated from all other hosts/ },
+  "stretched-cluster": { cause: /stalls for \d+ ms/ },
   "stuck-namespace": { when: variant("api-service"), cause: /v1beta1\.metrics\.k8s\.io/ },
   "webhook-lockout": { cause: /failurePolicy|needs the approval/ },
   "who-deleted-it": { when: variant("impersonation"), cause: /impersonate/ },

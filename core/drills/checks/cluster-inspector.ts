@@ -55,6 +55,7 @@ export interface MemberStatus {
   readonly cluster: string;
   /** hex; "0" if the member knows no leader */
   readonly leader: string;
+  readonly term: number;
   readonly revision: number;
   readonly dbSize: number;
   readonly dbSizeInUse: number;
@@ -164,6 +165,10 @@ export interface ClusterInspector {
   events(): readonly MemberEvent[];
   /** When the last of the setup's faults was removed, in wall-clock ms; undefined until then. */
   healedAt(): number | undefined;
+  /** Whether any of the setup's faults was removed or changed during the attempt. */
+  wasFaultChanged(): boolean;
+  /** Each group of hosts on which, at some moment of the attempt, etcd was stopped or had not yet joined. */
+  downTogether(): readonly (readonly string[])[];
   /** Wall-clock ms. */
   bootedAt(host: string): number;
   /** Undefined unless this is a chaos drill. */

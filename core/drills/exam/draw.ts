@@ -12,6 +12,7 @@ const ADDED_IN_0_5 = [
   "lost-data-center",
   "rotate-etcd-ca",
   "spread-over-zones",
+  "stretched-cluster",
   "stuck-namespace",
   "webhook-lockout",
   "who-deleted-it",

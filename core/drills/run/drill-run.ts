@@ -460,7 +460,7 @@ export class DrillRun {
       startedAt: this.handover.at,
       submittedAt,
       endedAt,
-      atHandover: this.atHandover.concat(this.finalChecks.flatMap((check) => check.blockedBy(this.atHandover) ?? [])),
+      atHandover: this.atHandover.concat(this.finalChecks.flatMap((check) => check.atStart(this.atHandover) ?? [])),
       checks,
       faults: day && { planned: day.state.planned, stories: day.stories, wrongReports: day.wrongReports },
       commands: this.log.commands,

@@ -1,5 +1,6 @@
 /** Records when things happened during a drill, for checks of their order. A journal keeps only its latest lines. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { ActiveFault } from "../../contract/state.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { MemberEvent } from "../checks/cluster-inspector.ts";
 
@@ -20,6 +21,7 @@ function eventsIn(line: string): Pick<MemberEvent, "kind" | "subject">[] {
 export class EventHistory {
   readonly events: MemberEvent[] = [];
   healedAt: number | undefined;
+  wasFaultChanged = false;
   private unsubscribes: (() => void)[] = [];
   private timer: Timer | undefined;
 
@@ -33,7 +35,7 @@ export class EventHistory {
     this.unsubscribes = this.lab.hosts.map(({ name, memberLog }) =>
       memberLog.follow(({ text }) => this.record(name, text)),
     );
-    const faults = this.lab.faults.active().map(({ id }) => id);
+    const faults = this.lab.faults.active();
     if (faults.length > 0) this.watchFaults(faults);
   }
 
@@ -42,9 +44,11 @@ export class EventHistory {
     for (const unsubscribe of this.unsubscribes) unsubscribe();
   }
 
-  private watchFaults(ids: readonly string[]): void {
-    if (this.lab.faults.active().some(({ id }) => ids.includes(id)))
-      this.timer = this.clock.after(INTERVAL_MS, () => this.watchFaults(ids));
+  private watchFaults(initial: readonly ActiveFault[]): void {
+    const amounts = new Map(this.lab.faults.active().map(({ id, amount }) => [id, amount]));
+    this.wasFaultChanged ||= initial.some(({ id, amount }) => amounts.get(id) !== amount);
+    if (initial.some(({ id }) => amounts.has(id)))
+      this.timer = this.clock.after(INTERVAL_MS, () => this.watchFaults(initial));
     else this.healedAt = this.clock.now();
   }
 

@@ -63,6 +63,11 @@ export abstract class FinalCheck<Options extends FinalCheckOptions = FinalCheckO
     return failed && this.outcome(bad(`not checked, because "${failed.name}" does not pass`));
   }
 
+  /** The outcome at the start of the attempt. The check earns points only if there is one. */
+  atStart(outcomes: readonly CheckOutcome[]): CheckOutcome | undefined {
+    return this.blockedBy(outcomes);
+  }
+
   /** @param outcomes the final outcomes of the other checks */
   async run(outcomes: readonly CheckOutcome[], gaveUp: boolean, endedAt: number): Promise<CheckOutcome> {
     const skipped = gaveUp
@@ -122,7 +127,7 @@ export abstract class FinalCheck<Options extends FinalCheckOptions = FinalCheckO
     return isClosed() ? closed : verdict;
   }
 
-  private outcome({ passed, reason }: Verdict, at?: number): CheckOutcome {
+  protected outcome({ passed, reason }: Verdict, at?: number): CheckOutcome {
     return { id: this.spec.id, name: this.spec.name, passed, reason, greenAt: passed ? at : undefined };
   }
 

@@ -4,6 +4,7 @@ import type { Zone } from "../../contract/zones.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { FinalCheck, FinalCheckOptions } from "./final-check.ts";
 import type { LabInspector } from "./lab-inspector.ts";
+import { FailoverCheck, StableLeaderCheck } from "./leader-checks.ts";
 import { RebootCheck } from "./reboot-check.ts";
 import { disabledUnits, rebootHosts } from "./reboot-hosts.ts";
 import { underWay } from "./under-way.ts";
@@ -11,7 +12,13 @@ import type { ZoneControl } from "./zone-check.ts";
 import { ZoneLossCheck } from "./zone-loss-check.ts";
 import { ZoneReturnCheck } from "./zone-return-check.ts";
 
-const PERFORMERS = { reboot: RebootCheck, "zone-loss": ZoneLossCheck, "zone-return": ZoneReturnCheck };
+const PERFORMERS = {
+  failover: FailoverCheck,
+  "stable-leader": StableLeaderCheck,
+  reboot: RebootCheck,
+  "zone-loss": ZoneLossCheck,
+  "zone-return": ZoneReturnCheck,
+};
 
 /** Uses the lab's own faults, so that the learner sees them in the picture of the cluster. */
 function zoneControl(lab: Lab): ZoneControl {

@@ -118,6 +118,12 @@ export class LabInspector implements ClusterInspector {
   healedAt(): number | undefined {
     return this.options.eventHistory?.healedAt;
   }
+  wasFaultChanged(): boolean {
+    return this.options.eventHistory?.wasFaultChanged === true;
+  }
+  downTogether(): readonly (readonly string[])[] {
+    return this.options.history.downTogether;
+  }
   bootedAt(host: string): number {
     return this.options.lab.machine(host).bootedAt;
   }
@@ -189,6 +195,7 @@ export class LabInspector implements ClusterInspector {
         id: hexId(answer.header?.memberId),
         cluster: hexId(answer.header?.clusterId),
         leader: hexId(answer.leader),
+        term: answer.raftTerm,
         revision: answer.header?.revision ?? 0,
         dbSize: answer.dbSize,
         dbSizeInUse: answer.dbSizeInUse,

@@ -12,6 +12,7 @@ const INTERVAL_MS = 50;
 
 export class MemberHistory {
   private readonly byHost = new Map<string, MemberStart[]>();
+  private readonly downGroups = new Map<string, readonly string[]>();
   private timer: Timer | undefined;
 
   constructor(
@@ -21,6 +22,7 @@ export class MemberHistory {
 
   /** Call this at the start of the attempt. */
   start(): void {
+    this.downGroups.clear();
     this.record(true);
     this.schedule();
   }
@@ -34,6 +36,10 @@ export class MemberHistory {
     return this.byHost.get(host) ?? [];
   }
 
+  get downTogether(): readonly (readonly string[])[] {
+    return [...this.downGroups.values()];
+  }
+
   private schedule(): void {
     this.timer = this.clock.after(INTERVAL_MS, () => {
       this.record(false);
@@ -42,6 +48,8 @@ export class MemberHistory {
   }
 
   private record(initial: boolean): void {
+    const down = this.hosts.filter(({ member }) => !member.serves).map(({ name }) => name);
+    this.downGroups.set(down.join(), down);
     for (const host of this.hosts) {
       const { pid, id } = host.member;
       if (pid === undefined) {

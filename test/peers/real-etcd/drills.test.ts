@@ -11,6 +11,7 @@ import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 const DRILLS: readonly string[] = [
   // The only older drill here: it has a network partition and a restore.
   "split-brain",
+  "stretched-cluster",
   "spread-over-zones",
   "lost-data-center",
   "rotate-etcd-ca",
