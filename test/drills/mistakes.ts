@@ -46,7 +46,10 @@ export const MISTAKES: readonly Mistake[] = [
     applies: (drill) => isSystemd(drill) && drill.members >= 3 && !drill.allow.includes("wiped-member-kept-id"),
     where: "etcd",
     // The member starts late, as on a busy computer, so that the drill's own checks have ended by then.
-    script: `systemctl stop etcd; rm -r /var/lib/etcd/member
+    // etcd does not start if its initial-cluster is outdated, as it is after a solution that removes members.
+    script: `members=$(etcdctl member list | cut -d, -f3,4 | sed "s/^ //; s/, /=/" | paste -s -d,)
+      [ -z "$members" ] || sed -i "s|^initial-cluster:.*|initial-cluster: $members|" /etc/etcd/etcd.conf.yml
+      systemctl stop etcd; rm -r /var/lib/etcd/member
       mkdir -p /etc/systemd/system/etcd.service.d
       printf "[Service]\\nExecStartPre=/bin/sleep 2\\n" > /etc/systemd/system/etcd.service.d/late.conf; systemctl daemon-reload
       sed -i "s/^initial-cluster-state:.*/initial-cluster-state: existing/" /etc/etcd/etcd.conf.yml
