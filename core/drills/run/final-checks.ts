@@ -38,6 +38,7 @@ function zoneControl(lab: Lab): ZoneControl {
       for (const { id, kind, host } of faults.active())
         if (kind === "powered-off" && zone.hosts.includes(host)) faults.undo(id);
     },
+    isOff: (zone) => hostsOf(zone).every(({ off }) => off),
     disabledUnits: (zone) => hostsOf(zone).flatMap(disabledUnits),
   };
 }

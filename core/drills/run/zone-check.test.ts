@@ -29,6 +29,8 @@ interface Model {
   /** The hosts whose etcd does not start at boot. */
   readonly disabled?: readonly string[];
   readonly down?: readonly string[];
+  /** The learner powers the zone on again during the check. */
+  readonly isHealed?: true;
 }
 
 /** @returns the check's result, and what it did to the lab */
@@ -87,6 +89,7 @@ async function perform(yaml: string, model: Model): Promise<{ result: string; ac
         actions.push(`boot ${name}`);
         return Promise.resolve(boot(hosts));
       },
+      isOff: ({ hosts }) => model.isHealed !== true && hosts.every((host) => down.has(host)),
       disabledUnits: ({ hosts }) => hosts.filter((host) => disabled.includes(host)).map((host) => `etcd on ${host}`),
     },
   };
@@ -121,6 +124,12 @@ describe("zone-loss", () => {
   it("fails if a voter of the last zone does not come back", async () => {
     expect((await perform(LOSS, { voters: ["m1", "m4", "m6"], disabled: ["m6"] })).result).toMatch(
       /^failed: after c was powered on again, .*does not respond on m6. Running before, but not enabled: etcd on m6$/,
+    );
+  });
+
+  it("does not count a write if the learner has powered the zone on", async () => {
+    expect((await perform(LOSS, { voters: ["m1", "m4", "m6"], isHealed: true })).result).toBe(
+      "failed: not checked, because a was powered on during the check",
     );
   });
 

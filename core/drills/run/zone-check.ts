@@ -16,6 +16,7 @@ export interface ZoneControl {
   isolate(zone: Zone): () => void;
   /** Reboots the hosts that are on, and powers on the others. */
   boot(zone: Zone): Promise<void>;
+  isOff(zone: Zone): boolean;
   /** The units that are active but not enabled. */
   disabledUnits(zone: Zone): readonly string[];
 }

@@ -28,7 +28,11 @@ export class ZoneLossCheck extends ZoneCheck {
     const remaining = voters.filter((host) => !zone.hosts.includes(host));
     this.show(`${zone.name} is powered off; waiting for a write in the other zones`);
     const powerOn = await zones.powerOff(zone);
-    const accepting = await this.awaitWrite(remaining).finally(powerOn);
+    const accepting = await this.awaitWrite(remaining);
+    // the window's Heal button still works
+    const stayedOff = zones.isOff(zone);
+    powerOn();
+    if (!stayedOff) return `not checked, because ${zone.name} was powered on during the check`;
     this.show(`${zone.name} is powered on again; waiting for its members`);
     const failure = await this.awaitRecovery(voters);
     if (accepting === undefined)
