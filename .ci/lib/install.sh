@@ -129,16 +129,20 @@ install_etcd() { npm run --silent real-etcd; }
 # a snapshot built in. conda-forge's have none, which more than doubles the CPU time of each of thousands of starts.
 wrap_node() {
   # A random hash seed makes each start slower, and protects only against attackers.
-  local always=--no-rehash-snapshot
+  local always=(--no-rehash-snapshot)
+  # Most processes of a test end before optimized code repays its compilation, and no core is free for a second GC thread.
+  always+=(--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=40000 --single-threaded-gc)
   # The compiled code in a snapshot is valid for one set of V8 flags. These are a member's, from tools/launcher.mjs.
   local member=(--heap-growing-percent=20 --max-semi-space-size=8)
+  # With --snapshot-blob.
+  local added=$((${#always[@]} + 1))
   mkdir "$2"
-  "$1" "$always" --snapshot-blob="$2/default" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node"
-  "$1" "$always" "${member[@]}" --snapshot-blob="$2/member" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node"
+  "$1" "${always[@]}" --snapshot-blob="$2/default" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node" "$added"
+  "$1" "${always[@]}" "${member[@]}" --snapshot-blob="$2/member" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node" "$added"
   cat >"$2/node" <<END
 #!/bin/sh
-case "\$*" in *"${member[*]}"*) exec "$1" --snapshot-blob="$2/member" $always "\$@" ;; esac
-exec "$1" --snapshot-blob="$2/default" $always "\$@"
+case "\$*" in *"${member[*]}"*) exec "$1" --snapshot-blob="$2/member" ${always[*]} "\$@" ;; esac
+exec "$1" --snapshot-blob="$2/default" ${always[*]} "\$@"
 END
   chmod +x "$2/node"
 }
