@@ -29,7 +29,7 @@ import { readJsonFile } from "../json-file.ts";
 export const STATE_FILE = "state.json";
 export const STATE_VERSION = 2;
 /** A file without these faults is written as version 1, so that earlier releases open the lab. */
-const SINCE_VERSION_2 = ["component-isolated", "controller-steps", ...ZONE_FAULT_KINDS] as const;
+const SINCE_VERSION_2 = ["component-isolated", "controller-steps", "stall", ...ZONE_FAULT_KINDS] as const;
 
 export interface HostState {
   readonly name: string;
