@@ -67,6 +67,7 @@ long_survival() {
 
 long_real_etcds() {
   needs everything
+  REAL_ETCD_LESSONS=all npm test -- test/lessons/real-etcd.test.ts
   REAL_ETCD=all LIFE_OF=real npm test -- test/live/{check,data}.test.ts test/member/cluster-life.test.ts \
     test/peers/{auth-mixed,lease-members,mixed-cluster,mixed-combinations,same-answers-random}.test.ts
   REAL_ETCD_DRILLS=all SLOW_LINKS=all npm test -- test/peers/real-etcd/drills.test.ts test/peers/slow-links/real.test.ts

@@ -11,7 +11,7 @@ import type { LessonStepView, LessonView } from "../../core/contract/lessons.ts"
 import type { CommandName, Commands } from "../../core/contract/protocol.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { isLessonCommand } from "../../core/contract/training.ts";
-import { type Lab, LabCatalog, spawnNodeMember } from "../../core/lab/index.ts";
+import { type Lab, LabCatalog, type LabOptions, spawnNodeMember } from "../../core/lab/index.ts";
 import { LessonService } from "../../core/lessons/lesson-service.ts";
 import { LessonLibrary } from "../../core/lessons/library.ts";
 import { withInstalledPrograms, withOwnKubectl } from "../../core/userland/programs.ts";
@@ -20,6 +20,9 @@ import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import type { Evidence } from "./claims.ts";
 
 export const library = new LessonLibrary(resolve("resources/lessons"));
+
+/** Replaces the built-in etcd. `attach` is called with the first lab, and with the lab of each reset. */
+type Members = Partial<Pick<LabOptions, "spawnMember" | "realEtcd"> & { attach(lab: Lab): void }>;
 
 const PATIENCE_MS = 200_000;
 /** A terminal turns bracketed paste off when a command begins, and on again at the prompt. */
@@ -43,17 +46,21 @@ export class Learner {
   private service: LessonService;
 
   /** Everything is stopped and removed when the test ends. */
-  static async start(name: string, from = library): Promise<Learner> {
-    const learner = new Learner(from);
+  static async start(name: string, from = library, members: Members = {}): Promise<Learner> {
+    const learner = new Learner(from, members);
     onTestFinished(async () => {
       await learner.service.close();
       rmSync(learner.directory, { recursive: true, force: true });
     });
     learner.id = (await learner.call("lessons.start", { name })).id;
+    members.attach?.(learner.lab);
     return learner;
   }
 
-  private constructor(private readonly lessons: LessonLibrary) {
+  private constructor(
+    private readonly lessons: LessonLibrary,
+    private readonly members: Members,
+  ) {
     this.service = this.newService();
   }
 
@@ -142,6 +149,7 @@ export class Learner {
   async reset(retries = 1): Promise<void> {
     this.typed = [];
     this.id = (await this.call("lessons.reset", { id: this.id })).id;
+    this.members.attach?.(this.lab);
     try {
       await this.until(({ phase, difference }) => phase !== "preparing" || difference !== "");
     } catch (error) {
@@ -219,6 +227,7 @@ export class Learner {
     const lab = {
       ...{ version: "0", clock: nodeClock, spawnMember: spawnNodeMember },
       ...{ etcdProgram: resolve("dist/bin/etcd"), programs: withInstalledPrograms() },
+      ...this.members,
     };
     const catalog = new LabCatalog({
       directory: join(directory, "labs"),

@@ -14,6 +14,6 @@ export const fault: LinkFaultEntry = {
     title: (from, to) => `Add latency from ${from} to ${to}`,
     mark: (amount) => `+${amount.toLocaleString("en-US")} ms`,
     label: "Latency in ms",
-    hint: "Delays every message in this direction. Latency close to the election timeout causes leader elections.",
+    hint: "Delays every message in this direction. A sudden rise by more than the election timeout can cause an election.",
   },
 };

@@ -104,7 +104,9 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
         title: "Zones",
         steps: [
           ...lessons("membership"),
-          ...drills("learner", "move-cluster", "spread-over-zones", "stretched-cluster", "lost-data-center"),
+          ...drills("learner", "move-cluster"),
+          ...lessons("placement"),
+          ...drills("spread-over-zones", "stretched-cluster", "lost-data-center"),
         ],
       },
       {
