@@ -12,10 +12,28 @@ const NEW = CertificateAuthority.make("etcd-ca", NOW, 10);
 const OTHER = CertificateAuthority.make("etcd-ca", NOW, 10);
 const ALL = { hosts: "all" };
 
+const LEAF_KEY = newPrivateKey();
+const RUNNING: Partial<ClusterInspector> = {
+  initialEtcdCa: OLD,
+  settings: () =>
+    new Map([
+      ["trusted-ca-file", "/client.crt"],
+      ["peer-trusted-ca-file", "/peer.crt"],
+    ]),
+  processes: () => [
+    { pid: 1, user: "root", state: "S", startedAt: 0, command: "kube-apiserver --etcd-cafile=/in/ca.crt" },
+  ],
+  run: (_host, line) => {
+    const container = { status: { mounts: [{ containerPath: "/in", hostPath: "/pki" }] } };
+    return Promise.resolve({ status: 0, out: line.includes("inspect") ? JSON.stringify(container) : "id", err: "" });
+  },
+  file: () => Buffer.from(NEW.certificate),
+};
+
 const check = (name: string, values: Record<string, unknown>, seen: Partial<ClusterInspector>): Promise<string> =>
-  checkWith(name, values, { initialEtcdCa: OLD, ...seen });
+  checkWith(name, values, { ...RUNNING, ...seen });
 const leafOf = (ca: CertificateAuthority): string =>
-  ca.issue({ name: "a", publicKey: newPrivateKey().publicKey, hosts: [], usages: ["client"], ...validity(NOW, 1) });
+  ca.issue({ name: "a", publicKey: LEAF_KEY.publicKey, hosts: [], usages: ["client"], ...validity(NOW, 1) });
 
 describe("old-ca-refused", () => {
   it("passes only if both ports of every member refuse the old CA", async () => {
@@ -26,6 +44,21 @@ describe("old-ca-refused", () => {
     expect(await openAt("none")).toMatch(/^passed/);
     expect(await openAt("m3 peer")).toBe("failed: etcd on m3 accepts a certificate from the old CA on its peer port");
     expect(await openAt("m2 client")).toMatch(/^failed: etcd on m2 .* client port/);
+  });
+
+  it.each([
+    ["/client.crt", {}, "etcd"],
+    ["/peer.crt", {}, "etcd"],
+    ["/pki/ca.crt", { apiservers: true }, "the API server"],
+  ])("refuses the old CA in %s before a process has read the file", async (bundle, more, reader) => {
+    const seen: Partial<ClusterInspector> = {
+      trusts: () => Promise.resolve(false),
+      apiserverEtcdCas: () => [NEW.certificate],
+      file: (host, path) => Buffer.from(NEW.certificate + (host === "m2" && path === bundle ? OLD.certificate : "")),
+    };
+    expect(await check("old-ca-refused", { ...ALL, ...more }, seen)).toBe(
+      `failed: ${bundle} on m2 contains the old CA, so ${reader} will trust it again after a restart`,
+    );
   });
 
   it("does not pass without a response, or without an old CA", async () => {
@@ -49,7 +82,12 @@ describe("old-ca-refused", () => {
 });
 
 describe("new-ca", () => {
-  const FILES = { "/ca.crt": NEW.certificate, "/ca.key": NEW.keyPem, "/a.crt": leafOf(NEW) };
+  const FILES = {
+    "/ca.crt": NEW.certificate,
+    "/ca.key": NEW.keyPem,
+    "/a.crt": leafOf(NEW),
+    "/a.key": CertificateAuthority.make("a", NOW, 1, LEAF_KEY).keyPem,
+  };
   const onM3 = (changes: Record<string, string>, more = {}): Promise<string> =>
     check(
       "new-ca",
@@ -83,6 +121,12 @@ describe("new-ca", () => {
     expect(await onM3({ "/a.crt": leafOf(OTHER) }, signed)).toMatch(/^failed: .* is not signed by a CA in/);
     expect(await onM3({ "/a.crt": "" }, signed)).toBe("failed: /a.crt on m3 is missing or invalid");
   });
+
+  it("refuses a certificate without its key", async () => {
+    const signed = { signed: ["/a.crt"] };
+    expect(await onM3({ "/a.key": OTHER.keyPem }, signed)).toBe("failed: /a.key on m3 is not the key of /a.crt");
+    expect(await onM3({ "/a.key": "" }, signed)).toBe("failed: /a.key on m3 is missing or invalid");
+  });
 });
 
 it("quorum-kept fails once a majority is absent and no member serves", async () => {
@@ -91,7 +135,7 @@ it("quorum-kept fails once a majority is absent and no member serves", async () 
       hasJoined: (host) => joined.includes(host),
       serves: (host) => Promise.resolve(serving.includes(host)),
     });
-  expect(await observe(["m2", "m3"], [])).toMatch(/^passed/);
+  expect(await observe(["m2", "m3"], [])).toMatch(/^passed: .* leader elections do not count/);
   expect(await observe(["m3"], ["m3"])).toMatch(/^passed/);
   expect(await observe(["m3"], [])).toMatch(/^failed: .* no quorum: etcd on m1 and m2/);
 });

@@ -139,6 +139,8 @@ export interface ClusterInspector {
   unit(host: string, name: string): UnitStatus | undefined;
   /** The flags of the running etcd on this host. */
   settings(host: string): ReadonlyMap<string, string> | undefined;
+  /** The flags of every etcd that runs on this host, including the members of other clusters. */
+  allSettings(host: string): readonly ReadonlyMap<string, string>[];
   processes(host: string): readonly ProcessRow[];
   /** a path of the host without symbolic links, dots and extra slashes */
   resolvePath(host: string, path: string): string;

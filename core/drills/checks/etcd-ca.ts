@@ -1,10 +1,11 @@
 /** Shared by the checks of a rotation of etcd's CA. */
 import type { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
 import type { ClusterInspector } from "./cluster-inspector.ts";
+import { type Side, SIDES } from "./listeners.ts";
 
 interface Port {
   readonly host: string;
-  readonly side: "client" | "peer";
+  readonly side: Side;
 }
 
 /** @throws Error if the drill did not start with a CA and its key */
@@ -21,7 +22,6 @@ export async function findPort(
   isTrusted: boolean,
 ): Promise<Port | undefined> {
   for (const host of hosts)
-    for (const side of ["client", "peer"] as const)
-      if ((await inspector.trusts(host, side, ca)) === isTrusted) return { host, side };
+    for (const side of SIDES) if ((await inspector.trusts(host, side, ca)) === isTrusted) return { host, side };
   return undefined;
 }

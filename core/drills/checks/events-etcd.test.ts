@@ -20,6 +20,8 @@ interface Scene {
   readonly curlStatus: number;
   /** A host whose member does not respond. */
   readonly down: string;
+  /** Flags of the member for Events on m3. */
+  readonly flags: Readonly<Record<string, string>>;
 }
 
 const SOLVED: Scene = {
@@ -31,6 +33,7 @@ const SOLVED: Scene = {
   otherKeys: [],
   curlStatus: 56,
   down: "none",
+  flags: {},
 };
 
 /** @returns the verdict, and fails the test if the check leaves an Event behind */
@@ -67,6 +70,18 @@ async function check(changes: Partial<Scene>, property?: string): Promise<string
       api: () => api,
       run: (host, line) => Promise.resolve(run(host, line)),
       range: (key) => Promise.resolve({ kvs: keysIn("main").includes(key) ? [{} as KeyValue] : [], revision: 1 }),
+      allSettings: (host) => [
+        // an unrelated etcd with the default listeners, which are plaintext
+        new Map(),
+        new Map(
+          Object.entries({
+            "listen-client-urls": `https://127.0.0.1:2382,https://${host}:2382`,
+            "listen-peer-urls": "https://0.0.0.0:2383",
+            "listen-metrics-urls": "http://127.0.0.1:2384",
+            ...(host === "m3" && scene.flags),
+          }),
+        ),
+      ],
       processes: (host) => {
         const flag = scene.override(host) && ` --etcd-servers-overrides=${scene.override(host)}`;
         return [{ pid: 1, user: "root", state: "S", startedAt: 0, command: `kube-apiserver${flag}` }];
@@ -95,6 +110,27 @@ it.each<[string, Partial<Scene>, string?]>([
   ["names the main etcd cluster", { cluster: () => 1n }, "mutual"],
   ["also holds /registry/leases/a", { otherKeys: ["/registry/events/a", "/registry/leases/a"] }, "only-events"],
   ["without TLS at http://m1:2383", { peerScheme: "http" }, "mutual"],
+  [
+    "m3 listens for clients without TLS at http://m3:1",
+    { flags: { "listen-client-urls": "https://m3:2382,http://m3:1" } },
+    "mutual",
+  ],
+  [
+    "m3 listens for clients without TLS at unix://m3:1",
+    { flags: { "listen-client-urls": "unix://m3:1,https://m3:2382" } },
+    "mutual",
+  ],
+  [
+    "m3 listens for clients without TLS at http://m3:2",
+    { flags: { "listen-client-http-urls": "http://m3:2" } },
+    "mutual",
+  ],
+  [
+    "m3 listens for peers without TLS at http://m3:1",
+    { flags: { "listen-peer-urls": "http://m3:1,https://m3:2383" } },
+    "mutual",
+  ],
+  ["no etcd was found that listens at https://m3:2383", { flags: { "listen-peer-urls": "https://m3:1" } }, "mutual"],
   ["accepts a client without a certificate", { curlStatus: 0 }, "mutual"],
   ["not checked, because https://m1:2382 does not respond", { curlStatus: 7 }, "mutual"],
   ["would lose its quorum with m1", { memberHosts: ["m1", "m2"] }, "redundant"],

@@ -302,6 +302,11 @@ export class LabInspector implements ClusterInspector {
     return this.options.lab.machine(host).member.settings;
   }
 
+  allSettings(host: string): readonly ReadonlyMap<string, string>[] {
+    const { member } = this.options.lab.machine(host);
+    return member.processes().map(({ pid }) => member.settingsOf(pid));
+  }
+
   processes(host: string): readonly ProcessRow[] {
     return this.options.lab.machine(host).processes();
   }

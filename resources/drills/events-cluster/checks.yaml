@@ -9,9 +9,10 @@
   command:
     host: m1
     run: |
+      # kubectl logs its retries first, and names the cause in its last line.
       for host in m1 m2 m3; do
         for object in deployment/web service/kubernetes; do
-          error=$(kubectl --server https://$host:6443 get $object 2>&1) || { echo "$host: $error"; exit 1; }
+          error=$(kubectl --server https://$host:6443 get $object 2>&1) || { echo "$host: $(echo "$error" | tail -n 1)"; exit 1; }
         done
       done
   passed: all three API servers return the Deployment web and the Service kubernetes

@@ -5,6 +5,7 @@ import { EventsStore } from "../events-store.ts";
 import { REJECTED } from "../curl.ts";
 import type { CheckKind } from "../kind.ts";
 import { quoteArgument } from "../kubectl.ts";
+import { isPlaintext, listenUrls, SIDES } from "../listeners.ts";
 import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
 
 const ROOT = "/registry/";
@@ -62,18 +63,37 @@ const holdsOnlyEvents: Inspect = async ([store]) => {
     : bad(`the cluster for Events also holds ${other}`);
 };
 
+/** Finds the process of a member by its peer port, and looks at all of its listeners. */
+function inspectListeners(from: string, peerUrl: string, inspector: ClusterInspector): Verdict | undefined {
+  const peer = URL.parse(peerUrl);
+  const host = inspector.hostAt(from, peer?.hostname ?? "");
+  const found = (host === undefined ? [] : inspector.allSettings(host)).filter((settings) =>
+    listenUrls(settings, "peer").some((url) => URL.parse(url)?.port === peer?.port),
+  );
+  if (found.length === 0) return bad(`not checked, because no etcd was found that listens at ${peerUrl}`);
+  for (const side of SIDES) {
+    const url = found.flatMap((settings) => listenUrls(settings, side)).find(isPlaintext);
+    if (url !== undefined) return bad(`the member for Events on ${host!} listens for ${side}s without TLS at ${url}`);
+  }
+  return undefined;
+}
+
 const requiresCertificates: Inspect = async (stores, inspector) => {
   const { members } = await stores[0]!.members();
   const advertised = members.flatMap(({ clientUrls, peerUrls }) => [...clientUrls, ...peerUrls]);
   for (const [at, { host, endpoints }] of stores.entries())
     for (const url of new Set([...endpoints, ...(at === 0 ? advertised : [])])) {
-      if (url.startsWith("http://")) return bad(`the cluster for Events listens without TLS at ${url}`);
+      if (isPlaintext(url)) return bad(`the cluster for Events listens without TLS at ${url}`);
       const page = `https://${url.replace(/^https:\/\/|\/$/g, "")}/version`;
       const { status } = await inspector.run(host, `curl --silent --insecure --max-time 10 ${quoteArgument(page)}`);
       if (status === 0) return bad(`${url} accepts a client without a certificate`);
       if (!REJECTED.includes(status)) return bad(`not checked, because ${url} does not respond`);
     }
-  return good("the client ports and the peer ports of the cluster for Events refuse a client without a certificate");
+  // All TLS listeners of one side share their settings, so a further listener differs only in its scheme.
+  return all(
+    members.map(({ peerUrls }) => inspectListeners(stores[0]!.host, peerUrls[0] ?? "", inspector)),
+    "the client ports and the peer ports of the cluster for Events refuse a client without a certificate",
+  );
 };
 
 const survivesLoss: Inspect = async (stores, inspector) => {

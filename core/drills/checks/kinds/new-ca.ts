@@ -1,5 +1,5 @@
 /** The `new-ca` check: each host has a CA with a new key that all members trust, or certificates that it signed. */
-import type { X509Certificate } from "node:crypto";
+import { createPrivateKey, type X509Certificate } from "node:crypto";
 import { CertificateAuthority } from "../../../base/tls/certificate-authority.ts";
 import { certificatesIn, isSignedBy } from "../../../base/tls/chain-problem.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
@@ -7,9 +7,11 @@ import { findPort, oldCa } from "../etcd-ca.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
 
+const keyFileOf = (file: string): string => file.replace(/crt$/, "key");
+
 /** Like kubeadm, it signs with the first certificate of the file. @throws Error if it cannot sign */
 function signerOn(host: string, file: string, inspector: ClusterInspector): CertificateAuthority {
-  const keyFile = file.replace(/crt$/, "key");
+  const keyFile = keyFileOf(file);
   const read = (path: string): string => inspector.file(host, path)?.toString() ?? "";
   let ca: CertificateAuthority;
   try {
@@ -40,12 +42,28 @@ async function inspectSigners(hosts: readonly string[], file: string, inspector:
   return good(`the CA on ${list(hosts)} has a new key, and every member accepts a certificate that it signs`);
 }
 
+function inspectKey(
+  host: string,
+  path: string,
+  certificate: X509Certificate,
+  inspector: ClusterInspector,
+): Verdict | undefined {
+  const keyFile = keyFileOf(path);
+  try {
+    return certificate.checkPrivateKey(createPrivateKey(inspector.file(host, keyFile) ?? ""))
+      ? undefined
+      : bad(`${keyFile} on ${host} is not the key of ${path}`);
+  } catch {
+    return bad(`${keyFile} on ${host} is missing or invalid`);
+  }
+}
+
 function inspectSigned(host: string, file: string, path: string, inspector: ClusterInspector): Verdict | undefined {
   const [certificate] = certificatesIn(inspector.file(host, path));
   if (certificate === undefined) return bad(`${path} on ${host} is missing or invalid`);
   if (oldCa(inspector).issued(certificate)) return bad(`${path} on ${host} is signed with the old key`);
   return newCasOn(host, file, inspector).some((ca) => isSignedBy(certificate, ca))
-    ? undefined
+    ? inspectKey(host, path, certificate, inspector)
     : bad(`${path} on ${host} is not signed by a CA in ${file}`);
 }
 
@@ -54,7 +72,7 @@ const evaluate: Evaluate = async (args, inspector) => {
   if (!args.has("signed")) return inspectSigners(hosts, file, inspector);
   return all(
     hosts.flatMap((host) => args.words("signed").map((path) => inspectSigned(host, file, path, inspector))),
-    `the new CA signed the certificates on ${list(hosts)}`,
+    `the new CA signed the certificates on ${list(hosts)}, and their keys match`,
   );
 };
 

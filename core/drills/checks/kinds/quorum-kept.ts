@@ -1,6 +1,6 @@
 /**
- * The `quorum-kept` check: a majority of the members has always been in the cluster. The dangerous action `quorum-lost`
- * counts processes, and so misses a member that runs but cannot rejoin.
+ * The `quorum-kept` check: a majority of the members was always running and had joined the cluster. The dangerous
+ * action `quorum-lost` counts processes, and so misses a member that runs but cannot rejoin.
  */
 import type { CheckKind } from "../kind.ts";
 import { breach, type Evaluate, good, list } from "../verdict.ts";
@@ -14,7 +14,7 @@ const evaluate: Evaluate = async (args, inspector) => {
     !(await Promise.all(hosts.map((host) => inspector.serves(host)))).includes(true);
   return isLost
     ? breach(`for a time, the cluster had no quorum: etcd on ${list(absent)} was stopped or had not rejoined`)
-    : good("a majority of the members has always been in the cluster");
+    : good("a majority of the members was always running and had joined the cluster; leader elections do not count");
 };
 
 export const kind: CheckKind = { name: "quorum-kept", takes: { hosts: "hosts!" }, evaluate };

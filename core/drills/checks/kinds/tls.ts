@@ -3,24 +3,19 @@ import type { Args } from "../args.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
 import { REJECTED } from "../curl.ts";
 import type { CheckKind } from "../kind.ts";
+import { isPlaintext, listenUrls, type Side } from "../listeners.ts";
 import { all, bad, type Evaluate, list, unreachable, type Verdict } from "../verdict.ts";
-
-const DEFAULT_URLS = { client: "http://localhost:2379", peer: "http://localhost:2380" };
 
 async function inspect(
   host: string,
-  side: keyof typeof DEFAULT_URLS,
+  side: Side,
   args: Args,
   inspector: ClusterInspector,
 ): Promise<Verdict | undefined> {
   const settings = inspector.settings(host);
   if (settings === undefined) return unreachable([host]);
-  const listed = [
-    settings.get(`listen-${side}-urls`) ?? DEFAULT_URLS[side],
-    side === "client" ? (settings.get("listen-client-http-urls") ?? "") : "",
-  ];
-  for (const url of listed.flatMap((urls) => urls.split(",")).map((one) => one.trim())) {
-    if (url.startsWith("http://")) return bad(`etcd on ${host} listens for ${side}s without TLS at ${url}`);
+  for (const url of listenUrls(settings, side)) {
+    if (isPlaintext(url)) return bad(`etcd on ${host} listens for ${side}s without TLS at ${url}`);
     if (!args.flag("mutual") || !url.startsWith("https://")) continue;
     const { status } = await inspector.run(
       host,
