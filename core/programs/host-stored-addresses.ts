@@ -42,7 +42,8 @@ export function hostStoredAddresses(
         ? undefined
         : `Quorum Lab does not connect to ${url}: this address comes from stored data, such as a restored snapshot, and was not entered in this lab`,
     register(url, owner) {
-      if (!isAllowed(url, owner)) register.add(url, owner);
+      // Add it even if this host may connect already: a registered loopback URL means another address on other hosts.
+      if (!own.has(target(url))) register.add(url, owner);
     },
     isOnHost(url) {
       const address = addressIn(url);
