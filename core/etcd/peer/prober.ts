@@ -3,9 +3,10 @@ import type { Timer } from "../../base/platform/clock.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { PeerContext } from "./peer-context.ts";
 import { header, LATENCY_HEADER } from "./peer-headers.ts";
-import { openRequest, PeerError, readResponse, requestErrorText } from "./outgoing-requests.ts";
+import { openRequest, PeerError, type PostResponse, readResponse, requestErrorText } from "./outgoing-requests.ts";
 import type { UrlPicker } from "./url-picker.ts";
 
+const PATH = "/raft/probing";
 const INTERVAL_MS = 4000;
 const WARN_EVERY_MS = 30_000;
 const CLOCK_DRIFT_MAX_MS = 1000;
@@ -43,20 +44,26 @@ export class Prober {
     const link = context.outgoing(this.peer);
     const thereMs = link === undefined ? 0 : link.latencyMs + link.stalledMs;
     let backMs = 0;
-    const request = openRequest(context, this.picker.pick(), "GET", "/raft/probing", {}, true);
+    const url = this.picker.pick();
+    const request = openRequest(context, url, "GET", PATH, {}, true);
     const limit = clock.after(INTERVAL_MS, () => request.destroy(new PeerError("peer.timeout", "i/o timeout")));
     try {
-      const answer = await new Promise<string>((resolve, reject) => {
+      const answer = await new Promise<PostResponse>((resolve, reject) => {
         request.once("response", (response) => {
           backMs = Number(header(response.headers, LATENCY_HEADER)) || 0;
-          readResponse(response).then(({ body }) => resolve(body), reject);
+          readResponse(response).then(resolve, reject);
         });
         request.once("error", reject);
         request.end();
       });
+      if (answer.status !== 200)
+        throw new PeerError(
+          "peer.status",
+          `got unexpected HTTP status code ${answer.status} ${answer.statusText} from ${url.protocol}//${url.host}${PATH}`,
+        );
       const seconds = (clock.monotonic() - begun + thereMs + backMs) / 1000;
       context.tally.roundTrip(this.peer, seconds);
-      this.checkClock(answer, seconds);
+      this.checkClock(answer.body, seconds);
     } finally {
       limit.cancel();
     }
