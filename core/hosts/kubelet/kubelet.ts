@@ -312,16 +312,17 @@ export class Kubelet implements RunningService {
     const admitted = [...this.workers.values()].flatMap((one) => (one.terminating ? [] : [one.pod.object]));
     const rejection = rejectionOf(pod.object, admitted, this.allocatable);
     if (rejection === undefined) return true;
-    const { reason, message, cause = "" } = rejection;
+    const { reason, message, cause } = rejection;
     this.rejected.add(pod.uid);
-    this.log.info(
-      "predicate.go:212",
-      "Failed to admit pod, unexpected error while attempting to recover from admission failure",
-      {
-        pod: fullName(pod),
-        err: cause,
-      },
-    );
+    if (cause !== undefined)
+      this.log.info(
+        "predicate.go:212",
+        "Failed to admit pod, unexpected error while attempting to recover from admission failure",
+        {
+          pod: fullName(pod),
+          err: cause,
+        },
+      );
     this.log.info("kubelet.go:2357", "Pod admission denied", { podUID: pod.uid, pod: fullName(pod), reason, message });
     this.mirrors?.report(pod, { type: "Warning", reason, message, container: "" });
     return false;

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { rejectionOf } from "../../kubernetes/controllers/simulated/admission.ts";
 import { HostTree } from "../files/host-tree.ts";
 import { BackOff, formatBackOff } from "./back-off.ts";
 import { manifestOf } from "../../programs/kubeadm/files/manifests.ts";
@@ -88,6 +89,41 @@ describe("a manifest", () => {
     ],
   ])("with %s is rejected with the kubelet's error message", (_, text, words) => {
     expect(() => read(text)).toThrow(words);
+  });
+});
+
+describe("the admission of a static pod", () => {
+  const node = { pods: "110", cpu: "2", memory: "4Gi" };
+  const rejection = (text: string, ...others: string[]) =>
+    rejectionOf(
+      read(text).object,
+      others.map((other) => read(other).object),
+      node,
+    );
+  const copy = etcd.replace("  name: etcd\n  namespace", "  name: etcd-events\n  namespace");
+  const withPort = (port: string): string =>
+    `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: web, image: nginx, ports: [{containerPort: 80, ${port}}]}]}}`;
+
+  it("rejects a copy of etcd's manifest until it has another containerPort", () => {
+    expect(rejection(copy, etcd)).toEqual({
+      reason: "NodePorts",
+      message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
+    });
+    expect(rejection(copy.replaceAll("2381", "12381"), etcd)).toBeUndefined();
+  });
+  it("admits kubeadm's four pods together", () => {
+    const all = (["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const).map((name) =>
+      manifestOf(name, plan),
+    );
+    for (const one of all) expect(rejection(one, ...all.filter((other) => other !== one))).toBeUndefined();
+  });
+  it.each([
+    ["name: http", "name: http", undefined],
+    ["hostPort: 80", "hostPort: 80, protocol: UDP", undefined],
+    ["hostPort: 80, hostIP: 127.0.0.1", "hostPort: 80, hostIP: 127.0.1.1", undefined],
+    ["hostPort: 80, hostIP: 127.0.0.1", "hostPort: 80", "NodePorts"],
+  ])("with {%s} beside {%s} gives the reason %s", (port, taken, reason) => {
+    expect(rejection(withPort(port), withPort(taken))?.reason).toBe(reason);
   });
 });
 

@@ -6,6 +6,7 @@ import { hasChange } from "../../../base/platform/kubernetes-changes/index.ts";
 import type { NodeRejection } from "../../../base/probe/scheduling-fact.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { amountIn, amountText, containersOf, podAmount, sum, ZERO_QUANTITY } from "../../server/objects/amounts.ts";
+import { needsTakenPort } from "../../server/objects/host-ports.ts";
 import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../server/objects/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
@@ -89,12 +90,6 @@ export function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all
     .flatMap((place) => (domainOf(term, place.node) === domain ? place.pods : []))
     .filter((other) => isAbout(term, pod, other)).length;
 }
-
-const hostPorts = (pod: KubeObject): string[] =>
-  containersOf(pod)
-    .flatMap((one) => listAt(one, "ports"))
-    .filter((port) => numberAt(port, "hostPort", 0) > 0)
-    .map((port) => `${textAt(port, "protocol")}/${textAt(port, "hostPort")}`);
 
 function lacks(pod: KubeObject, { node, pods }: NodeInfo): Pick<NodeRejection, "reasons" | "detail"> {
   const has = at(node, "status.allocatable");
@@ -187,7 +182,7 @@ export function filterFailure(
     );
   if (!matchesNodeAffinity(pod, node))
     return never("NodeAffinity", "node(s) didn't match Pod's node affinity/selector");
-  if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port)))
+  if (needsTakenPort(pod, pods))
     return crowded("NodePorts", "node(s) didn't have free ports for the requested pod ports");
   const lacking = lacks(pod, place);
   // preemption cannot help a pod that would not fit on the empty node

@@ -1,9 +1,10 @@
 /**
- * The kubelet's admission of a pod by the resources that it requests (kubernetes pkg/kubelet/lifecycle,
+ * The kubelet's admission of a pod by the resources and host ports that it requests (kubernetes pkg/kubelet/lifecycle,
  * pkg/kubelet/preemption). Pure.
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { amountIn, containersOf, counted, podAmount } from "../../server/objects/amounts.ts";
+import { needsTakenPort } from "../../server/objects/host-ports.ts";
 import { at, type JsonMap, numberAt } from "../../server/objects/kube-object.ts";
 
 export interface Rejection {
@@ -58,6 +59,12 @@ export function rejectionOf(
   admitted: readonly KubeObject[],
   allocatable: unknown,
 ): Rejection | undefined {
+  // The scheduler checks the ports of other pods. Preemption frees no port.
+  if (isStatic(pod) && needsTakenPort(pod, admitted))
+    return {
+      reason: "NodePorts",
+      message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
+    };
   if (!isCritical(pod)) {
     const [first] = shortages(pod, admitted, allocatable);
     if (first === undefined) return undefined;
