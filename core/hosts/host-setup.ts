@@ -42,6 +42,8 @@ export interface SimulatedHostOptions {
   readonly onUnanswered: (request: UnansweredRequest) => void;
   /** Called when the member's view or a service changes. */
   readonly onChange: () => void;
+  /** The host begins to shut down, or loses power. */
+  readonly onPowerOff: () => void;
   readonly onProcess: (state: ProcessState, text: string) => void;
   /** The lab as its shells see it. A function, because the world is created after its hosts. */
   readonly world: () => ShellWorld;

@@ -351,6 +351,7 @@ export class SimulatedHost implements ShellHost {
   }
 
   private async shutDown(graceMs: number): Promise<void> {
+    this.options.onPowerOff();
     await Promise.all([endOrphans(this, graceMs), this.services.close(graceMs)]);
     await this.kubeadm?.stopContainers(graceMs);
     await this.processTable.stopRemaining(graceMs);

@@ -184,10 +184,19 @@ describe("the faults of zones", { timeout: 60_000 }, () => {
     expect(off()).toEqual(["m1", "m2"]);
   });
 
+  it.each(["fault zone b off", "ssh m3 reboot"])("%s clears the network rules of only that host", async (line) => {
+    await shell("ssh m3 'tc qdisc add dev eth0 root netem delay 5ms; iptables -A INPUT -s m1 -j DROP'");
+    await shell("iptables -A INPUT -s m2 -j DROP");
+    expect(cuts()).toBe("13 24 31 42");
+    await shell(line);
+    expect(listed().filter((id) => !id.includes("off:"))).toEqual(["cut:m4>m2", "cut:m2>m4"]);
+  });
+
   it("are refused with the reason", async () => {
     for (const [line, reason] of Object.entries({
       "c off": "unknown zone c: choose one of a, b",
       a: "expected off, isolate or delay",
+      "a on": "run: fault undo zone-off:a",
       "a off b": "see fault --help",
       "a isolate --one-way": "--one-way applies only to",
       "a delay b": "expected another zone and a number of milliseconds",

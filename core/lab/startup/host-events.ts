@@ -3,6 +3,7 @@ import type { Clock } from "../../base/platform/clock.ts";
 import { REPORTING_COMPONENTS } from "../../base/probe/component-channel.ts";
 import { COMPONENT_NAMES } from "../../contract/components.ts";
 import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
+import { removeRules, rulesIn } from "../../userland/commands/network/link-rules.ts";
 import type { ControllerSteps } from "../faults/controller-steps.ts";
 import type { ControlPlane } from "../observation/control-plane/control-plane.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
@@ -61,6 +62,11 @@ export function routeHostEvents(parts: EventTargets): HostListener {
         if (controlPlane.isEmbedded(host.name, name)) steps.lost(host.name, name);
       services.reportSoon();
       keeper.changed();
+    },
+    poweredOff(host) {
+      // The rules of tc, iptables and nft are in the kernel's memory.
+      const own = rulesIn(faults).filter((rule) => rule.host === host);
+      removeRules(faults, own);
     },
     processTurned(host, state, failure) {
       const [text, tone] = processEvent(state, failure);

@@ -282,14 +282,11 @@ describe("/proc", () => {
 });
 
 describe("reboot", () => {
-  it("requires root, kills the host's jobs, and clears its network rules", async () => {
-    const lines = [
-      "useradd jane; su jane -c reboot; shutdown -r +5; tc qdisc add dev eth0 root netem delay 5ms",
-      "sleep 60 & shutdown -r now; wait $!; echo $?",
-    ];
+  it("requires root, and kills the host's jobs", async () => {
+    const lines = ["useradd jane; su jane -c reboot; shutdown -r +5", "sleep 60 & shutdown -r now; wait $!; echo $?"];
     expect(await output(...lines, "systemctl poweroff")).toBe(
       "Call to Reboot failed: Access denied\nshutdown: the lab does not support scheduled shutdowns: use the time 'now'\n143\n",
     );
-    expect([world.calls, world.faults.list()]).toEqual([["reboot m1", "shut down m1"], []]);
+    expect(world.calls).toEqual(["reboot m1", "shut down m1"]);
   });
 });

@@ -117,7 +117,7 @@ function perform(shell: ShellControl, options: Arguments): string {
   const [chain] = words;
   if (options.has("list") || options.has("list-rules")) return listed(shell, chain, options);
   if (options.has("flush")) {
-    removeRules(shell, inChain(rulesOf(shell, "iptables"), chain));
+    removeRules(shell.world.faults, inChain(rulesOf(shell, "iptables"), chain));
     return "";
   }
   const [added, deleted, checked] = [
@@ -134,7 +134,7 @@ function perform(shell: ShellControl, options: Arguments): string {
         dropped(shell, { addresses: address === undefined ? [] : [address], port }),
         options.has("insert"),
       );
-  } else if (deleted !== undefined) removeRules(shell, found(shell, deleted, options));
+  } else if (deleted !== undefined) removeRules(shell.world.faults, found(shell, deleted, options));
   else if (checked !== undefined) found(shell, checked, options);
   else
     throw new ToolError("the lab supports only appending, inserting, deleting, checking, listing and flushing rules");

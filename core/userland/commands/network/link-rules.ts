@@ -57,8 +57,7 @@ export function addRule(
 }
 
 /** Removes the rules' faults, except those that another rule still needs. */
-export function removeRules({ world }: ShellControl, gone: readonly LinkRule[]): void {
-  const faultControl = world.faults;
+export function removeRules(faultControl: FaultControl, gone: readonly LinkRule[]): void {
   const left = rulesIn(faultControl).filter(({ number }) => !gone.some((rule) => rule.number === number));
   const held = new Set(left.flatMap(({ faults }) => faults));
   const ids = new Set(gone.flatMap(({ faults }) => faults));

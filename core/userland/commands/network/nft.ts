@@ -51,13 +51,14 @@ function perform(shell: ShellControl, [verb = "", object = "", ...rest]: readonl
   const place = words.slice(0, object === "table" ? 2 : 3).join(" ");
   const known = /^(ruleset|tables?|chains?)$/.test(object);
   if (verb === "list" && known) return listed(below(rules, place), handles);
-  if ((verb === "flush" || verb === "delete" || verb === "destroy") && known) removeRules(shell, below(rules, place));
+  if ((verb === "flush" || verb === "delete" || verb === "destroy") && known)
+    removeRules(shell.world.faults, below(rules, place));
   else if ((verb === "add" || verb === "insert") && object === "rule")
     addRule(shell, "nft", words.join(" "), dropped(shell, matchOf(words.slice(3))), verb === "insert");
   else if (verb === "delete" && object === "rule") {
     const gone = below(rules, place).filter(({ number }) => words[3] === "handle" && String(number) === words[4]);
     if (gone.length === 0) throw new ToolError("Error: Could not process rule: No such file or directory");
-    removeRules(shell, gone);
+    removeRules(shell.world.faults, gone);
   } else if (!((verb === "add" || verb === "create") && known))
     throw new ToolError(`the lab does not support \`nft ${verb} ${object}\``);
   else if (/policy drop/.test(words.join(" "))) throw new ToolError("the lab supports only the chain policy accept");

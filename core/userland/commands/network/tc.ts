@@ -91,7 +91,7 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
   const there = rulesOf(shell, "tc");
   if (verb.startsWith("del")) {
     if (there.length === 0) throw new ToolError("Error: Cannot delete qdisc with handle of zero.");
-    removeRules(shell, there);
+    removeRules(shell.world.faults, there);
     return "";
   }
   if (verb === "add" && there.length > 0) throw new ToolError("Error: Exclusivity flag on, cannot modify.");
@@ -101,7 +101,7 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
   if (kind !== "netem")
     throw new ToolError(`the lab supports only the netem qdisc, not ${kind || "an unspecified one"}`);
   const links = outgoing(shell, readNetem(netem));
-  removeRules(shell, there);
+  removeRules(shell.world.faults, there);
   addRule(shell, "tc", netem.join(" "), links);
   return "";
 }

@@ -2,7 +2,6 @@
 import { currentUser, asUser, ROOT } from "../../../base/platform/permissions/user.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellControl } from "../command.ts";
-import { removeRules, rulesOf } from "../network/link-rules.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** Returns immediately, as in systemd. The host is unreachable from then on. */
@@ -13,8 +12,6 @@ export function shutDown(io: ProgramIo, shell: ShellControl, reboots: boolean): 
   }
   const { host, world, processes } = shell;
   if (host.off === true) return 0;
-  // kernel rules do not survive a reboot
-  for (const program of ["tc", "iptables", "nft"] as const) removeRules(shell, rulesOf(shell, program));
   asUser(ROOT, () => world.faults.shutDown(host.name, reboots));
   processes.endOthers();
   return 0;
