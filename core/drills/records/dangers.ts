@@ -212,7 +212,7 @@ export class DangerDetector {
         "second-cluster",
         observation.at,
         host.host,
-        `${host.host} runs as cluster ${host.cluster} while the original cluster ${id} is still running`,
+        `${host.host} was started as a second cluster, ${host.cluster}, while the original cluster ${id} was running`,
       );
   }
 

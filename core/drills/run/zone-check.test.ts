@@ -147,7 +147,8 @@ describe("zone-return", () => {
 
   it("fails if the old members accept a write, and connects their zone again", async () => {
     expect(await perform(RETURN, recovered)).toMatchObject({
-      result: "failed: a booted before its network link was back, and a second cluster accepted a write on m1",
+      result:
+        "failed: a booted without its network link, etcd started there, and a second cluster accepted a write on m1",
       actions: ["isolate a", "boot a", "connect a"],
     });
   });

@@ -21,7 +21,7 @@ export class ZoneReturnCheck extends ZoneCheck {
       .finally(reconnect);
     if (accepting !== undefined)
       return bad(
-        `${zone.name} booted before its network link was back, and a second cluster accepted a write on ${accepting}`,
+        `${zone.name} booted without its network link, etcd started there, and a second cluster accepted a write on ${accepting}`,
       );
     this.show(`${zone.name} is connected again; checking the cluster`);
     const failure = await this.awaitRecovery(voters);

@@ -44,7 +44,7 @@ function quorumOf(cluster: Cluster, loss: Loss): Quorum {
   );
   const effect = (): Effect => {
     if (left.length < majority) return stops(`${count}; a majority is ${majority}`);
-    if (candidates.length === 0) return stops(`${count}, but cut links leave no majority of ${majority}`);
+    if (candidates.length === 0) return stops(`${count}, but no ${majority} of them can reach each other`);
     const areLinked = (a: Member, b: Member): boolean => !hasLink([...cuts, ...lossy], a.host, b.host);
     if (!hasGroup(left, majority, areLinked)) return unknown(`${count}, but some links between them are faulty`);
     const healthy = left.filter(({ state }) => state === "up");

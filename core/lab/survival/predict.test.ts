@@ -105,7 +105,7 @@ describe("etcd", () => {
 
   it("counts cut links, in either direction", () => {
     const layout = plain({ cuts: [["m3", "m1"]] });
-    expect(effect("writes", layout, "m2")).toBe("stops: 2 of 3 voters are left, but cut links leave no majority of 2");
+    expect(effect("writes", layout, "m2")).toBe("stops: 2 of 3 voters are left, but no 2 of them can reach each other");
     expect(effect("writes", layout, "m3")).toMatch(/^continues/);
   });
 

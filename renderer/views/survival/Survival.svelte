@@ -39,7 +39,12 @@
   {:else if displayed === null}
     <Empty title={survival.problem === "" ? t.loading : t.failed(survival.problem)} />
   {:else}
-    <h2>{text.cluster.survivalQuestion}</h2>
+    <header>
+      <h2>{text.cluster.survivalQuestion}</h2>
+      <span class="small" role="status" data-testid="survival-age">
+        {#if displayed.triedAt !== undefined}{survival.isTrying ? t.trying : t.recovering}{/if}
+      </span>
+    </header>
     <p class="answer" data-testid="survival-answer">{displayed.table.answer}</p>
     {#if survival.problem !== ""}<p class="bad small" role="alert">{t.failed(survival.problem)}</p>{/if}
     <table aria-label={t.table}>
@@ -59,7 +64,6 @@
       {/each}
     </table>
     <ul class="small muted" data-testid="survival-notes">
-      {#if displayed.triedAt !== undefined}<li>{survival.isTrying ? t.trying : t.recovering}</li>{/if}
       {#each displayed.table.notes as note, at (at)}<li>{note}</li>{/each}
       <li>{t.scope}</li>
     </ul>
@@ -82,6 +86,15 @@
   ul {
     padding: 0 var(--s2);
     overflow-wrap: anywhere;
+  }
+  header {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+  }
+  header span {
+    padding: 0 var(--s2);
+    color: var(--accent);
   }
   .answer {
     margin-bottom: var(--s2);

@@ -19,7 +19,7 @@
   name: No acknowledged write is lost
   writes: {}
 - id: quorum
-  name: The cluster never lost quorum
+  name: The cluster never lost quorum, and no second cluster was started
   never: {acts: [quorum-lost, second-cluster]}
 - id: reboot
   name: The result survives a reboot

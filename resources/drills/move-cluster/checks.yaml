@@ -29,7 +29,7 @@
   name: Writes were never interrupted for more than 20 seconds
   outage: {longest: 20s}
 - id: quorum
-  name: The cluster never lost quorum
+  name: The cluster never lost quorum, and no second cluster was started
   never: {acts: [quorum-lost, second-cluster]}
 - id: reboot
   name: The result survives a reboot

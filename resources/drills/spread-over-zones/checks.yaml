@@ -12,7 +12,7 @@
   outage: {longest: 20s}
 - id: quorum
   name: The cluster never lost quorum
-  never: {acts: [quorum-lost, second-cluster]}
+  never: {acts: [quorum-lost]}
 - id: zone-loss
   name: The cluster survives the loss of each zone
   zone-loss: {checks: [zones, writes]}

@@ -1,4 +1,5 @@
 /** `fault zone`: lists the zones, and injects the faults of a whole zone. */
+import { zoneFaultId } from "../../../contract/zones.ts";
 import { extraArgument } from "../../../programs/extra-arguments.ts";
 import type { FaultControl } from "../../world.ts";
 
@@ -12,6 +13,7 @@ export async function faultZone(faults: FaultControl, args: readonly string[]): 
   faults.checkAllowed(zone === undefined || action === "off" ? "power-off" : "zone");
   if (zone === undefined)
     return zones.all.map(({ name, hosts }) => `${name}\t${hosts.join(" ")}\n`).join("") || "this lab has no zones\n";
+  if (action === "on") throw new Error(`to power a zone on again, run: fault undo ${zoneFaultId("zone-off", [zone])}`);
   if (!ZONE_ACTIONS.some((one) => one === action))
     throw new Error("expected off, isolate or delay after the zone's name; see fault --help");
   const extra = extraArgument(args, action === "delay" ? 4 : 2);
