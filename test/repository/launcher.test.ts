@@ -360,7 +360,7 @@ describe("a program", () => {
     write(
       "lib/p.js",
       script(
-        'process.kill(process.pid,"SIGTERM");setTimeout(()=>process.stdout.write(String(globalThis[Symbol.for("quorum-lab.signals")])),20);',
+        'process.kill(process.pid,"SIGTERM");const told=globalThis[Symbol.for("quorum-lab.signals")];(function poll(){told.length>0?process.stdout.write(String(told)):setTimeout(poll,5)})();',
       ),
     );
     write("bin/p", launcherText("p", { signals: true }));
