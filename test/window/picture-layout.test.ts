@@ -125,6 +125,13 @@ describe("a component's status", () => {
     expect(status(paused("m2", "m3"), "m1a")).toBe("warn waiting for etcd");
   });
 
+  test("of an etcd that has never joined is not drawn, unlike that of a stopped member", () => {
+    const added = { ...ha.members[0]!, host: "m9", id: "", clusterId: "", process: "stopped", raft: null } as const;
+    const members = [...ha.members.map((one) => ({ ...one, process: "stopped" as const })), added];
+    const withEtcd = columnsOf({ ...ha, members }).filter(({ programs }) => programs.includes("etcd"));
+    expect(withEtcd.map(({ host }) => host)).toEqual(["m1", "m2", "m3"]);
+  });
+
   test("of an embedded component is that of its API server", () => {
     const state: LabState = {
       ...ha,

@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
   import { controllerStepAction } from "../../actions/control-plane.ts";
+  import { clusterMembersOf } from "../../derive/cluster-status.ts";
   import { hasControlPlane } from "../../derive/control-plane.ts";
-  import { hasNoEtcd } from "../../derive/member-display.ts";
   import { picturePart, survivalPart } from "../../lazy.ts";
   import Lazy from "../../parts/Lazy.svelte";
   import Empty from "../../parts/Empty.svelte";
@@ -54,7 +54,7 @@
   <div class="pane-head" class:crowded={isKubernetes}>
     <h1>{text.views.cluster}</h1>
     {#if lab.state !== null}<span class="count">
-        {showsPicture || showsSurvival || lab.members.every(hasNoEtcd)
+        {showsPicture || showsSurvival || clusterMembersOf(lab.state).length < lab.members.length
           ? t.hosts(lab.members.length)
           : t.members(lab.members.length)}
       </span>{/if}
@@ -101,6 +101,15 @@
       display: none;
     }
     .crowded :global(input) {
+      width: 56px;
+    }
+  }
+  /* So do three tabs beside a drill's task. */
+  @container cluster (max-width: 620px) {
+    .count {
+      display: none;
+    }
+    .pane-head :global(input) {
       width: 56px;
     }
   }

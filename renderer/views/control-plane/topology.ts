@@ -1,7 +1,8 @@
 /** Which programs and connections the picture of the control plane has. Pure. */
 import { isComponent } from "../../../core/contract/components.ts";
 import type { Endpoint } from "../../../core/contract/control-plane.ts";
-import type { FaultKind, LabState } from "../../../core/contract/state.ts";
+import type { FaultKind, LabState, MemberView } from "../../../core/contract/state.ts";
+import { clusterMembersOf } from "../../derive/cluster-status.ts";
 import { hasNoEtcd } from "../../derive/member-display.ts";
 import { hostGroupsOf } from "../../derive/zones.ts";
 
@@ -33,7 +34,12 @@ export const isSame = (a: Endpoint | null, b: Endpoint): boolean => a !== null &
 export const linkKey = (from: Endpoint, to: Endpoint): string => `${keyOf(from)} ${keyOf(to)}`;
 
 /** The hosts of a zone are adjacent. */
-export function columnsOf({ members, services, controlPlane }: LabState): HostColumn[] {
+export function columnsOf(state: LabState): HostColumn[] {
+  const { members, services, controlPlane } = state;
+  const inCluster = clusterMembersOf(state);
+  // An etcd that is only installed would look like a member that is down.
+  const hasEtcd = (member: MemberView): boolean =>
+    !hasNoEtcd(member) && (member.id !== "" || member.process !== "stopped" || inCluster.includes(member));
   const components = [...services.filter(isComponent), ...(controlPlane?.embedded ?? [])];
   const order = hostGroupsOf(members).flatMap(({ hosts }) => hosts);
   return members
@@ -42,7 +48,7 @@ export function columnsOf({ members, services, controlPlane }: LabState): HostCo
       host: member.host,
       zone: member.zone ?? "",
       programs: ORDER.filter((name) =>
-        name === "etcd" ? !hasNoEtcd(member) : components.some((one) => one.host === member.host && one.name === name),
+        name === "etcd" ? hasEtcd(member) : components.some((one) => one.host === member.host && one.name === name),
       ),
     }));
 }
