@@ -51,7 +51,7 @@
 
 <Dialog {title} {onclose}>
   <form onsubmit={apply}>
-    <AmountField label={words.label} most={range.most} step={range.step} bind:amount />
+    <AmountField label={words.label!} most={range.most} step={range.step} bind:amount />
     {#if request.kind === "link"}<label class="both">
         <input type="checkbox" bind:checked={both} />{text.link.both}
       </label>{/if}

@@ -2,6 +2,8 @@
 import * as catalog from "./catalog.ts";
 import type { LinkFaultEntry } from "./entry.ts";
 
+export { stallWaitMs } from "../../base/probe/faults.ts";
+
 export type LinkFaultKind = keyof typeof catalog;
 
 export const linkFaults: Readonly<Record<LinkFaultKind, LinkFaultEntry>> = catalog;

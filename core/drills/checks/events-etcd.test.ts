@@ -8,7 +8,7 @@ const HOSTS = ["m1", "m2", "m3"];
 /** Beyond 2^53, like most cluster IDs. */
 const EVENTS_CLUSTER = 2n ** 60n;
 
-interface Scene {
+interface Scenario {
   /** The value of the flag; "" for none. */
   readonly override: (host: string) => string;
   readonly cluster: (host: string) => bigint;
@@ -24,7 +24,7 @@ interface Scene {
   readonly flags: Readonly<Record<string, string>>;
 }
 
-const SOLVED: Scene = {
+const SOLVED: Scenario = {
   override: (host) => `/events#https://${host}:2382`,
   cluster: () => EVENTS_CLUSTER,
   memberHosts: HOSTS,
@@ -37,28 +37,28 @@ const SOLVED: Scene = {
 };
 
 /** @returns the verdict, and fails the test if the check leaves an Event behind */
-async function check(changes: Partial<Scene>, property?: string): Promise<string> {
-  const scene = { ...SOLVED, ...changes };
-  const stored = new Map<string, Scene["storedIn"]>();
+async function check(changes: Partial<Scenario>, property?: string): Promise<string> {
+  const scenario = { ...SOLVED, ...changes };
+  const stored = new Map<string, Scenario["storedIn"]>();
   const keysIn = (place: string): string[] => [...stored.keys()].filter((key) => stored.get(key) === place);
   const keyOf = (name: string): string => `/registry/events/kube-system/${name}`;
-  const members = scene.memberHosts.map((host) => ({
+  const members = scenario.memberHosts.map((host) => ({
     clientURLs: [`https://${host}:2382`],
-    peerURLs: [`${scene.peerScheme}://${host}:2383`],
+    peerURLs: [`${scenario.peerScheme}://${host}:2383`],
   }));
   const run = (host: string, line: string): CommandResult => {
     const printing = (out: string): CommandResult => ({ status: 0, out, err: "" });
     if (line.startsWith("crictl")) return printing("");
-    if (line.startsWith("curl")) return { status: scene.curlStatus, out: "", err: "" };
+    if (line.startsWith("curl")) return { status: scenario.curlStatus, out: "", err: "" };
     if (line.includes("'member'"))
-      return printing(`{"header":{"cluster_id":${scene.cluster(host)}},"members":${JSON.stringify(members)}}`);
-    if (line.includes(`//${scene.down}:`)) return { status: 1, out: "", err: "context deadline exceeded" };
+      return printing(`{"header":{"cluster_id":${scenario.cluster(host)}},"members":${JSON.stringify(members)}}`);
+    if (line.includes(`//${scenario.down}:`)) return { status: 1, out: "", err: "context deadline exceeded" };
     const prefix = /'get' '(.*?)'/.exec(line)![1]!;
-    return printing([...keysIn("events"), ...scene.otherKeys].filter((key) => key.startsWith(prefix)).join("\n"));
+    return printing([...keysIn("events"), ...scenario.otherKeys].filter((key) => key.startsWith(prefix)).join("\n"));
   };
   const api = {
     call: (_method: string, path: string, { body }: { body: { metadata: { name: string } } }) =>
-      stored.set(keyOf(body.metadata.name), path.startsWith("/apis/events.k8s.io/") ? scene.storedIn : "events"),
+      stored.set(keyOf(body.metadata.name), path.startsWith("/apis/events.k8s.io/") ? scenario.storedIn : "events"),
     find: (_method: string, path: string) => stored.delete(keyOf(path.split("/").at(-1)!)),
   } as unknown as ReturnType<ClusterInspector["api"]>;
   const verdict = await checkWith(
@@ -78,12 +78,12 @@ async function check(changes: Partial<Scene>, property?: string): Promise<string
             "listen-client-urls": `https://127.0.0.1:2382,https://${host}:2382`,
             "listen-peer-urls": "https://0.0.0.0:2383",
             "listen-metrics-urls": "http://127.0.0.1:2384",
-            ...(host === "m3" && scene.flags),
+            ...(host === "m3" && scenario.flags),
           }),
         ),
       ],
       processes: (host) => {
-        const flag = scene.override(host) && ` --etcd-servers-overrides=${scene.override(host)}`;
+        const flag = scenario.override(host) && ` --etcd-servers-overrides=${scenario.override(host)}`;
         return [{ pid: 1, user: "root", state: "S", startedAt: 0, command: `kube-apiserver${flag}` }];
       },
     },
@@ -101,7 +101,7 @@ it.each([undefined, "only-events", "mutual", "redundant"])(
   },
 );
 
-it.each<[string, Partial<Scene>, string?]>([
+it.each<[string, Partial<Scenario>, string?]>([
   ["on m3 runs without", { override: (host) => (host === "m3" ? "" : SOLVED.override(host)) }],
   ["overrides /event, which has no effect", { override: () => "/event#https://m1:2382" }],
   ["on m1 and m2 store Events in different", { cluster: (host) => EVENTS_CLUSTER + BigInt(host.slice(1)) }],

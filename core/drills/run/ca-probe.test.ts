@@ -21,7 +21,7 @@ async function listen(onSocket: (socket: Socket) => void): Promise<string> {
   return `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-it("tells the CAs that a peer port trusts from another CA of the same name", async () => {
+it("distinguishes the CAs that a peer port trusts from another CA of the same name", async () => {
   const [first, second] = [newCa(), newCa()];
   const directory = mkdtempSync(join(tmpdir(), "ca-probe-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
