@@ -126,9 +126,10 @@ describe("a component's status", () => {
   });
 
   test("of an etcd that has never joined is not drawn, unlike that of a stopped member", () => {
-    const added = { ...ha.members[0]!, host: "m9", id: "", clusterId: "", process: "stopped", raft: null } as const;
-    const members = [...ha.members.map((one) => ({ ...one, process: "stopped" as const })), added];
-    const withEtcd = columnsOf({ ...ha, members }).filter(({ programs }) => programs.includes("etcd"));
+    const three = controlPlaneState("cskae cskae cskae", NOW);
+    const added = { ...three.members[0]!, host: "m9", id: "", clusterId: "", process: "stopped", raft: null } as const;
+    const members = [...three.members.map((one) => ({ ...one, process: "stopped" as const })), added];
+    const withEtcd = columnsOf({ ...three, members }).filter(({ programs }) => programs.includes("etcd"));
     expect(withEtcd.map(({ host }) => host)).toEqual(["m1", "m2", "m3"]);
   });
 
