@@ -7,15 +7,24 @@ import { concealChecks, faultSubcommands, hidesCause } from "./concealing.ts";
 const { drills } = new DrillLibrary("resources/drills").readAll();
 
 describe("the built-in drills", () => {
-  it("need no hidden subcommand of `fault`, except for healing the partition of split-brain", () => {
+  it("need no hidden subcommand of `fault`, except where a fault is part of the task", () => {
     const needed = drills.flatMap((drill) => faultSubcommands(drill).map((one) => `${drill.name}: ${one}`));
-    expect(needed).toEqual(["split-brain: heal"]);
+    expect(needed).toEqual([
+      // to power on the lost hosts
+      "lost-data-center: undo",
+      "split-brain: heal",
+      // to test the result; the setup injects nothing
+      "spread-over-zones: zone",
+      "spread-over-zones: heal",
+      // a wrong solution removes the provider's faults, which a check refuses
+      "stretched-cluster: undo",
+    ]);
   });
 
-  it("hide every fault that their setup injects", () => {
+  it("hide every fault that their setup injects, except for the outage that a task describes", () => {
     const injecting = drills.filter(({ before, setup }) => /^\s*fault /m.test(`${before}\n${setup}`));
     expect(injecting.length).toBeGreaterThan(0);
-    expect(injecting.filter((drill) => !hidesCause(drill))).toEqual([]);
+    expect(injecting.filter((drill) => !hidesCause(drill)).map(({ name }) => name)).toEqual(["lost-data-center"]);
   });
 });
 
