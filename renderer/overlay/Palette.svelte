@@ -1,6 +1,6 @@
 <!-- The command palette: a combobox over all actions, keys, log indexes, glossary terms, lessons and drills. -->
 <script lang="ts">
-  import { onMount, untrack } from "svelte";
+  import { untrack } from "svelte";
   import { allActions } from "../actions/index.ts";
   import { courseActions } from "../actions/learn.ts";
   import { rankActions } from "../actions/palette-action.ts";
@@ -24,7 +24,8 @@
   ];
   // Lessons and drills may arrive later. They are listed last, so that no entry moves when they do.
   const course = $derived(courseActions());
-  onMount(() => void (lab.online && learn.loadIfStale()));
+  // A disconnect rejects the request, so it is repeated after a reconnect.
+  $effect(() => void (lab.online && untrack(() => learn.loadIfStale())));
   let query = $state("");
   let at = $state(0);
   let list = $state<HTMLDivElement>();

@@ -179,6 +179,25 @@ describe.skipIf(chromiumPath === undefined)("the Learn page (apt-get install chr
     await next().waitFor({ state: "detached" });
   });
 
+  test("an open palette lists the lessons after a reconnect, if their request had failed", async () => {
+    let failures = 0;
+    lessons = () => {
+      failures++;
+      throw new CommandError("failed", "busy");
+    };
+    await press("F1");
+    const palette = page.getByTestId("palette");
+    await palette.getByRole("combobox").fill("elections lesson");
+    await expect.poll(() => failures, WAIT).toBeGreaterThan(0);
+    lessons = () => LESSONS;
+    await ui.served.close();
+    await page.getByTestId("disconnected").waitFor();
+    await ui.serveAgain();
+    await palette.getByText("Start lesson 2: Terms and elections").waitFor();
+    // Parts of the UI may have been loading when the server stopped.
+    expect(ui.errors.splice(0).filter((error) => !/Failed to (load|fetch)/.test(error))).toEqual([]);
+  });
+
   test("the palette finds lessons, drills, the exam and help; the catalog has topics, ticks and a filter", async () => {
     await press("F1");
     const palette = page.getByTestId("palette");
