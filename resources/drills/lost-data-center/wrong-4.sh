@@ -11,7 +11,7 @@ for host in m4 m5 m6; do
 done
 for host in m4 m5 m6; do ssh $host 'systemctl enable etcd; systemctl start --no-block etcd'; done
 until etcdctl endpoint health --cluster; do sleep 0.5; done
-fault heal
+fault undo zone-off:dc1
 for host in m1 m2 m3; do
   until etcdctl --endpoints=$host:2379 put /orders/latest other; do sleep 0.5; done
 done
