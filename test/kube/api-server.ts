@@ -12,8 +12,6 @@ import type { RealKubectl } from "./real-kubectl.ts";
 import { ownProgram, Servers } from "./servers.ts";
 import { outcomeOf, run } from "../peers/harness/run.ts";
 
-const ATTEMPTS = 5;
-
 export interface KubectlResult {
   readonly stdout: string;
   readonly stderr: string;
@@ -194,25 +192,19 @@ export class ApiServer {
   };
 
   /** The output of the real kubectl and of ours, without ages and other volatile values. */
-  readonly both = async (argv: string[]): Promise<[real: string, own: string]> => {
-    let real = withoutTimes(await this.real(argv));
-    for (let attempt = 1; ; attempt++) {
-      const own = withoutTimes(await this.own(argv));
-      if (own === real || attempt === ATTEMPTS) return [real, own];
-      // A controller may have changed the object between the two commands. The real output then changes too.
-      const again = withoutTimes(await this.real(argv));
-      if (again === real) return [real, own];
-      real = again;
-    }
-  };
+  readonly both = async (argv: string[]): Promise<[real: string, own: string]> => [
+    withoutTimes(await this.real(argv)),
+    withoutTimes(await this.own(argv)),
+  ];
 }
 
 export function withoutTimes({ stdout, stderr }: KubectlResult): string {
   const steady = stdout
     .replace(/ +\d+(s|m\d*s?)( +|(?=\n))/g, " AGE ")
     .replace(/^\d+(s|m\d*s?) /gm, "AGE ")
-    .replace(/ over \d+(s|m\d*s?)\) +/g, " over AGE) ")
     .replace(/AGE +/g, "AGE ")
+    // The header of a description's events is as wide as the longest age.
+    .replace(/( Age| -{4}) +(?=From |-{4} )/g, "$1 ")
     .replace(/"?(renewTime|lastHeartbeatTime|resourceVersion|time|Renew ?Time|Resource Version)"?: .*/g, "$1");
   return steady + stderr;
 }
