@@ -137,10 +137,12 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("put-value").fill("two");
       await page.getByTestId("put-go").click();
       await page.getByTestId("key-value").getByText("two").waitFor();
-      await page.getByTestId("key-history").getByRole("button").first().click();
+      // The history is read after the value, so its first entry can still be the old revision.
+      const edited = page.getByTestId("key-history").getByRole("button", { name: "two" });
+      await edited.click();
       await page.getByTestId("key-history").getByText("−one").waitFor();
       await page.getByTestId("key-history").getByText("+two").waitFor();
-      await page.getByTestId("key-history").getByRole("button").first().click();
+      await edited.click();
       await page.getByRole("button", { name: "Delete" }).click();
       await page.getByTestId("delete-go").click();
       await page.getByText("This key no longer exists.").waitFor();
