@@ -63,6 +63,20 @@ const CONTROL_PLANE_PROCESSES = sh`
 control_plane_has_stopped() { ! pgrep -lf '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)' || refuse "These processes still run."; }
 `;
 
+const WAIT_FOR_CONTROL_PLANE = sh`
+api_server_is_ready() {
+  local pid address port SETTINGS
+  pid=$(pgrep -x kube-apiserver | head -1 | grep .) || refuse "No API server runs on this host." || return
+  read_settings "$pid"; address=$(setting advertise-address); port=$(setting secure-port)
+  [[ $address != *:* ]] || address=[$address]
+  if [ -n "$address" ] && [ -e /etc/kubernetes/admin.conf ] && command -v kubectl > /dev/null; then
+    kubectl --kubeconfig=/etc/kubernetes/admin.conf --server="https://$address:\${port:-6443}" --request-timeout=5s get --raw /readyz > /dev/null
+  else echo "Not checked: whether the API server is ready."; fi
+}
+stop_control_plane() { [[ $ROLES != *control-plane* ]] || { control_plane stop && retry control_plane_has_stopped; }; }
+start_control_plane() { [[ $ROLES != *control-plane* ]] || { control_plane start && retry api_server_is_ready; }; }
+`;
+
 export function serviceFunctions({ service, controlPlane }: ClusterProfile): string {
   const isPod = service.form === "manifest";
   return [
@@ -70,5 +84,6 @@ export function serviceFunctions({ service, controlPlane }: ClusterProfile): str
     ...(isPod || controlPlane?.form === "static-pods" ? [PODS] : []),
     isPod ? ETCD_POD : ETCD_UNIT,
     ...(controlPlane === null ? [] : [CONTROL_PLANE[controlPlane.form], CONTROL_PLANE_PROCESSES]),
+    WAIT_FOR_CONTROL_PLANE,
   ].join("\n");
 }
