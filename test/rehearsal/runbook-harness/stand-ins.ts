@@ -1,4 +1,12 @@
-/** systemctl and the kubelet of a test host. They read its real units and manifests, and start real processes. */
+/**
+ * systemctl and the kubelet of a test host. They read its real units and manifests, and start real processes.
+ *
+ * The real kubelet differs in these ways, which only test/real-hosts exercises:
+ * - It talks to its own host's API server, so its Node is NotReady while that server or its etcd member is down.
+ * - It blocks if etcd is stopped beside a running API server. This kubelet only records that, in `BLOCKED`.
+ * - Its grace period is 30 s, and its back-off grows from 10 s to 5 minutes.
+ * - It keeps only the last one or two logs of a container. This kubelet appends to one log.
+ */
 import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,6 +18,11 @@ const MANIFESTS = "/etc/kubernetes/manifests";
 const LOADED = "/var/run/units";
 /** for each running pod, its manifest */
 const PODS = "/var/run/pods";
+/**
+ * This file exists once etcd's manifest was removed or changed beside a running API server. The real kubelet then tries
+ * to delete the mirror pod through that server, which has no etcd, and ignores all manifests for 34 s at each attempt.
+ */
+const BLOCKED = "/var/run/kubelet-blocked";
 /** An API server without etcd does not exit on SIGTERM for a minute. */
 const GRACE_MS = 2000;
 /** between two starts of a container that keeps crashing */
@@ -103,6 +116,8 @@ async function kubelet(): Promise<never> {
     }
     for (const name of readdirSync(PODS)) {
       if (wanted.get(name) === readFileSync(`${PODS}/${name}`, "utf8")) continue;
+      if (name === "etcd" && wanted.has("kube-apiserver") && pidOf("pod-kube-apiserver") !== undefined)
+        writeFileSync(BLOCKED, "");
       await stop(`pod-${name}`);
       rmSync(`${PODS}/${name}`);
       startedAt.delete(name);
