@@ -125,6 +125,15 @@ install_electron() {
 # Current etcd releases, built from their Go modules once per user.
 install_etcd() { npm run --silent real-etcd; }
 
+# The Debian system and the programs of the real kubeadm hosts.
+install_real_hosts() {
+  apt_install mmdebstrap iproute2 jq openssh-client
+  cached "real-hosts-$(grep -A 7 '^debian()' test/real-hosts/hosts/real-hosts | cksum | cut -d ' ' -f 1)" \
+    test/real-hosts/hosts/real-hosts debian
+  export REAL_HOSTS_DEBIAN=$prefix
+  node tools/run-ts.mjs test/real-hosts/programs.ts
+}
+
 # wrap_node NODE DIRECTORY: writes DIRECTORY/node, which runs NODE with a startup snapshot. Node's own releases have such
 # a snapshot built in. conda-forge's have none, which more than doubles the CPU time of each of thousands of starts.
 wrap_node() {

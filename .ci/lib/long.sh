@@ -60,6 +60,15 @@ long_runbooks() {
   RUNBOOK_LAYOUTS=all npm test -- test/rehearsal/runbook-on-hosts.test.ts test/window/rehearsal.test.ts
 }
 
+# One file at a time, because each makes a cluster of its own.
+long_real_hosts() {
+  local lacking
+  lacking=$(test/real-hosts/hosts/real-hosts requirements)
+  [ -z "$lacking" ] || skip_stage "$lacking"
+  needs everything real_hosts
+  REAL_HOSTS=new npm test -- test/real-hosts --no-file-parallelism "--shard=${SHARD:-1/1}"
+}
+
 long_survival() {
   needs project
   SURVIVAL=all npm test -- test/kube/survival.test.ts

@@ -37,3 +37,5 @@ export const realCfssl = pinnedIn(fileURLToPath(new URL("real-cfssl", import.met
 
 /** etcd 3.5.1 to 3.5.19 store a member that has joined as a learner without a name, even after its promotion. */
 export const oldEtcd = pinnedIn(fileURLToPath(new URL("old-etcd", import.meta.url)), "3.5.16");
+
+export const realCrictl = pinnedIn(fileURLToPath(new URL("real-crictl", import.meta.url)), "crictl");
