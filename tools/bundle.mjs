@@ -21,6 +21,7 @@ const alias = Object.fromEntries(UNUSED.map((name) => [name, join(project, "tool
 export const common = {
   alias,
   bundle: true,
+  loader: { ".sh": "text" },
   platform: "node",
   target: "node20",
   minifySyntax: true,

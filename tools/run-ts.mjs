@@ -36,6 +36,7 @@ await build({
   entryPoints: [source],
   outfile,
   bundle: true,
+  loader: { ".sh": "text" },
   platform: "node",
   format: "esm",
   target: "node20",

@@ -19,6 +19,8 @@ export type Scenario = (typeof SCENARIOS)[number];
 export const drillNameOf = (scenario: Scenario): string => `rehearsal-${scenario}`;
 
 export const RUNBOOK_HEADING = "# etcd recovery runbook";
+/** The first line of the preflight, by which an earlier file is recognized. */
+export const PREFLIGHT_HEADING = "# The preflight of an etcd recovery runbook, written by Quorum Lab.";
 
 export const SCENARIO_TITLES: Readonly<Record<Scenario, string>> = {
   "total-loss": "Total loss",

@@ -30,7 +30,8 @@ export class HostShells {
       const code = await session.run(`PATIENCE=${Math.round(this.timeoutMs / 1250)}\n${commands}`, signal);
       if (code === 0 && !signal.aborted) continue;
       const [out, err] = [terminal.stdout, terminal.stderr].map((all, at) => all.subarray(before[at]).toString());
-      const output = (/^DIFFERS +(.*)/m.exec(out!)?.[1] ?? err!.trim().split("\n").at(-1)!).slice(0, PROBLEM_CHARS);
+      const finding = /^DIFFERS +(.*)/m.exec(out!)?.[1] ?? /^TIMEOUT: .*/m.exec(err!)?.[0];
+      const output = (finding ?? err!.trim().split("\n").at(-1)!).slice(0, PROBLEM_CHARS);
       return `a command on ${name} exited with ${code}${output === "" ? "" : `: ${output}`}`;
     }
     return "";

@@ -34,7 +34,7 @@ import { LAB_BACKUP, type ScenarioContext, type ScenarioDefinition } from "./sce
 import { totalLoss } from "./scenarios/total-loss.ts";
 import { disarmAlarms, placeBackup, placePreflight, restoreMembers } from "./starting-state.ts";
 import { runSteps, type UnattendedOptions } from "./unattended.ts";
-import { preflightScript } from "./procedure/preflight/index.ts";
+import { preflightFile } from "./procedure/preflight/index.ts";
 
 const DEFINITIONS: Readonly<Record<Scenario, (context: ScenarioContext) => ScenarioDefinition>> = {
   "total-loss": totalLoss,
@@ -157,7 +157,7 @@ export class Rehearsal {
             definition = this.define(scenario, profile);
             unattended = { lab, clock: options.clock, timeoutMs: STEP_MS + databaseBytes * MS_PER_BYTE, signal };
             await placeBackup(lab, source);
-            await placePreflight(lab, preflightScript(this.labInput(profile)));
+            await placePreflight(lab, preflightFile(this.labInput(profile)));
             const failure = definition.startsRestored
               ? await restoreMembers(profile, source.check.backup, unattended)
               : "";

@@ -28,7 +28,7 @@ export async function placeBackup(lab: Lab, { databasePath, encryptionConfig }: 
 }
 
 export async function placePreflight(lab: Lab, script: string): Promise<void> {
-  for (const { files } of lab.hosts) await writeFile(files.real(LAB_PREFLIGHT), `${script} && echo OK\n`);
+  for (const { files } of lab.hosts) await writeFile(files.real(LAB_PREFLIGHT), script);
 }
 
 /** The revision is not bumped: this is the cluster as it was when the backup was taken. @returns why it failed, or "" */

@@ -13,6 +13,7 @@ import { hasNamespaces, HOME, isRoot, needsNamespaces } from "./runbook-harness/
 const LIMIT_MS = 1_800_000;
 const PROCEDURES = ["Total loss", "Lost quorum", "Replace a member", "NOSPACE"];
 const WORK = "/var/backups/etcd-recovery";
+const NOT_PASSED = /preflight of this runbook has not passed/;
 
 type Change = (profile: ClusterProfile) => Partial<ClusterProfile>;
 
@@ -40,43 +41,49 @@ class Guards {
     return result;
   }
 
-  /** The preflight fails, and so does every block for someone who goes on. @returns what the preflight printed */
+  /**
+   * The preflight fails, and so does a block for someone who goes on. All blocks have the same guard, which
+   * `everyBlockFails` shows once for each state of a shell. @returns what the preflight printed
+   */
   preflightRefuses(pattern: RegExp): Promise<string> {
     const { operator, expect, host } = this;
     return this.unchanged(async () => {
       const { status, stdout, stderr } = await operator.preflight(host);
       expect([status, stdout + stderr]).toEqual([1, expect.stringMatching(pattern)]);
-      await this.everyBlockFails(/preflight of this runbook has not passed/);
+      await this.blockFails(operator.step("NOSPACE", "Defragment").actions[0]!.commands, NOT_PASSED);
       return stdout;
     });
   }
 
-  async everyBlockFails(pattern: RegExp): Promise<void> {
-    const { operator, expect, host } = this;
+  everyBlockFails(pattern: RegExp): Promise<void> {
+    const { operator, expect } = this;
     const blocks = PROCEDURES.filter((title) => operator.runbook.includes(`\n## ${title}\n`))
       .flatMap((title) => operator.steps(title))
       .flatMap(({ actions, verify, backOut }) => [...actions, ...verify, ...backOut])
       .filter((block) => block.host !== WORKSTATION);
     expect(blocks.length).toBeGreaterThan(10);
-    for (const commands of new Set(blocks.map((block) => block.commands))) {
-      const { status, stdout, stderr } = await operator.cluster.hosts.paste(host, commands);
-      expect([status !== 0, stdout, stderr], commands).toEqual([true, "", expect.stringMatching(pattern)]);
-    }
+    return this.unchanged(async () => {
+      for (const commands of new Set(blocks.map((block) => block.commands))) await this.blockFails(commands, pattern);
+    });
   }
 
-  /** The runbook believes something wrong. */
+  private async blockFails(commands: string, pattern: RegExp): Promise<void> {
+    const { operator, expect, host } = this;
+    const { status, stdout, stderr } = await operator.cluster.hosts.paste(host, commands);
+    expect([status !== 0, stdout, stderr], commands).toEqual([true, "", expect.stringMatching(pattern)]);
+  }
+
+  /** The runbook believes something wrong, and stays so until it is written again. */
   async wrongFact(change: Change, pattern: RegExp): Promise<void> {
-    const { operator } = this;
     const wrong = (source: RehearsalSource): RehearsalSource => ({
       ...source,
       profile: { ...source.profile, ...change(source.profile) },
     });
-    await operator.writeRunbook([], wrong);
+    await this.operator.writeRunbook([], wrong);
     await this.preflightRefuses(pattern);
-    await operator.writeRunbook();
   }
 
-  /** As `wrongFact`, for what --set can say. The options that the preflight prints must correct it. */
+  /** As `wrongFact`, for what --set can say. The options that the preflight prints must correct the runbook. */
   async wrongOption(option: string, pattern: RegExp): Promise<void> {
     const { operator } = this;
     await operator.writeRunbook([option]);
@@ -84,7 +91,6 @@ class Guards {
     const words = (await this.run(`printf '%s\\n' ${command}`)).split("\n");
     await operator.writeRunbook(words.filter((_, at) => words[at - 1] === "--set"));
     await operator.preflightAll([this.host]);
-    await operator.writeRunbook();
   }
 
   /** The host is not as it should be. */
@@ -113,7 +119,7 @@ function guardTest(title: string, layout: Layout, test: (guards: Guards) => Prom
 describe.concurrent("the runbook refuses, and changes nothing,", () => {
   guardTest("if a fact about a unit's host is wrong", plainUnits, async (guards) => {
     const { operator } = guards;
-    await guards.everyBlockFails(/checked: command not found/);
+    await guards.everyBlockFails(/Run the preflight in this shell first/);
     await guards.wrongOption("data-dir=/var/lib/other", /data-dir: \/var\/lib\/etcd here, but \/var\/lib\/other/);
     await guards.wrongOption("wal-dir=/var/wal", /wal-dir: none here, but \/var\/wal/);
     await guards.wrongOption("unit=etcd-events", /DIFFERS +unit: etcd here, but etcd-events/);
@@ -136,11 +142,13 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
       first({ tls: { ca: "/etc/ca", cert: "/etc/cert", key: "/etc/key" } }),
       /cacert: \/etc\/ca does not exist/,
     );
+    await guards.everyBlockFails(NOT_PASSED);
 
     // The preflight of another runbook, such as that of an events cluster, has passed in this shell.
+    await operator.writeRunbook();
     await operator.preflightAll([guards.host]);
     await operator.writeRunbook(["n3:data-dir=/var/lib/etcd-events"]);
-    await guards.unchanged(() => guards.everyBlockFails(/preflight of this runbook has not passed/));
+    await guards.everyBlockFails(NOT_PASSED);
 
     // Without a quorum there is no member list, but the settings still show that members are left out.
     for (const index of [1, 2]) await operator.cluster.stopMember(index);
@@ -225,10 +233,13 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     await guards.wrongFact(() => ({ controlPlane }), /control-plane-hosts: this host has no manifest or unit/);
 
     // The kubelet has died, so moving the manifest stops nothing.
+    await operator.writeRunbook();
     await operator.preflightAll();
     await operator.follow(operator.steps("Total loss", "Restore the backup"));
     await guards.run("systemctl stop kubelet; PATIENCE=1");
-    await operator.refusal([operator.step("Total loss", "Stop every member")]);
+    guards
+      .expect(await operator.refusal([operator.step("Total loss", "Stop every member")]))
+      .toMatch(/^TIMEOUT: Waited \d+ s for etcd to stop[^]*journalctl -u kubelet/m);
     await guards.refuses("Total loss", /etcd has not stopped: process \d+ runs/, "Replace the old data");
   });
 
@@ -346,7 +357,7 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     await become("cp -a other/member /var/lib/etcd/member");
     await guards.refuses("Lost quorum", /database of n1 is empty or from another cluster/);
     await become("cp -a right /var/lib/etcd/member && seq 10000 > /var/lib/etcd/member/snap/db");
-    await guards.refuses("Lost quorum", /database of n1 is empty or corrupt/);
+    await guards.refuses("Lost quorum", /^etcdutl: .*\nREFUSED: The database of n1 is empty or corrupt.*\n$/);
 
     await become("cp -a right /var/lib/etcd/member");
     await operator.follow(operator.steps("Lost quorum", "Stop the other members"));

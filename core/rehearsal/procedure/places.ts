@@ -4,6 +4,9 @@ import { runbookId } from "./preflight/index.ts";
 import { chain } from "./shell.ts";
 import type { Action, ProcedureInput } from "./step.ts";
 
+/** A shell without the preflight has no function that could say so. This drops the block, and an interactive shell stays open. */
+const HAS_PREFLIGHT = ': "${RUNBOOK:?Run the preflight in this shell first}"';
+
 type Place = (...commands: readonly string[]) => Action[];
 
 export interface Places {
@@ -19,14 +22,15 @@ export interface Places {
 /** @param isRenewal whether the blocks may run while certificates have expired */
 export function placesOf(input: ProcedureInput, isRenewal = false): Places {
   const { members, learners, controlPlane } = input.profile;
-  const guard = (kind: string): string => `checked ${runbookId(input)} ${kind}${isRenewal ? " renewal" : ""}`;
+  const guard = (kind: string): string =>
+    `${HAS_PREFLIGHT} && checked ${runbookId(input)} ${kind}${isRenewal ? " renewal" : ""}`;
   const hostsOf = (some: readonly MemberProfile[]): string[] => some.map(({ host }) => host);
   const place =
     (hosts: readonly string[], kind: string, role?: string): Place =>
     (...commands) =>
       hosts.map((host) => ({
         host,
-        commands: `${guard(kind)} && ${chain(...commands)}`,
+        commands: chain(guard(kind), ...commands),
         ...(role !== undefined && { role }),
       }));
   return {

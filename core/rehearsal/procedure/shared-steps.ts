@@ -3,7 +3,7 @@ import { code } from "../../base/text/markdown.ts";
 import { logOf } from "./etcd-tools.ts";
 import { type Places, placesOf } from "./places.ts";
 import { preflightScript } from "./preflight/index.ts";
-import { BEFORE } from "./preflight/member-data.ts";
+import { BEFORE } from "./preflight/facts.ts";
 import { HOST_DIRECTORY, on } from "./shell.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
 

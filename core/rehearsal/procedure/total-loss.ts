@@ -6,7 +6,7 @@ import { databasePath, unpack } from "./backup-file.ts";
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
 import { clusterToken, minorVersion } from "./etcd-tools.ts";
 import { placesOf } from "./places.ts";
-import { BEFORE } from "./preflight/member-data.ts";
+import { BEFORE } from "./preflight/facts.ts";
 import { clearAlarms, finish, JOIN, orReadLog, preflightStep } from "./shared-steps.ts";
 import { HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";

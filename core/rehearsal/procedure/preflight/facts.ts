@@ -1,7 +1,9 @@
 /** What the runbook believes about the cluster, as shell variables. */
 import { computeMemberId } from "../../../etcd/membership/ids.ts";
 import type { ClusterProfile, MemberProfile } from "../../../contract/rehearsal.ts";
-import { firstWithBump, restoreTool } from "../../../findings/restore.ts";
+import { firstWithBump, restoreTool, REVISION_BUMP } from "../../../findings/restore.ts";
+import { ETCD_CONTAINER_LOG } from "../../../procedures/platforms/kubeadm.ts";
+import { journalOf } from "../../../procedures/platforms/systemd.ts";
 import { backupName } from "../backup-file.ts";
 import { clusterToken, initialCluster, minorVersion } from "../etcd-tools.ts";
 import { HOST_DIRECTORY, localPath, quote } from "../shell.ts";
@@ -16,10 +18,18 @@ const SETTINGS_KEYS = {
   yaml: "config-file",
 };
 
-const assignments = (variables: Variables): string =>
-  Object.entries(variables)
-    .map(([name, value]) => `${name}=${typeof value === "string" ? quote(value) : `(${value.map(quote).join(" ")})`}`)
-    .join(" ");
+/** Begins the suffix of the data from before a recovery. */
+export const BEFORE = ".before-recovery";
+
+const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+
+/** One on each line, and so are the items of an array. */
+function assignments(variables: Variables): string[] {
+  return Object.entries(variables).flatMap(([name, value]) => {
+    if (typeof value === "string") return `${name}=${quote(value)}`;
+    return value.length === 0 ? `${name}=()` : [`${name}=(`, ...indented(value.map(quote)), ")"];
+  });
+}
 
 function memberVariables({ learners, controlPlane }: ClusterProfile, member: MemberProfile): Record<string, string> {
   const roles = [
@@ -41,18 +51,17 @@ function memberVariables({ learners, controlPlane }: ClusterProfile, member: Mem
 }
 
 /** A function that sets the variables of the nth member. Values that all members share are written once. */
-function memberFunction(profile: ClusterProfile): string {
+function memberFunction(profile: ClusterProfile): string[] {
   const all = [...profile.members, ...profile.learners].map((member) => memberVariables(profile, member));
   const isShared = (name: string): boolean => all.every((one) => one[name] === all[0]![name]);
-  const part = (one: Variables, test: (name: string) => boolean): string =>
+  const part = (one: Variables, test: (name: string) => boolean): string[] =>
     assignments(Object.fromEntries(Object.entries(one).filter(([name]) => test(name))));
-  const shared = [
-    part(all[0]!, (name) => isShared(name) && !name.startsWith("ETCDCTL_")),
-    part(all[0]!, (name) => isShared(name) && name.startsWith("ETCDCTL_")),
-  ];
-  const cases = all.map((one, index) => `  ${index + 1}) ${part(one, (name) => !isShared(name))} ;;`);
-  const lines = [...shared.filter(Boolean), ...(all.length > 1 ? ["case $1 in", ...cases, "esac"] : [])];
-  return ["use_member() {", ...lines.map((line) => `  ${line}`), "}"].join("\n");
+  const cases = all.flatMap((one, index) => [
+    `${index + 1})`,
+    ...indented([...part(one, (name) => !isShared(name)), ";;"]),
+  ]);
+  const body = [...part(all[0]!, isShared), ...(all.length > 1 ? ["case $1 in", ...indented(cases), "esac"] : [])];
+  return ["use_member() {", ...indented(body), "}"];
 }
 
 /**
@@ -68,28 +77,52 @@ function marks({ profile: { identity, members }, backup }: ProcedureInput): stri
 
 export function facts(input: ProcedureInput): string {
   const { profile, backup, profileOptions } = input;
-  const { members, learners, service } = profile;
+  const { members, learners, service, controlPlane } = profile;
+  const version = minorVersion(profile);
+  const memberHosts = new Set([...members, ...learners].map(({ host }) => host));
   const peerUrlsOf = (some: readonly MemberProfile[]): string[] => some.flatMap(({ peerUrls }) => peerUrls);
   const regenerate = [
     `quorum-lab backup rehearse ${localPath(backupName(backup.file))} --auto --runbook runbook.md`,
     ...profileOptions.map(quote),
   ];
-  const lines: Variables[] = [
-    { MEMBER_COUNT: String(members.length + learners.length), INITIAL_CLUSTER: initialCluster(members) },
-    { VOTER_PEERS: peerUrlsOf(members), LEARNER_PEERS: peerUrlsOf(learners) },
-    { VOTERS: members.map(({ clientUrl }) => clientUrl) },
-    service.form === "manifest"
-      ? { SERVICE: service.path }
-      : { SERVICE: service.unit.replace(/^-/, "\\x2d"), OWNER: service.user || "root" },
-    { SETTINGS_KEY: SETTINGS_KEYS[service.form], SETTINGS_FILE: service.path },
-    {
-      VERSION: minorVersion(profile),
-      RESTORE_TOOL: restoreTool(minorVersion(profile)),
-      OLDEST_TOOL: firstWithBump(minorVersion(profile)) ?? `${minorVersion(profile)}.0`,
-    },
-    { BACKUP_REVISION: String(backup.revision), BACKUP_BYTES: String(backup.bytes), WORK: HOST_DIRECTORY },
-    { MARKS: marks(input) },
-    { REGENERATE: regenerate.join(" ") },
-  ];
-  return [memberFunction(profile), ...lines.map(assignments)].join("\n");
+  const groups: Record<string, string[]> = {
+    "The members. VOTERS has their client URLs.": assignments({
+      MEMBER_COUNT: String(members.length + learners.length),
+      INITIAL_CLUSTER: initialCluster(members),
+      VOTERS: members.map(({ clientUrl }) => clientUrl),
+      VOTER_PEERS: peerUrlsOf(members),
+      LEARNER_PEERS: peerUrlsOf(learners),
+    }),
+    "use_member NUMBER: sets the variables of one member.": memberFunction(profile),
+    "How etcd and Kubernetes are installed.": assignments({
+      ...(service.form === "manifest"
+        ? { SERVICE: service.path, ETCD_LOG: ETCD_CONTAINER_LOG }
+        : {
+            SERVICE: service.unit.replace(/^-/, "\\x2d"),
+            OWNER: service.user || "root",
+            ETCD_LOG: `${journalOf(quote(service.unit))} -n 50`,
+          }),
+      SETTINGS_KEY: SETTINGS_KEYS[service.form],
+      SETTINGS_FILE: service.path,
+      VERSION: version,
+      RESTORE_TOOL: restoreTool(version),
+      OLDEST_TOOL: firstWithBump(version) ?? `${version}.0`,
+      CONTROL_PLANE: controlPlane?.form ?? "",
+      HAS_HOSTS_WITHOUT_MEMBER: String(controlPlane?.hosts.some((host) => !memberHosts.has(host)) === true),
+    }),
+    "The backup. A database of this cluster contains at least one of the MARKS.": assignments({
+      BACKUP_REVISION: String(backup.revision),
+      BACKUP_BYTES: String(backup.bytes),
+      MARKS: marks(input),
+      REGENERATE: regenerate.join(" "),
+    }),
+    "What a recovery uses.": assignments({
+      WORK: HOST_DIRECTORY,
+      OLD_DATA_SUFFIX: BEFORE,
+      DEFAULT_BUMP: String(REVISION_BUMP),
+    }),
+  };
+  return Object.entries(groups)
+    .map(([comment, lines]) => [`# ${comment}`, ...lines].join("\n"))
+    .join("\n\n");
 }

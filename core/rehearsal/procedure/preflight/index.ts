@@ -1,33 +1,17 @@
 /**
- * The preflight: one block that defines the runbook's facts and functions in a host's shell, and compares the facts with
+ * The preflight: one script that defines the runbook's facts and functions in a host's shell, and compares the facts with
  * that host. Every block of a procedure begins with `checked`, so it does nothing in a shell where the preflight has not
  * passed, or where that of another runbook has.
  */
 import { createHash } from "node:crypto";
+import { PREFLIGHT_HEADING } from "../../../contract/rehearsal.ts";
 import type { ProcedureInput } from "../step.ts";
-import { CLUSTER, MEMBERSHIP } from "./cluster.ts";
-import { comparison } from "./comparison.ts";
-import { editFunctions } from "./edit-settings.ts";
 import { facts } from "./facts.ts";
-import { MEMBER_DATA, RESTORE, SURVIVOR } from "./member-data.ts";
-import { READ_SETTINGS } from "./read-settings.ts";
-import { sh } from "./script.ts";
-import { serviceFunctions } from "./service.ts";
+import { shellFunctions } from "./functions.ts";
 
-const GUARDS = sh`
-refuse() { echo "REFUSED: $1" >&2; return 1; }
-accepted() { [[ " $ACCEPT " = *" $1 "* ]]; }
-checked() {
-  [ "$PASSED" = "$1" ] || refuse "The preflight of this runbook has not passed in this shell." || return
-  [[ " $ROLES " = *" $2 "* ]] || refuse "This block is for a $2 host, and this host is: $ROLES." || return
-  [[ -z $EXPIRED || $3 = renewal ]] || refuse "Renew the expired certificates first, and paste the preflight again."
-}
-retry() {
-  local said until=$((SECONDS + \${PATIENCE:-120}))
-  until said=$("$@" 2>&1); do [ "$SECONDS" -lt "$until" ] || { echo "$said" >&2; return 1; }; sleep 0.5; done
-  [ -z "$said" ] || echo "$said"
-}
-`;
+const INTRODUCTION = `${PREFLIGHT_HEADING}
+# Paste it into bash as root, or save it and run: source FILE
+# It sets variables and defines functions. Only its last line runs one, which changes nothing.`;
 
 /** Differs between runbooks whose facts differ. */
 export function runbookId(input: ProcedureInput): string {
@@ -36,18 +20,10 @@ export function runbookId(input: ProcedureInput): string {
 
 /** The functions, without running any. */
 export function preflightDefinitions(input: ProcedureInput): string {
-  const { profile } = input;
-  const hasPeers = profile.members.length + profile.learners.length > 1;
-  return [
-    `# What the runbook believes.\nRUNBOOK=${runbookId(input)}\n${facts(input)}\n${GUARDS}`,
-    READ_SETTINGS,
-    serviceFunctions(profile),
-    editFunctions(profile.service),
-    [MEMBER_DATA, RESTORE, ...(hasPeers ? [SURVIVOR] : [])].join("\n"),
-    CLUSTER,
-    ...(hasPeers ? [MEMBERSHIP] : []),
-    comparison(profile),
-  ].join("\n\n");
+  return [INTRODUCTION, `RUNBOOK=${runbookId(input)}`, facts(input), shellFunctions(input.profile)].join("\n\n");
 }
 
 export const preflightScript = (input: ProcedureInput): string => `${preflightDefinitions(input)}\n\npreflight`;
+
+/** The same text as the runbook's block, for `source`. */
+export const preflightFile = (input: ProcedureInput): string => `${preflightScript(input)} && echo OK\n`;

@@ -1,0 +1,21 @@
+# The control plane, which consists of static pods.
+
+# control_plane start|stop: does not wait.
+control_plane() {
+  local component
+  for component in kube-apiserver kube-controller-manager kube-scheduler; do
+    case $1 in
+      start) start_pod "/etc/kubernetes/manifests/$component.yaml" ;;
+      stop) stop_pod "/etc/kubernetes/manifests/$component.yaml" ;;
+      *) refuse "Usage: control_plane start|stop" ;;
+    esac || return
+  done
+}
+
+log_of_stopping_control_plane() {
+  echo "journalctl -u kubelet -n 50"
+}
+
+log_of_api_server() {
+  echo "tail -n 50 /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log"
+}
