@@ -318,7 +318,17 @@ const may = {
   "cluster-profile": ["backup", "etcd-files", "findings", "contract", "kubernetes/schema", "kubernetes/server"],
   findings: ["contract", "base/tls"],
   procedures: ["findings", "contract"],
-  diagnosis: ["data-directory", "etcd-files", "procedures", "findings", "contract", "base/platform"],
+  // From backups it needs the reader of manifests and units.
+  diagnosis: [
+    "backup",
+    "data-directory",
+    "etcd-files",
+    "procedures",
+    "findings",
+    "contract",
+    "base/platform",
+    "base/systemd",
+  ],
   live: [
     "procedures",
     "findings",

@@ -1,8 +1,10 @@
 /** `quorum-lab diagnose`. */
+import { fstatSync } from "node:fs";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
+import type { DiagnosisReport } from "../contract/diagnosis.ts";
 import { PLATFORMS } from "../contract/platforms.ts";
-import { diagnose } from "../diagnosis/index.ts";
+import { diagnose, diagnoseHost } from "../diagnosis/index.ts";
 import { diagnosisText } from "../diagnosis/text.ts";
 import type { BackupCall } from "./backup/command.ts";
 import { runCommand } from "./backup/index.ts";
@@ -17,10 +19,19 @@ async function run(call: BackupCall): Promise<number> {
   if (paths.includes("")) throw new UsageError("a PATH is empty");
   if (paths.includes("-") && process.stdin.isTTY)
     throw new UsageError("standard input is a terminal; pipe a log into it, or name a file");
-  const report = await diagnose(
-    paths.map((path) => ({ path })),
-    { ...call.task, platform: call.input.choice("platform", PLATFORMS) },
-  );
+  const options = { ...call.task, platform: call.input.choice("platform", PLATFORMS) };
+  const inputs = paths.map((path) => ({ path }));
+  const report = inputs.length > 0 ? await diagnose(inputs, options) : withUnreadInput(await diagnoseHost(options));
   await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : diagnosisText(report));
   return report.causes.length > 0 ? 1 : 0;
+}
+
+/**
+ * Standard input is never read without "-": under ssh or cron it may stay open forever, or be the rest of a script.
+ * But someone who has piped a log must not take this host's report for that log's.
+ */
+function withUnreadInput(report: DiagnosisReport): DiagnosisReport {
+  if (report.host === undefined || process.stdin.isTTY || fstatSync(0).isCharacterDevice()) return report;
+  const notRead = [...report.host.notRead, "Standard input. If you piped a log, run `quorum-lab diagnose -`."];
+  return { ...report, host: { ...report.host, notRead } };
 }

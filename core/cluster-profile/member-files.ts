@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { MemberProfile, TlsFiles } from "../contract/rehearsal.ts";
 import { textAt } from "../kubernetes/server/objects/kube-object.ts";
-import type { Settings } from "../backup/check/config/settings.ts";
+import { pathOnHost, type Settings } from "../backup/check/config/settings.ts";
 import { clientCertificates } from "./api-servers.ts";
 import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";
 import type { MemberOverrides } from "./overrides.ts";
@@ -122,11 +122,7 @@ export class MemberFiles {
       path = path.replace(/%[Hl]/g, () => name).replace(/%[pN]/g, () => startedBy.file.split(".")[0]!);
       this.notes.assumptions.add(`systemd expands ${written} to ${path} on ${name}.`);
     }
-    const inside = `${path}/`;
-    const [mount] = (startedBy?.mounts ?? [])
-      .filter(({ mountPath }) => inside.startsWith(posix.join(mountPath, "/")))
-      .sort((a, b) => b.mountPath.length - a.mountPath.length);
-    if (mount !== undefined) path = posix.join(mount.hostPath, posix.relative(mount.mountPath, path));
+    path = pathOnHost(path, startedBy?.mounts ?? []);
     if (this.own.includes(settings)) return absolutePath(path);
     const other = peerOf(settings);
     const byName = renamed(path, other.name, name);

@@ -86,6 +86,8 @@ export interface DirectoryReport {
   readonly starts: "yes" | "no" | "as-new-member" | "not-checked";
   /** a sentence that explains `starts` */
   readonly reason: string;
+  /** present if etcd was writing to the files, which is why they were not checked */
+  readonly running?: true;
   /** of the database, if it is fully readable */
   readonly revision?: number;
   readonly appliedIndex?: number;
@@ -102,6 +104,16 @@ export interface DirectoryComparison {
   readonly details: readonly string[];
 }
 
+/** What `diagnose` without arguments found on its host. */
+export interface HostReport {
+  /** completes "found from ...", such as "the unit /etc/systemd/system/etcd.service" */
+  readonly from: string;
+  /** paths, and commands such as "journalctl -u etcd" */
+  readonly read: readonly string[];
+  /** what is missing or could not be read, and what to do about it */
+  readonly notRead: readonly string[];
+}
+
 export interface DiagnosisReport {
   /** one line: the most likely cause, or that none was found */
   readonly verdict: string;
@@ -110,6 +122,8 @@ export interface DiagnosisReport {
   readonly symptoms: readonly Symptom[];
   /** whose commands the report has; absent if the input does not show it */
   readonly platform?: DetectedPlatform;
+  /** only if no input was named */
+  readonly host?: HostReport;
   /** If no cause was found: how to fetch the evidence that decides. */
   readonly next?: FixStep;
   readonly logs: readonly LogReport[];

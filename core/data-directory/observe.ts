@@ -45,6 +45,8 @@ export interface ObservedMember {
   readonly snapFiles: readonly SnapFile[];
   /** why files could not be examined, a clause each */
   readonly unread: readonly string[];
+  /** whether the files changed while they were read */
+  readonly isChanging: boolean;
   readonly membership: Membership;
   readonly lineage: Lineage;
   /** if the database belongs to another history than the WAL */
@@ -70,7 +72,8 @@ export class Observer {
     const database = await this.open("db", files.database, unread);
     const { content } = database;
     // The files of a running member are read at different moments, and would seem to contradict each other.
-    if (before !== (await modificationTimes(files)))
+    const isChanging = before !== (await modificationTimes(files));
+    if (isChanging)
       unread.unshift("its files changed while they were read, so etcd is running or restarting. Stop it first");
     const index = wal.snapshots.findLast((snapshot) => snapshot.index <= wal.hardState.commit)?.index ?? 0;
     const sent = [...files.snapshots].find(([name]) => databaseIndex(name) === index);
@@ -89,8 +92,10 @@ export class Observer {
       received: sent !== undefined && isBehind ? await this.open(...sent, unread) : undefined,
       snapFiles,
       unread,
+      isChanging,
       membership,
-      lineage: lineageOf(wal, changes),
+      // A running member may have purged the files with those entries by now.
+      lineage: lineageOf(isChanging ? { ...wal, runs: [] } : wal, changes),
       foreign,
       id,
       clusterId: wal.metadata === undefined ? "" : idHex(wal.metadata.clusterId),

@@ -21,6 +21,8 @@ export class Inputs {
   readonly logs: MemberLog[] = [];
   readonly members: MemberFiles[] = [];
   readonly notes: string[] = [];
+  /** the logs and members of each directory or archive, which were probably copied at the same time */
+  readonly bundles: { readonly logs: readonly MemberLog[]; readonly members: readonly MemberFiles[] }[] = [];
   private readonly opened: { close(): void }[] = [];
 
   constructor(private readonly options: InputOptions) {}
@@ -34,12 +36,14 @@ export class Inputs {
       const search = new LogSearch(temporary, this.reading());
       return { search, directories: await this.read(input, name, search) };
     });
+    const firstMember = this.members.length;
     for (const { path, name } of [...directories, ...search.archives]) {
       const found = await openDataDirectories(path, { ...this.options, name });
       this.opened.push(found);
       this.members.push(...found.members);
       this.notes.push(...found.problems);
     }
+    this.bundles.push({ logs: search.logs, members: this.members.slice(firstMember) });
     // Among many files, most are not etcd's.
     this.logs.push(...search.logs.filter(({ tallies }) => !search.isCollection || tallies.length > 0));
     if (search.isCollection && this.logs.length + this.members.length === before)

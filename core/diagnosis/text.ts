@@ -7,6 +7,7 @@ import type {
   DirectoryReport,
   Evidence,
   FixStep,
+  HostReport,
   LogReport,
   Symptom,
 } from "../contract/diagnosis.ts";
@@ -28,6 +29,7 @@ export function diagnosisText({
   causes,
   symptoms,
   platform,
+  host,
   next,
   logs,
   directories,
@@ -38,6 +40,7 @@ export function diagnosisText({
     verdict,
     ...causes.slice(0, 1).map(causeLine),
     ...(platform ? [`Platform: ${platformText(platform)}`] : []),
+    ...(host ? hostLines(host, platform?.from) : []),
   ];
   const blocks = [
     ...(causes.length === 0 ? [heading.map(plainLine)] : []),
@@ -52,6 +55,15 @@ export function diagnosisText({
     section("Notes", notes.flatMap(bullet)),
   ];
   return blocks.flatMap((lines) => (lines.length === 0 ? [] : `${lines.join("\n")}\n`)).join("\n");
+}
+
+/** They are in the heading, because a verdict from a part of the evidence means less. */
+function hostLines({ from, read, notRead }: HostReport, fromOfPlatform: string | undefined): string[] {
+  return [
+    ...(from === fromOfPlatform ? [] : [`Found from: ${from}`]),
+    ...read.map((one) => `Read: ${one}`),
+    ...notRead.map((one) => `Not read: ${one}`),
+  ];
 }
 
 function causeLine({ id, members }: Cause): string {

@@ -61,7 +61,7 @@ describe.skipIf(!version.installed)("quorum-lab diagnose (needs real etcd)", () 
     ["bad.log --platform k3s", 1, /\nPlatform: K3s\n.*k3s server --cluster-reset/s],
     ["bad.log --platform k4s", 2, /--platform must be one of kubeadm, /],
     ["bad.log intact", 1, /but intact does not/],
-    ["", 2, /takes logs or data directories/],
+    ["''", 2, /a PATH is empty/],
     ["bad.log missing", 2, /missing: no such file/],
     ["db", 2, /db is an etcd snapshot or database. Check it with `quorum-lab backup check`/],
     ["intact/member/wal/*.wal", 2, /Name the whole directory/],

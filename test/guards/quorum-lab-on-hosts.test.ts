@@ -22,6 +22,7 @@ const LOG = '{"level":"fatal","msg":"discovery failed","error":"walpb: crc misma
 const LINES = {
   piped: "cat own.log | quorum-lab diagnose -",
   substituted: "quorum-lab diagnose <(cat own.log)",
+  found: "quorum-lab diagnose",
   salvaged:
     "ln -s /var/lib/etcd data; quorum-lab salvage data -o 'a b.db' && gzip < 'a b.db' | quorum-lab backup check -",
   outsideLogs: `mkdir logs; ln -s ${outside}/etcd.log logs/a.log; ln -s ${UP}${outside} logs/b
@@ -66,6 +67,13 @@ describe.skipIf(missing.length > 0)(`quorum-lab on a host${needs}`, { timeout: 1
     child.stdin.end(LOG);
     expect(said.piped).toBe(`${(await finished).out}exit 1\n`);
     expect(said.substituted).toContain("wal-corrupt");
+  });
+
+  it("finds the host's data directory, and does not read the journal of the real computer", () => {
+    expect(said.found).toMatch(
+      /\nRead: \/var\/lib\/etcd\/member\nNot read: journalctl -u etcd: on a lab's host, pipe it/,
+    );
+    expect(said.found).toMatch(/\/var\/lib\/etcd: etcd will start[^]*exit 0\n$/);
   });
 
   it("salvages and checks with the host's paths, and shows no real one", () => {

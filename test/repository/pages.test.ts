@@ -7,6 +7,8 @@ import { DrillLibrary } from "../../core/drills/index.ts";
 import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
 import { commandReference } from "../../core/cli/syntax/help.ts";
+import { PLATFORM_NAMES, type Platform } from "../../core/contract/platforms.ts";
+import { collectCommand, LOCATIONS } from "../../core/procedures/locations.ts";
 import { type Section, SETTINGS } from "../../core/kubernetes/settings/index.ts";
 import { text } from "../../renderer/text/index.ts";
 import { KNOWN_DIFFERENCES } from "../peers/differential/known-differences.ts";
@@ -61,6 +63,13 @@ function changes(): string {
   );
 }
 
+function collect(): string {
+  const lines = Object.entries(LOCATIONS).map(
+    ([platform, location]) => `# ${PLATFORM_NAMES[platform as Platform]}\n${collectCommand(location)}`,
+  );
+  return `\`\`\`sh\n${lines.join("\n")}\n\`\`\``;
+}
+
 /** between `<!-- name -->` and `<!-- /name -->` of a page */
 const blocks: Readonly<Record<string, () => string>> = {
   "quorum-lab": commandReference,
@@ -75,6 +84,7 @@ const blocks: Readonly<Record<string, () => string>> = {
       ["Keys", "What they do"],
       text.shortcuts.rows.map(([keys = "", what = ""]) => [keys.replaceAll("`", "backtick"), what]),
     ),
+  collect,
   drills,
   changes,
   ...Object.fromEntries((Object.keys(SETTINGS) as Section[]).map((section) => [section, () => settings(section)])),
@@ -87,7 +97,7 @@ const blocks: Readonly<Record<string, () => string>> = {
     ),
 };
 
-it.each(["commands", "compatibility", "drills", "ignored-settings", "kubernetes-releases"])(
+it.each(["commands", "compatibility", "diagnose", "drills", "ignored-settings", "kubernetes-releases"])(
   "docs/%s.md matches the programs' output",
   async (name) => {
     const path = join(root, "docs", `${name}.md`);

@@ -99,7 +99,9 @@ export function removalCause(cluster: ClusterDirectories, directory: Directory):
 
 /** Only those of the newest directory, because they may have been disarmed since the others were written. */
 export function alarmCauses(cluster: ClusterDirectories): Cause[] {
-  const newest = cluster.directories.filter(isIntact).sort(byNewest)[0];
+  const isReadable = (one: Directory): boolean =>
+    isIntact(one) || (one.isChanging && one.database.content !== undefined);
+  const newest = cluster.directories.filter(isReadable).sort(byNewest)[0];
   const alarms = newest?.database.content?.metadata.alarms ?? [];
   return [...new Set(alarms.map(({ alarm }) => alarm))].map((alarm) => {
     const id = alarm === "NOSPACE" ? "nospace" : "data-inconsistent";

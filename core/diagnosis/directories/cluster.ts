@@ -28,6 +28,10 @@ export function revisionOf({ database, faults }: Directory): number | undefined 
 export interface Hosts {
   readonly logged: readonly LoggedPlace[];
   readonly platform: Platform | undefined;
+  /** whether a log that was copied with the directory shows that its member was running */
+  readonly wasCopiedRunning?: (directory: Directory) => boolean;
+  /** whether there are logs, and none shows a running member */
+  readonly areDown?: boolean;
 }
 
 export class ClusterDirectories {

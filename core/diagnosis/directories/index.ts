@@ -10,6 +10,7 @@ import { alarmCauses, damageCauses, disagreementCauses, removalCause, withLostDa
 import { ClusterDirectories, type Hosts, isIntact, revisionOf } from "./cluster.ts";
 import { comparisonOf } from "./comparison.ts";
 import { groupByHistory } from "./histories.ts";
+import { allowingForWrites } from "./running.ts";
 import { findSplits, isCompleteRecovery, splitCause } from "./splits.ts";
 
 /** All their databases are open at once, and each pair is compared. */
@@ -44,8 +45,11 @@ export async function diagnoseDirectories(
   try {
     const directories: Directory[] = [];
     for (const files of joined) {
-      const observed = await observer.observe(files);
-      directories.push({ ...observed, ...predictStart(observed) });
+      let observed = await observer.observe(files);
+      // A member that keeps crashing changes its files only for a moment.
+      if (observed.isChanging && hosts.areDown === true) observed = await observer.observe(files);
+      const directory = { ...observed, ...predictStart(observed) };
+      directories.push(allowingForWrites(directory, hosts.wasCopiedRunning?.(directory) ?? false));
     }
     return await diagnosisOf(
       directories.map((one) => withLostData(one, directories)),
@@ -140,6 +144,7 @@ function reportOf(cluster: ClusterDirectories, directory: Directory, wasRemoved:
     etcdVersion,
     starts: isRemoved ? "no" : starts,
     reason: isRemoved ? "etcd exits as soon as it learns that the member was removed from the cluster." : reason,
+    ...(directory.isChanging && { running: true }),
     ...(revision !== undefined && { revision, appliedIndex: database.content!.metadata.appliedIndex }),
     ...(wal.last.index > 0 && { lastEntry: wal.last }),
   };

@@ -7,7 +7,7 @@ import { findCauses, type LogCause, unknownFailure } from "./causes.ts";
 import type { Facts } from "./facts.ts";
 import { historiesOf, type History } from "./history.ts";
 import type { Hit, MemberLog } from "./member-log.ts";
-import { endingOf, newClusterSummary, type Observation, observe } from "./observation.ts";
+import { endingOf, isRunning, newClusterSummary, type Observation, observe } from "./observation.ts";
 import { detectPlatform } from "./platform.ts";
 import { isEvent, isProblem, isSymptom, type ProblemId, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
 import { newClusterOf } from "./restarts.ts";
@@ -32,6 +32,8 @@ export interface LogDiagnosis extends Pick<
   /** what the logs show, for the verdict if there is no cause; undefined without logs */
   readonly observation: Observation | undefined;
   readonly members: readonly Facts[];
+  /** the members that still ran at the end of their logs */
+  readonly running: readonly History[];
 }
 
 /** @param chosen by the user; otherwise the logs may show it */
@@ -55,6 +57,7 @@ export function diagnoseLogs(logs: readonly MemberLog[], chosen?: DetectedPlatfo
     notes: [...new Set(histories.flatMap((history) => notesOf(history, found)))],
     observation,
     members: histories.map(({ facts }) => facts),
+    running: histories.filter(isRunning),
     ...(observation?.need && { next: evidenceStep(observation.need, platform?.id, observation.host) }),
     ...(platform && { platform }),
   };

@@ -3,7 +3,7 @@ import type { Need } from "../../procedures/index.ts";
 import { unknownFailure } from "./causes.ts";
 import { type History, interval } from "./history.ts";
 import { type Hit, REPEATS } from "./member-log.ts";
-import { type Meaning, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
+import { isFatal, type Meaning, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
 import { isRecent, newClusterOf } from "./restarts.ts";
 
 /** A symptom that lasts recurs sooner. The kubelet's longest back-off is five minutes. */
@@ -41,6 +41,12 @@ export function endingOf(history: History): "signal" | "exited" | "starting" | "
   return ready === undefined || history.isAfter(history.last("leader-lost"), history.last("leader-elected"))
     ? "unknown"
     : "serving";
+}
+
+/** Whether the member's process still ran when its log ended. A rotated log may no longer have its start. */
+export function isRunning(history: History): boolean {
+  const hasFailed = history.lasting.some(({ means }) => isFatal(means)) || unknownFailure(history) !== undefined;
+  return history.isMember && !hasFailed && ["serving", "unknown"].includes(endingOf(history));
 }
 
 /** The newest occurrence about each topic, if the symptom lasts to the end of the log. */

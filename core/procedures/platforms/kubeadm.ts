@@ -12,7 +12,7 @@ export const RENEW_ALL = "kubeadm certs renew all";
 export const ETCD_CONTAINER_LOG = "crictl logs $(crictl ps -a -q --latest --name '^etcd')";
 
 /** The kubelet would run a copy in its own directory. The runbook uses the same place. */
-const STOPPED = `${MANIFESTS}.stopped`;
+export const STOPPED = `${MANIFESTS}.stopped`;
 const TLS: TlsFiles = {
   ca: `${PKI}/etcd/ca.crt`,
   cert: `${PKI}/etcd/healthcheck-client.crt`,

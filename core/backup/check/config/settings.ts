@@ -131,6 +131,14 @@ function mountsOf(pod: unknown, container: unknown): Mount[] {
   });
 }
 
+/** @param path absolute, in a container that has these mounts */
+export function pathOnHost(path: string, mounts: readonly Mount[]): string {
+  const [mount] = mounts
+    .filter(({ mountPath }) => `${path}/`.startsWith(posix.join(mountPath, "/")))
+    .sort((a, b) => b.mountPath.length - a.mountPath.length);
+  return mount === undefined ? path : posix.join(mount.hostPath, posix.relative(mount.mountPath, path));
+}
+
 /** A YAML document: a pod, etcd's configuration file, or that of K3s or RKE2. */
 export function documentSettings(source: string, document: unknown): Settings[] {
   if (!isPlainObject(document)) return [];
