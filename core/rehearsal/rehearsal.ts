@@ -23,7 +23,6 @@ import { spaceProblem } from "../lab/library/free-space.ts";
 import { type LabPlan, planLab } from "./lab/index.ts";
 import { procedure, whyNotApplicable } from "./procedure/index.ts";
 import type { ProcedureInput, Step } from "./procedure/step.ts";
-import { runbookText } from "./runbook/index.ts";
 import { scenarioDrill } from "./scenario-drill.ts";
 import { deletedNamespace } from "./scenarios/deleted-namespace.ts";
 import { expiredCertificates } from "./scenarios/expired-certificates.ts";
@@ -32,6 +31,7 @@ import { nospace, nospaceFlags } from "./scenarios/nospace.ts";
 import { replaceMember } from "./scenarios/replace-member.ts";
 import { LAB_BACKUP, type ScenarioContext, type ScenarioDefinition } from "./scenarios/scenario.ts";
 import { totalLoss } from "./scenarios/total-loss.ts";
+import { procedureInput, runbookOf } from "./source-runbook.ts";
 import { disarmAlarms, placeBackup, placePreflight, restoreMembers } from "./starting-state.ts";
 import { runSteps, type UnattendedOptions } from "./unattended.ts";
 import { preflightFile } from "./procedure/preflight/index.ts";
@@ -82,9 +82,9 @@ export class Rehearsal {
 
   /** Why the scenario cannot be rehearsed with this backup; "" if it can. */
   whyNot(scenario: Scenario): string {
-    const { namespace, profile } = this.source;
+    const { namespace } = this.source;
     if (scenario === "deleted-namespace" && isUnavailable(namespace)) return namespace.unavailable;
-    return whyNotApplicable(scenario, this.inputFor(profile));
+    return whyNotApplicable(scenario, procedureInput(this.source));
   }
 
   get needs(): DrillNeeds {
@@ -197,44 +197,21 @@ export class Rehearsal {
   }
 
   runbook(version: string, now: number): string {
-    const { namespace, profile } = this.source;
-    // The procedure works in the user's cluster, even if the lab cannot rehearse it.
-    const isUnrehearsable = isUnavailable(namespace) && profile.controlPlane !== null;
-    return runbookText({
-      ...this.inputFor(profile),
-      ...(isUnrehearsable && { namespace: "my-namespace" }),
-      check: this.source.check,
-      results: [...this.results.values()],
-      labDifferences: [
-        ...this.plan.differences,
-        ...(this.results.has("nospace")
-          ? ["For NOSPACE, the lab's quota was a little above the database's size."]
-          : []),
-        ...(isUnrehearsable ? [`The lab cannot rehearse a deleted namespace, because ${namespace.unavailable}.`] : []),
-      ],
-      writtenAt: now,
-      version,
-    });
+    const results = [...this.results.values()];
+    if (results.length === 0) return runbookOf(this.source, version, now);
+    const quota = this.results.has("nospace")
+      ? ["For NOSPACE, the lab's quota was a little above the database's size."]
+      : [];
+    return runbookOf(this.source, version, now, { results, labDifferences: [...this.plan.differences, ...quota] });
   }
 
   private define(scenario: Scenario, profile: ClusterProfile): ScenarioDefinition {
     return DEFINITIONS[scenario]({ source: this.source, profile });
   }
 
-  private inputFor(profile: ClusterProfile): ProcedureInput {
-    const { check, alarms, authEnabled, encrypted, namespace, profileOptions } = this.source;
-    const { file, digest, revision, databaseBytes: bytes } = check.backup;
-    return {
-      profile,
-      profileOptions,
-      backup: { file, hasDigest: digest === "valid", revision, bytes, alarms, authEnabled, encrypted },
-      namespace: isUnavailable(namespace) ? "" : namespace.name,
-    };
-  }
-
   /** The lab has the database already unpacked. */
   private labInput(profile: ClusterProfile): ProcedureInput {
-    const input = this.inputFor(profile);
+    const input = procedureInput(this.source, profile);
     const kind = input.backup.hasDigest ? "snapshot" : "database";
     const file = { ...input.backup.file, name: LAB_BACKUP, kind, containers: [], entry: "" } as const;
     return { ...input, backup: { ...input.backup, file } };

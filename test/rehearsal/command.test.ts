@@ -1,6 +1,6 @@
 /** `quorum-lab backup rehearse`, as built. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import type { Backup } from "../../core/backup/backup.ts";
 import { extractObjects } from "../../core/backup/extract/index.ts";
@@ -118,6 +118,24 @@ it(
   },
 );
 
+it("writes the runbook without a lab, marked as not rehearsed", async () => {
+  const { rehearse, labs, runbook } = user("skipped");
+  const { code, stdout } = await rehearse(files.fixture("kubeadm-etcd35"), "--skip-rehearsal", "--runbook", runbook);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/3 members[^]*It is marked as not rehearsed\.\n$/)]);
+  expect(stdout).not.toContain("the lab");
+  expect(readFileSync(runbook, "utf8")).toMatch(/This runbook was not rehearsed[^]*## Total loss/);
+  expect(existsSync(labs)).toBe(false);
+});
+
+it("writes the runbook if the lab does not start, and fails", async () => {
+  const { rehearse, labs, runbook } = user("no-lab");
+  mkdirSync(dirname(labs));
+  writeFileSync(labs, "not a directory");
+  const { code, stdout } = await rehearse(files.fixture("plain"), "--auto", "--runbook", runbook);
+  expect([code, stdout]).toEqual([1, expect.stringContaining("It is marked as not rehearsed.")]);
+  expect(readFileSync(runbook, "utf8")).toMatch(/This runbook was not rehearsed[^]*## Total loss/);
+});
+
 it("names the cause of bad input before it creates a lab", { timeout: 300_000 }, async () => {
   const { rehearse, labs } = user("errors");
   const plain = files.fixture("plain");
@@ -126,6 +144,8 @@ it("names the cause of bad input before it creates a lab", { timeout: 300_000 },
   const wrongKey = files.file(keys.replace(/secret: "[^"]+"/, `secret: "${Buffer.alloc(32, 1).toString("base64")}"`));
   const cases: [string[], number, string][] = [
     [[plain], 2, "without a terminal, rehearse needs --auto"],
+    [[plain, "--skip-rehearsal"], 2, "--skip-rehearsal needs --runbook FILE"],
+    [[plain, "--skip-rehearsal", "--auto"], 2, "--auto needs a rehearsal"],
     [[plain, "--auto", "--scenario", "fire"], 2, "--scenario must be one of"],
     [[plain, "--auto", "--set", "datadir=/a"], 2, "--set datadir: no such key"],
     [[plain, "--auto", "--set", "nobody:host=a"], 2, "no such member. The members are"],

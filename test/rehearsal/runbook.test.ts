@@ -18,7 +18,7 @@ const blocksOf = (runbook: string): Block[] =>
     .flatMap((title) => printedSteps(runbook, title))
     .flatMap(({ actions, verify, backOut }) => [...actions, ...verify, ...backOut])
     .concat(
-      ["Triage", "Preflight"]
+      ["Triage", "Get etcd's tools", "Preflight"]
         .flatMap((title) => printedCode(runbook, title))
         .map((commands) => ({ host: "", commands })),
     );
@@ -140,6 +140,49 @@ describe("a rehearsal's result", () => {
   });
 });
 
+describe.runIf(process.platform === "linux")("the triage (needs bash)", () => {
+  const input = runbookInput({ identity: { uid: "the-uid", memberIds: [] } });
+  const status = (revision: number, leader: number, errors = ""): string =>
+    `printf '"%s" : %s\\n' MemberID 1 Revision ${revision} DBSize 5242880 Leader ${leader} Errors '[${errors}]'`;
+  const triage = (etcdctl: string): string =>
+    spawnSync("bash", ["-c", `${etcdctl}\n${printedCode(runbookText(input), "Triage")[0]!}`], { encoding: "utf8" })
+      .stdout;
+  const expired = `echo '{"error":"x509: certificate has expired or is not yet valid: ${"x".repeat(200)}"}'; false`;
+
+  it.each([
+    ["a healthy leader", status(3000, 1), "the-uid", "3000 5 leader none"],
+    [
+      "an alarm",
+      status(3000, 2, "memberID:1 alarm:NOSPACE memberID:2 alarm:NOSPACE"),
+      "the-uid",
+      "3000 5 follower alarm:NOSPACE",
+    ],
+    ["a lost quorum", status(3000, 0, "etcdserver: no leader"), "the-uid", "3000 5 - no leader"],
+    ["an empty cluster", status(1, 1), "", "1 5 leader DATA LOST: older than the backup"],
+    [
+      "a new cluster that has overtaken the backup",
+      status(3000, 1),
+      "new",
+      "3000 5 leader DATA LOST: not the cluster of the backup",
+    ],
+    ["an expired certificate", expired, "", "- - - no answer: certificate has expired"],
+    ["another error", "echo warning; echo Error: timeout; false", "", "- - - no answer: Error: timeout"],
+  ])("shows %s beside the backup, within 120 columns", (_, answer, value, row) => {
+    const lines = triage(`etcdctl() { if [ "$1" = get ]; then echo "${value}"; else ${answer}; fi; }`)
+      .trimEnd()
+      .split("\n");
+    expect(lines.slice(1).map((line) => line.replace(/ +/g, " ").trim())).toEqual([
+      "the backup 2977 3",
+      ...input.profile.members.map(({ clientUrl }) => `${clientUrl} ${row}`),
+    ]);
+    expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(120);
+  });
+
+  it("says that etcdctl is missing", () => {
+    expect(triage("PATH=/none")).toBe("etcdctl is not installed. Get etcd's tools first.\n");
+  });
+});
+
 describe("the runbook", () => {
   it("has the check's errors and warnings, without their evidence", () => {
     const text = runbookText(
@@ -154,14 +197,27 @@ describe("the runbook", () => {
     expect(text).not.toMatch(/hunter2|It is small/);
   });
 
-  it("opens with one command, and a table that links to every procedure", () => {
+  it("opens with one block, and a table that links to every procedure", () => {
     const text = runbookText(runbookInput());
-    const firstScreen = text.slice(0, text.indexOf("## Preflight"));
-    expect(firstScreen.split("\n").length).toBeLessThan(32);
-    expect(printedCode(text, "Triage")).toEqual([expect.stringMatching(/etcdctl endpoint status -w table$/)]);
-    const headings = text.match(/(?<=^## ).*/gm)!.map((title) => title.toLowerCase().replaceAll(" ", "-"));
+    const firstScreen = text.slice(0, text.indexOf("## Get etcd's tools"));
+    expect(firstScreen.replace(/```[^]*```/, "").split("\n").length).toBeLessThan(26);
+    expect(printedCode(text, "Triage")).toEqual([expect.stringContaining("etcdctl endpoint status")]);
+    const headings = text
+      .match(/(?<=^## ).*/gm)!
+      .map((title) => title.toLowerCase().replaceAll(" ", "-").replace("'", ""));
     expect(headings).toEqual(expect.arrayContaining(text.match(/(?<=\]\(#)[^)]*/g)!));
     for (const title of Object.values(SCENARIO_TITLES)) expect(firstScreen).toContain(`[${title}](#`);
+  });
+
+  it("describes an empty cluster before any row that could take it for a survivor", () => {
+    const rows = runbookText(runbookInput()).match(/^\| .*\]\(#.*/gm)!;
+    expect(rows[1]).toMatch(/DATA LOST.*first host starts an empty cluster.*\[Total loss\]/);
+    expect(rows[0]).toContain("[Expired certificates]");
+  });
+
+  it("says at its top if nothing was rehearsed", () => {
+    expect(runbookText(runbookInput())).toMatch(/^# .*\n\n\*\*This runbook was not rehearsed/);
+    expect(runbookText({ ...runbookInput(), results: [passed] })).not.toContain("This runbook was not rehearsed");
   });
 
   it("writes each step once, however many members there are", () => {
@@ -206,9 +262,11 @@ describe("the runbook", () => {
   it("leaves out the scenarios that cannot occur, and says why", () => {
     const text = runbookText(runbookInput({ members: members().slice(0, 1), controlPlane: null }));
     expect(text.match(/^## .*/gm)).toEqual(
-      ["Triage", "Preflight", "NOSPACE", "Total loss", "Have ready", "The cluster"].map((title) => `## ${title}`),
+      ["Triage", "Get etcd's tools", "NOSPACE", "Total loss", "Have ready", "The cluster", "Preflight"].map(
+        (title) => `## ${title}`,
+      ),
     );
     expect(text).toContain("Not covered: the cluster has one member");
-    expect(text).not.toContain("kubectl");
+    expect(text.slice(0, text.indexOf("## Preflight"))).not.toContain("kubectl");
   });
 });

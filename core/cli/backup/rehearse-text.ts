@@ -2,6 +2,7 @@
 import { plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import {
+  type ClusterProfile,
   DISTRIBUTION_NAMES,
   isVendor,
   SCENARIO_TITLES,
@@ -15,7 +16,11 @@ const linesOf = (lines: readonly string[]): string => lines.map((line) => `${pla
 const section = (title: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : ["", title, ...items.map((item) => `  - ${item}`)];
 
-export function profileText({ source: { profile, check }, plan }: Rehearsal): string {
+/** Without a plan, there is no lab to describe. */
+export function profileText({ source, plan }: Pick<Rehearsal, "source"> & Partial<Pick<Rehearsal, "plan">>): string {
+  const { profile, check } = source;
+  const inLab = (at: number): string =>
+    plan === undefined ? "" : `  (${at < profile.members.length ? `m${at + 1} in` : "a learner, not in"} the lab)`;
   const { distribution, etcdVersion, members, learners, unsupportedLayout, conflicts, assumptions } = profile;
   const name = DISTRIBUTION_NAMES[distribution];
   const [nameWidth, hostWidth] = (["name", "host"] as const).map((field) =>
@@ -25,7 +30,7 @@ export function profileText({ source: { profile, check }, plan }: Rehearsal): st
     `${check.backup.file.name}: ${unsupportedLayout || name}, etcd ${etcdVersion}, ${plural(members.length, "member")}`,
     ...[...members, ...learners].map(
       (member, at) =>
-        `  ${member.name.padEnd(nameWidth!)}  on ${member.host.padEnd(hostWidth!)}  ${member.peerUrls[0]}  (${at < members.length ? `m${at + 1} in` : "a learner, not in"} the lab)`,
+        `  ${member.name.padEnd(nameWidth!)}  on ${member.host.padEnd(hostWidth!)}  ${member.peerUrls[0]}${inLab(at)}`,
     ),
     ...section(
       "Errors that backup check reports:",
@@ -33,14 +38,22 @@ export function profileText({ source: { profile, check }, plan }: Rehearsal): st
     ),
     ...section("Conflicting evidence:", conflicts),
     ...section("Assumed (--config, --distribution and --set replace assumptions):", assumptions),
-    ...section("Different in the lab:", plan.differences),
+    ...(plan === undefined ? [] : labLines(profile, plan.differences)),
+  ]);
+}
+
+function labLines({ distribution, unsupportedLayout }: ClusterProfile, differences: readonly string[]): string[] {
+  return [
+    ...section("Different in the lab:", differences),
     "",
     ...(unsupportedLayout === "" ? [] : [unsupportedLayoutNotice(unsupportedLayout)]),
     ...(isVendor(distribution) && unsupportedLayout === ""
-      ? [`The lab tests that the data restores. The runbook has ${name}'s own procedure, which is not rehearsed.`]
+      ? [
+          `The lab tests that the data restores. The runbook has ${DISTRIBUTION_NAMES[distribution]}'s own procedure, which is not rehearsed.`,
+        ]
       : []),
     "The lab holds a full copy of your data, including its Secrets. Only your user can read it.",
-  ]);
+  ];
 }
 
 export function stepLine({ title, seconds, problem }: StepResult): string {

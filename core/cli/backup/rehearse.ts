@@ -42,12 +42,12 @@ export const rehearse: BackupCommand = {
       rethrowAsUsage(error);
     }
     const auto = call.flag("auto");
-    if (!auto && (call.json || process.stdin.isTTY !== true))
-      throw new UsageError(`${call.json ? "--json needs" : "without a terminal, rehearse needs"} --auto`);
-    const keyboard = auto ? undefined : new Keyboard();
+    const skipsRehearsal = call.flag("skip-rehearsal");
+    checkMode(call);
+    const keyboard = auto || skipsRehearsal ? undefined : new Keyboard();
     const runbook = runbookPath(call.text("runbook"));
     // Loaded here, so that a usage error does not wait for the lab.
-    const [{ Rehearsal }, { inspectRelease, playScenario }, { profileText }] = await Promise.all([
+    const [{ Rehearsal, runbookOf }, { inspectRelease, playScenario }, { profileText }] = await Promise.all([
       import("../../rehearsal/index.ts"),
       import("./rehearse-scenario.ts"),
       import("./rehearse-text.ts"),
@@ -64,23 +64,43 @@ export const rehearse: BackupCommand = {
       overrides,
       namespace: call.text("namespace"),
     }).catch(rethrowAsUsage);
-    const rehearsal = new Rehearsal(source, realEtcd);
     const say = async (text: string): Promise<void> => (call.json ? undefined : call.print(text));
+    const { version } = thisBuild();
+    const wrote = (note = ""): Promise<void> =>
+      say(runbook === undefined ? "" : `\nWrote the runbook to ${call.text("runbook")}.${note}\n`);
+    const writeUnrehearsed = (): Promise<void> => {
+      if (runbook !== undefined) replaceFile(runbook, runbookOf(source, version, Date.now()));
+      return wrote(" It is marked as not rehearsed.");
+    };
+    if (skipsRehearsal) {
+      await say(profileText({ source }));
+      await writeUnrehearsed();
+      return 0;
+    }
+    const rehearsal = new Rehearsal(source, realEtcd);
     if (scenario !== undefined && rehearsal.whyNot(scenario) !== "")
       throw new BackupError("invalid", `${scenario} cannot be rehearsed: ${rehearsal.whyNot(scenario)}`);
     await say(profileText(rehearsal));
     const skipped: RehearsalReport["skipped"][number][] = [];
-    const { version } = thisBuild();
     const keptLabs: string[] = [];
-    for (const one of scenario !== undefined ? [scenario] : auto ? SCENARIOS : SCENARIOS.slice(0, 1)) {
-      const reason = rehearsal.whyNot(one);
-      await say(`\n${SCENARIO_TITLES[one]}: ${reason === "" ? "preparing the lab" : `skipped, because ${reason}`}\n`);
-      if (reason !== "") skipped.push({ scenario: one, reason });
-      else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, keyboard, version })));
-      // After each scenario, so that an error in the next one does not lose its result.
-      if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(version, Date.now()));
+    try {
+      for (const one of scenario !== undefined ? [scenario] : auto ? SCENARIOS : SCENARIOS.slice(0, 1)) {
+        const reason = rehearsal.whyNot(one);
+        await say(`\n${SCENARIO_TITLES[one]}: ${reason === "" ? "preparing the lab" : `skipped, because ${reason}`}\n`);
+        if (reason !== "") skipped.push({ scenario: one, reason });
+        else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, keyboard, version })));
+        // After each scenario, so that an error in the next one does not lose its result.
+        if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(version, Date.now()));
+      }
+    } catch (error) {
+      // The runbook's facts do not depend on the lab. Ctrl-C leaves an earlier runbook as it is.
+      if (!call.task.signal.aborted)
+        await (rehearsal.results.size === 0
+          ? writeUnrehearsed()
+          : wrote(" It marks the scenarios that were not rehearsed."));
+      throw error;
     }
-    await say(runbook === undefined ? "" : `\nWrote the runbook to ${call.text("runbook")}.\n`);
+    await wrote();
     const scenarios = [...rehearsal.results.values()];
     const report: RehearsalReport = {
       passed: scenarios.every(({ passed }) => passed),
@@ -95,6 +115,23 @@ export const rehearse: BackupCommand = {
     return report.passed ? 0 : 1;
   },
 };
+
+/** @throws UsageError */
+function checkMode(call: BackupCall): void {
+  if (call.flag("skip-rehearsal")) {
+    const given = [
+      ...["auto", "keep", "json"].filter((name) => call.flag(name)),
+      ...["scenario", "etcd"].filter((name) => call.text(name) !== undefined),
+    ];
+    if (given.length > 0)
+      throw new UsageError(`--${given[0]} needs a rehearsal, so it cannot go with --skip-rehearsal`);
+    if (call.text("runbook") === undefined) throw new UsageError("--skip-rehearsal needs --runbook FILE");
+  } else if (!call.flag("auto")) {
+    if (call.json) throw new UsageError("--json needs --auto");
+    if (process.stdin.isTTY !== true)
+      throw new UsageError("without a terminal, rehearse needs --auto, or --skip-rehearsal to write only the runbook");
+  }
+}
 
 function rethrowAsUsage(error: unknown): never {
   throw error instanceof OverrideError ? new UsageError(error.message) : error;

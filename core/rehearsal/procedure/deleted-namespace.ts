@@ -74,7 +74,7 @@ export function deletedNamespace(input: ProcedureInput): Step[] {
         text:
           "Delete the namespace again, which also deletes its claims. Do not use `kubectl delete -f`: the file can have " +
           "CustomResourceDefinitions that other namespaces use.",
-        actions: [on(WORKSTATION, `kubectl delete namespace ${name}`)],
+        actions: [on(WORKSTATION, `kubectl delete namespace --ignore-not-found ${name}`)],
       },
     },
     {

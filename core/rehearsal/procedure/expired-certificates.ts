@@ -1,7 +1,7 @@
 /** Renews the certificates that kubeadm has issued. etcd reads them for each connection, so it has a quorum again before any restart. */
 import { posix } from "node:path";
 import { PKI as DEFAULT_PKI, RENEW_ALL } from "../../procedures/platforms/kubeadm.ts";
-import { START_CONTROL_PLANE, STOP_CONTROL_PLANE } from "./control-plane.ts";
+import { START_CONTROL_PLANE, START_WITHOUT_WAITING, STOP_CONTROL_PLANE } from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { orReadLog, preflightStep } from "./shared-steps.ts";
 import { quote } from "./shell.ts";
@@ -42,7 +42,7 @@ export function expiredCertificates(input: ProcedureInput): Step[] {
     {
       id: "restart-control-plane",
       title: "Restart etcd and the control plane, one host at a time",
-      why: "kubeadm requires it, because not every certificate is reloaded. This can take a minute on each host.",
+      why: "kubeadm requires it, because not every certificate is reloaded. The block waits until the API server is ready, which can take two minutes on each host.",
       actions: controlPlane(
         input.profile.members.length > 2 ? "others_have_quorum" : "",
         STOP_CONTROL_PLANE,
@@ -57,7 +57,7 @@ export function expiredCertificates(input: ProcedureInput): Step[] {
       },
       backOut: {
         text: "If the block stopped early, start them again.",
-        actions: controlPlane("start_etcd && control_plane start"),
+        actions: controlPlane(`start_etcd && ${START_WITHOUT_WAITING}`),
       },
     },
   ];

@@ -2,8 +2,9 @@
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { clearAlarms, finish, JOIN, orReadLog, preflightStep, promote } from "./shared-steps.ts";
-import { CHECKS_ITSELF, type ProcedureInput, type Step } from "./step.ts";
+import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
 
+const CAN_SURVIVE = "is_new_recovery && quorum_is_lost && can_be_survivor && can_edit_settings";
 const IS_ALONE = 'retry works "$CLIENT_URL" && [ "$(voter_count "$CLIENT_URL")" = 1 ]';
 const REMOVE_FLAG = 'remove_setting force-new-cluster && has_setting force-new-cluster ""';
 
@@ -16,16 +17,22 @@ export function lostQuorum(input: ProcedureInput): Step[] {
   return [
     preflightStep(input, "every host that you can reach"),
     {
-      id: "stop-survivor",
-      title: "Choose the survivor, stop it, and copy its data",
+      id: "choose-survivor",
+      title: "Choose the survivor",
       why:
-        "Run `can_be_survivor` on each voting member, and **choose the one with the highest revision**. The block refuses " +
-        "a member that is empty, from another cluster or older than the backup. If all are refused, follow [Total loss](#total-loss).",
-      actions: survivor(
-        "is_new_recovery && quorum_is_lost && can_be_survivor && can_edit_settings",
-        "stop_etcd",
-        'keep_data cp -a && touch "$WORK/survivor"',
-      ),
+        "Run `can_be_survivor` on each voting member, and **choose the one with the highest revision**. The block changes " +
+        "nothing. It refuses a member that is empty, from another cluster or older than the backup. If all are refused, " +
+        "follow [Total loss](#total-loss).",
+      actions: survivor(CAN_SURVIVE),
+      verify: CHECKS_ITSELF,
+      backOut: NOTHING_TO_UNDO,
+    },
+    ...stopControlPlane(input, "Skip hosts that are down."),
+    {
+      id: "stop-survivor",
+      title: "Stop the survivor, and copy its data",
+      why: "The copy lets you back out of the steps that follow.",
+      actions: survivor(CAN_SURVIVE, "stop_etcd", 'keep_data cp -a && touch "$WORK/survivor"'),
       verify: CHECKS_ITSELF,
       backOut: {
         text: "Return it to the copy, which loses every write since then. The cluster is then as it was before: it has a quorum only if a majority of the members can start.",
@@ -48,7 +55,6 @@ export function lostQuorum(input: ProcedureInput): Step[] {
         actions: others("no_smaller_cluster && put_data_back && start_etcd"),
       },
     },
-    ...stopControlPlane(input, "Skip hosts that are down."),
     {
       id: "force-new-cluster",
       title: "Make the survivor a cluster of one",
@@ -82,7 +88,7 @@ export function lostQuorum(input: ProcedureInput): Step[] {
         actions: survivor("is_not_forced && retry cluster_is_whole"),
       },
       backOut: {
-        text: "Stop them. The survivor then has no quorum, so go on backing out to step 2.",
+        text: "Stop them. The survivor then has no quorum, so back out of all earlier steps too.",
         actions: others("stop_etcd"),
       },
     },

@@ -1,21 +1,30 @@
 /** Frees space in a database that has reached its quota, as etcd's guide to maintenance does, and raises the quota if need be. */
+import {
+  isStacked,
+  LIST_NODES,
+  START_CONTROL_PLANE,
+  START_WITHOUT_WAITING,
+  STOP_CONTROL_PLANE,
+} from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { orReadLog, preflightStep } from "./shared-steps.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
 
 const OLD_SETTINGS = '"$WORK/settings.before-quota"';
-/** Also where nothing is changed, because a block that was interrupted may have left the member stopped. */
-const START = 'start_etcd && retry works "$CLIENT_URL"';
 
 export function nospace(input: ProcedureInput): Step[] {
-  const { members, learners } = input.profile;
+  const { members, learners, service } = input.profile;
   const { voters, anyVoter } = placesOf(input);
+  const stopsControlPlane = service.form === "manifest" && isStacked(input.profile);
+  const withControlPlane = (text: string): string => (stopsControlPlane ? text : "");
   const whileStopped = (change: string): string =>
     [
       // Fewer than three members lose their quorum in any restart.
-      `${members.length > 2 ? "others_have_quorum && " : ""}stop_etcd`,
+      `${members.length > 2 ? "others_have_quorum && " : ""}${withControlPlane(`${STOP_CONTROL_PLANE} && `)}stop_etcd`,
       change,
     ].join(" &&\n  ");
+  // Also where nothing is changed, because a block that was interrupted may have left the member stopped.
+  const start = `start_etcd && retry works "$CLIENT_URL"${withControlPlane(` && ${START_WITHOUT_WAITING}`)}`;
   return [
     preflightStep(
       input,
@@ -52,17 +61,20 @@ export function nospace(input: ProcedureInput): Step[] {
       title: "Raise the quota where it is still too small, one member at a time",
       why:
         "If any member's database still takes more than 90% of the quota, the block doubles `--quota-backend-bytes` and restarts the " +
-        "member. Otherwise it changes nothing. etcd suggests at most 8 GiB. `quorum-lab backup size` shows what takes the space.",
+        "member. Otherwise it changes nothing. etcd suggests at most 8 GiB. `quorum-lab backup size` shows what takes the space." +
+        withControlPlane(
+          " The host's control plane is restarted with the member, and may not become ready until the alarm is disarmed.",
+        ),
       actions: voters(
         `if ! has_room; then\n  can_edit_settings && mkdir -p -m 700 "$WORK" && cp -p "$(settings_file)" ${OLD_SETTINGS} &&\n  ${whileStopped("set_setting quota-backend-bytes $((2 * QUOTA))")}\nfi`,
-        START,
+        start,
       ),
       verify: { expect: `The member has a leader. ${orReadLog(input)}`, actions: [] },
       backOut: {
         text: "Put the old settings back. The cluster then refuses writes again.",
         actions: voters(
           `if [ -e ${OLD_SETTINGS} ]; then\n  ${whileStopped(`put_settings_back ${OLD_SETTINGS} && rm ${OLD_SETTINGS}`)}\nfi`,
-          START,
+          start,
         ),
       },
     },
@@ -75,10 +87,11 @@ export function nospace(input: ProcedureInput): Step[] {
         "has_no_alarm CORRUPT && etcdctl alarm disarm",
         "etcdctl lease grant 5 && has_no_alarm",
         `rm -f ${OLD_SETTINGS}`,
+        withControlPlane(START_CONTROL_PLANE),
       ),
       verify: {
         expect: "All members have equal hashes and one member list.",
-        actions: anyVoter("retry cluster_is_whole && has_no_alarm"),
+        actions: [...anyVoter("retry cluster_is_whole && has_no_alarm"), ...(stopsControlPlane ? [LIST_NODES] : [])],
       },
       backOut: { text: "The new quota cannot be backed out after this step.", actions: [] },
     },

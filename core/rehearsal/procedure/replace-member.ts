@@ -1,8 +1,15 @@
 /** Replaces one member while the others keep the quorum. In a rehearsal, that is the last member. */
-import { isStacked, START_CONTROL_PLANE, STOP_CONTROL_PLANE } from "./control-plane.ts";
+import {
+  isStacked,
+  LIST_NODES,
+  NODE_NOT_READY,
+  START_CONTROL_PLANE,
+  START_WITHOUT_WAITING,
+  STOP_CONTROL_PLANE,
+} from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { JOIN, orReadLog, preflightStep, promote } from "./shared-steps.ts";
-import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+import { CHECKS_ITSELF, type ProcedureInput, type Step } from "./step.ts";
 
 const ROLE = "the host of the broken member";
 
@@ -11,11 +18,12 @@ export function replaceMember(input: ProcedureInput): Step[] {
   const member = profile.members.slice(-1);
   const broken = placesOf(input).chosen(ROLE, member);
   // A member without data can bootstrap an empty cluster, which its host's API server then caches.
-  const [stop, start] = isStacked(profile)
-    ? [STOP_CONTROL_PLANE, START_CONTROL_PLANE].map((command) =>
-        profile.learners.length === 0 ? command : `if [[ $ROLES = *control-plane ]]; then ${command}; fi`,
-      )
-    : ["", ""];
+  const stacked = isStacked(profile);
+  const ifStacked = (command: string): string => (stacked ? command : "");
+  const restart =
+    profile.learners.length === 0
+      ? START_WITHOUT_WAITING
+      : `if [[ $ROLES = *control-plane* ]]; then ${START_WITHOUT_WAITING}; fi`;
   return [
     preflightStep(input, ROLE, [member[0]!.host]),
     {
@@ -23,10 +31,13 @@ export function replaceMember(input: ProcedureInput): Step[] {
       title: "Stop the broken member",
       why:
         "The block refuses unless the other members have a quorum without it, and equal data." +
-        (stop === "" ? "" : " It also stops this host's control plane, which may have cached the wrong data."),
-      actions: broken("is_new_recovery && can_join && is_the_broken_one", "stop_etcd", stop!),
+        ifStacked(` It first stops this host's control plane, which may have cached the wrong data. ${NODE_NOT_READY}`),
+      actions: broken("is_new_recovery && can_join && is_the_broken_one", ifStacked(STOP_CONTROL_PLANE), "stop_etcd"),
       verify: CHECKS_ITSELF,
-      backOut: { text: "Start it again, unless the next step has begun.", actions: broken("start_etcd", start!) },
+      backOut: {
+        text: "Start it again, unless the next step has begun.",
+        actions: broken("start_etcd", ifStacked(restart)),
+      },
     },
     {
       id: "add-member",
@@ -53,15 +64,20 @@ export function replaceMember(input: ProcedureInput): Step[] {
     {
       id: "finish",
       title: "Finish",
-      why: "A `CORRUPT` alarm outlasts the member that caused it. Once you trust the cluster, delete the old data on this host.",
+      why:
+        "A `CORRUPT` alarm outlasts the member that caused it. " +
+        ifStacked("The block also starts the control plane, and waits until the API server is ready. ") +
+        "Once you trust the cluster, delete the old data on this host.",
       actions: broken(
         "all_work",
         'if ask "$VOTERS" alarm list | grep CORRUPT; then ask "$VOTERS" alarm disarm; fi',
-        start!,
+        ifStacked(START_CONTROL_PLANE),
         "finish",
       ),
-      verify: CHECKS_ITSELF,
-      backOut: NOTHING_TO_UNDO,
+      verify: stacked
+        ? { expect: "This host's node becomes `Ready` within a minute.", actions: [LIST_NODES] }
+        : CHECKS_ITSELF,
+      backOut: { text: "The replacement cannot be backed out after this step.", actions: [] },
     },
   ];
 }

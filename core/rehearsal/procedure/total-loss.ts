@@ -11,6 +11,7 @@ import { clearAlarms, finish, JOIN, orReadLog, preflightStep } from "./shared-st
 import { HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
 
+const COPY_BACKUP = "Copy the backup to every member";
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
 const CHECKSUM = `${HOST_DIRECTORY}/snapshot.sha256`;
 /** In the data directory, so that it can be moved into place. etcdutl refuses a directory that has anything in it. */
@@ -22,7 +23,7 @@ function copyBackup({ profile, backup }: ProcedureInput): Step {
   const hosts = [...new Set(profile.members.map(({ host }) => host))];
   return {
     id: "copy-backup",
-    title: "Copy the backup to every member",
+    title: COPY_BACKUP,
     why: `If root cannot log in with SSH, get it to ${code(SNAPSHOT)} in another way, and write its SHA-256 checksum to ${code(CHECKSUM)}.`,
     actions: [
       on(
@@ -92,7 +93,7 @@ function swapData(input: ProcedureInput): Step {
     ),
     verify: CHECKS_ITSELF,
     backOut: {
-      text: "Put the old data back, on all members or on none. The cluster is then as it was before.",
+      text: `Put the old data back, on all members or on none. The cluster is then as it was before. **This sets the restored copy aside**, so to go on after all, begin again at "${COPY_BACKUP}".`,
       actions: voters("put_data_back"),
     },
   };

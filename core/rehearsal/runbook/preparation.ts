@@ -8,6 +8,7 @@ import { UNPACKERS } from "../procedure/backup-file.ts";
 import { minorVersion } from "../procedure/etcd-tools.ts";
 import type { RunbookInput } from "./input.ts";
 import { listOf } from "./steps.ts";
+import { ETCD_RELEASES, hasToolsInImage, TOOLS_LINK } from "./tools.ts";
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join("\n");
 const section = (title: string, items: readonly string[]): string[] =>
@@ -17,11 +18,12 @@ function genericNeeds({ profile, backup }: RunbookInput): string[] {
   const tool = restoreTool(minorVersion(profile));
   const minor = plain(minorVersion(profile));
   const since = firstWithBump(minorVersion(profile));
-  const isPod = profile.service.form === "manifest";
   return [
     "Root access with SSH to every host below, in a way that does not depend on this cluster.",
-    `On every member's host: ${tool === "etcdctl" ? "`etcdctl`" : "`etcdctl` and `etcdutl`"} ${minor}, from [etcd's releases](https://github.com/etcd-io/etcd/releases).` +
-      (isPod ? " **kubeadm does not install these.**" : "") +
+    `On every member's host: ${tool === "etcdctl" ? "`etcdctl`" : "`etcdctl` and `etcdutl`"} ${minor}, from ${ETCD_RELEASES}.` +
+      (hasToolsInImage(profile)
+        ? ` **kubeadm does not install these**, but you can ${TOOLS_LINK} from its image.`
+        : "") +
       (since === undefined
         ? ""
         : ` The restore needs ${since} or later for \`--bump-revision\`, even if the members are older.`),

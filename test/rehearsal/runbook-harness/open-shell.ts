@@ -1,5 +1,5 @@
 /** An interactive bash, with its history expansion, into which a test pastes one block after another. */
-import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
+import type { ChildProcessWithoutNullStreams } from "node:child_process";
 
 export interface Pasted {
   readonly status: number;
@@ -9,18 +9,20 @@ export interface Pasted {
 
 const END = /end of paste: (\d+)\n/;
 
+/** The words that start the shell. It gets a session of its own, so that it leaves the test's terminal alone. */
+export const INTERACTIVE_BASH = [
+  // No test depends on how long the runbook's blocks wait.
+  ..."env HISTFILE=/dev/null LANG=C.UTF-8 PATIENCE=300".split(" "),
+  ..."setsid --wait bash --norc --noediting -i".split(" "),
+];
+
 export class OpenShell {
-  private readonly child: ChildProcessWithoutNullStreams;
   private output = { stdout: "", stderr: "" };
   private onChange = (): void => undefined;
   private hasExited = false;
 
-  /** @param prefix the command that runs bash */
-  constructor([program, ...args]: readonly string[], env: Readonly<Record<string, string>>) {
-    this.child = spawn(program!, [...args, "setsid", "--wait", "bash", "--norc", "--noediting", "-i"], {
-      // No test depends on how long the runbook's blocks wait.
-      env: { ...env, HISTFILE: "/dev/null", LANG: "C.UTF-8", PATIENCE: "300" },
-    });
+  /** @param child runs `INTERACTIVE_BASH` */
+  constructor(private readonly child: ChildProcessWithoutNullStreams) {
     for (const name of ["stdout", "stderr"] as const)
       this.child[name].setEncoding("utf8").on("data", (text: string) => {
         this.output[name] += text;

@@ -11,6 +11,8 @@ import { WORKSTATION } from "./markdown-steps.ts";
 import { HOME, TestHosts } from "./test-hosts.ts";
 
 export const PATIENCE = { timeout: 300_000, interval: 300 };
+/** The stand-in creates it when a real kubelet would block: etcd's manifest went while the API server ran. */
+export const KUBELET_BLOCKED = "/var/run/kubelet-blocked";
 
 export interface Listed {
   readonly ID: string;
@@ -118,7 +120,11 @@ export class TestCluster {
     const { unit: name, settingsFile } = this.layout;
     const { host } = this.layout.members[index]!;
     if (name !== undefined) await this.hosts.run(host, `systemctl stop ${name}`);
-    else await this.until(host, `{ mv ${settingsFile} ${HOME}/held.yaml; ! pgrep -x etcd; } 2> /dev/null`);
+    else
+      await this.until(
+        host,
+        `{ mv ${settingsFile} ${HOME}/held.yaml; [ ! -e /var/run/pods/etcd ] && ! pgrep -x etcd && rm -f ${KUBELET_BLOCKED}; } 2> /dev/null`,
+      );
   }
 
   async startMember(index: number): Promise<void> {

@@ -20,7 +20,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { build } from "esbuild";
 import { WORKSTATION } from "./markdown-steps.ts";
-import { OpenShell, type Pasted } from "./open-shell.ts";
+import { INTERACTIVE_BASH, OpenShell, type Pasted } from "./open-shell.ts";
 
 /** Otherwise a user namespace makes this user root, and there is no other user. */
 export const isRoot = process.getuid?.() === 0;
@@ -197,7 +197,7 @@ export class TestHosts {
       "--mount",
       `--pid=/proc/${pid}/ns/pid_for_children`,
     ];
-    return new OpenShell(["nsenter", ...enter, "on-host", host], this.env);
+    return new OpenShell(spawn("nsenter", [...enter, "on-host", host, ...INTERACTIVE_BASH], { env: this.env }));
   }
 
   /** @returns the standard output @throws unless the status is 0 */

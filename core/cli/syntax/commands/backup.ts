@@ -158,6 +158,7 @@ const rehearse: CommandDefinition = {
     scenario: { value: "NAME", choices: SCENARIOS, help: "the incident (default: the first; with --auto, all)" },
     auto: { help: "run the runbook's commands unattended, instead of opening a shell" },
     runbook: file("write the runbook, as Markdown"),
+    "skip-rehearsal": { help: "start no lab, and only write the runbook, marked as not rehearsed" },
     config: config("after FILE: etcd's manifest, or its unit with its environment or configuration file"),
     distribution: { value: "NAME", choices: DISTRIBUTIONS, help: "how the cluster was installed (default: detected)" },
     set: {
@@ -176,6 +177,7 @@ For the cluster: members, learners (both as in --initial-cluster), unit, owner, 
   examples: [
     "backup rehearse snapshot.db --scenario total-loss",
     "backup rehearse snapshot.db --auto --runbook runbook.md",
+    "backup rehearse snapshot.db --skip-rehearsal --runbook runbook.md",
   ],
 };
 
