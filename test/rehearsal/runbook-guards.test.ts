@@ -6,7 +6,7 @@ import type { ClusterProfile, MemberProfile } from "../../core/contract/rehearsa
 import { newestOf } from "../peers/real-etcd/releases.ts";
 import { MANIFESTS, UNITS } from "./runbook-harness/host-files.ts";
 import { type Layout, plainPods, plainUnits } from "./runbook-harness/layouts.ts";
-import { WORKSTATION } from "./runbook-harness/markdown-steps.ts";
+import { printedCode, WORKSTATION } from "./runbook-harness/markdown-steps.ts";
 import { BACKUP, Operator } from "./runbook-harness/operator.ts";
 import { hasNamespaces, HOME, isRoot, needsNamespaces } from "./runbook-harness/test-hosts.ts";
 
@@ -83,14 +83,23 @@ class Guards {
     await this.preflightRefuses(pattern);
   }
 
-  /** As `wrongFact`, for what --set can say. The options that the preflight prints must correct the runbook. */
-  async wrongOption(option: string, pattern: RegExp): Promise<void> {
+  /**
+   * As `wrongFact`, for each of these values of --set. The options that the preflight prints must correct the runbook.
+   * Most corrections lead to the same facts, whose preflight needs to pass only once.
+   */
+  async wrongOptions(patterns: Readonly<Record<string, RegExp>>): Promise<void> {
     const { operator } = this;
-    await operator.writeRunbook([option]);
-    const command = /^ {2}quorum-lab backup rehearse (.*)$/m.exec(await this.preflightRefuses(pattern))![1]!;
-    const words = (await this.run(`printf '%s\\n' ${command}`)).split("\n");
-    await operator.writeRunbook(words.filter((_, at) => words[at - 1] === "--set"));
-    await operator.preflightAll([this.host]);
+    const passed = new Set<string>();
+    for (const [option, pattern] of Object.entries(patterns)) {
+      await operator.writeRunbook([option]);
+      const command = /^ {2}quorum-lab backup rehearse (.*)$/m.exec(await this.preflightRefuses(pattern))![1]!;
+      const words = (await this.run(`printf '%s\\n' ${command}`)).split("\n");
+      await operator.writeRunbook(words.filter((_, at) => words[at - 1] === "--set"));
+      const script = printedCode(operator.runbook, "Preflight").at(-1)!;
+      const withoutOptions = script.replace(/^(RUNBOOK|REGENERATE)=.*/gm, "");
+      if (!passed.has(withoutOptions)) await operator.preflightAll([this.host]);
+      passed.add(withoutOptions);
+    }
   }
 
   /** The host is not as it should be. */
@@ -120,17 +129,19 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
   guardTest("if a fact about a unit's host is wrong", plainUnits, async (guards) => {
     const { operator } = guards;
     await guards.everyBlockFails(/Run the preflight in this shell first/);
-    await guards.wrongOption("data-dir=/var/lib/other", /data-dir: \/var\/lib\/etcd here, but \/var\/lib\/other/);
-    await guards.wrongOption("wal-dir=/var/wal", /wal-dir: none here, but \/var\/wal/);
-    await guards.wrongOption("unit=etcd-events", /DIFFERS +unit: etcd here, but etcd-events/);
-    await guards.wrongOption(`manifest=${MANIFESTS}/etcd.yaml`, /DIFFERS +unit: etcd here, but \/etc\/kubernetes/);
-    await guards.wrongOption("environment-file=/etc/etcd.env", /settings: flags-file=\S+etcd.service here/);
-    await guards.wrongOption("owner=nobody", /owner: \w+ here, but nobody/);
-    await guards.wrongOption("n1:name=old", /name: n1 here, but old/);
-    await guards.wrongOption("n1:peer-urls=http://10.20.0.1:2390", /peer-urls: \S+:2380 here, but \S+:2390/);
-    await guards.wrongOption("n1:client-url=http://10.20.0.1:2389", /client-url: \S+:2379 here, but \S+:2389/);
-    await guards.wrongOption("etcd-version=3.5.20", /etcd-version: 3.6 here, but 3.5/);
-    await guards.wrongOption("members=n1=http://10.20.0.1:2380", /DIFFERS +members: .*10.20.0.3:2380 in the cluster/);
+    await guards.wrongOptions({
+      "data-dir=/var/lib/other": /data-dir: \/var\/lib\/etcd here, but \/var\/lib\/other/,
+      "wal-dir=/var/wal": /wal-dir: none here, but \/var\/wal/,
+      "unit=etcd-events": /DIFFERS +unit: etcd here, but etcd-events/,
+      [`manifest=${MANIFESTS}/etcd.yaml`]: /DIFFERS +unit: etcd here, but \/etc\/kubernetes/,
+      "environment-file=/etc/etcd.env": /settings: flags-file=\S+etcd.service here/,
+      "owner=nobody": /owner: \w+ here, but nobody/,
+      "n1:name=old": /name: n1 here, but old/,
+      "n1:peer-urls=http://10.20.0.1:2390": /peer-urls: \S+:2380 here, but \S+:2390/,
+      "n1:client-url=http://10.20.0.1:2389": /client-url: \S+:2379 here, but \S+:2389/,
+      "etcd-version=3.5.20": /etcd-version: 3.6 here, but 3.5/,
+      "members=n1=http://10.20.0.1:2380": /DIFFERS +members: .*10.20.0.3:2380 in the cluster/,
+    });
     const removed = { name: "n4", host: "10.20.0.4", peerUrls: ["http://10.20.0.100:2380"] };
     await guards.wrongFact(
       ({ members }) => ({
@@ -153,13 +164,14 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
     // Without a quorum there is no member list, but the settings still show that members are left out.
     for (const index of [1, 2]) await operator.cluster.stopMember(index);
     await operator.triageShows(0, /no leader/);
-    await guards.wrongOption(
-      "members=n1=http://10.20.0.1:2380",
-      /members: the settings here have .*, which the runbook lacks/,
-    );
+    await guards.wrongOptions({
+      "members=n1=http://10.20.0.1:2380": /members: the settings here have .*, which the runbook lacks/,
+    });
     await operator.cluster.stopMember(0);
-    await guards.wrongOption("data-dir=/var/lib/other", /data-dir: \/var\/lib\/etcd here/);
-    await guards.wrongOption("unit=etcd-events", /DIFFERS +unit: etcd here/);
+    await guards.wrongOptions({
+      "data-dir=/var/lib/other": /data-dir: \/var\/lib\/etcd here/,
+      "unit=etcd-events": /DIFFERS +unit: etcd here/,
+    });
   });
 
   guardTest("if a unit's host is not as it should be", plainUnits, async (guards) => {
@@ -220,9 +232,11 @@ describe.concurrent("the runbook refuses, and changes nothing,", () => {
 
   guardTest("if a fact about a static pod is wrong", plainPods, async (guards) => {
     const { operator } = guards;
-    await guards.wrongOption(`manifest=${MANIFESTS}/etcd.yaml`, /manifest: \S+etcd-server.yaml here, but \S+etcd.yaml/);
-    await guards.wrongOption("unit=etcd", /manifest: \S+etcd-server.yaml here, but etcd in the runbook/);
-    await guards.wrongOption("data-dir=/var/lib/other", /data-dir: \/var\/lib\/etcd here/);
+    await guards.wrongOptions({
+      [`manifest=${MANIFESTS}/etcd.yaml`]: /manifest: \S+etcd-server.yaml here, but \S+etcd.yaml/,
+      "unit=etcd": /manifest: \S+etcd-server.yaml here, but etcd in the runbook/,
+      "data-dir=/var/lib/other": /data-dir: \/var\/lib\/etcd here/,
+    });
     const copy = `${MANIFESTS}/etcd.yaml.bak`;
     await guards.wrongHost(
       `cp ${plainPods.settingsFile} ${copy}`,

@@ -20,7 +20,7 @@ read_status() {
 
 # status FIELD: one value of the status that was read last.
 status() {
-  sed -n "s/^\"$1\" : //p" <<< "$STATUS"
+  rest_of_line "\"$1\" : " "$STATUS"
 }
 
 # works URL: a leader is not enough. A learner never gives up on its last leader, and a member that

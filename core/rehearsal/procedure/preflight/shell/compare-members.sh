@@ -8,8 +8,7 @@ compare_members() {
   fi
   if [ -n "${ETCDCTL_CERT:-}" ] && has_expired "$ETCDCTL_CERT"; then
     EXPIRED=$ETCDCTL_CERT
-  elif find_working && members=$(ask "${WORKING[0]}" member list 2> /dev/null); then
-    read_status "${WORKING[0]}"
+  elif find_first_working && members=$(ask "${WORKING[0]}" member list 2> /dev/null); then
     compare etcd-version "$(status Version | tr -d '"' | cut -d. -f1,2)" "$VERSION"
     compare_member_list "$members"
     return
@@ -17,6 +16,18 @@ compare_members() {
     compare_credentials
   fi
   compare_initial_cluster
+}
+
+# Sets WORKING to one member, and STATUS to its status.
+find_first_working() {
+  local url
+  WORKING=()
+  for url in "${VOTERS[@]}"; do
+    works "$url" 2> /dev/null || continue
+    WORKING=("$url")
+    return 0
+  done
+  return 1
 }
 
 has_expired() {

@@ -10,7 +10,7 @@ compare_service() {
   [ "${#in_use[@]}" = 1 ] || differs service "each of ${in_use[*]} starts $NAME. Remove all but one"
   service=${in_use[0]}
   read_settings "$service"
-  REAL_OWNER=$(setting '[.]user')
+  REAL_OWNER=$(setting .user)
   if [[ $service == /* ]]; then
     compare manifest "$service" "$SERVICE"
   else
@@ -30,7 +30,7 @@ is_in_use() {
 
 compare_settings_file() {
   local unit=$1 found kind file
-  found=$(setting '[.]file')
+  found=$(setting .file)
   kind=${found%%=*}
   file=${found#*=}
   if [ -z "$found" ]; then
@@ -100,9 +100,9 @@ compare_process() {
 compare_open_database() {
   local pid=$1 descriptor file
   for descriptor in "/proc/$pid/fd/"*; do
+    [[ -f $descriptor && ! $descriptor -ef $DATA_DIR/member/snap/db ]] || continue
     file=$(readlink "$descriptor")
-    [[ $file == */member/snap/db && $WRONG != *data-dir* ]] || continue
-    if [ ! "$descriptor" -ef "$DATA_DIR/member/snap/db" ] && [ -e "$descriptor" ]; then
+    if [[ $file == */member/snap/db && $WRONG != *data-dir* ]]; then
       differs data-dir "process $pid has $file open, which is not the database in $DATA_DIR." \
         "Its settings have changed since it started"
     fi

@@ -16,7 +16,7 @@ compare_tools() {
 
 # tool_version TOOL: prints nothing if the tool is not installed.
 tool_version() {
-  "$1" version 2> /dev/null | sed -n 's/^etcd.tl version: //p'
+  rest_of_line "$1 version: " "$("$1" version 2> /dev/null)"
 }
 
 compare_tool() {

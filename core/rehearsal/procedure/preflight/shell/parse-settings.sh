@@ -177,6 +177,7 @@ parse_settings() {
       return path
     }
 
+    /\r/ { gsub(/\r/, "") }
     /^ARG / { args[++arg_count] = substr($0, 5) }
     /^ENV / { define_variable(substr($0, 5)) }
     # systemctl names each file of a unit in a comment.

@@ -17,7 +17,7 @@ read_settings() {
   elif [[ $1 == /* ]]; then
     kind=manifest
   fi
-  SETTINGS=$(print_source "$kind" "$1" 2> /dev/null | tr -d '\r' | parse_settings "$kind" "$1")
+  SETTINGS=$(print_source "$kind" "$1" 2> /dev/null | parse_settings "$kind" "$1")
 }
 
 print_source() {
@@ -32,12 +32,23 @@ print_source() {
   esac
 }
 
+# rest_of_line PREFIX TEXT: what follows the prefix, in the first line that begins with it.
+rest_of_line() {
+  local prefix=$'\n'$1 text=$'\n'$2
+  [[ $text == *"$prefix"* ]] || return 0
+  text=${text#*"$prefix"}
+  printf '%s\n' "${text%%$'\n'*}"
+}
+
 # setting NAME: one value of the settings that were read last.
 setting() {
-  sed -n "s/^$1=//p" <<< "${SETTINGS:-}"
+  rest_of_line "$1=" "${SETTINGS:-}"
 }
 
 # The advertised peer URLs, sorted like PEER_URLS.
 peer_setting() {
-  setting initial-advertise-peer-urls | tr , '\n' | LC_ALL=C sort | paste -sd, -
+  local urls
+  urls=$(setting initial-advertise-peer-urls)
+  [[ $urls != *,* ]] || urls=$(tr , '\n' <<< "$urls" | LC_ALL=C sort | paste -sd, -)
+  printf '%s\n' "$urls"
 }
