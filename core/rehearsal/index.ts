@@ -1,3 +1,3 @@
 /** The public interface of the rehearsal module. */
 export { Rehearsal } from "./rehearsal.ts";
-export { runbookOf } from "./source-runbook.ts";
+export { preflightOf, runbookOf } from "./source-runbook.ts";

@@ -1,6 +1,8 @@
 /** The procedures' input and the runbook for a backup. Neither needs a lab. */
 import type { RehearsalSource } from "../cluster-profile/rehearsal-source/index.ts";
+import { isVendor } from "../contract/rehearsal.ts";
 import { isUnavailable } from "../findings/unavailable.ts";
+import { preflightFile } from "./procedure/preflight/index.ts";
 import type { ProcedureInput } from "./procedure/step.ts";
 import { type RunbookInput, runbookText } from "./runbook/index.ts";
 
@@ -39,4 +41,10 @@ export function runbookOf(
     writtenAt: now,
     version,
   });
+}
+
+/** The runbook's preflight as a file. @returns undefined if the runbook has none, because it has no generic procedures */
+export function preflightOf(source: RehearsalSource): string | undefined {
+  const { distribution, unsupportedLayout } = source.profile;
+  return isVendor(distribution) || unsupportedLayout !== "" ? undefined : preflightFile(procedureInput(source));
 }

@@ -7,8 +7,9 @@ import { extractObjects } from "../../core/backup/extract/index.ts";
 import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
 import { membersBucket } from "../../core/backup/testing/clusters.ts";
 import { AlarmMember, AlarmType } from "../../core/base/proto/gen/etcdserverpb.ts";
-import type { RehearsalReport } from "../../core/contract/rehearsal.ts";
+import { PREFLIGHT_HEADING, type RehearsalReport } from "../../core/contract/rehearsal.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
+import { printedCode } from "./runbook-harness/markdown-steps.ts";
 import { MockWebhook, userSnapshot } from "./user-cluster.ts";
 
 const LONG = { timeout: 900_000 };
@@ -127,6 +128,19 @@ it("writes the runbook without a lab, marked as not rehearsed", async () => {
   expect(existsSync(labs)).toBe(false);
 });
 
+it("writes the runbook's preflight as a file, and replaces no other file", async () => {
+  const { rehearse, runbook } = user("preflight");
+  const preflight = join(dirname(runbook), "preflight.sh");
+  const write = (...more: string[]) =>
+    rehearse(files.fixture("plain"), "--skip-rehearsal", "--runbook", runbook, "--preflight", preflight, ...more);
+  writeFileSync(preflight, "echo mine\n");
+  expect((await write()).stderr).toContain("it exists, and is not a preflight");
+  writeFileSync(preflight, `${PREFLIGHT_HEADING}\n`);
+  expect((await write("--distribution", "k3s")).stderr).toContain("has no preflight");
+  expect((await write()).code).toBe(0);
+  expect(readFileSync(preflight, "utf8")).toBe(`${printedCode(readFileSync(runbook, "utf8"), "Preflight").at(-1)!}\n`);
+});
+
 it("writes the runbook if the lab does not start, and fails", async () => {
   const { rehearse, labs, runbook } = user("no-lab");
   mkdirSync(dirname(labs));
@@ -145,6 +159,7 @@ it("names the cause of bad input before it creates a lab", { timeout: 300_000 },
   const cases: [string[], number, string][] = [
     [[plain], 2, "without a terminal, rehearse needs --auto"],
     [[plain, "--skip-rehearsal"], 2, "--skip-rehearsal needs --runbook FILE"],
+    [[plain, "--auto", "--preflight", join(files.directory, "p.sh")], 2, "--preflight needs --runbook"],
     [[plain, "--skip-rehearsal", "--auto"], 2, "--auto needs a rehearsal"],
     [[plain, "--auto", "--scenario", "fire"], 2, "--scenario must be one of"],
     [[plain, "--auto", "--set", "datadir=/a"], 2, "--set datadir: no such key"],

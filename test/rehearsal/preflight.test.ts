@@ -50,6 +50,16 @@ describe.runIf(process.platform === "linux")("in bash (needs Linux)", () => {
     );
   });
 
+  it("does not take an empty cluster for the real one when its revision has overtaken the backup", () => {
+    const works = (uid: string): string =>
+      withFunctions(
+        `listens() { :; }; ask() { printf '"%s" : %s\\n' Leader 1 Revision 9999 Value ${uid}; }; works a`,
+        runbookInput({ identity: { uid: "old-uid", memberIds: [] } }),
+      );
+    expect(works("old-uid")).toBe("status 0\n");
+    expect(works("new-uid")).toMatch(/^REFUSED: a has the data of another cluster.*\nstatus 1\n$/);
+  });
+
   describe("a wait", () => {
     /** Without its special meaning, SECONDS advances only in `sleep`. The check succeeds after that many seconds. */
     const wait = (check: string, seconds: number): string =>

@@ -8,6 +8,7 @@ import { decodeText } from "../../base/platform/decode-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import {
   DISTRIBUTIONS,
+  PREFLIGHT_HEADING,
   type RehearsalReport,
   RUNBOOK_HEADING,
   SCENARIO_TITLES,
@@ -29,6 +30,13 @@ const RUNBOOK: OutputKind = {
   recognizes: (head) => decodeText(head).startsWith(RUNBOOK_HEADING),
 };
 
+const PREFLIGHT: OutputKind = {
+  name: "the preflight",
+  description: "a preflight",
+  isRenamed: true,
+  recognizes: (head) => decodeText(head).startsWith(PREFLIGHT_HEADING),
+};
+
 export const rehearse: BackupCommand = {
   async run(call) {
     const { file, configPaths } = await fileAndConfigPaths(call.input);
@@ -45,13 +53,17 @@ export const rehearse: BackupCommand = {
     const skipsRehearsal = call.flag("skip-rehearsal");
     checkMode(call);
     const keyboard = auto || skipsRehearsal ? undefined : new Keyboard();
-    const runbook = runbookPath(call.text("runbook"));
+    const runbook = outputPath(call.text("runbook"), RUNBOOK);
+    const preflight = outputPath(call.text("preflight"), PREFLIGHT);
+    if (preflight !== undefined && (runbook === undefined || runbook === preflight))
+      throw new UsageError("--preflight needs --runbook, with another file");
     // Loaded here, so that a usage error does not wait for the lab.
-    const [{ Rehearsal, runbookOf }, { inspectRelease, playScenario }, { profileText }] = await Promise.all([
-      import("../../rehearsal/index.ts"),
-      import("./rehearse-scenario.ts"),
-      import("./rehearse-text.ts"),
-    ]);
+    const [{ preflightOf, Rehearsal, runbookOf }, { inspectRelease, playScenario }, { profileText }] =
+      await Promise.all([
+        import("../../rehearsal/index.ts"),
+        import("./rehearse-scenario.ts"),
+        import("./rehearse-text.ts"),
+      ]);
     const realEtcd = etcdDirectory(call, inspectRelease);
     const backup = await call.open(file).catch(async (error: unknown) => {
       if (error instanceof BackupError) await rejectMisplacedFile(call.input);
@@ -66,10 +78,21 @@ export const rehearse: BackupCommand = {
     }).catch(rethrowAsUsage);
     const say = async (text: string): Promise<void> => (call.json ? undefined : call.print(text));
     const { version } = thisBuild();
-    const wrote = (note = ""): Promise<void> =>
-      say(runbook === undefined ? "" : `\nWrote the runbook to ${call.text("runbook")}.${note}\n`);
+    const preflightText = preflightOf(source);
+    if (preflight !== undefined && preflightText === undefined)
+      throw new BackupError("invalid", "the runbook for this kind of cluster has no preflight: leave out --preflight");
+    // Always together, because a runbook's blocks accept only its own preflight.
+    const write = (runbookText: () => string): void => {
+      if (runbook !== undefined) replaceFile(runbook, runbookText());
+      if (preflight !== undefined) replaceFile(preflight, preflightText!);
+    };
+    const wrote = async (note = ""): Promise<void> => {
+      if (runbook !== undefined) await say(`\nWrote the runbook to ${call.text("runbook")}.${note}\n`);
+      if (preflight !== undefined)
+        await say(`Wrote its preflight to ${call.text("preflight")}. Copy it to each host, and source it as root.\n`);
+    };
     const writeUnrehearsed = (): Promise<void> => {
-      if (runbook !== undefined) replaceFile(runbook, runbookOf(source, version, Date.now()));
+      write(() => runbookOf(source, version, Date.now()));
       return wrote(" It is marked as not rehearsed.");
     };
     if (skipsRehearsal) {
@@ -90,7 +113,7 @@ export const rehearse: BackupCommand = {
         if (reason !== "") skipped.push({ scenario: one, reason });
         else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, keyboard, version })));
         // After each scenario, so that an error in the next one does not lose its result.
-        if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(version, Date.now()));
+        write(() => rehearsal.runbook(version, Date.now()));
       }
     } catch (error) {
       // The runbook's facts do not depend on the lab. Ctrl-C leaves an earlier runbook as it is.
@@ -145,8 +168,8 @@ function etcdDirectory<T>(call: BackupCall, inspect: (directory: string) => T): 
 }
 
 /** Checked first, because a rehearsal takes minutes. @throws BackupError */
-function runbookPath(given: string | undefined): string | undefined {
+function outputPath(given: string | undefined, kind: OutputKind): string | undefined {
   if (given === undefined) return undefined;
-  checkOutputFile(given, RUNBOOK, (message) => new BackupError("invalid", message));
+  checkOutputFile(given, kind, (message) => new BackupError("invalid", message));
   return existsSync(given) ? realpathSync(given) : resolve(given);
 }

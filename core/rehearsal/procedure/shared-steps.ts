@@ -15,13 +15,13 @@ export function allHosts({ profile: { members, learners, controlPlane } }: Proce
   return [...new Set([...[...members, ...learners].map(({ host }) => host), ...(controlPlane?.hosts ?? [])])];
 }
 
-/** @param where Markdown: continues "Paste the preflight into a root shell on" */
+/** @param where Markdown: continues "Paste or source the preflight in a root shell on" */
 export function preflightStep(input: ProcedureInput, where: string, hosts = allHosts(input)): Step {
   const script = preflightScript(input);
   return {
     id: PREFLIGHT_STEP,
     title: "Run the preflight",
-    why: `Paste the [preflight](#preflight) into a root shell on ${where}, and use these shells for all steps. **Go on only when it has printed \`OK\` on all of them.**`,
+    why: `Paste or source the [preflight](#preflight) in a root shell on ${where}, and use these shells for all steps. **Go on only when it has printed \`OK\` on all of them.**`,
     actions: hosts.map((host) => on(host, script)),
     verify: CHECKS_ITSELF,
     backOut: NOTHING_TO_UNDO,

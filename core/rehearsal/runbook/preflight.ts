@@ -17,8 +17,9 @@ export function preflightSection(input: RunbookInput): string[] {
   return [
     "## Preflight",
     "**Run this today, and again in an incident.** It compares a host with this runbook, and changes nothing. It also " +
-      "defines the variables and functions that the steps use, so paste it again in every new shell, or save it as a " +
-      "file and read that with `source`.",
+      "defines the variables and functions that the steps use, so run it again in every new shell.",
+    "Paste the block, or keep it on each host as a file and run `source preflight.sh`. To get that file, save the block, " +
+      "or add `--preflight preflight.sh` to the command that writes this runbook. Each new runbook needs its own preflight.",
     "If a line says `DIFFERS`, no step runs in that shell. Correct the host, or write the runbook again with the " +
       "command that it prints. If you are sure that a difference is harmless, name it and check again: `ACCEPT=space preflight`. " +
       "A line that says `not checked` is no proof: today, there should be none.",

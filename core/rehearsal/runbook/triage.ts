@@ -1,6 +1,7 @@
 /** The first screen: one read-only block, and a table from what it shows to the procedure to follow. */
 import { codeBlock } from "../../base/text/markdown.ts";
 import type { ClusterProfile, Scenario, TlsFiles } from "../../contract/rehearsal.ts";
+import { uidKey } from "../procedure/preflight/facts.ts";
 import { quote } from "../procedure/shell.ts";
 import type { ProcedureInput } from "../procedure/step.ts";
 import { hasToolsInImage, TOOLS_LINK } from "./tools.ts";
@@ -43,13 +44,13 @@ function tlsVariables({ members }: ClusterProfile): string[] {
 }
 
 /** An API server writes to an empty cluster, which can therefore overtake a young backup. Its kube-system has a new UID. */
-function dataChecks({ profile: { identity, controlPlane }, backup }: ProcedureInput): string[] {
+function dataChecks({ profile, backup }: ProcedureInput): string[] {
   const older = `[ "$(field Revision)" -ge ${backup.revision} ] || problem='DATA LOST: older than the backup'`;
-  if (identity.uid === "" || controlPlane === null) return [older];
-  const key = quote(`${controlPlane.prefix.replace(/\/$/, "")}/namespaces/kube-system`);
+  const key = uidKey(profile);
+  if (key === "") return [older];
   return [
-    `value=$(etcdctl get --consistency=s -w fields -- ${key} 2> /dev/null) &&`,
-    `  [[ $value != *${quote(identity.uid)}* ]] && problem='DATA LOST: not the cluster of the backup'`,
+    `value=$(etcdctl get --consistency=s -w fields -- ${quote(key)} 2> /dev/null) &&`,
+    `  [[ $value != *${quote(profile.identity.uid)}* ]] && problem='DATA LOST: not the cluster of the backup'`,
     older,
   ];
 }

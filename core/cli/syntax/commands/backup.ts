@@ -158,6 +158,7 @@ const rehearse: CommandDefinition = {
     scenario: { value: "NAME", choices: SCENARIOS, help: "the incident (default: the first; with --auto, all)" },
     auto: { help: "run the runbook's commands unattended, instead of opening a shell" },
     runbook: file("write the runbook, as Markdown"),
+    preflight: file("also write the runbook's preflight as a file for source"),
     "skip-rehearsal": { help: "start no lab, and only write the runbook, marked as not rehearsed" },
     config: config("after FILE: etcd's manifest, or its unit with its environment or configuration file"),
     distribution: { value: "NAME", choices: DISTRIBUTIONS, help: "how the cluster was installed (default: detected)" },

@@ -75,6 +75,12 @@ function marks({ profile: { identity, members }, backup }: ProcedureInput): stri
   return [...new Set([...identity.memberIds, ...restored])];
 }
 
+/** The key of the namespace kube-system, whose UID identifies the cluster; "" if the backup has no such UID. */
+export function uidKey({ identity, controlPlane }: ClusterProfile): string {
+  if (identity.uid === "" || controlPlane === null) return "";
+  return `${controlPlane.prefix.replace(/\/$/, "")}/namespaces/kube-system`;
+}
+
 export function facts(input: ProcedureInput): string {
   const { profile, backup, profileOptions } = input;
   const { members, learners, service, controlPlane } = profile;
@@ -82,7 +88,8 @@ export function facts(input: ProcedureInput): string {
   const memberHosts = new Set([...members, ...learners].map(({ host }) => host));
   const peerUrlsOf = (some: readonly MemberProfile[]): string[] => some.flatMap(({ peerUrls }) => peerUrls);
   const regenerate = [
-    `quorum-lab backup rehearse ${localPath(backupName(backup.file))} --auto --runbook runbook.md`,
+    `quorum-lab backup rehearse ${localPath(backupName(backup.file))}`,
+    "--skip-rehearsal --runbook runbook.md --preflight preflight.sh",
     ...profileOptions.map(quote),
   ];
   const groups: Record<string, string[]> = {
@@ -114,6 +121,7 @@ export function facts(input: ProcedureInput): string {
       BACKUP_REVISION: String(backup.revision),
       BACKUP_BYTES: String(backup.bytes),
       MARKS: marks(input),
+      UID_KEY: uidKey(profile),
       REGENERATE: regenerate.join(" "),
     }),
     "What a recovery uses.": assignments({

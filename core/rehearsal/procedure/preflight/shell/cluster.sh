@@ -30,9 +30,20 @@ works() {
     [ "$(status Leader)" != 0 ] &&
     [ "$(status IsLearner)" != true ] &&
     [ "$(status Revision)" -ge "$BACKUP_REVISION" ]; then
-    return 0
+    serves_this_cluster "$1"
+  else
+    refuse "$1 does not answer, has no leader, does not vote, or is older than the backup."
   fi
-  refuse "$1 does not answer, has no leader, does not vote, or is older than the backup."
+}
+
+# serves_this_cluster URL: an API server writes to an empty cluster, whose revision can therefore
+# overtake that of a recent backup. But its namespace kube-system has a new UID.
+serves_this_cluster() {
+  local namespace
+  [ -n "$UID_KEY" ] || return 0
+  namespace=$(ask "$1" get --consistency=s -w fields -- "$UID_KEY" 2> /dev/null) || return 0
+  [[ $namespace == *"${MARKS[0]}"* ]] || accepted cluster ||
+    refuse "$1 has the data of another cluster: its kube-system lacks the UID ${MARKS[0]}."
 }
 
 all_work() {

@@ -23,7 +23,7 @@ preflight() {
   fi
   [ -z "$CONTROL_PLANE" ] || compare_control_plane
   if [ -n "$FIXES" ]; then
-    echo "If the runbook is wrong, run this where the backup is, and use the new runbook.md:"
+    echo "If the runbook is wrong, run this where the backup is, and use the new files:"
     printf '  %s\n' "$REGENERATE$FIXES"
   fi
   [ -z "$WRONG" ] || refuse "This host differs from the runbook in:$WRONG." || return
