@@ -61,12 +61,15 @@ install_debian() {
     systemd
 }
 
-unpack_kubectl() {
-  mkdir "$1"
+# unpack_deb PACKAGE DIRECTORY: takes a Debian package's files without installing it, so no service is started.
+unpack_deb() {
+  mkdir "$2"
   as_root apt-get update -qq
-  (cd "$1" && apt-get download -qq -o APT::Sandbox::User=root kubernetes-client)
-  dpkg -x "$1"/kubernetes-client_*.deb "$1"
+  (cd "$2" && apt-get download -qq -o APT::Sandbox::User=root "$1")
+  dpkg -x "$2/$1"_*.deb "$2"
 }
+
+unpack_kubectl() { unpack_deb kubernetes-client "$1"; }
 
 # Builds the current Kubernetes releases from their Go modules once per user, and sets `prefix` to the directory of the
 # release of new labs. No registry has their binaries.
@@ -104,6 +107,12 @@ install_kubernetes() {
     from_conda helm3 kubernetes-helm=3.19
     export PEER_HELM3=$prefix/bin/helm
   fi
+}
+
+install_promtool() {
+  [ -z "${PEER_PROMTOOL:-}" ] || return 0
+  cached prometheus unpack_deb prometheus
+  export PEER_PROMTOOL=$prefix/usr/bin/promtool
 }
 
 # The desktop app is started and packaged with Electron's runtime, on a virtual display that lasts for one stage.
@@ -170,4 +179,4 @@ with_node() {
   PATH=$prefix:$PATH
 }
 
-install_everything() { needs debian browser kubectl kubernetes electron project etcd; }
+install_everything() { needs debian browser kubectl kubernetes promtool electron project etcd; }

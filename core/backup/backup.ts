@@ -90,6 +90,12 @@ export class Backup {
     return this.found.objects;
   }
 
+  /** The UID of kube-system, which is commonly used as a cluster's ID. Unlike etcd's IDs, it survives a restore. */
+  get clusterUid(): string | undefined {
+    const [entry] = this.objects.list("namespaces", { name: "kube-system" });
+    return entry && this.objects.readStored(entry.record).object?.metadata.uid;
+  }
+
   get keys(): BackupKeys {
     return this.found;
   }

@@ -31,7 +31,8 @@ interface Report {
   readonly findings: readonly Finding[];
 }
 
-export function findingsText({ verdict, platform, findings }: Report): string {
+/** @param overview is printed between the verdict and the findings */
+export function findingsText({ verdict, platform, findings }: Report, ...overview: string[]): string {
   if (findings.length === 0) return `${plainLine(verdict)}\n`;
   const having = (...statuses: FindingStatus[]): Finding[] =>
     findings.filter(({ status }) => statuses.includes(status));
@@ -51,6 +52,7 @@ export function findingsText({ verdict, platform, findings }: Report): string {
     [verdict, ...(platform ? [`Platform: ${platformText(platform)}`] : [])]
       .map((line) => `${plainLine(line)}\n`)
       .join(""),
+    ...overview,
     ...having("error", "warning", "info").map(findingText),
     ...(brief.length > 0 ? [table(brief)] : []),
     `${totals.join(", ")}\n`,

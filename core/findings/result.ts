@@ -18,9 +18,11 @@ const SEVERITY: readonly FindingStatus[] = ["error", "warning", "info", "not-che
 
 /** @param results by rule ID @returns the most severe first */
 export function findingsOf(results: Iterable<readonly [string, Result]>): Finding[] {
-  return [...results]
-    .map(([id, result]) => findingOf(id, result))
-    .sort((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status));
+  return [...results].map(([id, result]) => findingOf(id, result)).sort(bySeverity);
+}
+
+export function bySeverity(a: Finding, b: Finding): number {
+  return SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status);
 }
 
 function findingOf(rule: string, result: Result): Finding {

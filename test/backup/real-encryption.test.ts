@@ -2,7 +2,9 @@
  * `backup check` passes exactly if a real kube-apiserver starts with the configuration and lists everything, and the
  * commands that it prints work on that server. ENCRYPTION_CONFIGS=all starts the server for every row of the table.
  */
+import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
 import { BackupError } from "../../core/etcd-files/backup-error.ts";
 import type { Checked } from "../../core/backup/check/testing/checks.ts";
 import { secret } from "../../core/backup/check/testing/keys.ts";
@@ -95,6 +97,16 @@ describe.skipIf(!hasRealCluster)(`a real API server (${needsRealCluster})`, { ti
     await expect.poll(status, PATIENCE).toBe(500);
     await member.sh(commandOf(await member.check(), "webhooks"));
     await expect.poll(status, PATIENCE).toBe(201);
+  });
+
+  it("accepts the example of a CronJob with strict field validation, and refuses a misspelled field", async () => {
+    const text = readFileSync("examples/etcd-backup-check.cronjob.yaml", "utf8");
+    const path = "/apis/batch/v1/namespaces/kube-system/cronjobs?dryRun=All&fieldValidation=Strict";
+    await expect.poll(() => server.send(path, parse(text)), PATIENCE).toMatchObject({ status: 201 });
+    expect(await server.send(path, parse(text.replace("readOnly:", "readonly:")))).toMatchObject({
+      status: 400,
+      body: expect.stringContaining("unknown field") as string,
+    });
   });
 
   async function predicted(encryptionConfig: string): Promise<Outcome> {

@@ -2,8 +2,12 @@
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { RULE_IDS } from "../../core/backup/check/index.ts";
+import { SERIES_RULE_IDS } from "../../core/backup/series/index.ts";
 
-it("docs/backups.md has a row for each rule", () => {
-  const rows = readFileSync("docs/backups.md", "utf8").matchAll(/^\| `([a-z0-9-]+)` \|/gm);
-  expect([...rows].map(([, rule]) => rule)).toEqual(RULE_IDS);
+it.each([
+  ["docs/backups.md", RULE_IDS],
+  ["docs/backup-monitoring.md", SERIES_RULE_IDS],
+])("%s has a row for each rule", (page, rules) => {
+  const rows = readFileSync(page, "utf8").matchAll(/^\| `([a-z0-9-]+)` \|/gm);
+  expect([...rows].map(([, rule]) => rule)).toEqual(rules);
 });

@@ -1,4 +1,5 @@
 /** The input of every rule of `check`. */
+import type { BackupTime } from "../../contract/backup-series.ts";
 import type { BackupObjectName } from "../../contract/backups.ts";
 import type { DetectedPlatform } from "../../contract/platforms.ts";
 import type { Vendor } from "../../contract/rehearsal.ts";
@@ -25,6 +26,8 @@ export interface CheckContext {
   /** for each program from --config, or else from its mirror pods */
   readonly settings: readonly Settings[];
   readonly now: number;
+  /** when the file was written; undefined for a pipe */
+  readonly fileTime: BackupTime | undefined;
   readonly maxAgeMs: number | undefined;
   readonly task: Task;
 }

@@ -63,6 +63,18 @@ export const RULE_IDS: readonly string[] = Object.keys(RULES);
 
 /** @throws BackupError if one of `configPaths` cannot be read; the signal's reason */
 export async function checkBackup(backup: Backup, options: CheckOptions = {}): Promise<CheckReport> {
+  return (await runRules(backup, options)).report;
+}
+
+export interface RuleRun {
+  readonly report: CheckReport;
+  readonly context: CheckContext;
+  /** by rule ID */
+  readonly results: ReadonlyMap<string, Result>;
+}
+
+/** Like `checkBackup`, but it also returns what the report was made from. */
+export async function runRules(backup: Backup, options: CheckOptions): Promise<RuleRun> {
   const context = await prepareContext(backup, options);
   const results = new Map<string, Result>();
   for (const [id, rule] of Object.entries(RULES)) {
@@ -75,7 +87,7 @@ export async function checkBackup(backup: Backup, options: CheckOptions = {}): P
   if (damaged !== undefined) results.delete("restore");
   const restores = obstacleOf(backup) === "";
   const keep = [...results.values()].flatMap((result) => result.keep ?? []);
-  return {
+  const report = {
     restores,
     verdict:
       damaged !== undefined && restores
@@ -86,4 +98,5 @@ export async function checkBackup(backup: Backup, options: CheckOptions = {}): P
     ...(context.platform && { platform: context.platform }),
     findings: findingsOf(results),
   };
+  return { report, context, results };
 }

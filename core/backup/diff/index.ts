@@ -92,7 +92,7 @@ function byName(a: BackupObjectName, b: BackupObjectName): number {
 
 /** @param diverged a key has different values at the same revision */
 function relationNotes(old: Backup, next: Backup, diverged: boolean): string[] {
-  const [first, second] = [clusterId(old), clusterId(next)];
+  const [first, second] = [old.clusterUid, next.clusterUid];
   if (first !== undefined && second !== undefined && first !== second)
     return ["These are backups of different clusters: their kube-system namespaces have different UIDs."];
   const notes: string[] = [];
@@ -108,12 +108,6 @@ function relationNotes(old: Backup, next: Backup, diverged: boolean): string[] {
         "or the cluster was restored in between, or one is damaged.",
     );
   return notes;
-}
-
-/** Kubernetes has no cluster ID, and this UID is commonly used as one. Unlike etcd's IDs, it survives a restore. */
-function clusterId({ objects }: Backup): string | undefined {
-  const [entry] = objects.list("namespaces", { name: "kube-system" });
-  return entry && objects.readStored(entry.record).object?.metadata.uid;
 }
 
 function notComparedNotes(notCompared: DiffReport["notCompared"]): string[] {

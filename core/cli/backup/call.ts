@@ -55,19 +55,18 @@ export class ProcessCall implements BackupCall {
     return Number(text);
   }
 
-  async open(path: string, { quiet = false, ...options }: OpenOptions = {}): Promise<Backup> {
-    if (path === "") throw new UsageError("FILE is empty; was no backup found?");
+  backupOptions(): BackupOptions {
     const config = this.text("encryption-config");
     this.keys ??= {
       token: this.readToken(),
       encryptionConfig: config === undefined ? undefined : this.readEncryptionConfig(config),
     };
-    const backup = await Backup.open(path, {
-      ...this.task,
-      ...options,
-      prefix: this.text("prefix"),
-      ...this.keys,
-    });
+    return { ...this.task, prefix: this.text("prefix"), ...this.keys };
+  }
+
+  async open(path: string, { quiet = false, ...options }: OpenOptions = {}): Promise<Backup> {
+    if (path === "") throw new UsageError("FILE is empty; was no backup found?");
+    const backup = await Backup.open(path, { ...this.backupOptions(), ...options });
     this.opened.push(backup);
     if (!quiet) for (const warning of await backup.warnings()) this.note(`warning: ${warning}`);
     if (backup.summary.digest === "unverified")

@@ -29,6 +29,8 @@ export interface BackupCall {
   count(option: string): number | undefined;
   /** shows progress on standard error, and is canceled by Ctrl-C */
   readonly task: Required<Task>;
+  /** The task, the keys and the prefix, for a command that opens and closes many backups. @throws BackupError */
+  backupOptions(): BackupOptions;
   /**
    * Opens a backup, which is closed when the command ends.
    * @param options `quiet`: do not print its warnings, such as that it is damaged

@@ -51,7 +51,10 @@ describe("a directory", () => {
   test("several backups are named, the newest first", async () => {
     const path = inputs.directory({ a: database, b: zip({ b: database }), "c/member/snap/db": database, d: "d" });
     for (const [time, name] of ["a", "c/member/snap/db", "b"].entries()) utimesSync(join(path, name), time, time);
-    expect(await inputs.refusal(path)).toBe("invalid: NAME: it contains 3 backups. Name one (newest first): b, c, a");
+    expect(await inputs.refusal(path)).toBe(
+      "invalid: NAME: it contains 3 backups. Name one (newest first): b, c, a. " +
+        "To find the newest one that will restore, run `quorum-lab backup check` on the directory.",
+    );
   });
 
   test("without a database, what it holds is explained", async () => {

@@ -10,7 +10,7 @@ import { Search, type SearchOptions } from "./search.ts";
 import type { TemporaryFiles } from "./temporary-files.ts";
 
 /** Enough for kOps' backups/etcd/main/TIME/, and for a copy of /var/lib/rancher. */
-const DEPTH_MAX = 5;
+export const DEPTH_MAX = 5;
 /** A mistaken argument, such as a home directory, must not start a long search. */
 const ENTRIES_MAX = 5000;
 
@@ -92,7 +92,7 @@ export async function findBackup(
 }
 
 /** Accepts the data directory itself, its `member`, and its `member/snap`. */
-async function dataDirectoryAt(root: string, directory: string): Promise<FoundBackup | undefined> {
+export async function dataDirectoryAt(root: string, directory: string): Promise<FoundBackup | undefined> {
   const isSnap = basename(await realpath(join(root, directory))) === "snap";
   for (const database of ["member/snap/db", "snap/db", ...(isSnap ? ["db"] : [])]) {
     const entry = posix.join(directory, database);
@@ -117,6 +117,7 @@ async function several(root: string, found: readonly FoundBackup[]): Promise<Bac
   const names = listNames(dated.sort((a, b) => b.modified - a.modified).map(({ name }) => name));
   return new BackupError(
     "invalid",
-    `it contains ${formatCount(found.length)} backups. Name one (newest first): ${names}`,
+    `it contains ${formatCount(found.length)} backups. Name one (newest first): ${names}. ` +
+      "To find the newest one that will restore, run `quorum-lab backup check` on the directory.",
   );
 }

@@ -27,10 +27,9 @@ export async function findStaticResources(
   temporary: TemporaryFiles,
   options: SearchOptions,
 ): Promise<StaticResources | undefined> {
-  const stamp = /^snapshot(.*)\.db(\.\w+)?$/.exec(basename(path))?.[1];
+  const beside = staticResourcesPath(path);
   const inside = resourcesIn(contents);
-  if (inside !== undefined || stamp === undefined) return inside;
-  const beside = join(dirname(path), `static_kuberesources${stamp}.tar.gz`);
+  if (inside !== undefined || beside === undefined) return inside;
   const search = new Search("probe", temporary, options);
   try {
     const stats = await stat(beside);
@@ -40,6 +39,12 @@ export async function findStaticResources(
     if (error instanceof BackupError || (error as NodeJS.ErrnoException).syscall !== undefined) return undefined;
     throw error;
   }
+}
+
+/** Where the second file belongs. @returns undefined unless the snapshot is named as in OpenShift */
+export function staticResourcesPath(snapshot: string): string | undefined {
+  const stamp = /^snapshot(.*)\.db(\.\w+)?$/.exec(basename(snapshot))?.[1];
+  return stamp === undefined ? undefined : join(dirname(snapshot), `static_kuberesources${stamp}.tar.gz`);
 }
 
 function resourcesIn({ names, encryptionConfig, problem = "" }: Contents): StaticResources | undefined {

@@ -1,4 +1,5 @@
 /** The rule on a backup's age. Copying a file resets its modification time, so the times in the data come first. */
+import type { BackupTime } from "../../../contract/backup-series.ts";
 import { argument } from "../../../findings/format.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import { DAY_MS } from "../../../findings/thresholds.ts";
@@ -7,23 +8,29 @@ import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { CheckContext } from "../context.ts";
 import { newestTime } from "../write-time.ts";
 
-const duration = (ms: number): string => humanDuration(Math.max(0, Math.floor(ms / 1000)));
+export const duration = (ms: number): string => humanDuration(Math.max(0, Math.floor(ms / 1000)));
+
+export const TIME_SOURCES: Readonly<Record<BackupTime["source"], string>> = {
+  data: "the newest timestamp in its data",
+  name: "the date in its name",
+  mtime: "the file's modification time",
+};
 
 export function age(context: CheckContext): Result {
-  const { backup, inventory, now, maxAgeMs } = context;
-  const { name, modifiedAt } = backup.summary.file;
+  const { backup, inventory, now, fileTime, maxAgeMs } = context;
+  const { name } = backup.summary.file;
   const written = newestTime(context, inventory.newest);
-  if (written === undefined && modifiedAt === "") {
+  const taken: BackupTime | undefined = written === undefined ? fileTime : { ms: written.ms, source: "data" };
+  if (taken === undefined) {
     const result = notChecked("Age", "a file instead of a pipe, because the data has no timestamp");
     // A job that asks for a recent backup must not pass without one.
     return maxAgeMs === undefined
       ? result
       : { ...result, status: "error", fix: "Pass the file, or leave out --max-age." };
   }
-  const takenMs = written?.ms ?? Date.parse(modifiedAt);
+  const takenMs = taken.ms;
   const old = `${duration(now - takenMs)} old`;
-  const basis = written === undefined ? "the file's modification time" : "the newest timestamp in its data";
-  const message = `The backup is ${old} (${timeText(takenMs)}), by ${basis}.`;
+  const message = `The backup is ${old} (${timeText(takenMs)}), by ${TIME_SOURCES[taken.source]}.`;
   const evidence = [written?.source ?? "the data has no usable timestamp; a copied file can be older than it seems"];
   if (maxAgeMs === undefined)
     return now - takenMs <= DAY_MS

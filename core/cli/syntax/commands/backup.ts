@@ -21,14 +21,15 @@ const check: CommandDefinition = {
   name: "backup check",
   synopsis: "FILE",
   summary: "Check whether a backup will restore",
-  description:
-    "It says what else must be kept to use the backup, and lists the findings. Exits with 0, with 1 if there are errors, and with 2 for wrong usage.",
+  description: `It says what else must be kept to use the backup, and lists the findings. FILE can be a directory of backups: it then compares them, and names the newest one that will restore.
+Exits with 0, with 1 if there are errors, and with 2 for wrong usage.`,
   operands: fileAndConfigPaths,
   options: {
     config: config(
       "files or directories, after FILE: static pod manifests, systemd units, environment files, the configuration file of etcd, K3s or RKE2, and certificates",
     ),
     "max-age": { value: "AGE", help: "an older backup is an error; for example 90m, 36h or 2d" },
+    "metrics-file": file("also write the result in Prometheus' text format, even if the check fails"),
     ...FINDING_OPTIONS,
     ...COMMON,
   },
@@ -36,6 +37,7 @@ const check: CommandDefinition = {
     "backup check snapshot.db",
     "backup check snapshot.db --config etcd.yaml",
     "backup check snapshot.db --max-age 36h --json",
+    "backup check /var/backups/etcd --metrics-file etcd-backup.prom",
   ],
 };
 

@@ -1,0 +1,104 @@
+/** `backup check --metrics-file`: the result in Prometheus' text format, for node_exporter's textfile collector. */
+import { existsSync, realpathSync, statSync } from "node:fs";
+import { basename } from "node:path";
+import { goError } from "../../base/platform/errno-text.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
+import { SERIES_RESULTS, type SeriesRow } from "../../contract/backup-series.ts";
+import type { Finding } from "../../contract/backups.ts";
+import { isSystemError } from "../../etcd-files/backup-error.ts";
+import { checkOutputFile, type OutputKind } from "../output-file.ts";
+import { UsageError } from "../syntax/usage-error.ts";
+
+export interface Measured {
+  readonly passed: boolean;
+  /** the errors and warnings that are not ignored */
+  readonly findings: readonly Finding[];
+  /** of each backup */
+  readonly results: readonly SeriesRow["result"][];
+  /** the newest backup that will restore */
+  readonly newest?:
+    | (Pick<SeriesRow, "bytes" | "revision" | "objects"> & { readonly takenMs: number | undefined })
+    | undefined;
+}
+
+/** A sample without a value is left out. */
+type Sample = readonly [value: number | boolean | undefined, labels?: Readonly<Record<string, string>>];
+
+const PREFIX = "quorum_lab_backup_";
+const OUTPUT: OutputKind = {
+  name: "the metrics",
+  description: "a metrics file of backup check",
+  isRenamed: true,
+  recognizes: (head) => head.toString("latin1", 0, 100).startsWith(`# HELP ${PREFIX}`),
+};
+
+export class MetricsFile {
+  /** @throws UsageError if the file cannot be written, or is something else */
+  constructor(
+    private readonly path: string,
+    private readonly rules: readonly string[],
+  ) {
+    if (path === "" || path === "-") throw new UsageError("--metrics-file takes the path of a file");
+    checkOutputFile(path, OUTPUT, (message) => new UsageError(message));
+  }
+
+  /** @returns false after printing why it could not be written */
+  write(measured: Measured): boolean {
+    const { path } = this;
+    try {
+      // node_exporter runs as another user, so a new file must not get the job's umask.
+      const [target, mode] = existsSync(path) ? [realpathSync(path), statSync(path).mode] : [path, 0o644];
+      replaceFile(target, this.text(measured), mode);
+      return true;
+    } catch (error) {
+      if (!isSystemError(error)) throw error;
+      process.stderr.write(`quorum-lab: cannot write the metrics to ${plainLine(path)}: ${goError(error)}\n`);
+      return false;
+    }
+  }
+
+  private text({ passed, findings, results, newest }: Measured): string {
+    const has = (rule: string, severity: string): boolean =>
+      findings.some((finding) => finding.rule === rule && finding.status === severity);
+    const count = (result: string): number => results.filter((one) => one === result).length;
+    const seconds = (ms: number | undefined): number | undefined => ms && Math.floor(ms / 1000);
+    return [
+      this.gauge("check_timestamp_seconds", "When the check last ran.", [seconds(Date.now())]),
+      this.gauge("check_success", "Whether the check passed.", [passed]),
+      this.gauge("restorable", "Whether the check found a backup that will restore.", [newest !== undefined]),
+      this.gauge("newest_timestamp_seconds", "When the newest restorable backup was taken.", [
+        seconds(newest?.takenMs),
+      ]),
+      this.gauge("newest_size_bytes", "The size of the newest restorable backup.", [newest?.bytes]),
+      this.gauge("newest_revision", "The etcd revision of the newest restorable backup.", [newest?.revision]),
+      this.gauge("newest_objects", "The number of objects in the newest restorable backup.", [newest?.objects]),
+      this.gauge(
+        "files",
+        "The number of backups with each result.",
+        ...SERIES_RESULTS.map((result): Sample => [count(result), { result }]),
+      ),
+      this.gauge(
+        "finding",
+        "Whether a rule that is not ignored reports an error or a warning.",
+        ...this.rules.flatMap((rule) =>
+          ["error", "warning"].map((level): Sample => [has(rule, level), { rule, level }]),
+        ),
+      ),
+    ].join("");
+  }
+
+  private gauge(name: string, help: string, ...samples: readonly Sample[]): string {
+    // The collector merges all files of its directory, in which only the file's name tells two jobs apart.
+    const check = basename(this.path, ".prom");
+    const lines = samples.flatMap(([value, labels]) => {
+      const pairs = Object.entries({ check, ...labels }).map(
+        ([label, text]) => `${label}="${text.replace(/["\\]/g, "\\$&").replaceAll("\n", "\\n")}"`,
+      );
+      return value === undefined ? [] : [`${PREFIX}${name}{${pairs.join(",")}} ${Number(value)}\n`];
+    });
+    return lines.length === 0
+      ? ""
+      : `# HELP ${PREFIX}${name} ${help}\n# TYPE ${PREFIX}${name} gauge\n${lines.join("")}`;
+  }
+}

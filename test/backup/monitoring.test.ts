@@ -1,0 +1,203 @@
+/** `quorum-lab backup check` as a nightly job: its text, its metrics, and the files in examples/. */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { parse } from "yaml";
+import { TestSeries } from "../../core/backup/testing/series.ts";
+import type { SeriesReport } from "../../core/contract/backup-series.ts";
+import { DAY_MS, HOUR_MS } from "../../core/findings/thresholds.ts";
+import { outcomeOf } from "../peers/harness/run.ts";
+import { QUORUM_LAB, quorumLab } from "../shell/quorum-lab.ts";
+
+const series = new TestSeries();
+afterAll(() => series.close());
+
+const promtool = process.env["PEER_PROMTOOL"] ?? "";
+const env = { ...process.env, XDG_CACHE_HOME: join(series.directory, "cache"), QUORUM_LAB_CODE_CACHE: "off" };
+const example = (name: string): string => readFileSync(join("examples", name), "utf8");
+const check = (...args: string[]) => quorumLab(["backup", "check", ...args], { env });
+const newDirectory = (): string => mkdtempSync(join(series.directory, "metrics-"));
+
+const takenMs = Math.floor(Date.now() / 1000) * 1000 - HOUR_MS;
+const [older, newer] = [
+  await series.bytes({ at: takenMs - DAY_MS, revision: 10 }),
+  await series.bytes({ at: takenMs, revision: 20 }),
+];
+const healthy = series.write({ "etcd-1.db": older, "etcd-2.db": newer });
+const failing = series.write({ "etcd-1.db": older, "etcd-2.db": "" });
+
+/** The samples by name and labels, without the common prefix and the label `check`. */
+function samplesOf(text: string): Record<string, number> {
+  const lines = [...text.matchAll(/^quorum_lab_backup_(\w+)\{check="(?:[^"\\]|\\.)*",?(.*)\} (\S+)$/gm)];
+  return Object.fromEntries(lines.map(([, name, labels, value]) => [`${name} ${labels}`.trim(), Number(value)]));
+}
+
+describe("a directory of backups", () => {
+  it("has a row for each backup, and says which rows are remembered", async () => {
+    const root = series.write({ "etcd-1.db": older, "it's\n\x1b[2J.db": newer, "a b.log": "" });
+    const [first, second] = [await check(root), await check(root)];
+    const name = String.raw`it\'s\x0a\x1b[2J.db'`;
+    expect([first.code, first.stderr, first.stdout.includes("remembered")]).toEqual([0, "", false]);
+    expect(second.stdout).not.toContain("\x1b");
+    expect(second.stdout).toContain(`\n$'${name}  `);
+    expect(second.stdout).toMatch(
+      / data +20 +3 +\d+ kB +now +will restore\netcd-1\.db .* \d{4}-\d\d-\d\d +will restore\n/,
+    );
+    expect(second.stdout).toContain("READ: 1 row is remembered from the run on that date.\nSkipped: 'a b.log'\n");
+    const word = /^The newest backup that will restore is (.*)\. Will restore/.exec(second.stdout)![1]!;
+    expect((await outcomeOf("bash", ["-c", `test -f ${word}`])).code).toBe(0);
+  });
+
+  it("exits with 1 for an error, unless its rule is ignored", async () => {
+    const { code, stdout } = await check(failing, "--json");
+    expect([code, (JSON.parse(stdout) as SeriesReport).newest]).toEqual([1, join(failing, "etcd-1.db")]);
+    expect((await check(failing, "--ignore=failed-backups")).code).toBe(0);
+  });
+});
+
+describe("--metrics-file", () => {
+  const directory = newDirectory();
+  const JOBS = {
+    healthy: [healthy],
+    failing: [failing],
+    file: [join(healthy, "etcd-2.db")],
+    missing: [join(healthy, "missing")],
+    empty: [newDirectory()],
+    "no-key": [healthy, "--token-file", join(healthy, "missing")],
+    'wrong "usage\\': [healthy, "--max-age=1"],
+  };
+  const text = (job: string): string => readFileSync(join(directory, `${job}.prom`), "utf8");
+  const codes: Record<string, unknown> = {};
+
+  beforeAll(async () => {
+    for (const [job, args] of Object.entries(JOBS)) {
+      const command = [
+        process.execPath,
+        QUORUM_LAB,
+        "backup",
+        "check",
+        ...args,
+        `--metrics-file=${directory}/${job}.prom`,
+      ];
+      codes[job] = (await outcomeOf("sh", ["-c", 'umask 077; exec "$@"', "sh", ...command], { env })).code;
+    }
+  }, 120_000);
+
+  it.each(["healthy", "file"])("describes the newest backup: %s", (job) => {
+    expect([codes[job], samplesOf(text(job))]).toMatchObject([
+      0,
+      {
+        ...{ check_success: 1, restorable: 1, newest_timestamp_seconds: takenMs / 1000, newest_revision: 20 },
+        ...{ newest_objects: 3, newest_size_bytes: newer.length, 'files result="restores"': job === "file" ? 1 : 2 },
+        'finding rule="failed-backups",level="error"': 0,
+      },
+    ]);
+  });
+
+  it("describes a failed check", () => {
+    expect(samplesOf(text("failing"))).toMatchObject({
+      ...{ check_success: 0, restorable: 1, newest_revision: 10, 'files result="fails"': 1 },
+      'finding rule="failed-backups",level="error"': 1,
+    });
+  });
+
+  it.each(Object.keys(JOBS).slice(3))("is written although nothing could be checked: %s", (job) => {
+    const samples = samplesOf(text(job));
+    expect([codes[job], samples]).toMatchObject([job.startsWith("wrong") ? 2 : 1, { check_success: 0, restorable: 0 }]);
+    expect(samples["check_timestamp_seconds"]).toBeGreaterThan(takenMs / 1000);
+    expect(samples).not.toHaveProperty("newest_timestamp_seconds");
+  });
+
+  it("is readable by others, and shares no series with another job's file", () => {
+    expect(readdirSync(directory).map((name) => statSync(join(directory, name)).mode & 0o777)).toEqual(
+      Object.keys(JOBS).map(() => 0o644),
+    );
+    const all = Object.keys(JOBS).flatMap((job) => text(job).match(/^\w+\{.*\}/gm)!);
+    expect(new Set(all).size).toBe(all.length);
+  });
+
+  it("replaces its own earlier file by a new one, and refuses any other", async () => {
+    const path = series.file(text("healthy"), "own.prom");
+    const { ino } = statSync(path);
+    expect((await check(failing, "--metrics-file", path)).code).toBe(1);
+    expect([statSync(path).ino === ino, samplesOf(readFileSync(path, "utf8"))["check_success"]]).toEqual([false, 0]);
+    for (const other of [join(healthy, "etcd-1.db"), join(healthy, "missing/a.prom")])
+      expect(await check(healthy, "--metrics-file", other)).toMatchObject({
+        code: 2,
+        stderr: expect.stringContaining(`cannot write the metrics to ${other}`) as string,
+      });
+    expect(readFileSync(join(healthy, "etcd-1.db")).equals(older)).toBe(true);
+  });
+
+  it("has every metric and label value that the alert rules and their tests use, as do the docs", () => {
+    const written = text("healthy");
+    const names = (source: string): string[] => [...new Set(source.match(/quorum_lab_backup_\w+/g))].sort();
+    const rules = example("etcd-backup.rules.yaml") + example("etcd-backup.rules.test.yaml");
+    const labels = [...rules.matchAll(/\b(rule|level)=~?"(.*?)"/g)].flatMap(([, label, values]) =>
+      values!.split("|").map((value) => `${label}="${value}"`),
+    );
+    expect(labels).toContain('rule="object-drop"');
+    expect(
+      [...names(rules).map((name) => `\n${name}{check=`), ...labels].filter((part) => !written.includes(part)),
+    ).toEqual([]);
+    expect(names(readFileSync("docs/backup-monitoring.md", "utf8"))).toEqual(names(written));
+  });
+
+  it.skipIf(promtool === "")("is accepted by promtool (PEER_PROMTOOL)", async () => {
+    for (const job of Object.keys(JOBS))
+      expect(await outcomeOf(promtool, ["check", "metrics"], { input: text(job) })).toMatchObject({
+        code: 0,
+        stderr: "",
+      });
+  });
+});
+
+describe("the examples", () => {
+  it.skipIf(promtool === "")("promtool accepts the alert rules, and their tests pass (PEER_PROMTOOL)", async () => {
+    for (const args of [
+      ["check", "rules", "examples/etcd-backup.rules.yaml"],
+      ["test", "rules", "examples/etcd-backup.rules.test.yaml"],
+    ])
+      expect(await outcomeOf(promtool, args)).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining("SUCCESS") as string,
+      });
+  });
+
+  it("each alert has a test in which it fires, and one in which it does not", () => {
+    const { tests } = parse(example("etcd-backup.rules.test.yaml")) as {
+      tests: { alert_rule_test: { alertname: string; exp_alerts?: unknown }[] }[];
+    };
+    const tested = tests
+      .flatMap((test) => test.alert_rule_test)
+      .map((one) => `${one.alertname} ${"exp_alerts" in one}`);
+    const alerts = example("etcd-backup.rules.yaml").match(/(?<=- alert: )\w+/g)!;
+    expect(new Set(tested)).toEqual(new Set(alerts.flatMap((alert) => [`${alert} true`, `${alert} false`])));
+  });
+
+  const analyze = (...args: string[]) => spawnSync("systemd-analyze", args, { encoding: "utf8" });
+
+  it.skipIf(analyze("--version").status !== 0)("systemd-analyze accepts the units (apt-get install systemd)", () => {
+    const units = ["etcd-backup-check.service", "etcd-backup-check.timer"].map((name) =>
+      series.file(example(name).replace("/usr/local/bin/quorum-lab", QUORUM_LAB), name),
+    );
+    const { status, stderr } = analyze("verify", ...units);
+    // It also reports on the computer's own units.
+    expect([status, stderr.split("\n").filter((line) => line.includes("etcd-backup"))]).toEqual([0, []]);
+  });
+
+  it.each([
+    [
+      "service",
+      /^ExecStart=\S+ (.*)\\\n(.*)/m.exec(example("etcd-backup-check.service"))!.slice(1).join("").split(/ +/),
+    ],
+    ["CronJob", /args:\n((?: +- .*\n)+)/.exec(example("etcd-backup-check.cronjob.yaml"))![1]!.match(/(?<=- ).*/g)!],
+  ])("the command of the %s passes, and writes its metrics", async (_, args) => {
+    const directory = newDirectory();
+    const here = args.map((arg) =>
+      arg.replace("/var/backups/etcd", healthy).replace(/\/.*(?=\/[^/]+\.prom$)/, directory),
+    );
+    expect([(await quorumLab(here, { env })).code, readdirSync(directory)]).toEqual([0, ["etcd-backup.prom"]]);
+  });
+});
