@@ -7,7 +7,7 @@ import { diagnosed, ETCD_GUIDE, latencyFromCheck, overSsh, step } from "../steps
 export const journalOf = (unit: string): string => `journalctl -u ${unit}`;
 
 /** A unit that has crashed too often does not start until its failure is reset. etcd is not ready until a majority runs. */
-export const startUnit = (unit: string): string =>
+const startUnit = (unit: string): string =>
   `systemctl reset-failed ${unit} 2> /dev/null; systemctl start --no-block ${unit}`;
 
 const STOP = "systemctl stop etcd";
