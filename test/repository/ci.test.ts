@@ -43,13 +43,15 @@ describe.runIf(process.platform === "linux")("the stage runner (Linux)", () => {
     stage --background late "fails after its tests" "echo '2 passed, 0 failed'; exit 3"
     stage empty "runs no test" "echo '0 passed, 0 failed, 0 skipped'"
     stage good "passes" 'echo "shard \${SHARD:-}"; echo "5 passed, 0 failed, 1 skipped"'
+    stage impossible "cannot run here" "skip_stage 'needs root'; false"
     run_stages "$@"`;
   const stages = (...args: string[]) => run("bash", ["-c", STAGES, "stages", ...args]);
 
   it("runs and reports every stage after a failure", () => {
     const result = stages();
-    expect(result).toMatchObject({ status: 1, lastLine: "7 passed, 3 failed, 1 skipped" });
+    expect(result).toMatchObject({ status: 1, lastLine: "7 passed, 3 failed, 2 skipped" });
     expect(result.stdout).toMatch(/^broken +FAILED .*\nlate +FAILED .*\nempty +FAILED .*\ngood +ok /m);
+    expect(result.stdout).toMatch(/^stage skipped: needs root$[^]*^impossible +skipped +0 +0 +1 /m);
     expect(result.stdout).toContain("=== late: fails after its tests\n2 passed");
     expect(result.stdout).not.toContain("continued");
   });
