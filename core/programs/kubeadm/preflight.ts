@@ -139,7 +139,7 @@ async function versionProblem(
   }
 }
 
-/** @throws KubeadmError that lists all failures */
+/** Reports all failures. @throws KubeadmError if a check fails */
 export async function runChecks(
   machine: KubeadmHost,
   checks: readonly Check[],
@@ -156,10 +156,11 @@ export async function runChecks(
     // the other checks need root
     if (check === ROOT && errors !== "") break;
   }
-  if (errors !== "")
-    throw new KubeadmError(
-      `[preflight] Some fatal errors occurred:\n${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``,
-    );
+  if (errors === "") return;
+  const report = `[preflight] Some fatal errors occurred:\n${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``;
+  if (!hasChange(machine.version, "preflightReportFirst")) throw new KubeadmError(report);
+  machine.warn(report);
+  throw new KubeadmError("preflight checks failed");
 }
 
 /** Lab hosts already have every available image. */

@@ -12,6 +12,11 @@ export const KUBEADM = {
     source: "#130989",
   },
   kubeadmErrorPrefix: { since: 34, what: "Errors start with `error:`.", source: "#132080" },
+  preflightReportFirst: {
+    since: 34,
+    what: "Failed preflight checks are listed before the error, which is only `preflight checks failed`.",
+    source: "cmd/kubeadm/app/preflight/checks.go",
+  },
   waitsForAllComponents: {
     since: 34,
     what: "`init` and `join` always wait for the API server, the controller manager and the scheduler. In 1.33 this is a beta feature, which the lab leaves off.",

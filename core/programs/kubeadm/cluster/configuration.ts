@@ -13,7 +13,7 @@ import {
   NODE_TOKEN_GROUP,
   type NodeConfiguration,
 } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost } from "../host.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
 import { clusterOf, readDocuments } from "../read-configuration.ts";
 import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { checkStored, endpointsIn } from "./stored-endpoints.ts";
@@ -41,7 +41,7 @@ export async function uploadKubelet(machine: KubeadmHost, api: Api, kubelet: str
 }
 
 async function mapValue(api: Api, name: string, key: string): Promise<string> {
-  const map = await api.get("ConfigMap", SYSTEM, name);
+  const map = await wrapped("failed to get config map", api.get("ConfigMap", SYSTEM, name));
   if (map === undefined) throw new KubeadmError(`failed to get config map: configmaps "${name}" not found`);
   return textAt(map, `data.${key}`);
 }

@@ -73,28 +73,29 @@ Please ensure that:
 async function startKubelet(run: Joining): Promise<void> {
   const { machine, node } = run;
   const [access, plan] = [await run.access(), await run.plan()];
-  const config = await run.ask(undefined, async (api) => {
-    const known = await api.get("Node", "", node.name);
-    if (known !== undefined && isReady(known))
-      throw new KubeadmError(
-        `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
-      );
-    return downloadKubelet(api);
-  });
   const isLocalMode = kubeadmHas(plan, "kubeletLocalMode");
   const server = isLocalMode && run.isControlPlane ? localServer(node) : access.server;
+  machine.write(
+    BOOTSTRAP_KUBECONFIG,
+    kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", { ...access, server }),
+    0o600,
+  );
   if (!machine.has(CA)) machine.write(CA, access.ca!);
+  const config = await run.ask(undefined, async (api) => {
+    const known = await api.get("Node", "", node.name);
+    if (known === undefined || !isReady(known)) return downloadKubelet(api);
+    // In local mode only a later phase removes this file, so the next join fails its preflight until a reset.
+    if (!isLocalMode) machine.remove(BOOTSTRAP_KUBECONFIG);
+    throw new KubeadmError(
+      `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
+    );
+  });
   writeKubeletConfig(machine, plan, config);
   const taints = run.isControlPlane
     ? []
     : (node.taints ?? []).map((one) => `${textAt(one, "key")}=${textAt(one, "value")}:${textAt(one, "effect")}`);
   const tainting = taints.length > 0 ? [{ name: "register-with-taints", value: taints.join(",") }] : [];
   writeKubeletFlags(machine, { ...plan, node: { ...node, kubeletArgs: [...tainting, ...node.kubeletArgs] } });
-  machine.write(
-    BOOTSTRAP_KUBECONFIG,
-    kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", { ...access, server }),
-    0o600,
-  );
   if (machine.isDry) return;
   machine.say("[kubelet-start] Starting the kubelet");
   await restartKubelet(machine);

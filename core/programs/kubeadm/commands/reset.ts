@@ -6,7 +6,7 @@ import { StackedEtcd } from "../cluster/etcd.ts";
 import { CRI_SOCKET, DEFAULT_CLUSTER, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 import { kubeconfigPath } from "../files/certificates.ts";
 import { manifestPath, ownManifest } from "../files/manifests.ts";
-import { isFailure, type KubeadmHost } from "../host.ts";
+import { isFailure, KubeadmError, type KubeadmHost } from "../host.ts";
 import { ROOT, runChecks, runtimeProblem } from "../preflight.ts";
 import { knownPlan } from "./known-cluster.ts";
 import { RESET_PHASE_FLAGS } from "./phase-flags.ts";
@@ -16,16 +16,16 @@ interface Run {
   readonly machine: KubeadmHost;
   readonly flags: FlagSet;
   readonly skipPhases?: never;
-  /** undefined if the cluster is unreachable */
+  /** undefined if the cluster is unreachable, or has no Node for this host */
   readonly plan: Plan | undefined;
   /** the etcd data directory that this run has emptied */
   emptied?: string;
 }
 
-function warning(machine: KubeadmHost, words: string): (error: unknown) => undefined {
+function warning(machine: KubeadmHost, words: string, advice = ""): (error: unknown) => undefined {
   return (error) => {
     if (!isFailure(error)) throw error;
-    machine.warn(`[reset] ${words}: ${error.message}`);
+    machine.warn(`[reset] ${words}: ${error.message}${advice}`);
     return undefined;
   };
 }
@@ -34,10 +34,21 @@ function empty(machine: KubeadmHost, directory: string): void {
   for (const name of machine.entries(directory)) machine.remove(`${directory}/${name}`);
 }
 
+/** Upstream kubeadm also reads the Node, and drops the whole configuration if the Node was deleted. */
+async function registeredPlan(machine: KubeadmHost, api: Api, flags: FlagSet): Promise<Plan> {
+  const plan = await knownPlan(machine, api, flags, "reset");
+  if ((await api.get("Node", "", plan.node.name)) === undefined)
+    throw new KubeadmError(
+      `failed to get node registration: failed to get corresponding node: nodes "${plan.node.name}" not found`,
+    );
+  return plan;
+}
+
 /** From the cluster's configuration, else from the manifest, else the default; "" if the manifest names none. */
 function dataDirectory({ machine, plan }: Run): string {
   const configured = plan?.cluster.etcd.local;
   if (configured !== undefined) return configured.dataDir;
+  machine.warn("[reset] No kubeadm config, using etcd pod spec to get data directory");
   if (!machine.has(manifestPath("etcd"))) return DEFAULT_CLUSTER.etcd.local!.dataDir;
   const volume = listAt(ownManifest(machine, "etcd"), "spec.volumes").find(
     (one) => textAt(one, "name") === "etcd-data",
@@ -45,8 +56,20 @@ function dataDirectory({ machine, plan }: Run): string {
   return textAt(volume, "hostPath.path");
 }
 
+/** @returns whether kubeadm reached etcd, and met no error */
+async function leaveEtcd({ machine, flags, plan }: Run): Promise<boolean> {
+  if (plan?.cluster.etcd.local === undefined) return false;
+  // Upstream kubeadm looks up the host's address only if this manifest exists. Otherwise it silently finds no member.
+  if (!machine.has(manifestPath("kube-apiserver"))) return true;
+  const left = await Api.with(machine, flags.string("kubeconfig"), 0, async (api) => {
+    await (await StackedEtcd.find(machine, api, plan)).leave();
+    return true;
+  }).catch(warning(machine, "Failed to remove etcd member", ", please manually remove this etcd member using etcdctl"));
+  return left === true;
+}
+
 async function removeEtcdMember(run: Run): Promise<void> {
-  const { machine, flags, plan } = run;
+  const { machine, plan } = run;
   const data = dataDirectory(run);
   if (data === "")
     return machine.say(
@@ -59,12 +82,10 @@ async function removeEtcdMember(run: Run): Promise<void> {
       );
     return;
   }
-  if (plan?.cluster.etcd.local !== undefined)
-    await Api.with(machine, flags.string("kubeconfig"), 0, async (api) =>
-      (await StackedEtcd.find(machine, api, plan)).leave(),
-    ).catch(warning(machine, "Failed to remove etcd member, please manually remove this etcd member using etcdctl"));
+  const hasLeft = await leaveEtcd(run);
   run.emptied = data;
   try {
+    if (!hasLeft && machine.has(data) && machine.entries(data).length === 0) return;
     empty(machine, data);
     machine.say(`[reset] Deleted contents of the etcd data directory: ${data}`);
   } catch (error) {
@@ -73,10 +94,13 @@ async function removeEtcdMember(run: Run): Promise<void> {
 }
 
 async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
-  const would = (done: string, wanted: string): string => `[reset] ${machine.isDry ? `Would ${wanted}` : done}`;
+  const would = (done: string, wanted: string): string =>
+    machine.isDry ? `[dryrun] Would ${wanted}` : `[reset] ${done}`;
   machine.say(would("Stopping the kubelet service", "stop the kubelet service"));
-  if (!machine.isDry) {
-    await machine.run("systemctl", "stop", "kubelet");
+  if (!machine.isDry) await machine.run("systemctl", "stop", "kubelet");
+  machine.say(`${would("Unmounting", "unmount")} mounted directories in "/var/lib/kubelet"`);
+  if (machine.isDry) machine.say("[dryrun] Would remove Kubernetes-managed containers");
+  else {
     const problem = await runtimeProblem(machine, flags.string("cri-socket") || CRI_SOCKET);
     if (problem !== false) machine.warn(`[reset] Failed to remove containers: ${problem}`);
     else
@@ -85,7 +109,6 @@ async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
   }
   // etcd ran until now, and may have written there again
   if (emptied !== undefined) empty(machine, emptied);
-  machine.say(`${would("Unmounting", "unmount")} mounted directories in "/var/lib/kubelet"`);
   const directories = [
     MANIFESTS,
     "/var/lib/kubelet",
@@ -117,7 +140,7 @@ export const reset = commandOf<Run>({
   async begin(machine, flags) {
     const kubeconfig = flags.string("kubeconfig");
     const plan = machine.has(kubeconfig)
-      ? await Api.with(machine, kubeconfig, 0, (api) => knownPlan(machine, api, flags, "reset")).catch(
+      ? await Api.with(machine, kubeconfig, 0, (api) => registeredPlan(machine, api, flags)).catch(
           warning(machine, "Unable to fetch the kubeadm-config ConfigMap from cluster"),
         )
       : undefined;
