@@ -58,8 +58,11 @@ install_debian() {
   apt_install etcd-server etcd-client golang-etcd-server-dev golang-go python3 python3-etcd3 xvfb libgtk-3-0 \
     desktop-file-utils libglib2.0-bin strace fio iputils-ping net-tools netcat-openbsd procps openssh-client psmisc \
     bc bsdextrautils bzip2 curl file gettext-base haproxy iproute2 jq logrotate patch rsync wget xxd xz-utils zstd wine \
-    systemd
+    systemd binutils
 }
+
+# It builds the Dockerfile without a daemon.
+install_buildah() { apt_install buildah; }
 
 # unpack_deb PACKAGE DIRECTORY: takes a Debian package's files without installing it, so no service is started.
 unpack_deb() {

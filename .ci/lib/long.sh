@@ -65,7 +65,7 @@ long_real_hosts() {
   local lacking
   lacking=$(test/real-hosts/hosts/real-hosts requirements)
   [ -z "$lacking" ] || skip_stage "$lacking"
-  needs everything real_hosts
+  needs everything real_hosts buildah
   REAL_HOSTS=new npm test -- test/real-hosts --no-file-parallelism "--shard=${SHARD:-1/1}"
 }
 
@@ -173,9 +173,9 @@ test_on_node_26() {
 
 # Only the installers that are made without a download.
 test_installers() {
-  needs everything
+  needs everything buildah
   INSTALLERS=$(mktemp -d -p "${stage_records:?}")
   export INSTALLERS
-  npm run installers -- deb tar.gz --fast --out "$INSTALLERS"
+  npm run installers -- cli deb tar.gz --fast --out "$INSTALLERS"
   npm run test:installers
 }

@@ -48,7 +48,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: |
           sudo apt-get update
-          sudo apt-get install -y desktop-file-utils libglib2.0-bin strace xvfb
+          sudo apt-get install -y desktop-file-utils iproute2 libglib2.0-bin strace xvfb
           # Chromium's sandbox in the AppImage and the tar.gz needs user namespaces
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
           xvfb-run -a -s "-screen 0 1920x1080x24" npm run test:installers

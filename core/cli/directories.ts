@@ -4,15 +4,27 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { UiSettingsFile } from "../lab/ui-server/ui-settings.ts";
 
+/**
+ * A job can run without HOME, as a user that /etc/passwd does not list. It gets "/", as in a container, so that only a
+ * command that writes there fails.
+ */
+function home(): string {
+  try {
+    return homedir();
+  } catch {
+    return "/";
+  }
+}
+
 /** This program's per-user data directory, by the convention of the operating system. */
 export function userDataDirectory(): string {
   const { env, platform } = process;
   const base =
     platform === "darwin"
-      ? join(homedir(), "Library", "Application Support")
+      ? join(home(), "Library", "Application Support")
       : platform === "win32"
-        ? (env.LOCALAPPDATA ?? join(homedir(), "AppData", "Local"))
-        : (env.XDG_DATA_HOME ?? join(homedir(), ".local", "share"));
+        ? (env.LOCALAPPDATA ?? join(home(), "AppData", "Local"))
+        : (env.XDG_DATA_HOME ?? join(home(), ".local", "share"));
   return join(base, "quorum-lab");
 }
 

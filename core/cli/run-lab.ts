@@ -15,13 +15,21 @@ import { RealEtcdChoices } from "../lab/real-etcd/choices.ts";
 import { realEtcdWords } from "./real-etcd.ts";
 
 export function openCatalog(library: string | undefined, version: string): LabCatalog {
-  return new LabCatalog({
+  const options = {
     directory: library ?? libraryDirectory(),
     saved: savedLabsDirectory(library),
     version,
     now: () => Date.now(),
     realEtcd: new RealEtcdChoices(realEtcdChoicesDirectory()),
-  });
+  };
+  try {
+    return new LabCatalog(options);
+  } catch (error) {
+    // A container or a service often has no writable home directory.
+    if (library === undefined && process.platform === "linux" && error instanceof Error && "syscall" in error)
+      error.message += ". Labs and rehearsals need a writable home directory, or XDG_DATA_HOME.";
+    throw error;
+  }
 }
 
 /** @returns 0; 1 on failure; 130 if interrupted */

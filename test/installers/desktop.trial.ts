@@ -1,5 +1,5 @@
 /**
- * Installs, uses and uninstalls every installer in the directory $INSTALLERS (default: `out`). The tests of one
+ * Installs, uses and uninstalls every installer of the desktop app in the directory $INSTALLERS (default: `out`). The tests of one
  * installer depend on their order.
  */
 import { execFile, execFileSync } from "node:child_process";
@@ -20,6 +20,7 @@ import { promisify } from "node:util";
 import type { ElectronApplication, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { asUser, openDesktopApp, openPackedApp, userEnvironment } from "../window/desktop-app.ts";
+import { isCliArchive } from "./cli-archive.ts";
 import { inspectableCopy, type Installed, installers } from "./install.ts";
 
 interface NetLog {
@@ -29,7 +30,7 @@ interface NetLog {
 const made = resolve(process.env["INSTALLERS"] ?? "out");
 const found = Object.entries(installers).flatMap(([ending, install]) =>
   readdirSync(made)
-    .filter((name) => name.endsWith(ending))
+    .filter((name) => name.endsWith(ending) && !isCliArchive(name))
     .map((name) => ({ ending, install, file: join(made, name) })),
 );
 const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
