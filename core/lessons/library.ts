@@ -3,12 +3,16 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DrillFormatError, type Problem } from "../drills/format/drill.ts";
 import { Material } from "../drills/format/material.ts";
+import { ParseCache } from "../drills/format/parse-cache.ts";
 import type { Lesson } from "./format/lesson.ts";
 import { readLesson } from "./format/read-lesson.ts";
 
 export class LessonLibrary extends Material {
-  /** Every list and every start reads the whole course, and parsing it would hold up the lab each time. */
-  private readonly parsed = new Map<string, { readonly source: string; readonly lesson: Lesson }>();
+  private readonly parsed = new ParseCache((files): Lesson => {
+    const { lesson, problems } = readLesson(files);
+    if (lesson === undefined) throw new DrillFormatError(files.name, problems);
+    return lesson;
+  });
 
   /** @param builtIn the directory whose lessons come first, because their texts refer to each other by number */
   constructor(
@@ -21,14 +25,7 @@ export class LessonLibrary extends Material {
 
   /** @throws DrillFormatError with all of the lesson's problems */
   read(name: string): Lesson {
-    const files = this.files(name);
-    const source = JSON.stringify([...files.texts]);
-    const known = this.parsed.get(files.name);
-    if (known?.source === source) return known.lesson;
-    const { lesson, problems } = readLesson(files);
-    if (lesson === undefined) throw new DrillFormatError(files.name, problems);
-    this.parsed.set(files.name, { source, lesson });
-    return lesson;
+    return this.parsed.get(this.files(name));
   }
 
   /** False for a teacher's lesson, also one that replaces a built-in lesson. */

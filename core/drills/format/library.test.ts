@@ -148,6 +148,13 @@ describe("an untrusted drill directory", () => {
     expect(drills.map(({ name }) => name)).toEqual(["a"]);
     expect(invalid.map(({ name }) => name)).toEqual(["b"]);
   });
+  it("is parsed again for a list only after it has changed", () => {
+    copyOfFirstKey();
+    const [first] = library.readAll().drills;
+    expect(library.readAll().drills[0]).toBe(first);
+    copyOfFirstKey((text) => text.replace(/^title: .*/m, "title: Edited"));
+    expect(library.readAll().drills[0]?.title).toBe("Edited");
+  });
   it("is rejected if it contains terminal control characters", () => {
     writeFileSync(file("drill.md"), "---\ntitle: \u001b]0;gone\u0007\n---\n");
     expect(library.lint("a").map(({ line, message }) => `${line}: ${message}`)).toContain(

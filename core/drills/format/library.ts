@@ -1,6 +1,7 @@
 /** Reads and validates drills. */
 import { type Drill, DrillFormatError, type DrillNeeds, type Problem } from "./drill.ts";
 import { Material } from "./material.ts";
+import { ParseCache } from "./parse-cache.ts";
 import { type DrillFiles, needsOf, readDrill } from "./read-drill.ts";
 import type { HostAddresses } from "./variables.ts";
 
@@ -9,17 +10,22 @@ const LINT_SEEDS = [1, 2, 3, 4, 5];
 /** What an attempt needs from a library. A rehearsal generates its drill instead of reading it. */
 export type DrillSource = Pick<DrillLibrary, "read" | "needs">;
 
+function parse(files: DrillFiles, seed: number, places?: readonly HostAddresses[]): Drill {
+  const { drill, problems } = readDrill(files, seed, places);
+  if (drill === undefined) throw new DrillFormatError(files.name, problems);
+  return drill;
+}
+
 export class DrillLibrary extends Material {
+  private readonly listed = new ParseCache((files) => parse(files, 1));
+
   constructor(directory: string, more?: () => readonly string[]) {
     super("drill", directory, more);
   }
 
   /** @throws DrillFormatError with all of the drill's problems */
   read(name: string, seed: number, places?: readonly HostAddresses[]): Drill {
-    const files = this.files(name);
-    const { drill, problems } = readDrill(files, seed, places);
-    if (drill === undefined) throw new DrillFormatError(files.name, problems);
-    return drill;
+    return parse(this.files(name), seed, places);
   }
 
   /** Every drill that can be read, and the reason for each that cannot. */
@@ -28,7 +34,7 @@ export class DrillLibrary extends Material {
     const invalid: { name: string; problem: string }[] = [];
     for (const name of this.names()) {
       try {
-        drills.push(this.read(name, 1));
+        drills.push(this.listed.get(this.files(name)));
       } catch (error) {
         if (!(error instanceof DrillFormatError || error instanceof RangeError)) throw error;
         invalid.push({ name, problem: error.message });
