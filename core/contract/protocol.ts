@@ -263,5 +263,8 @@ export interface BackendConnection {
   resync(): void;
 }
 
-/** away: the backend is unreachable, and the UI retries. refused: it rejected the token, and the UI does not retry. */
-export type DisconnectReason = "" | "away" | "refused";
+/**
+ * away: the backend is unreachable, and the UI retries. silent: it does not respond, but the connection is open, so
+ * pending commands may still get their replies. refused: it rejected the token, and the UI does not retry.
+ */
+export type DisconnectReason = "" | "away" | "silent" | "refused";

@@ -57,9 +57,9 @@ export class CommandChannel {
     link.onFrame((frame) => {
       if (frame.type === "reply") this.#settle(frame);
     });
-    link.onConnection((connected) => {
+    link.onConnection((connected, reason) => {
       this.#connected = connected;
-      if (!connected) this.#dropAll();
+      if (!connected && reason !== "silent") this.#dropAll();
     });
   }
 

@@ -9,10 +9,10 @@ const WRONG_TOKEN = 4401;
 const RETRY_MS_FIRST = 250;
 const RETRY_MS_MAX = 3000;
 const CONNECT_MS_MAX = 5000;
-/**
- * After this much silence the backend is pinged. Without a reply within twice this time, it is considered unreachable.
- */
-const SILENT_MS = 4000;
+/** Silence is counted in ticks, not in time: after a stall of the page itself, frames may be waiting to be read. */
+const TICK_MS = 4000;
+/** After these numbers of ticks without a frame, the backend is pinged, is shown as not live, and is connected again. */
+const SILENT_TICKS = { ping: 2, report: 4, reconnect: 15 };
 
 export function webSocketLink(): BackendConnection {
   const frameListeners: ((frame: BackendFrame) => void)[] = [];
@@ -20,15 +20,20 @@ export function webSocketLink(): BackendConnection {
   let socket: WebSocket | null = null;
   let retryMs = RETRY_MS_FIRST;
   let retry: ReturnType<typeof setTimeout> | undefined;
-  let heardAt = 0;
-  let askedAt = 0;
+  let silentTicks = 0;
 
   const notify = (connected: boolean, reason: DisconnectReason): void => {
     for (const listener of connectionListeners) listener(connected, reason);
   };
 
+  function send(frame: UiFrame | { readonly type: "resync" }): void {
+    if (socket?.readyState === WebSocket.OPEN) socket.send(JSON.stringify(frame));
+  }
+  const resync = (): void => send({ type: "resync" });
+
   function connect(): void {
     clearTimeout(retry);
+    silentTicks = 0;
     const token = location.hash.slice(1);
     if (!/^[\w-]+$/.test(token)) {
       notify(false, "refused");
@@ -40,12 +45,18 @@ export function webSocketLink(): BackendConnection {
     opened.onmessage = (event: MessageEvent<string>) => {
       // An abandoned socket may still deliver messages.
       if (socket !== opened) return;
-      heardAt = performance.now();
       const frame = JSON.parse(event.data) as BackendFrame;
+      const wasSilent = silentTicks >= SILENT_TICKS.report;
+      silentTicks = 0;
       if (frame.type === "snapshot") {
         retryMs = RETRY_MS_FIRST;
         clearTimeout(late);
         notify(true, "");
+      } else if (wasSilent) {
+        // At once, because this frame may be a reply that leads to the next command.
+        notify(true, "");
+        // A snapshot makes the views repeat the reads that were refused meanwhile.
+        resync();
       }
       for (const listener of frameListeners) listener(frame);
     };
@@ -68,19 +79,19 @@ export function webSocketLink(): BackendConnection {
     retryMs = Math.min(RETRY_MS_MAX, retryMs * 1.6);
   }
 
-  // A frozen backend keeps its connection open, and its state must not be shown as live.
+  // A frozen backend's state must not be shown as live. Its connection is kept for a while, because a backend that was
+  // only busy still answers the pending commands.
   setInterval(() => {
     if (socket?.readyState !== WebSocket.OPEN) return;
-    const now = performance.now();
-    if (heardAt >= askedAt && now - heardAt >= SILENT_MS) {
-      askedAt = now;
-      socket.send(JSON.stringify({ type: "command", id: 0, name: "recording.span", args: {} } satisfies UiFrame));
-    } else if (heardAt < askedAt && now - askedAt >= 2 * SILENT_MS) {
+    silentTicks += 1;
+    if (silentTicks === SILENT_TICKS.ping) send({ type: "command", id: 0, name: "recording.span", args: {} });
+    else if (silentTicks === SILENT_TICKS.report) notify(false, "silent");
+    else if (silentTicks === SILENT_TICKS.reconnect) {
       const silent = socket;
       lose();
       silent.close();
     }
-  }, SILENT_MS);
+  }, TICK_MS);
 
   // A new token in the URL means a new lab. Going online or getting the focus skips the reconnect delay.
   addEventListener("hashchange", () => {
@@ -97,13 +108,9 @@ export function webSocketLink(): BackendConnection {
   queueMicrotask(connect);
 
   return {
-    send(frame: UiFrame) {
-      if (socket?.readyState === WebSocket.OPEN) socket.send(JSON.stringify(frame));
-    },
+    send,
     onFrame: (listener) => void frameListeners.push(listener),
     onConnection: (listener) => void connectionListeners.push(listener),
-    resync() {
-      if (socket?.readyState === WebSocket.OPEN) socket.send('{"type":"resync"}');
-    },
+    resync,
   };
 }

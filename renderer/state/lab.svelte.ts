@@ -125,7 +125,7 @@ export class LabStore {
   readonly connected = $derived(this.online && this.past === null);
   reason = $state<DisconnectReason>("");
   /** The backend is unreachable, but may come back. */
-  readonly away = $derived(!this.online && this.reason === "away");
+  readonly away = $derived(!this.online && (this.reason === "away" || this.reason === "silent"));
   /** The wall time in ms of the last frame before a disconnect or, while connected, of the last snapshot. */
   seenAt = $state(0);
   /**
@@ -194,7 +194,7 @@ export class LabStore {
       this.online = connected;
       this.reason = reason;
       if (!connected) {
-        this.#settled = false;
+        if (reason !== "silent") this.#settled = false;
         this.seenAt = this.#frameAt;
       }
       if (!this.away) for (const back of this.#waiting.splice(0)) back();
