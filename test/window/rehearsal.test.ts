@@ -12,7 +12,7 @@ import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
-/** test/released/opens-d78c246f.test.ts runs all scenarios on three kubeadm hosts, without the UI. */
+/** test/released/opens-d78c246f.test.ts runs the scenarios that need three kubeadm hosts, without the UI. */
 const isFullSize = process.env["RUNBOOK_LAYOUTS"] === "all";
 const NAMES = isFullSize ? ["cp-a", "cp-b", "cp-c"] : ["cp-a"];
 const NEED_PEERS = ["lost-quorum", "replace-member"];
