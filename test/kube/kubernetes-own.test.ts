@@ -70,12 +70,14 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       without: readonly string[] = [],
     ): Promise<void> {
       await lab?.close();
+      // No member is lost on kubeadm's hosts, and each runs three upstream programs.
+      const members = flavour === "kubeadm" ? 2 : 3;
       lab = await createLab({
         directory: join(directory, flavour),
         name: "own",
-        members: 3,
+        members,
         shape: {
-          voters: 3,
+          voters: members,
           learners: 0,
           spare: 0,
           tls: true,
@@ -211,7 +213,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       expect(await at("m1", "get", "configmap", "settings", "-o", "jsonpath={.data.colour}")).toBe("blue");
       await expect
         .poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT)
-        .toMatch(/m1 +Ready +control-plane .*\nm2 +Ready +control-plane .*\nm3 +Ready +control-plane /);
+        .toMatch(/m1 +Ready +control-plane .*\nm2 +Ready +control-plane /);
       // its scheduler and controller manager are in the same directory, and run as the pods with these names
       await at("m1", "create", "deployment", "web", "--image=nginx");
       await expect
