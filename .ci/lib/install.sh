@@ -155,15 +155,18 @@ wrap_node() {
   always+=(--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=40000 --single-threaded-gc)
   # The compiled code in a snapshot is valid for one set of V8 flags. These are a member's, from tools/launcher.mjs.
   local member=(--heap-growing-percent=20 --max-semi-space-size=8)
+  # V8 starts with a small heap, and collects it many times while it grows. Members keep theirs, which tests measure.
+  local others=(--min-semi-space-size=16 --initial-old-space-size=128)
   # With --snapshot-blob.
   local added=$((${#always[@]} + 1))
   mkdir "$2"
-  "$1" "${always[@]}" --snapshot-blob="$2/default" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node" "$added"
+  "$1" "${always[@]}" "${others[@]}" --snapshot-blob="$2/default" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node" \
+    "$((added + ${#others[@]}))"
   "$1" "${always[@]}" "${member[@]}" --snapshot-blob="$2/member" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node" "$added"
   cat >"$2/node" <<END
 #!/bin/sh
 case "\$*" in *"${member[*]}"*) exec "$1" --snapshot-blob="$2/member" ${always[*]} "\$@" ;; esac
-exec "$1" --snapshot-blob="$2/default" ${always[*]} "\$@"
+exec "$1" --snapshot-blob="$2/default" ${always[*]} ${others[*]} "\$@"
 END
   chmod +x "$2/node"
 }
