@@ -50,6 +50,8 @@ describe.skipIf(electronPath === undefined)(
 
     async function serving(page: Page, members: number): Promise<Page> {
       page.setDefaultTimeout(PATIENCE_MS);
+      // Animations take half of a page's CPU time.
+      await page.emulateMedia({ reducedMotion: "reduce" });
       await page
         .getByTestId("sentence")
         .getByText(`${members} of ${members} ${members === 1 ? "member" : "members"} serving.`)
@@ -61,9 +63,9 @@ describe.skipIf(electronPath === undefined)(
       const app = await openDesktopApp(electronPath!, [`--members=${members}`], join(directory, home));
       return { app, page: await serving(await app.firstWindow(), members) };
     }
-    async function openedInstalled(...args: string[]): Promise<PackedApp> {
+    async function openedInstalled(): Promise<PackedApp> {
       mkdirSync(join(directory, "installed"), { recursive: true });
-      const app = await openPackedApp(installed, ["--members=1", ...args], join(directory, "installed"));
+      const app = await openPackedApp(installed, ["--members=1"], join(directory, "installed"));
       await serving(app.page, 1);
       return app;
     }
@@ -86,7 +88,7 @@ describe.skipIf(electronPath === undefined)(
       );
     };
 
-    test("opens with context isolation, shows a cluster with a leader, and shares the browser's settings", async () => {
+    test("opens with context isolation, shows a cluster, shares the browser's settings, and has a Help menu", async () => {
       const settings = join(directory, "copy/data/quorum-lab/window.json");
       mkdirSync(dirname(settings), { recursive: true });
       writeFileSync(settings, JSON.stringify({ version: 1, theme: "dark", view: "log" }));
@@ -116,6 +118,17 @@ describe.skipIf(electronPath === undefined)(
         await expect
           .poll(() => readdirSync(caches), { timeout: PATIENCE_MS })
           .toContainEqual(expect.stringMatching(/^etcd-\w+\.cache$/));
+
+        const choose = (id: string): Promise<unknown> =>
+          app.evaluate<unknown, string>(
+            ({ Menu }, item) => Menu.getApplicationMenu()?.getMenuItemById(item)?.click(),
+            id,
+          );
+        await choose("glossary");
+        await page.getByTestId("glossary-quorum").waitFor();
+        await choose("shortcuts");
+        await page.getByRole("dialog").locator("kbd").first().waitFor();
+        expect(await page.getByRole("dialog").count()).toBe(1);
       } finally {
         await app.close();
       }
@@ -215,20 +228,11 @@ describe.skipIf(electronPath === undefined)(
       }
     });
 
-    test("is packed with fuses that ignore NODE_OPTIONS and --inspect, and still runs as Node", async () => {
+    test("is packed with a fuse that ignores NODE_OPTIONS, and still runs as Node", async () => {
       const env = { ...process.env, ELECTRON_RUN_AS_NODE: "1", NODE_OPTIONS: "--title=changed" };
       const title = async (program: string): Promise<string> =>
         (await promisify(execFile)(program, ["-p", "process.title === 'changed'"], { env })).stdout;
       expect([await title(electronPath!), await title(installed)]).toEqual(["true\n", "false\n"]);
-      const port = await freePort();
-      const app = await openedInstalled(`--inspect=127.0.0.1:${port}`);
-      try {
-        await expect(fetch(`http://127.0.0.1:${port}/json/list`)).rejects.toMatchObject({
-          cause: { code: "ECONNREFUSED" },
-        });
-      } finally {
-        await app.close();
-      }
     });
 
     test("opens a backup from its command line and from File > Open, each in a window of its own", async () => {
@@ -256,14 +260,19 @@ describe.skipIf(electronPath === undefined)(
       expect(readdirSync(join(home, "data/quorum-lab/labs"))).toEqual([]);
     });
 
-    test("installed, it reads a dropped data directory in place, and its page cannot name a path", async () => {
+    test("installed, it ignores --inspect, reads a dropped data directory in place, and its page cannot name a path", async () => {
       const home = join(directory, "dropped");
       const database = join(home, "etcd-data/member/snap/db");
       mkdirSync(dirname(database), { recursive: true });
       writeFileSync(database, fixtureBytes("plain").subarray(0, -DIGEST_BYTES));
-      const app = await openPackedApp(installed, ["--members=1"], home);
+      const port = await freePort();
+      const app = await openPackedApp(installed, ["--members=1", `--inspect=127.0.0.1:${port}`], home);
       try {
         const page = await serving(app.page, 1);
+        await expect(fetch(`http://127.0.0.1:${port}/json/list`)).rejects.toMatchObject({
+          cause: { code: "ECONNREFUSED" },
+        });
+
         const path = JSON.stringify(database);
         const open = (argument: string): Promise<unknown> => page.evaluate(`quorumLabFiles.openBackup(${argument})`);
         expect(await open(`new File([""], ${path})`)).toEqual({ error: "this is not a file on disk: save it first" });
@@ -321,7 +330,7 @@ describe.skipIf(electronPath === undefined)(
         await first.page.getByTestId("lab-create").click();
         await first.page.getByTestId("lab-go").click();
         await first.page.getByTestId("lab-menu").filter({ hasText: "Second" }).waitFor();
-        const member = await pidOfEtcd(first.page);
+        const member = await pidOfEtcd(await serving(first.page, 1));
         expect(process.kill(member, 0)).toBe(true);
         process.kill(first.pid, "SIGKILL");
         await expect.poll(() => runs(member), { timeout: PATIENCE_MS }).toBe(false);

@@ -20,8 +20,8 @@ describe.skipIf(chromiumPath === undefined)(
     afterAll(() => browser.close());
     afterEach(() => window.close());
 
-    async function open(members = 5): Promise<void> {
-      window = await RecordedWindow.open(browser, { members }, { reducedMotion: "no-preference" });
+    async function open(members: number, reducedMotion: "reduce" | "no-preference" = "reduce"): Promise<void> {
+      window = await RecordedWindow.open(browser, { members }, { reducedMotion });
       ({ page } = window);
     }
     const node = (host: string): Locator => page.getByTestId(`node-${host}`);
@@ -43,7 +43,7 @@ describe.skipIf(chromiumPath === undefined)(
       side.flatMap((a) => rest.flatMap((b) => [`${a}>${b}`, `${b}>${a}`])).sort();
 
     test("dragging a member away isolates it, a second one joins its partition, and dragging back rejoins the rest", async () => {
-      await open();
+      await open(5, "no-preference");
       const homes = { m3: await middle("m3"), m4: await middle("m4") };
       const away = { x: homes.m3.x + 10, y: homes.m3.y - 150 };
       await carry("m3", away);
@@ -71,7 +71,7 @@ describe.skipIf(chromiumPath === undefined)(
     });
 
     test("Escape cancels a drag; I isolates the focused member, and Escape rejoins it", async () => {
-      await open();
+      await open(5, "no-preference");
       const home = await middle("m2");
       await carry("m2", { x: home.x - 160, y: home.y + 120 });
       await page.getByTestId("carry").getByText("Drop here to isolate m2.").waitFor();

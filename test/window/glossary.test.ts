@@ -1,13 +1,9 @@
-/** The glossary in the UI: tooltips by pointer and keyboard, the dialog, the command palette and the Help menu. */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+/** The glossary in the UI: tooltips by pointer and keyboard, the dialog and the command palette. */
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { GLOSSARY, GLOSSARY_IDS, type GlossaryId } from "../../core/contract/glossary.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
-import { electronPath, openDesktopApp, ELECTRON_REQUIREMENTS } from "./desktop-app.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 const definitionOf = (id: GlossaryId): string => GLOSSARY[id].definition.replaceAll("`", "");
@@ -108,8 +104,8 @@ describe.skipIf(chromiumPath === undefined)("the glossary (apt-get install chrom
       const labels = page.getByTestId(view).locator("[data-term][tabindex]:visible");
       await labels.first().waitFor();
       for (const one of await labels.all()) {
-        await one.focus();
-        await expectTooltip((await one.getAttribute("data-term")) as GlossaryId);
+        // In one step: labels that arrive with the view's data change which element this locator finds.
+        await expectTooltip((await one.evaluate((term) => (term.focus(), term.dataset["term"]))) as GlossaryId);
       }
       expect(await ui.violations("nested-interactive", "aria-hidden-focus"), view).toEqual([]);
     }
@@ -145,27 +141,5 @@ describe.skipIf(chromiumPath === undefined)("the glossary (apt-get install chrom
 
     await ui.palette("recovery point");
     expect(await page.getByTestId("glossary").locator("dd").first().textContent()).toContain(definitionOf("rpo"));
-  });
-});
-
-describe.skipIf(electronPath === undefined)(`the Help menu (${ELECTRON_REQUIREMENTS})`, { timeout: 180_000 }, () => {
-  test("opens the glossary and the keyboard shortcuts", async () => {
-    const home = mkdtempSync(join(tmpdir(), "quorum-lab-help-"));
-    const app = await openDesktopApp(electronPath!, ["--members=1"], home);
-    const choose = (id: string): Promise<unknown> =>
-      app.evaluate<unknown, string>(({ Menu }, item) => Menu.getApplicationMenu()?.getMenuItemById(item)?.click(), id);
-    try {
-      const page = await app.firstWindow();
-      page.setDefaultTimeout(60_000);
-      await page.getByTestId("sentence").waitFor();
-      await choose("glossary");
-      await page.getByTestId("glossary-quorum").waitFor();
-      await choose("shortcuts");
-      await page.getByRole("dialog").locator("kbd").first().waitFor();
-      expect(await page.getByRole("dialog").count()).toBe(1);
-    } finally {
-      await app.close();
-      rmSync(home, { recursive: true, force: true });
-    }
   });
 });
