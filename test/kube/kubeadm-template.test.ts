@@ -49,11 +49,10 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
   });
 
   it("logs no notice about a setting without effect", async () => {
-    const logs = await typed(
-      "journalctl -u kubelet; for id in $(crictl ps -a -q --name kube-); do crictl logs $id; done",
-    );
-    expect(logs).toMatch(/Kubelet version[^]*Starting kube-scheduler/);
-    expect(logs).not.toContain("has no effect");
+    const logs = (): Promise<string> =>
+      typed("journalctl -u kubelet; for id in $(crictl ps -a -q --name kube-); do crictl logs $id; done");
+    await expect.poll(logs, WAIT).toMatch(/Kubelet version[^]*Starting kube-scheduler/);
+    expect(await logs()).not.toContain("has no effect");
   });
 
   it("shows a notice about a flag without effect once in the terminal, and at every start in the log", async () => {
@@ -70,7 +69,8 @@ END`);
       expect.stringContaining(`lab: on m3, ${notice("-ttl in --controllers", "kube-controller-manager")}`),
       "",
     ]);
-    expect(await typed(`${restart}; journalctl -u kubelet | grep -c 'lab: --read-only-port'`, "m3")).toBe("2\n");
+    await typed(restart, "m3");
+    await expect.poll(() => typed("journalctl -u kubelet | grep -c 'lab: --read-only-port'", "m3"), WAIT).toBe("2\n");
     await typed(`rm /etc/default/kubelet; mv /tmp/manifest ${manifest}`, "m3");
   });
 

@@ -144,12 +144,13 @@ describe
 
     it("lists a Service's pod addresses in Endpoints and EndpointSlices", async () => {
       await run("-n", "shop", "rollout", "status", "deploy/web");
-      expect(await run("-n", "shop", "get", "endpoints", "web")).toMatch(
-        /web +10\.244\.\d+\.\d+:80,10\.244\.\d+\.\d+:80 /,
-      );
-      expect(await run("-n", "shop", "get", "endpointslices", "-l", "kubernetes.io/service-name=web")).toMatch(
-        /web-\w{5} +IPv4 +80 +10\.244\.\d+\.\d+,10\.244\.\d+\.\d+ /,
-      );
+      // Other controllers write these, so the end of the rollout does not wait for them.
+      await expect
+        .poll(() => run("-n", "shop", "get", "endpoints", "web"), WAIT)
+        .toMatch(/web +10\.244\.\d+\.\d+:80,10\.244\.\d+\.\d+:80 /);
+      await expect
+        .poll(() => run("-n", "shop", "get", "endpointslices", "-l", "kubernetes.io/service-name=web"), WAIT)
+        .toMatch(/web-\w{5} +IPv4 +80 +10\.244\.\d+\.\d+,10\.244\.\d+\.\d+ /);
       expect(await run("-n", "shop", "describe", "svc", "web")).toMatch(/Endpoints: +10\.244\.\d+\.\d+:80,/);
     });
 
@@ -232,7 +233,7 @@ describe
       await run("-n", "shop", "create", "job", "bad", "--image=busybox", "--", "sh", "-c", "exit 3");
       await run("-n", "shop", "patch", "job", "bad", "-p", '{"spec":{"backoffLimit":0}}');
       await run("-n", "shop", "wait", "--for=condition=failed", "job/bad", "--timeout=60s");
-      expect(await run("-n", "shop", "describe", "job", "bad")).toContain("BackoffLimitExceeded");
+      await expect.poll(() => run("-n", "shop", "describe", "job", "bad"), WAIT).toContain("BackoffLimitExceeded");
       const job = {
         apiVersion: "batch/v1",
         kind: "CronJob",
@@ -419,7 +420,7 @@ describe
         expect(output).toContain("global timeout reached: 1s");
       }
       // only the first pod was evicted, because its replacement cannot be scheduled
-      expect(await run(...GET_BUDGETS)).toBe("one-missing 3 2 2 0 InsufficientPods\n");
+      await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe("one-missing 3 2 2 0 InsufficientPods\n");
       await run("uncordon", "m1");
       await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe("one-missing 3 2 3 1 SufficientPods\n");
     });

@@ -162,7 +162,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await focused("backup-rows");
       await page.keyboard.press("End");
       await shows("backup-yaml", "kind: Event");
-      expect(await rows().last().getAttribute("aria-selected")).toBe("true");
+      // The list draws its last rows with the frame after it has scrolled.
+      await expect.poll(() => rows().last().getAttribute("aria-selected"), PATIENCE).toBe("true");
       expect(await rows().count()).toBeLessThan(60);
 
       await page.getByRole("combobox", { name: "Kind" }).selectOption("configmaps");

@@ -35,8 +35,17 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => width('[data-testid="node-m1"]')).toBeGreaterThan(before * 1.3);
       await expect.poll(() => page.getByTestId("view-log").count()).toBe(0);
       await expect.poll(() => page.getByTestId("faults").count()).toBe(0);
+      // A label disappears after two seconds, so the page records every label that it shows.
+      await page.evaluate(`{
+        const pressed = document.querySelector("[data-testid=pressed]");
+        window.labels = [];
+        new MutationObserver((changes) => {
+          for (const { addedNodes } of changes) labels.push(...[...addedNodes].map((node) => node.textContent));
+        }).observe(pressed, { childList: true });
+      }`);
+      const labels = (): Promise<string[]> => page.evaluate("labels.filter((label) => label !== '')");
       await page.keyboard.press("2");
-      await page.getByTestId("pressed").getByText("2", { exact: true }).waitFor();
+      await expect.poll(labels).toEqual(["2"]);
       await page.getByTestId("log").waitFor();
       await page.mouse.move(300, 300);
       await expect.poll(() => page.locator(".light").count()).toBeGreaterThan(0);
@@ -45,8 +54,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type("secret");
       await page.keyboard.press("Control+c");
-      await page.getByTestId("pressed").getByText("Ctrl C").waitFor();
-      expect(await page.getByTestId("pressed").innerText()).not.toContain("E");
+      await expect.poll(labels).toEqual(["2", "L", "Ctrl C"]);
       await page.locator("main").click({ position: { x: 5, y: 5 } });
       await page.keyboard.press("Escape");
       await page.getByTestId("view-log").waitFor();

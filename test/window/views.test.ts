@@ -230,7 +230,7 @@ describe.skipIf(chromiumPath === undefined)(
         const then = await newest();
         await expect.poll(newest).not.toBe(then);
         await page.mouse.up();
-        await page.getByTestId("details").getByText(`Entry ${index}`).waitFor({ timeout: 5000 });
+        await page.getByTestId("details").getByText(`Entry ${index}`).waitFor();
       }
       await page.mouse.move(5, 5);
       await expect.poll(() => list.evaluate((element) => element.scrollTop)).toBe(0);
@@ -346,6 +346,8 @@ describe.skipIf(chromiumPath === undefined)(
         await page.keyboard.press("Enter");
         for (const way of ["m1 to m2", "m2 to m1"])
           await page.getByTestId("faults").getByText(`${way} ${reported}`).waitFor();
+        // The dialog closes with the replies, which follow the faults.
+        await page.getByRole("dialog").waitFor({ state: "detached" });
       }
     });
 
@@ -364,21 +366,24 @@ describe.skipIf(chromiumPath === undefined)(
 
     test("an unresponsive backend is not shown as live, although its connection stays open", async () => {
       await open();
-      let still = false;
+      /** What a frozen backend has not read or sent yet; null while it runs. */
+      let held: (() => void)[] | null = null;
+      const pass = (send: () => void): void => void (held === null ? send() : held.push(send));
       await page.routeWebSocket(/contract/, (ui) => {
         const host = ui.connectToServer();
-        ui.onMessage((frame) => still || host.send(frame));
-        host.onMessage((frame) => still || ui.send(frame));
+        ui.onMessage((frame) => pass(() => host.send(frame)));
+        host.onMessage((frame) => pass(() => ui.send(frame)));
       });
       await page.reload();
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
       await page.getByTestId("view-members").click();
       await page.getByText("Configuration", { exact: true }).waitFor();
-      still = true;
+      held = [];
       await page.getByTestId("live").getByText("Not live").waitFor();
       await page.getByText("Configuration", { exact: true }).click();
       await page.getByText("Not loaded yet").waitFor();
-      still = false;
+      for (const send of held.splice(0)) send();
+      held = null;
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
       await page.getByText("config file").waitFor();
     });
