@@ -5,6 +5,7 @@ import type { Cause, DiagnosisReport, DirectoryReport } from "../contract/diagno
 import type { DetectedPlatform, Platform } from "../contract/platforms.ts";
 import type { Directory } from "../data-directory/startup.ts";
 import { evidenceStep } from "../procedures/index.ts";
+import type { Copy } from "./directories/copies.ts";
 import { diagnoseDirectories } from "./directories/index.ts";
 import { Host } from "./host/host.ts";
 import { readHost } from "./host/index.ts";
@@ -49,7 +50,7 @@ async function reportOf(inputs: Inputs, options: Options, installation?: Install
   const files = await diagnoseDirectories(inputs.members, options, {
     logged: logs.members,
     platform: logs.platform?.id,
-    wasCopiedRunning: (directory) => wasCopiedRunning(directory, inputs, logs.running),
+    copyOf: (directory) => copyOf(directory, inputs, logs.running),
     areDown: inputs.logs.length > 0 && logs.running.length === 0,
   });
   const { causes: merged, notes } = mergeCauses(files.causes, logs.causes, files.directories);
@@ -79,13 +80,15 @@ function placed(log: MemberLog, { data, wal }: Installation): MemberLog {
 }
 
 /** Only a log from the same directory or archive counts. Any other may be older than the damage. */
-function wasCopiedRunning({ files, id }: Directory, { bundles }: Inputs, running: readonly History[]): boolean {
-  const bundle = bundles.find(({ members }) => members.some(({ name }) => name === files.name));
-  return running.some(
-    ({ logs, facts }) =>
-      logs.some((log) => bundle?.logs.includes(log)) &&
-      (facts.id === undefined ? bundle?.members.length === 1 : facts.id === id),
-  );
+function copyOf({ files, id }: Directory, { bundles }: Inputs, running: readonly History[]): Copy | undefined {
+  const isIt = ({ name }: Directory["files"]): boolean => name === files.name;
+  const bundle = bundles.find(({ members }) => members.some(isIt));
+  if (bundle === undefined) return undefined;
+  if (bundle.incomplete.some(isIt)) return "incomplete";
+  const isItsLog = ({ logs, facts }: History): boolean =>
+    logs.some((log) => bundle.logs.includes(log)) &&
+    (facts.id === undefined ? bundle.members.length === 1 : facts.id === id);
+  return running.some(isItsLog) ? "of-running-member" : undefined;
 }
 
 /** The path of a data directory is a sign too. */

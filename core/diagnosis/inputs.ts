@@ -17,12 +17,19 @@ export type DiagnosisInput =
   | { readonly path: string; readonly name?: string | undefined }
   | { readonly text: string; readonly name: string };
 
+/** The logs and members of one directory or archive, which were probably copied at the same time. */
+interface Bundle {
+  readonly logs: readonly MemberLog[];
+  readonly members: readonly MemberFiles[];
+  /** the members in an archive that is cut off or corrupt */
+  readonly incomplete: readonly MemberFiles[];
+}
+
 export class Inputs {
   readonly logs: MemberLog[] = [];
   readonly members: MemberFiles[] = [];
   readonly notes: string[] = [];
-  /** the logs and members of each directory or archive, which were probably copied at the same time */
-  readonly bundles: { readonly logs: readonly MemberLog[]; readonly members: readonly MemberFiles[] }[] = [];
+  readonly bundles: Bundle[] = [];
   private readonly opened: { close(): void }[] = [];
 
   constructor(private readonly options: InputOptions) {}
@@ -36,14 +43,16 @@ export class Inputs {
       const search = new LogSearch(temporary, this.reading());
       return { search, directories: await this.read(input, name, search) };
     });
-    const firstMember = this.members.length;
+    const [members, incomplete]: [MemberFiles[], MemberFiles[]] = [[], []];
     for (const { path, name } of [...directories, ...search.archives]) {
       const found = await openDataDirectories(path, { ...this.options, name });
       this.opened.push(found);
-      this.members.push(...found.members);
+      members.push(...found.members);
+      if (found.problems.length > 0) incomplete.push(...found.members.filter(({ layout }) => layout?.archived));
       this.notes.push(...found.problems);
     }
-    this.bundles.push({ logs: search.logs, members: this.members.slice(firstMember) });
+    this.members.push(...members);
+    this.bundles.push({ logs: search.logs, members, incomplete });
     // Among many files, most are not etcd's.
     this.logs.push(...search.logs.filter(({ tallies }) => !search.isCollection || tallies.length > 0));
     if (search.isCollection && this.logs.length + this.members.length === before)

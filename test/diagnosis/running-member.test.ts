@@ -27,7 +27,7 @@ describe.skipIf(!version.installed)("a running member (needs real etcd)", () => 
     await member.stop("SIGTERM");
     writeFileSync(join(cluster.directory, "stopped.log"), member.output.replace(/.*slow fdatasync.*/g, ""));
     // The database is newer than the WAL, as if it had been copied a moment later.
-    await bash("cp -a m1.etcd/member/snap copy/data/member/; truncate -s 64K copy/data/member/wal/*.wal");
+    await bash("cp -a m1.etcd/member/snap copy/data/member/; truncate -s 64K copy/data/member/wal/*");
   });
   afterAll(() => cluster.end());
 
@@ -37,6 +37,12 @@ describe.skipIf(!version.installed)("a running member (needs real etcd)", () => 
     expect(causes).toEqual([]);
     expect(directories).toMatchObject([{ starts: "not-checked", running: true, member: "m1" }]);
     expect(verdict).toContain("m1.tar.gz/data was not checked, because etcd was writing to it.");
+  });
+
+  it("is not judged by an archive that is cut off", async () => {
+    await bash("tar -cf whole.tar m1.etcd/member/snap/db; head -c 8K whole.tar > cut.tar");
+    const { causes, verdict } = await reportOn("cut.tar");
+    expect([causes, verdict]).toEqual([[], expect.stringMatching(/archive is cut off or corrupt.* Copy it again/)]);
   });
 
   it("is judged if the log comes from elsewhere, or shows that etcd had stopped", async () => {

@@ -8,6 +8,7 @@ import type { Membership } from "../../data-directory/membership.ts";
 import type { Directory } from "../../data-directory/startup.ts";
 import { restorePoint } from "../../data-directory/wal-scan.ts";
 import { contains } from "./containment.ts";
+import type { Copy } from "./copies.ts";
 
 /** Where a member's log says that its files are. */
 export type LoggedPlace = Pick<MemberFacts, "id" | "name" | "dataDirectory" | "walDirectory">;
@@ -28,8 +29,8 @@ export function revisionOf({ database, faults }: Directory): number | undefined 
 export interface Hosts {
   readonly logged: readonly LoggedPlace[];
   readonly platform: Platform | undefined;
-  /** whether a log that was copied with the directory shows that its member was running */
-  readonly wasCopiedRunning?: (directory: Directory) => boolean;
+  /** undefined if nothing casts doubt on the copy */
+  readonly copyOf?: (directory: Directory) => Copy | undefined;
   /** whether there are logs, and none shows a running member */
   readonly areDown?: boolean;
 }

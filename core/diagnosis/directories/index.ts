@@ -9,8 +9,8 @@ import { type Agreement, comparePairs, hasConfirmedValues } from "./agreement.ts
 import { alarmCauses, damageCauses, disagreementCauses, removalCause, withLostData } from "./causes.ts";
 import { ClusterDirectories, type Hosts, isIntact, revisionOf } from "./cluster.ts";
 import { comparisonOf } from "./comparison.ts";
+import { withoutFaultsOfCopy } from "./copies.ts";
 import { groupByHistory } from "./histories.ts";
-import { allowingForWrites } from "./running.ts";
 import { findSplits, isCompleteRecovery, splitCause } from "./splits.ts";
 
 /** All their databases are open at once, and each pair is compared. */
@@ -49,7 +49,7 @@ export async function diagnoseDirectories(
       // A member that keeps crashing changes its files only for a moment.
       if (observed.isChanging && hosts.areDown === true) observed = await observer.observe(files);
       const directory = { ...observed, ...predictStart(observed) };
-      directories.push(allowingForWrites(directory, hosts.wasCopiedRunning?.(directory) ?? false));
+      directories.push(withoutFaultsOfCopy(directory, hosts.copyOf?.(directory)));
     }
     return await diagnosisOf(
       directories.map((one) => withLostData(one, directories)),

@@ -31,7 +31,7 @@ export async function readHost(host: Host, inputs: Inputs, task: Task): Promise<
   const notRead = [...reader.notRead, ...others, ...deniedPaths(host)];
   if (installation === undefined || inputs.logs.length + inputs.members.length === 0) {
     const finding = installation ? `found etcd from ${installation.from}, but no log or data of it.` : NOT_FOUND;
-    const all = [host.denied.size > 0 && !installation ? "cannot search this host." : finding, ...notRead];
+    const all = [host.denied.size > 0 ? "cannot read etcd's logs or data on this host." : finding, ...notRead];
     const next = host.denied.size > 0 ? [] : [installation?.note ?? [], NAME_THEM].flat();
     throw new BackupError("not-found", [...all, ...next].join(" "));
   }
