@@ -8,7 +8,7 @@ import { RENEW_ALL } from "./platforms/kubeadm.ts";
 const onOneLine = (command: string): string =>
   command
     .replace(/ \\\n */g, " ")
-    .replace(/(?<=&&|\||; do)\n */g, " ")
+    .replace(/(?<=&&|\||; do|\{)\n */g, " ")
     .replace(/\n */g, "; ");
 
 /** `fix` has the same steps as one paragraph, in which only the commands are in backquotes. */

@@ -35,9 +35,14 @@ it.each([undefined, ...PLATFORMS])("a restore on %s checks the snapshot first, a
 });
 
 it("bumps the revision on kubeadm, even if nothing else shows Kubernetes", () => {
-  expect(salvageSteps({ platform: "kubeadm" }).find(({ command }) => command.includes("etcdutl"))!.command).toContain(
-    "--bump-revision",
-  );
+  expect(
+    salvageSteps({ platform: "kubeadm" }).find(({ command }) => command.includes("snapshot restore"))!.command,
+  ).toContain("--bump-revision");
+});
+
+it("takes etcdutl from the image before it stops a kubeadm cluster, and then adds the members that it did not restore", () => {
+  const commands = restoreSteps({ platform: "kubeadm" }).map(({ command }) => command);
+  expect(commands.join("\n")).toMatch(/images mount.*pgrep -x etcd.*snapshot restore.*member add.*\/readyz/s);
 });
 
 it("puts each command of a finding's fix on one line", () => {

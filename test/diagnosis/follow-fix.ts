@@ -51,6 +51,70 @@ export async function followFix(
   }
 }
 
+export interface HostMember {
+  readonly name: string;
+  readonly host: string;
+  readonly peerUrls: readonly string[];
+  readonly clientUrl: string;
+}
+
+/** Each throws unless the command succeeds. */
+interface Shells {
+  run(host: string, command: string, step: FixStep): Promise<string>;
+  /** Repeats the command until it succeeds. */
+  until(host: string, command: string): Promise<string>;
+}
+
+const EVERYWHERE = /^On (the host of )?(every|each)|^Start the restored members|^Copy the files of every/;
+const IN_TURN = /^On one host at a time/;
+const REPEATED = { text: "the next five steps", steps: 5 };
+
+/** Pastes each command on the hosts that its step names, with the placeholders filled in. */
+export class HostOperator {
+  /** as `member add` last printed it */
+  initialCluster = "";
+
+  constructor(
+    private readonly members: readonly HostMember[],
+    private readonly shells: Shells,
+  ) {}
+
+  /** @param member the one that the steps are about @param other one that works */
+  async follow(steps: readonly FixStep[], member: HostMember, other: HostMember, id = ""): Promise<void> {
+    for (let at = 0; at < steps.length; at++) {
+      const step = steps[at]!;
+      if (step.command !== "") await this.paste(step, member, other, id);
+      if (!step.text.includes(REPEATED.text)) continue;
+      const repeated = steps.slice(at + 1, (at += REPEATED.steps) + 1);
+      for (const joining of this.members.filter((one) => one !== member)) await this.follow(repeated, joining, member);
+    }
+  }
+
+  private async paste(step: FixStep, member: HostMember, other: HostMember, id: string): Promise<void> {
+    const { members, shells } = this;
+    const values: Record<string, string> = {
+      NAME: member.name,
+      PEER_URL: member.peerUrls[0]!,
+      CLIENT_URL: member.clientUrl,
+      OTHER_CLIENT_URLS: other.clientUrl,
+      MEMBER_ID: id,
+      INITIAL_CLUSTER: this.initialCluster,
+    };
+    const command = step.command.replace(/\b[A-Z_]{4,}\b/g, (word) => values[word] ?? word);
+    const on = async ({ host }: HostMember): Promise<void> => {
+      // The step says to repeat this.
+      const output = await (/ member (add|remove) /.test(command)
+        ? shells.until(host, command)
+        : shells.run(host, command, step));
+      this.initialCluster = /ETCD_INITIAL_CLUSTER="(.*)"/.exec(output)?.[1] ?? this.initialCluster;
+    };
+    const named = members.find(({ name }) => step.text.startsWith(`On the host of ${name},`)) ?? member;
+    if (EVERYWHERE.test(step.text)) await Promise.all(members.map(on));
+    else if (IN_TURN.test(step.text)) for (const one of members) await on(one);
+    else await on(step.text.includes("Run it on another") ? other : named);
+  }
+}
+
 /** Of the keys that begin with "k". */
 export async function keyCount(member: MemberProcess): Promise<number> {
   const request = { key: btoa("k"), range_end: btoa("l"), count_only: true };

@@ -4,7 +4,6 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
-import type { FixStep } from "../../core/contract/diagnosis.ts";
 import { diagnose } from "../../core/diagnosis/index.ts";
 import { proceduresFor, restoreSteps, type Situation } from "../../core/procedures/index.ts";
 import { leaveToNightly } from "../nightly.ts";
@@ -12,53 +11,50 @@ import { MANIFESTS } from "../rehearsal/runbook-harness/host-files.ts";
 import { kubeadmPods, type Layout, plainUnits, type TestMember } from "../rehearsal/runbook-harness/layouts.ts";
 import { PATIENCE, TestCluster } from "../rehearsal/runbook-harness/test-cluster.ts";
 import { hasNamespaces, HOME, needsNamespaces } from "../rehearsal/runbook-harness/test-hosts.ts";
-import { ALL_FIXES } from "./follow-fix.ts";
+import { ALL_FIXES, HostOperator } from "./follow-fix.ts";
 
 type Tested = "kubeadm" | "systemd";
 
 const LAYOUTS: Readonly<Record<Tested, Layout>> = { kubeadm: kubeadmPods, systemd: plainUnits };
-const EVERYWHERE = /^On (the host of )?every|^Start the restored members|^Copy the files of every/;
+/** The stand-in kubelet creates it if etcd is stopped beside a running API server, which blocks a real kubelet. */
+const BLOCKED = "/var/run/kubelet-blocked";
 
 class Operator {
-  private initialCluster = "";
+  private readonly pasting: HostOperator;
 
   constructor(
     readonly platform: Tested,
     readonly cluster: TestCluster,
     readonly members = cluster.layout.members,
-  ) {}
+  ) {
+    this.pasting = new HostOperator(members, {
+      until: (host, command) => cluster.until(host, command),
+      run: async (host, command, { text }) => {
+        // The stand-in for the API server answers no request. test/real-hosts runs this step.
+        if (command.includes("/readyz")) return "";
+        if (command === "systemctl cat etcd") this.editUnit(host, text);
+        // It needs a quorum, which an election on a busy computer interrupts.
+        return command.includes(" member list") ? cluster.until(host, command) : cluster.hosts.run(host, command);
+      },
+    });
+  }
 
-  /** @param member the one that the steps are about @param other one that works */
-  async follow(steps: readonly FixStep[], member: TestMember, other: TestMember, id = ""): Promise<void> {
-    for (const { text, command } of steps.filter((step) => step.command !== "")) {
-      const values: Record<string, string> = {
-        NAME: member.name,
-        PEER_URL: member.peerUrls[0]!,
-        CLIENT_URL: member.clientUrl,
-        OTHER_CLIENT_URLS: other.clientUrl,
-        MEMBER_ID: id,
-        INITIAL_CLUSTER: this.initialCluster,
-      };
-      const filled = command.replace(/\b[A-Z_]{4,}\b/g, (word) => values[word] ?? word);
-      const named = this.members.find(({ name }) => text.startsWith(`On the host of ${name},`)) ?? member;
-      const one = text.includes("Run it on another") ? other : named;
-      for (const { host } of EVERYWHERE.test(text) ? this.members : [one]) {
-        // The step says to repeat this.
-        const output = await (filled.includes(" member ")
-          ? this.cluster.until(host, filled)
-          : this.cluster.hosts.run(host, filled));
-        this.initialCluster = /ETCD_INITIAL_CLUSTER="(.*)"/.exec(output)?.[1] ?? this.initialCluster;
-      }
-      if (command === "systemctl cat etcd") this.editUnit(member, text);
-    }
+  follow(...args: Parameters<HostOperator["follow"]>): Promise<void> {
+    return this.pasting.follow(...args);
+  }
+
+  /** The incident itself stops etcd beside its API server, which does not count against the fix. */
+  async corrupt(index: number): Promise<void> {
+    await this.cluster.corrupt(index);
+    await this.cluster.hosts.run(this.members[index]!.host, `rm -f ${BLOCKED}`);
   }
 
   /** With systemd, the steps leave the settings to the operator. */
-  private editUnit({ host }: TestMember, text: string): void {
+  private editUnit(host: string, text: string): void {
     const { hosts, layout } = this.cluster;
     const unit = hosts.read(host, layout.settingsFile).replace(" --force-new-cluster", "");
     const edited = text.includes("=existing")
-      ? unit.replace("state=new", "state=existing").replace(/(?<=--initial-cluster=)\S+/, this.initialCluster)
+      ? unit.replace("state=new", "state=existing").replace(/(?<=--initial-cluster=)\S+/, this.pasting.initialCluster)
       : unit.replace("ExecStart=etcd", text.startsWith("Give") ? "$& --force-new-cluster" : "$&");
     hosts.write(host, layout.settingsFile, edited);
   }
@@ -68,6 +64,7 @@ class Operator {
       expect(await this.cluster.value(index, "before")).toBe("backup");
       expect(this.cluster.hosts.read(host, this.cluster.layout.settingsFile)).not.toContain("force-new");
       if (this.platform === "kubeadm") await this.cluster.until(host, "pgrep -x kube-apiserver");
+      expect(existsSync(this.cluster.hosts.path(host, BLOCKED))).toBe(false);
     }
     expect(await this.cluster.memberList(0)).toHaveLength(3);
   }
@@ -77,7 +74,7 @@ async function replaceDamagedMember(operator: Operator): Promise<void> {
   const { cluster, platform, members } = operator;
   const [first, , broken] = members as [TestMember, TestMember, TestMember];
   const id = (await cluster.etcdctl(0, `member list | grep ', ${broken.name},'`)).split(",")[0]!;
-  await cluster.corrupt(2);
+  await operator.corrupt(2);
   const log = cluster.hosts.path(broken.host, `/var/log/${platform === "kubeadm" ? "pod-" : ""}etcd.log`);
   const fix = await vi.waitFor(async () => {
     const [cause] = (await diagnose([{ name: "log", text: readFileSync(log, "utf8") }], { platform })).causes;
@@ -116,14 +113,10 @@ async function restoreBackup(operator: Operator): Promise<void> {
 }
 
 async function recoverQuorum(operator: Operator): Promise<void> {
-  const [survivor, ...others] = operator.members as [TestMember, ...TestMember[]];
-  for (const index of [1, 2]) await operator.cluster.corrupt(index);
+  const survivor = operator.members[0]!;
+  for (const index of [1, 2]) await operator.corrupt(index);
   const situation = situationOf(operator);
-  const steps = proceduresFor(situation).lostQuorum(situation);
-  const join = steps.findIndex(({ text }) => text.includes("the next five steps")) + 1;
-  await operator.follow(steps.slice(0, join), survivor, survivor);
-  for (const other of others) await operator.follow(steps.slice(join, join + 5), other, survivor);
-  await operator.follow(steps.slice(join + 5), survivor, survivor);
+  await operator.follow(proceduresFor(situation).lostQuorum(situation), survivor, survivor);
 }
 
 const RUNS = [

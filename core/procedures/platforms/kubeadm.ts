@@ -4,6 +4,7 @@ import { inEtcdContainer, ownClient, whereToRun } from "../etcdctl.ts";
 import { selfManaged } from "../self-managed/index.ts";
 import type { Settings } from "../self-managed/service.ts";
 import { chain, continued, diagnosed, latencyFromMetrics, overSsh, step } from "../steps.ts";
+import { toolsFromImage } from "../tools-from-image.ts";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
 export const PKI = "/etc/kubernetes/pki";
@@ -26,9 +27,20 @@ const stopPods = (manifests: string, process: string): string =>
   chain(
     `mkdir -p ${STOPPED}`,
     `for file in ${MANIFESTS}/${manifests}; do\n  [ ! -e "$file" ] || mv "$file" ${STOPPED}/\ndone`,
-    `while pgrep -x ${process} > /dev/null; do sleep 1; done`,
+    `while pgrep -x ${process} > /dev/null; do echo "${process} still runs"; sleep 2; done`,
   );
 const startPods = (manifests: string): string => `mv ${STOPPED}/${manifests} ${MANIFESTS}/`;
+
+const IF_STUCK = "If it still runs after three minutes, press Ctrl-C, and check `systemctl status kubelet`.";
+
+/** admin.conf has the load balancer's address, where another host's API server may answer. */
+const WAIT_FOR_API_SERVER = chain(
+  `server=$(awk '/advertise-address.endpoint:/ {print $2}' ${MANIFESTS}/kube-apiserver.yaml | xargs)`,
+  continued(
+    'until kubectl --kubeconfig=/etc/kubernetes/admin.conf --server="https://$server"',
+    "--request-timeout=5s get --raw /readyz; do sleep 3; done",
+  ),
+);
 
 /** kubeadm writes one flag on each line, and always --name. */
 function edit(settings: Settings): string {
@@ -51,6 +63,10 @@ export const KUBEADM = selfManaged({
   })),
   howToStop: `move kube-apiserver.yaml and then etcd.yaml out of ${MANIFESTS}, and wait until each has exited`,
   hasTools: false,
+  getTools: step(
+    "On every control-plane host that lacks etcdutl, install it and etcdctl from etcd's image. This needs containerd; otherwise take the same release from https://github.com/etcd-io/etcd/releases.",
+    `command -v etcdutl || {\n${toolsFromImage().replace(/^/gm, "  ")}\n}`,
+  ),
   dataDirectory: ({ dataDirectory }) => dataDirectory || "/var/lib/etcd",
   log: (host) =>
     step(
@@ -59,37 +75,43 @@ export const KUBEADM = selfManaged({
     ),
   diskLatency: latencyFromMetrics,
   stop: (who) =>
-    step(`On the host of ${who}, stop etcd. This waits until it has exited.`, stopPods("etcd.yaml", "etcd")),
+    step(
+      `On the host of ${who}, stop etcd. This waits until it has exited. ${IF_STUCK}`,
+      stopPods("etcd.yaml", "etcd"),
+    ),
   configure: (text, settings) =>
     step(
       `${text} On its host, this edits the manifest${settings["initial-cluster"] ? "; put that value in place of INITIAL_CLUSTER" : ""}.`,
       edit(settings),
     ),
-  start: (text) => step(text, startPods("etcd.yaml")),
+  start: (text) => step(`${text} Run this where etcd was stopped.`, startPods("etcd.yaml")),
   retry: step(`The kubelet starts etcd again by itself, with the settings in ${MANIFESTS}/etcd.yaml. Check it.`),
   // Beside an API server without etcd, the kubelet blocks for a minute or more on each change of a static pod.
   controlPlane: {
     stop: (where) =>
       step(
-        `On ${where}, stop the control plane before etcd. This waits until the API server has exited, which takes about 30 seconds. Workloads keep running.`,
+        `On ${where}, stop the control plane before etcd. This waits until the API server has exited, which takes about 30 seconds. Workloads keep running. ${IF_STUCK}`,
         stopPods(CONTROL_PLANE, "kube-apiserver"),
       ),
-    start: (where) =>
+    start: (where) => [
+      step(`On ${where}, start the control plane.`, startPods(CONTROL_PLANE)),
       step(
-        `On ${where}, start the control plane. The API server needs a minute or two, and the node can be NotReady until then.`,
-        startPods(CONTROL_PLANE),
+        `On ${where}, wait for the API server. This prints errors for a minute or two, and the node can be NotReady until then. After that, press Ctrl-C, and read its log in /var/log/pods.`,
+        WAIT_FOR_API_SERVER,
       ),
+    ],
   },
   // https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
   renewCertificates: () => [
     step("On each control-plane host, renew the certificates. This cannot renew a CA.", RENEW_ALL),
     step(
-      "On one host at a time, restart the control plane and etcd. Then replace every copy of /etc/kubernetes/admin.conf.",
+      "On one host at a time, restart the control plane and etcd. This takes a minute or two, and prints errors until the API server is ready. Then replace every copy of /etc/kubernetes/admin.conf.",
       chain(
         stopPods(CONTROL_PLANE, "kube-apiserver"),
         stopPods("etcd.yaml", "etcd"),
         startPods("etcd.yaml"),
         startPods(CONTROL_PLANE),
+        WAIT_FOR_API_SERVER,
       ),
     ),
   ],

@@ -13,13 +13,13 @@ export type { Service } from "./service.ts";
 function prepareRestore(service: Service, situation: Situation): FixStep[] {
   const space = step(
     sentences(
-      "The old files are kept, so check that their volume has space for a second copy.",
+      "The old files are kept, so check on each host that their volume has space for a second copy.",
       whichDirectory(service, situation),
     ),
     `df -h ${dataPath(service, situation)} && du -sh ${dataPath(service, situation)}`,
   );
   const stop = stopAll(service, situation).filter((one) => one !== service.findData);
-  return [service.findData ?? [], space, stop].flat();
+  return [service.findData ?? [], space, service.getTools ?? [], stop].flat();
 }
 
 export function selfManaged(service: Service): Procedures {

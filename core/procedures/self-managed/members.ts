@@ -1,43 +1,16 @@
 /** Changes of the membership, as in https://etcd.io/docs/v3.6/op-guide/runtime-configuration/. No step deletes a file. */
-import { quote } from "../../base/text/shell-quote.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
 import { argument } from "../../findings/format.ts";
 import { removeMember } from "../etcdctl.ts";
 import type { Situation } from "../situation.ts";
-import { chain, keepCopy, sentences, step, subject } from "../steps.ts";
+import { keepCopy, sentences, step, subject } from "../steps.ts";
+import { join, joinOthers } from "./join.ts";
 import { resumeClients, stopAll } from "./restore.ts";
-import { checkMember, dataPath, moveAside, type Service, whichDirectory } from "./service.ts";
+import { checkMember, dataPath, type Service, whichDirectory } from "./service.ts";
 
 export function start(service: Service, situation: Situation): FixStep {
   const { text, command } = checkMember(service, situation, service.retry.text);
   return step(text, [service.retry.command, command].filter((one) => one !== "").join("\n"));
-}
-
-/** Adds a stopped member that the cluster does not list. */
-function join(service: Service, situation: Situation, who: string): FixStep[] {
-  const { name, peerUrls, isLearner } = situation;
-  const { program, note } = service.client(situation, "others");
-  const flags = `--peer-urls=${quote(peerUrls?.join(",") || "PEER_URL")}${isLearner ? " --learner" : ""}`;
-  return [
-    step(
-      sentences(`On the host of ${who}, move its files aside.`, whichDirectory(service, situation)),
-      chain(...moveAside(service, situation)),
-    ),
-    step(
-      sentences(
-        "Add it as a new member. Check the URL first: a cluster of one has no quorum until the new member runs.",
-        '"unhealthy cluster" means that another member is down, or has been connected for less than 5 seconds: start or remove that member, and repeat this.',
-        note,
-      ),
-      `${program} member add ${argument(name || "NAME")} ${flags}`,
-    ),
-    service.configure(
-      `Give ${who} --initial-cluster-state=existing, and the --initial-cluster that \`member add\` printed.`,
-      { "initial-cluster": "INITIAL_CLUSTER", "initial-cluster-state": "existing" },
-    ),
-    service.start(`Start ${who}. The leader sends it the data.`),
-    checkMember(service, situation),
-  ];
 }
 
 export function replace(service: Service, situation: Situation, isListed: boolean): FixStep[] {
@@ -75,8 +48,9 @@ export function lostQuorum(service: Service, situation: Situation): FixStep[] {
     service.configure("Remove --force-new-cluster again: any later start with it would split the cluster.", {
       "force-new-cluster": undefined,
     }),
-    service.start("Start the survivor again. Then do the next five steps for each other member, one at a time."),
-    ...join(service, { ...unnamed, others: [] }, "the other member"),
+    service.start("Start the survivor again."),
+    checkMember(service, { ...unnamed, name: survivor }),
+    ...joinOthers(service, situation),
     ...resumeClients(service, situation),
   ];
 }

@@ -7,6 +7,7 @@ import type { Snapshot } from "../procedures.ts";
 import { restoreCommand } from "../restore-command.ts";
 import type { MemberFacts, Situation } from "../situation.ts";
 import { chain, sentences, step, subject, voters } from "../steps.ts";
+import { joinOthers } from "./join.ts";
 import { checkMember, dataPath, moveAside, type Service, walPath, whichDirectory } from "./service.ts";
 
 const EVERY_HOST = "every control-plane host";
@@ -28,7 +29,7 @@ export function stopAll(service: Service, situation: Situation): FixStep[] {
 export function resumeClients({ controlPlane }: Service, { kubernetes }: Situation): FixStep[] {
   if (controlPlane !== undefined)
     return [
-      controlPlane.start(EVERY_HOST),
+      ...controlPlane.start(EVERY_HOST),
       step("On every node, restart the kubelet, which caches objects too.", "systemctl restart kubelet"),
     ];
   const start = kubernetes ? "Start" : "With Kubernetes, start";
@@ -50,11 +51,16 @@ export function restore(service: Service, given: Situation, snapshot: Snapshot):
       `Start ${members.length > 1 ? "the restored members" : subject(first)} with the same flags as before.`,
     ),
     checkMember(service, { ...first, connect: situation.connect }),
-    ...(mayHaveMore
-      ? [step("If the cluster had more members, move their files aside, and add them one by one with `member add`.")]
-      : []),
+    ...(mayHaveMore ? addRest(service, situation) : []),
     ...resumeClients(service, situation),
   ];
+}
+
+/** The steps are spelled out if no member is known, and the platform has commands for them. */
+function addRest(service: Service, situation: Situation): FixStep[] {
+  return situation.others === undefined && service.start("").command !== ""
+    ? joinOthers(service, situation)
+    : [step("If the cluster had more members, move their files aside, and add them one by one with `member add`.")];
 }
 
 /** It restores inside the data directory, which may be a mount point, and moves nothing unless the restore succeeded. */
@@ -93,9 +99,10 @@ function restoreStep(
   );
   const notes =
     member === members[0]
-      ? [service.hasTools ? "" : download(minor), ...restoreNotes(minor, situation.kubernetes)]
+      ? [service.hasTools || service.getTools ? "" : download(minor), ...restoreNotes(minor, situation.kubernetes)]
       : [];
-  if (member === members[0] && members.length > 1)
+  if (members.length === 1) notes.push(`Run it in a directory that has ${file}.`);
+  else if (member === members[0])
     notes.push(
       `Copy the new ${file} to every host first, over any earlier one.`,
       "If a host is gone, leave it out of every --initial-cluster.",

@@ -18,6 +18,8 @@ export interface Service
   readonly client: Client;
   /** whether etcd's tools are on the host */
   readonly hasTools: boolean;
+  /** how to get them without a download */
+  readonly getTools?: FixStep;
   /** how to find the data directory, where its path on the host is not etcd's --data-dir */
   readonly findData?: FixStep;
   readonly stop: (who: string) => FixStep;
@@ -28,7 +30,7 @@ export interface Service
   /** Starts a member that has failed by itself, and that no step has stopped. */
   readonly retry: FixStep;
   /** a control plane on the members' own hosts, which is stopped before them, and started after them */
-  readonly controlPlane?: { stop(where: string): FixStep; start(where: string): FixStep };
+  readonly controlPlane?: { stop(where: string): FixStep; start(where: string): FixStep[] };
 }
 
 export function dataPath(service: Pick<Service, "dataDirectory">, member: MemberFacts, ...parts: string[]): string {
