@@ -47,8 +47,9 @@ function isLeftByFailedStart(
   ofLogs: readonly Cause[],
   directories: readonly DirectoryReport[],
 ): boolean {
+  // A database that etcd has only just created has no buckets, and so no index.
   const isUnused = directories.some(
-    ({ path, member, appliedIndex, starts }) =>
+    ({ path, member, appliedIndex = 0, starts }) =>
       members.includes(member || path) && appliedIndex === 0 && starts === "as-new-member",
   );
   return id === "wal-missing" && isUnused && ofLogs.some((cause) => BEFORE_WAL.has(cause.id));

@@ -104,6 +104,18 @@ describe.skipIf(process.platform === "win32")("diagnose without arguments", () =
     });
   });
 
+  it("does not take the empty database of a failed join for a lost WAL", async () => {
+    const { causes, directories } = await reportOn({
+      files: {
+        [MANIFEST]: manifest("/data"),
+        [`${POD}/0.log`]: sample("kubeadm/etcd-cannot-join"),
+        "/data/member/snap/db": "",
+      },
+    });
+    expect(directories).toMatchObject([{ starts: "as-new-member" }]);
+    expect(causes.map(({ id }) => id)).toEqual(["member-not-added"]);
+  });
+
   it.each<[string, Tree["files"], string]>([
     ["a flag", { [`${UNITS}/etcd.service`]: unit("ExecStart=/bin/etcd --data-dir /a/%H") }, `/a/${hostname()}`],
     [
