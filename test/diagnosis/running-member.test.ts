@@ -1,4 +1,4 @@
-/** A healthy member is not reported as damaged because its files changed while they were read or copied. */
+/** A healthy member must not seem damaged because its files changed while they were read or copied. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -31,7 +31,7 @@ describe.skipIf(!version.installed)("a running member (needs real etcd)", () => 
   });
   afterAll(() => cluster.end());
 
-  it("is not judged by a copy that was made together with its log", async () => {
+  it("is not reported as damaged in a copy that was made together with its log", async () => {
     await bash("tar -czf m1.tar.gz -C copy .");
     const { causes, directories, verdict } = await reportOn("m1.tar.gz");
     expect(causes).toEqual([]);
@@ -39,19 +39,19 @@ describe.skipIf(!version.installed)("a running member (needs real etcd)", () => 
     expect(verdict).toContain("m1.tar.gz/data was not checked, because etcd was writing to it.");
   });
 
-  it("is not judged by an archive that is cut off", async () => {
+  it("is not reported as damaged in an archive that is cut off", async () => {
     await bash("tar -cf whole.tar m1.etcd/member/snap/db; head -c 8K whole.tar > cut.tar");
     const { causes, verdict } = await reportOn("cut.tar");
     expect([causes, verdict]).toEqual([[], expect.stringMatching(/archive is cut off or corrupt.* Copy it again/)]);
   });
 
-  it("is judged if the log comes from elsewhere, or shows that etcd had stopped", async () => {
+  it("is reported as damaged if the log comes from elsewhere, or shows that etcd had stopped", async () => {
     expect((await reportOn("copy/etcd.log", "copy/data")).causes).toMatchObject([{ id: "wal-corrupt" }]);
     await bash("tar -czf stopped.tar.gz stopped.log -C copy data");
     expect((await reportOn("stopped.tar.gz")).causes).toMatchObject([{ id: "wal-corrupt" }]);
   });
 
-  it("is judged if its database and its WAL are missing, which no copy explains", async () => {
+  it("is reported as damaged if its database and its WAL are missing, which no copy explains", async () => {
     await bash("tar -czf no-db.tar.gz -C copy --exclude=db --exclude=wal .");
     expect((await reportOn("no-db.tar.gz")).causes).toMatchObject([{ id: "wal-missing" }]);
   });
