@@ -23,8 +23,6 @@ describeOnRealHosts("a lab's kubeadm hosts behave as real hosts", (hosts) => {
   let labPlatform: Platform;
 
   beforeAll(async () => {
-    // A preflight check of `kubeadm join` needs this setting, which a reboot resets.
-    await hosts.run("cp3", "echo 1 > /proc/sys/net/ipv4/ip_forward");
     labPlatform = await startLab(labHosts);
   }, LIMIT_MS);
   afterAll(() => labHosts.close());
