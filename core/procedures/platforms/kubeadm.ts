@@ -31,7 +31,11 @@ const stopPods = (manifests: string, process: string): string =>
   );
 const startPods = (manifests: string): string => `mv ${STOPPED}/${manifests} ${MANIFESTS}/`;
 
-const IF_STUCK = "If it still runs after three minutes, press Ctrl-C, and check `systemctl status kubelet`.";
+/** A kubelet that has started while no API server answered, as after a reboot in an incident, stops no pod. */
+const ifStuck = (kill: string): string =>
+  `If it still runs after two minutes, the kubelet is stuck: press Ctrl-C, run \`${kill}\`, and repeat this step.`;
+const RESTART_KUBELET =
+  "If etcd does not start within a minute, run `systemctl restart kubelet`, which leaves containers running.";
 
 /** admin.conf has the load balancer's address, where another host's API server may answer. */
 const WAIT_FOR_API_SERVER = chain(
@@ -76,7 +80,7 @@ export const KUBEADM = selfManaged({
   diskLatency: latencyFromMetrics,
   stop: (who) =>
     step(
-      `On the host of ${who}, stop etcd. This waits until it has exited. ${IF_STUCK}`,
+      `On the host of ${who}, stop etcd. This waits until it has exited. ${ifStuck("pkill -x etcd")}`,
       stopPods("etcd.yaml", "etcd"),
     ),
   configure: (text, settings) =>
@@ -84,13 +88,13 @@ export const KUBEADM = selfManaged({
       `${text} On its host, this edits the manifest${settings["initial-cluster"] ? "; put that value in place of INITIAL_CLUSTER" : ""}.`,
       edit(settings),
     ),
-  start: (text) => step(`${text} Run this where etcd was stopped.`, startPods("etcd.yaml")),
+  start: (text) => step(`${text} Run this where etcd was stopped. ${RESTART_KUBELET}`, startPods("etcd.yaml")),
   retry: step(`The kubelet starts etcd again by itself, with the settings in ${MANIFESTS}/etcd.yaml. Check it.`),
   // Beside an API server without etcd, the kubelet blocks for a minute or more on each change of a static pod.
   controlPlane: {
     stop: (where) =>
       step(
-        `On ${where}, stop the control plane before etcd. This waits until the API server has exited, which takes about 30 seconds. Workloads keep running. ${IF_STUCK}`,
+        `On ${where}, stop the control plane before etcd. This waits until the API server has exited, which takes about 30 seconds. Workloads keep running. ${ifStuck("pkill -KILL '^kube-(apiserver|controller|scheduler)'")}`,
         stopPods(CONTROL_PLANE, "kube-apiserver"),
       ),
     start: (where) => [
