@@ -208,6 +208,7 @@ describe("the layout of a directory", () => {
       "etcd-9.db.age": AGE,
       "etcd-9.db.sha256": "0a",
       "pki-9.tar.gz": gzipSync(await tar({ "pki/ca.crt": "a" })),
+      "pki-10.tar.gz.age": AGE,
       SHA256SUMS: "",
       "Thumbs.db": "x",
     };

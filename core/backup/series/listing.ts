@@ -117,8 +117,12 @@ function backupsAmong(entries: readonly Entry[]): Entry[] {
   const readable = new Set(entries.filter(({ content }) => content === "database").map(({ name }) => name));
   const shapes = new Set([...readable].map(shapeOf));
   return entries.filter(({ name, content }) => {
-    // An encrypted copy beside its original.
-    if (content === "opaque") return !readable.has(name.replace(/\.\w+$/, ""));
+    if (content === "opaque") {
+      const inner = name.replace(/\.\w+$/, "");
+      // An encrypted copy beside its original is no further backup.
+      if (readable.has(inner)) return false;
+      return readable.size === 0 || shapes.has(shapeOf(inner)) || /etcd|snapshot|\.db\b/i.test(posix.basename(name));
+    }
     if (content !== "other" && content !== "unfinished") return true;
     const finalName = name.replace(UNFINISHED, "");
     return shapes.has(shapeOf(finalName)) || SNAPSHOT_NAME.test(posix.basename(finalName));
