@@ -192,3 +192,12 @@ it("asks for the alarms of releases that do not log them", async () => {
   });
   expect((await serving("3.5.37")).notes).toEqual([]);
 });
+
+it("ends a NOSPACE alarm of etcd 3.6 if the refusals stop soon after a defragmentation", async () => {
+  const refusal = (second: number): string => zap(second, "failed to apply request", { error: "etcdserver: no space" });
+  const before = [start(0, "m1", { "etcd-version": "3.6.17" }), ready(1), refusal(10), zap(20, "finished defragment")];
+  const later = [start(2000, "m1", { "etcd-version": "3.6.17" }), ready(2001)];
+  expect(await causesOf(...before, refusal(25), ...later)).toEqual([]);
+  expect(await causesOf(...before, refusal(25))).toEqual(["nospace"]);
+  expect(await causesOf(...before, refusal(1500), ...later)).toEqual(["nospace"]);
+});

@@ -11,6 +11,10 @@ const SHORT_RUN_MS = 15 * 60_000;
 const INCIDENT_MS = 2000;
 /** A running member takes a moment to learn that it was removed. */
 const REMOVAL_MS = 10_000;
+/** An operator disarms the alarm within this time after a defragmentation. */
+const DISARM_MS = 10 * 60_000;
+/** Kubernetes writes every few seconds, so this long without a refusal shows that writes succeed. */
+const NO_REFUSAL_MS = 60_000;
 const DISORDER_MS = { min: 60_000, max: 180 * 86_400_000 } as const;
 /** Members start one after the other, so each briefly lacks its peers. */
 const STARTUP_NOISE: readonly Meaning[] = ["no-quorum", "peer-unreachable"];
@@ -179,10 +183,15 @@ export class History {
         return this.isAfter(this.last(context, id === "nospace" ? "NOSPACE" : "CORRUPT"), hit);
       case "defragmented":
         // Without a line for the disarmed alarm, this is the last sign of the fix.
-        return !this.logsAlarms && this.isAfter(this.last(context), hit);
+        return !this.logsAlarms && (this.isAfter(this.last(context), hit) || this.stoppedAfterDefragmentation(hit));
       default:
         return this.isAfter(this.last(context), hit);
     }
+  }
+
+  /** Writes are still refused between the defragmentation and `alarm disarm`. */
+  private stoppedAfterDefragmentation(refusal: Hit): boolean {
+    return interval(this.last("defragmented"), refusal) < DISARM_MS && interval(refusal, this.end) > NO_REFUSAL_MS;
   }
 
   private isInLaterRun(later: Hit | undefined, hit: Hit): boolean {
