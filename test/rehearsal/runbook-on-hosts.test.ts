@@ -85,7 +85,7 @@ class Incidents {
     // An earlier attempt was interrupted before the start.
     await cluster.hosts.run(
       cluster.voters[0]!.host,
-      `stop_etcd && set_setting quota-backend-bytes ${2 * layouts.QUOTA}`,
+      `stop_control_plane && stop_etcd && set_setting quota-backend-bytes ${2 * layouts.QUOTA}`,
     );
     await operator.follow([...raise, operator.step("NOSPACE", "Disarm")]);
     expect(new Set(quotas())).toEqual(new Set([String(2 * layouts.QUOTA)]));

@@ -166,6 +166,12 @@ describe.runIf(process.platform === "linux")("the triage (needs bash)", () => {
       "3000 5 leader DATA LOST: not the cluster of the backup",
     ],
     ["an expired certificate", expired, "", "- - - no answer: certificate has expired"],
+    [
+      "a timeout",
+      "echo 'Failed to get the status (context deadline exceeded)'; false",
+      "",
+      "- - - no answer: deadline exceeded",
+    ],
     ["another error", "echo warning; echo Error: timeout; false", "", "- - - no answer: Error: timeout"],
   ])("shows %s beside the backup, within 120 columns", (_, answer, value, row) => {
     const lines = triage(`etcdctl() { if [ "$1" = get ]; then echo "${value}"; else ${answer}; fi; }`)
@@ -176,6 +182,12 @@ describe.runIf(process.platform === "linux")("the triage (needs bash)", () => {
       ...input.profile.members.map(({ clientUrl }) => `${clientUrl} ${row}`),
     ]);
     expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(120);
+  });
+
+  it("reports an expired certificate although no member answers", () => {
+    expect(triage("etcdctl() { false; }; openssl() { echo Certificate will expire; }")).toMatch(
+      /no answer.*\nOn this host, a certificate has expired: \/etc\/pki\/host.crt\n$/,
+    );
   });
 
   it("says that etcdctl is missing", () => {

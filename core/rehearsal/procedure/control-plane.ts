@@ -38,7 +38,7 @@ export function stopControlPlane(input: ProcedureInput, note = ""): Step[] {
       id: "stop-control-plane",
       title: "Stop the control plane",
       why:
-        "It caches state that etcd may no longer have. Workloads keep running. This can take a minute or two, so paste it " +
+        "It caches state that etcd may no longer have. Workloads keep running. This can take a minute, so paste it " +
         `on all hosts at once. ${note}`.trim(),
       actions: controlPlane(STOP_CONTROL_PLANE),
       verify: CHECKS_ITSELF,

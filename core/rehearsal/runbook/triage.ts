@@ -43,6 +43,13 @@ function tlsVariables({ members }: ClusterProfile): string[] {
   return all.length === 0 ? [] : [variable("CACERT", "ca"), variable("CERT", "cert"), variable("KEY", "key")];
 }
 
+/** Members that restart with expired certificates have no quorum, and then do not even complete a TLS handshake. */
+const EXPIRY_CHECK = [
+  `if openssl x509 -noout -checkend 0 -in "$ETCDCTL_CERT" 2> /dev/null | grep -q 'will expire'; then`,
+  '  echo "On this host, a certificate has expired: $ETCDCTL_CERT"',
+  "fi",
+];
+
 /** An API server writes to an empty cluster, which can therefore overtake a young backup. Its kube-system has a new UID. */
 function dataChecks({ profile, backup }: ProcedureInput): string[] {
   const older = `[ "$(field Revision)" -ge ${backup.revision} ] || problem='DATA LOST: older than the backup'`;
@@ -75,14 +82,15 @@ function triageScript(input: ProcedureInput): string {
     `for url in ${urls.map(quote).join(" ")}; do`,
     "  export ETCDCTL_ENDPOINTS=$url",
     "  if ! status=$(etcdctl endpoint status -w fields 2>&1); then",
-    `    cause=$(grep -oE "$causes" <<< "$status" || tail -1 <<< "$status")`,
-    `    row "$url" - - - "no answer: $(head -1 <<< "$cause" | tail -c 50)" && continue`,
+    `    cause=$(grep -oE "$causes" <<< "$status" || grep -o 'deadline exceeded' <<< "$status" || tail -1 <<< "$status")`,
+    `    row "$url" - - - "no answer: $(head -1 <<< "$cause" | cut -c-50)" && continue`,
     "  fi",
     `  case $(field Leader) in 0) role=- ;; "$(field MemberID)") role=leader ;; *) role=follower ;; esac`,
     "  problem=$(field Errors | grep -oE 'alarm:[A-Z]+|no leader' | sort -u | xargs)",
     ...dataChecks(input).map((line) => `  ${line}`),
     '  row "$url" "$(field Revision)" $(($(field DBSize) / 1048576)) "$role" "${problem:-none}"',
     "done",
+    ...(profile.members.some(({ tls }) => tls !== null) ? EXPIRY_CHECK : []),
   ];
   return ["(", ...lines.map((line) => `  ${line}`), ")"].join("\n");
 }

@@ -1,10 +1,12 @@
 # Observing the control plane.
 
-# This looks at command lines: the kernel keeps only 15 characters of a name, and Calico's
+# This matches command lines: the kernel keeps only 15 characters of a name, and Calico's
 # kube-controllers begins with the same ones as kube-controller-manager.
+CONTROL_PLANE_PROCESSES='^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)'
+
 control_plane_has_stopped() {
   local processes
-  processes=$(pgrep -lf '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)' | xargs)
+  processes=$(pgrep -lf "$CONTROL_PLANE_PROCESSES" | xargs)
   [ -z "$processes" ] || refuse "These processes still run: $processes."
 }
 
