@@ -1,6 +1,6 @@
 # Prometheus alerts on the metrics of `quorum-lab backup check --metrics-file`.
 # The limits suit a daily backup that is checked within 12 hours. Test changes with:
-#   promtool test rules etcd-backup.rules.test.yaml
+#   promtool test rules etcd-backup.rules_test.yaml
 groups:
   - name: etcd-backup
     rules:

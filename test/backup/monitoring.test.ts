@@ -133,7 +133,7 @@ describe("--metrics-file", () => {
   it("has every metric and label value that the alert rules and their tests use, as do the docs", () => {
     const written = text("healthy");
     const names = (source: string): string[] => [...new Set(source.match(/quorum_lab_backup_\w+/g))].sort();
-    const rules = example("etcd-backup.rules.yaml") + example("etcd-backup.rules.test.yaml");
+    const rules = example("etcd-backup.rules.yaml") + example("etcd-backup.rules_test.yaml");
     const labels = [...rules.matchAll(/\b(rule|level)=~?"(.*?)"/g)].flatMap(([, label, values]) =>
       values!.split("|").map((value) => `${label}="${value}"`),
     );
@@ -157,7 +157,7 @@ describe("the examples", () => {
   it.skipIf(promtool === "")("promtool accepts the alert rules, and their tests pass (PEER_PROMTOOL)", async () => {
     for (const args of [
       ["check", "rules", "examples/etcd-backup.rules.yaml"],
-      ["test", "rules", "examples/etcd-backup.rules.test.yaml"],
+      ["test", "rules", "examples/etcd-backup.rules_test.yaml"],
     ])
       expect(await outcomeOf(promtool, args)).toMatchObject({
         code: 0,
@@ -166,7 +166,7 @@ describe("the examples", () => {
   });
 
   it("each alert has a test in which it fires, and one in which it does not", () => {
-    const { tests } = parse(example("etcd-backup.rules.test.yaml")) as {
+    const { tests } = parse(example("etcd-backup.rules_test.yaml")) as {
       tests: { alert_rule_test: { alertname: string; exp_alerts?: unknown }[] }[];
     };
     const tested = tests

@@ -1,4 +1,4 @@
-# Run with: promtool test rules etcd-backup.rules.test.yaml
+# Run with: promtool test rules etcd-backup.rules_test.yaml
 # A test's clock starts at 0, so a timestamp of 0 means "at the start of the test".
 rule_files:
   - etcd-backup.rules.yaml
