@@ -92,7 +92,8 @@ export class ApiserverService implements RunningService {
   get ports(): readonly number[] {
     const at = this.start.args.findIndex((word) => /^--secure-port(=|$)/.test(word));
     const value = at < 0 ? undefined : (/=(.*)$/.exec(this.start.args[at]!)?.[1] ?? this.start.args[at + 1]);
-    return this.isReady ? [value === undefined ? APISERVER_PORT : Number(value)] : [];
+    const port = value === undefined ? APISERVER_PORT : Number(value);
+    return this.isReady && Number.isInteger(port) ? [port] : [];
   }
 
   /** Stopped by SIGSTOP. */

@@ -31,7 +31,7 @@ export interface Substitutions {
  */
 type Place = "word" | "argument" | "assignment";
 
-const HOMES: Readonly<Record<string, string>> = { root: "/root" };
+const HOMES: ReadonlyMap<string, string> = new Map([["root", "/root"]]);
 
 export class Expander {
   constructor(
@@ -211,7 +211,7 @@ export class Expander {
     const home = (name: string): string | undefined => {
       const { variables, cwd } = this.shell;
       if (name === "") return variables.text("HOME") ?? "/root";
-      return name === "+" ? cwd : name === "-" ? variables.text("OLDPWD") : HOMES[name];
+      return name === "+" ? cwd : name === "-" ? variables.text("OLDPWD") : HOMES.get(name);
     };
     const turned = (part: string, last: boolean): string => {
       const match = /^~([\w+-]*)(?=\/|$)/.exec(part);

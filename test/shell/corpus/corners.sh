@@ -230,6 +230,8 @@ wait -n -p which; echo "$?"; [ "$which" = "$p" ] && echo same
 trap 'trap "echo second" EXIT; echo first; false' EXIT; exit 0
 ### simultaneous signals
 trap 'echo a' USR1; trap 'echo b' USR2; kill -USR1 $$; kill -USR2 $$; kill -s USR1 $$; kill -10 $$; echo end
+### kill with a missing or invalid signal
+kill -n; echo "code $?"; kill -s; echo "code $?"; kill -s -n; echo "code $?"; kill -NONE 1; echo "code $?"
 ### a trap of a child that gets a signal
 bash -c 'trap "echo child; exit 9" TERM; echo ready; while :; do sleep 0.02; done' > out & p=$!
 until grep -q ready out 2> /dev/null; do sleep 0.02; done; kill "$p"; wait "$p"; echo "$?"; cat out
@@ -252,6 +254,10 @@ printf '1\n2\n3\n4\n' > f; cb() { echo "at $1: $2"; }; mapfile -t -c 2 -C cb a <
 IFS=', ' read -r a b c <<< ' 1 , 2,,3 , 4 '; echo "[$a][$b][$c]"; IFS=: read -r a b <<< '1:2:3:'; echo "[$a][$b]"; IFS=: read -r a b <<< '1:2:'; echo "[$a][$b]"
 ### getopts with grouped options, called twice
 f() { local OPTIND=1 o; while getopts :ab:c o "$@"; do echo "$o ${OPTARG-}"; done; shift $((OPTIND - 1)); echo "rest $*"; }; f -acb x y; f -b; f -d -- -a; f x -a
+### getopts after a return in the middle of grouped options
+f() { local OPTIND=1 o; getopts ab o "$@"; echo "$o $OPTIND"; }; f -ab; f -a; f -ba; f -ab
+### names of JavaScript properties as a user and as a character class
+echo ~constructor ~__proto__; echo a | tr '[:constructor:]' b; echo "code $?"
 ### type and command -v of everything
 f() { :; }; alias l=ls; for n in f cd for ls none l; do type -t "$n"; command -v "$n"; done; type -a echo | head -n 1
 ### the output of export, readonly and declare

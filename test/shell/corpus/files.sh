@@ -211,6 +211,10 @@ printf cd | dd of=kept oflag=append conv=notrunc status=noxfer
 dd if=kept bs=4096 skip=1 count=3 iflag=skip_bytes,count_bytes status=none; echo
 printf abc | dd bs=8 conv=sync status=none | wc -c
 dd if=kept of=missing conv=nocreat; truncate -s 1m large; stat -c %s large
+### lengths that no file can have
+touch f; for size in 99999999999999999999 /0 %0; do truncate -s $size f 2> /dev/null; echo "code $?"; done
+truncate -s /0 f; fallocate -l 99999999999999999999 f 2> /dev/null; echo "code $?"
+dd if=/dev/null of=f bs=1 seek=99999999999999999999 2> /dev/null; echo "code $?"; wc -c f
 ### cmp -s is silent about a missing file
 touch a; cmp -s a missing; echo $?
 ### columns of ls are as wide as their longest names

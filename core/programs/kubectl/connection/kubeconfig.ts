@@ -76,7 +76,7 @@ export class Kubeconfig {
       if (!Array.isArray(list)) continue;
       for (const entry of list) {
         if (!isPlainObject(entry)) continue;
-        const name = String(entry["name"]);
+        const name = textAt(entry, "name");
         const value = entry[INNER[section]];
         if (this[section].some((one) => one.name === name)) continue;
         this[section].push({ name, value: isPlainObject(value) ? value : {}, file });

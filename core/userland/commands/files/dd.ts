@@ -7,7 +7,7 @@ import type { Commands, ShellCommand } from "../command.ts";
 import { throwIfDiskFull, syncFile } from "../shared/fault-effects.ts";
 import { openWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
-import { bytesOf } from "../shared/sizes.ts";
+import { bytesOf, fileLength } from "../shared/sizes.ts";
 import { closeSync, existsSync, truncateSync } from "../../../base/platform/permissions/fs.ts";
 import { withUsage, section } from "../shared/help.ts";
 
@@ -61,6 +61,7 @@ const dd: ShellCommand = async (io, shell) => {
   try {
     if (of !== undefined && of !== "/dev/null") {
       target = openWithUmask(io, of, existsSync(io.path(of)) || output("conv", "nocreat") ? "r+" : "w");
+      start = fileLength(start);
       // without notrunc, everything after the write position is lost
       if (!output("conv", "notrunc")) truncateSync(io.path(of), start);
       if (output("oflag", "append")) start = statOf(io, of)?.size ?? 0;

@@ -6,7 +6,7 @@ import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { openWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
-import { bytesOf } from "../shared/sizes.ts";
+import { bytesOf, fileLength } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { closeSync, fstatSync, ftruncateSync } from "../../../base/platform/confinement/fs.ts";
 
@@ -27,7 +27,7 @@ function fallocate(call: Tool): void {
     const file = openWithUmask(call.io, name, statOf(call.io, name) === undefined ? "w" : "r+");
     try {
       const { size } = fstatSync(file);
-      if (!call.has("n") && offset + length > size) ftruncateSync(file, offset + length);
+      if (!call.has("n") && offset + length > size) ftruncateSync(file, fileLength(offset + length));
     } finally {
       closeSync(file);
     }

@@ -3,7 +3,7 @@ import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { writeWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
-import { bytesOf } from "../shared/sizes.ts";
+import { bytesOf, fileLength } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { truncateSync } from "../../../base/platform/permissions/fs.ts";
@@ -29,6 +29,7 @@ function truncate(call: Tool): void {
   const [, sign, text] = /^([-+<>/%]?)(.*)$/s.exec(given ?? "+0")!;
   const size = bytesOf(text!);
   if (size === undefined) throw new ToolError(`Invalid number: ‘${given!}’`);
+  if (size === 0 && (sign === "/" || sign === "%")) throw new ToolError("division by zero");
   const known = model === undefined ? undefined : statOf(io, model);
   if (model !== undefined && known === undefined)
     throw new ToolError(`cannot stat ${quoted(model)}: ${missingFileReason(io, model)}`);
@@ -37,7 +38,7 @@ function truncate(call: Tool): void {
     if (before === undefined && call.has("c")) continue;
     try {
       if (before === undefined) writeWithUmask(io, name, Buffer.alloc(0));
-      truncateSync(io.path(name), CHANGED[sign!]!(known?.size ?? before ?? 0, size));
+      truncateSync(io.path(name), fileLength(CHANGED[sign!]!(known?.size ?? before ?? 0, size)));
     } catch (error) {
       call.fail(`cannot open ${quoted(name)} for writing: ${fileError(error)}`);
     }

@@ -11,6 +11,12 @@ export function bytesOf(text: string): number | undefined {
   return Number(digits) * (kind === "B" ? 1000 : 1024) ** (LETTERS.indexOf(unit.toUpperCase() || "-") + 1);
 }
 
+/** @throws EFBIG, as a file system does, for a length that Node.js would reject with an error of its own */
+export function fileLength(bytes: number): number {
+  if (bytes > Number.MAX_SAFE_INTEGER) throw Object.assign(new Error("file too large"), { code: "EFBIG" });
+  return bytes;
+}
+
 /** Rounds up like `du -h` and `ls -h`, with one decimal place below ten. */
 export function shortSize(bytes: number, base = 1024): string {
   let value = bytes;

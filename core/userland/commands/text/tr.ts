@@ -44,7 +44,7 @@ function listOf(text: string): Listed {
   while (at < set.length) {
     const named = /^\[:(\w*):\]/.exec(set.slice(at));
     if (named !== null) {
-      const known = CLASSES[named[1]!];
+      const known = Object.hasOwn(CLASSES, named[1]!) ? CLASSES[named[1]!] : undefined;
       if (known === undefined) throw new ToolError(`invalid character class ‘${named[1]!}’`);
       bytes.push(...BYTES.filter((byte) => known.test(String.fromCharCode(byte))));
       at += named[0].length;

@@ -215,7 +215,7 @@ function sums({ argv, shell, fail }: BuiltinCall): number {
 }
 
 /** The position of the next option within a word like -abc. OPTIND only counts words. */
-const places = new WeakMap<object, { word: number; letter: number }>();
+const places = new WeakMap<object, { word: number; text: string; letter: number }>();
 
 function getopts({ argv, shell }: BuiltinCall): number {
   const [, options, name, ...given] = argv;
@@ -226,7 +226,8 @@ function getopts({ argv, shell }: BuiltinCall): number {
   const words = given.length > 0 ? given : shell.positional;
   const at = Math.min(Number(shell.variables.text("OPTIND") ?? 1), words.length + 1);
   const before = places.get(shell);
-  let letter = before?.word === at ? before.letter : 1;
+  // a function can return in the middle of a word, and be called again with other arguments
+  let letter = before?.word === at && before.text === words[at - 1] ? before.letter : 1;
   const set = (found: string, value: string | undefined, next: number): void => {
     shell.variables.set(name, found);
     if (value === undefined) shell.variables.unset("OPTARG");
@@ -245,7 +246,7 @@ function getopts({ argv, shell }: BuiltinCall): number {
   const known = option === ":" ? -1 : options.indexOf(option, options.startsWith(":") ? 1 : 0);
   const quiet = options.startsWith(":");
   const stay = (): number => {
-    places.set(shell, { word: rest === "" ? at + 1 : at, letter: rest === "" ? 1 : letter });
+    places.set(shell, { word: rest === "" ? at + 1 : at, text: word, letter: rest === "" ? 1 : letter });
     return rest === "" ? at + 1 : at;
   };
   if (known < 0) {

@@ -94,7 +94,6 @@ async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
 
 function kill({ argv, shell, run, out, fail }: BuiltinCall): number {
   const words = argv.slice(1);
-  let signal: string | undefined = "TERM";
   if (words[0] === "-l" || words[0] === "-L") {
     if (words.length === 1)
       out(`${SIGNALS.map((name, at) => `${String(at + 1).padStart(2)}) SIG${name}`).join("\n")}\n`);
@@ -106,13 +105,14 @@ function kill({ argv, shell, run, out, fail }: BuiltinCall): number {
     }
     return status;
   }
-  if (words[0] === "-s" || words[0] === "-n") [, signal] = [words.shift(), signalOf(words.shift() ?? "")];
-  else if (/^-./.test(words[0] ?? "") && words[0] !== "--") signal = signalOf(words.shift()!.slice(1));
+  let given = "TERM";
+  if (words[0] === "-s" || words[0] === "-n") {
+    if (words.length === 1) return fail(`${words[0]}: option requires an argument`);
+    given = words.splice(0, 2)[1]!;
+  } else if (/^-./.test(words[0] ?? "") && words[0] !== "--") given = words.shift()!.slice(1);
   if (words[0] === "--") words.shift();
-  if (signal === undefined)
-    return fail(
-      `${argv.find((word, at) => at > 0 && word !== "-s" && word !== "-n")!.replace(/^-/, "")}: invalid signal specification`,
-    );
+  const signal = signalOf(given);
+  if (signal === undefined) return fail(`${given}: invalid signal specification`);
   if (words.length === 0) {
     shell.say(2, "kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]\n");
     return 2;
