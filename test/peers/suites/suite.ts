@@ -54,6 +54,13 @@ export interface Result {
   readonly output: string;
 }
 
+/** Go reports PASS for a test whose subtests were all skipped. Such a test has checked nothing, so it counts as skipped. */
+export function verdictOf(test: string, stdout: string): Verdict {
+  const verdict = (new RegExp(`^--- (PASS|FAIL|SKIP): ${test} `, "m").exec(stdout)?.[1] ?? "FAIL") as Verdict;
+  const hasSubtest = (wanted: Verdict): boolean => stdout.includes(`    --- ${wanted}: ${test}/`);
+  return verdict === "PASS" && hasSubtest("SKIP") && !hasSubtest("PASS") ? "SKIP" : verdict;
+}
+
 async function built(name: SuiteName): Promise<string> {
   const pins = createHash("sha256").update(readFileSync(join(here, "go.sum")));
   const program = join(cache, `${name}-${pins.digest("hex").slice(0, 8)}`);
@@ -119,10 +126,7 @@ export class Suite {
     const { stdout, stderr } = await run(command, args, { cwd: this.cwd, env, maxBuffer: 1 << 28 }).catch(
       (error: { stdout: string; stderr: string }) => error,
     );
-    return {
-      verdict: (new RegExp(`^--- (PASS|FAIL|SKIP): ${test} `, "m").exec(stdout)?.[1] ?? "FAIL") as Verdict,
-      output: stdout + stderr,
-    };
+    return { verdict: verdictOf(test, stdout), output: stdout + stderr };
   }
 
   close(): void {
