@@ -125,8 +125,13 @@ describe("a database file", () => {
             }
             if (!readOnly) {
               const writer = database.beginWrite();
-              writer.root.createBucketIfAbsent(Buffer.from("key")).put(Buffer.from("new"), Buffer.alloc(100));
-              await writer.commit();
+              try {
+                writer.root.createBucketIfAbsent(Buffer.from("key")).put(Buffer.from("new"), Buffer.alloc(100));
+                await writer.commit();
+              } finally {
+                // close() waits for open transactions
+                writer.rollback();
+              }
             }
           } finally {
             await database.close();

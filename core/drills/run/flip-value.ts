@@ -10,8 +10,8 @@ import { nodeDisk } from "../../base/platform/node/disk.ts";
  */
 export async function flipValue(path: string, key: string, value: string): Promise<boolean> {
   const database = await Database.open(nodeDisk, path, {});
+  const transaction = database.beginWrite();
   try {
-    const transaction = database.beginWrite();
     const bucket = transaction.bucket(Buffer.from("key"));
     let newest: { revision: Buffer; record: KeyValue } | undefined;
     for (const { key: revision, value: bytes } of bucket?.entries() ?? []) {
@@ -19,14 +19,13 @@ export async function flipValue(path: string, key: string, value: string): Promi
       if (record.key.toString() === key)
         newest = { revision: Buffer.from(revision), record: { ...record, key: Buffer.from(record.key) } };
     }
-    if (newest === undefined) {
-      transaction.rollback();
-      return false;
-    }
+    if (newest === undefined) return false;
     bucket!.put(newest.revision, KeyValue.encode({ ...newest.record, value: Buffer.from(value) }));
     await transaction.commit();
     return true;
   } finally {
+    // close() waits for open transactions
+    transaction.rollback();
     await database.close();
   }
 }

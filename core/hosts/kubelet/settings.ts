@@ -1,4 +1,5 @@
 /** Reads the kubelet's flags and configuration file, and reports settings that prevent it from starting. */
+import { goErrnoText, readErrorText } from "../../base/platform/errno-text.ts";
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { fieldNotices, fieldsOf, flagNotices } from "../../kubernetes/settings/notices.ts";
@@ -65,8 +66,10 @@ export function kubeletSettings(
   try {
     config = file === undefined ? {} : readConfig(decodeYaml(readFileSync(tree.real(file))));
   } catch (error) {
-    const missing = `failed to read kubelet config file "${file!}", error: open ${file!}: no such file or directory`;
-    const why = (error as NodeJS.ErrnoException).code === "ENOENT" ? missing : tree.shownText((error as Error).message);
+    const why =
+      goErrnoText(error) === undefined
+        ? tree.shownText((error as Error).message)
+        : `failed to read kubelet config file "${file!}", error: ${readErrorText(file!, error)}`;
     throw new StartupError(
       `failed to load kubelet config file, path: ${file!}, error: failed to load Kubelet config file ${file!}, error ${why}`,
       {
