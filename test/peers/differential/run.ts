@@ -163,6 +163,7 @@ class Run {
       return undefined;
     }
     if (step.kind === "call" && step.method.name === "Compact") await this.watchersCaughtUp();
+    if (step.kind === "call" && step.method.name === "Status") await this.realAppliedIndexCaughtUp(step);
     const [theirs, mine] = await Promise.all([this.ask(step, this.real), this.ask(step, this.ours)]);
     this.learn(step, theirs, mine);
     const answer = comparable(step, mine, this.ours);
@@ -262,7 +263,17 @@ class Run {
     await pause(Math.max(0, this.lastHistoryWatchAt + CATCHING_UP_MS - performance.now()));
   }
 
-  private async until(holds: () => boolean, patienceMs = ANSWER_MS): Promise<boolean> {
+  /** Real etcd answers a write before it advances its applied index, so a Status request can arrive in between. */
+  private async realAppliedIndexCaughtUp(status: Step & { kind: "call" }): Promise<void> {
+    await this.until(async () => {
+      const [body] = (await this.ask(status, this.real)).bodies;
+      if (body === undefined) return true;
+      const { raftIndex, raftAppliedIndex } = decodeValues(status.method.response, body);
+      return raftAppliedIndex === raftIndex;
+    }, SAME_MS);
+  }
+
+  private async until(holds: () => boolean | Promise<boolean>, patienceMs = ANSWER_MS): Promise<boolean> {
     return (await within(holds, { timeoutMs: patienceMs, intervalMs: 2 })) === true;
   }
 
