@@ -133,7 +133,7 @@ describeWithEach("mixed clusters with etcd", ["3.7.1"], ({ minor, etcd: theirs }
     if ((await cluster.leader()) === follower) await cluster.lead(first!);
     await follower!.stop("SIGKILL");
     const writer = new Writer([first!.clientUrl, second!.clientUrl], 32);
-    await writer.more(kept + 600, 45_000);
+    await writer.more(kept + 600);
     await follower!.start(cluster.initialCluster, "new", extra);
     await follower!.ready();
     await writer.more(50);

@@ -108,7 +108,7 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       );
       await writer.more(100);
       await behind.stop("SIGKILL");
-      await writer.more(catchUp + 700, 90_000);
+      await writer.more(catchUp + 700);
       await cluster.lead(leader!);
       await restart(behind);
       await behind.said(/"msg":"applied snapshot/, 60_000);

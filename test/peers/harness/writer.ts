@@ -28,15 +28,19 @@ export class Writer {
     for (let worker = 0; worker < workerCount; worker++) this.workers.push(this.work(worker));
   }
 
-  /** Resolves when `count` more keys have been acknowledged. */
+  /**
+   * Resolves when `count` more keys have been acknowledged. The timeout applies to each write, because the rate of
+   * writes depends on the computer.
+   */
   async more(count: number, timeoutMs = 30_000): Promise<void> {
     const goal = this.acknowledged.length + count;
     this.goal = Math.max(this.goal, goal);
-    await waitUntil(
-      () => this.acknowledged.length >= goal,
-      () => `only ${this.acknowledged.length} of ${goal} puts were acknowledged`,
-      { timeoutMs, intervalMs: 10 },
-    );
+    for (let reached = this.acknowledged.length; reached < goal; reached = this.acknowledged.length)
+      await waitUntil(
+        () => this.acknowledged.length > reached,
+        () => `the writes stalled after ${reached} of ${goal} puts`,
+        { timeoutMs, intervalMs: 10 },
+      );
   }
 
   async stop(): Promise<void> {
