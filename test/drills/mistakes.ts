@@ -47,7 +47,9 @@ export const MISTAKES: readonly Mistake[] = [
     where: "etcd",
     // The member starts late, as on a busy computer, so that the drill's own checks have ended by then.
     // etcd does not start if its initial-cluster is outdated, as it is after a solution that removes members.
-    script: `members=$(etcdctl member list | cut -d, -f3,4 | sed "s/^ //; s/, /=/" | paste -s -d,)
+    // It also refuses to join in the last seconds of a downgrade, until the leader has ended the downgrade.
+    script: `while curl -s http://$(hostname -i):2380/downgrade/enabled | grep -q true; do sleep 0.5; done
+      members=$(etcdctl member list | cut -d, -f3,4 | sed "s/^ //; s/, /=/" | paste -s -d,)
       [ -z "$members" ] || sed -i "s|^initial-cluster:.*|initial-cluster: $members|" /etc/etcd/etcd.conf.yml
       systemctl stop etcd; rm -r /var/lib/etcd/member
       mkdir -p /etc/systemd/system/etcd.service.d
