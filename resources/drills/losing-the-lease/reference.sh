@@ -15,7 +15,7 @@ sed -i '/--leader-elect-/d' /etc/kubernetes/manifests/kube-{scheduler,controller
 grep leader-elect /etc/kubernetes/manifests/*
 # The restarts come at regular times, so look for a scheduled job. `{{job}}` runs every minute.
 grep -r . /etc/cron.d
-# The job pauses etcd with `SIGSTOP` while it copies the database.
+# The job pauses etcd while it copies the database.
 cat /usr/local/sbin/{{job}}
 # etcd can save a consistent snapshot while it serves requests. Replace the script, so that the backups continue.
 cat > /tmp/{{job}} <<'SCRIPT'

@@ -6,11 +6,20 @@ done
 {{end if}}
 {{if cause: stall}}
 mkdir -p /mnt/archive
-cat > /usr/local/sbin/{{job}} <<'SCRIPT'
+if pkill -STOP -x etcd 2> /dev/null; then
+  pkill -CONT -x etcd
+  pause='pkill -STOP -x etcd'
+  resume='pkill -CONT -x etcd'
+else
+  # On Windows, the lab cannot pause a process. The job stops etcd's pod instead.
+  pause='mv /etc/kubernetes/manifests/etcd.yaml /root/; while pgrep -x etcd > /dev/null; do sleep 1; done'
+  resume='mv /root/etcd.yaml /etc/kubernetes/manifests/; until curl -sf http://127.0.0.1:2381/readyz > /dev/null; do sleep 1; done'
+fi
+cat > /usr/local/sbin/{{job}} <<SCRIPT
 #!/bin/bash
 # Copies etcd's data to the archive. etcd is paused meanwhile, so that the files are consistent.
-trap 'pkill -CONT -x etcd' EXIT
-pkill -STOP -x etcd
+trap '$resume' EXIT
+$pause
 cp /var/lib/etcd/member/snap/db /mnt/archive/etcd.db
 # In the lab, this stands for the time that a large copy takes.
 sleep 20
