@@ -197,6 +197,12 @@ describe("drained", () => {
     expect(await look(["old cordoned", "old", "new"], [{ name: "web", since: 1 }])).toMatch(/^failed: m1 still ran/);
   });
 
+  it("ignores a pod that arrived just after the cordon, even if the Node was written again", async () => {
+    const history = ["old", "old cordoned", "old cordoned", "new cordoned"];
+    expect(await look(history, [{ name: "web", since: 3 }])).toMatch(/^passed/);
+    expect(await look(history, [{ name: "web", since: 2 }])).toMatch(/^failed: m1 still ran/);
+  });
+
   it("fails before the upgrade, without a drain, after a late drain and after a cordon alone", async () => {
     expect(await look(["old cordoned"])).toMatch(/^failed: the kubelet of m1 is old/);
     expect(await look(["old", "new"])).toMatch(/^failed: m1 was not drained/);

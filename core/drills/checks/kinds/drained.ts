@@ -40,25 +40,29 @@ const evaluate: Evaluate = async (args, inspector) => {
   const event = `its kubelet was upgraded to ${version}`;
   const advice = "install the old kubelet again and upgrade it after kubectl drain";
   let upgradedAt: number | undefined;
+  let cordonedAt: number | undefined;
   for await (const { object, revision } of historyOf(node, inspector)) {
     const found = textAt(object, "status.nodeInfo.kubeletVersion");
-    if (found === version) upgradedAt = revision;
+    const isCordoned = at(object, "spec.unschedulable") === true;
+    if (cordonedAt !== undefined) {
+      // A cordoned Node is written again, for example to add its taint. The drain follows the first of these writes.
+      if (!isCordoned || (await inspector.isCompacted(revision))) break;
+      cordonedAt = revision;
+    } else if (found === version) upgradedAt = revision;
     else if (upgradedAt === undefined)
       return bad(`the kubelet of ${node} is ${found}; drain the node, then upgrade the kubelet`);
     // a script can uncordon the node before the new kubelet reports, so any cordon under the old version counts
-    else if (at(object, "spec.unschedulable") === true) {
-      // A pod that arrived after the cordon, or after that uncordon, is not one that the drain left behind.
-      const cordoned = new Set((await podsOn(node, revision, inspector)).map(identityOf));
-      const pods = await podsOn(node, upgradedAt, inspector);
-      const left = pods.filter((pod) => cordoned.has(identityOf(pod)) && isEvictable(pod));
-      if (left.length === 0) return good(`${node} was drained before ${event}`);
-      return bad(
-        `${node} still ran ${plural(left.length, "pod")}, such as ${left[0]!.metadata.name!}, when ${event}; ${advice}`,
-      );
-    }
+    else if (isCordoned) cordonedAt = revision;
   }
+  if (upgradedAt === undefined) return bad(`there is no node ${node}`);
+  if (cordonedAt === undefined) return bad(`${node} was not drained before ${event}; ${advice}`);
+  // A pod that arrived after the cordon, or after that uncordon, is not one that the drain left behind.
+  const cordoned = new Set((await podsOn(node, cordonedAt, inspector)).map(identityOf));
+  const pods = await podsOn(node, upgradedAt, inspector);
+  const left = pods.filter((pod) => cordoned.has(identityOf(pod)) && isEvictable(pod));
+  if (left.length === 0) return good(`${node} was drained before ${event}`);
   return bad(
-    upgradedAt === undefined ? `there is no node ${node}` : `${node} was not drained before ${event}; ${advice}`,
+    `${node} still ran ${plural(left.length, "pod")}, such as ${left[0]!.metadata.name!}, when ${event}; ${advice}`,
   );
 };
 
