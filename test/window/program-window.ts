@@ -14,6 +14,7 @@ import { addressOf } from "./program-address.ts";
 
 const screens = resolve("test/screens");
 export const programIsBuilt = existsSync(QUORUM_LAB);
+export const isInElectron = process.env["WINDOW_IN"] === "electron";
 
 interface Shown {
   readonly page: Page;
@@ -104,7 +105,7 @@ export class ProgramWindow {
         if (message.type() === "error" && !/WebSocket/.test(message.text())) errors.push(message.text());
       });
     };
-    const shown = await (process.env["WINDOW_IN"] === "electron" ? inElectron : inChromium)(args, base, watch);
+    const shown = await (isInElectron ? inElectron : inChromium)(args, base, watch);
     return new ProgramWindow(base, shown, errors);
   }
 

@@ -10,7 +10,7 @@ import { LessonLibrary } from "../../core/lessons/library.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { LessonPlayer } from "./lesson-player.ts";
-import { ProgramWindow, programIsBuilt } from "./program-window.ts";
+import { isInElectron, ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 const PATIENCE = { timeout: 120_000 };
 const everyOffer = process.env["WELCOME"] === "all";
@@ -134,6 +134,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(await rebuilt.count()).toBe(0);
       // Resume is disabled until the lesson has been left, because the reload would cut it off.
       await window.reloading(async () => {
+        // The desktop app has no WebSocket on which the request could be held back.
+        if (isInElectron) return player.press("lesson-leave");
         const disabled = await page.evaluate(`(async () => {
           const find = (id) => document.querySelector("[data-testid=" + id + "]");
           const { send } = WebSocket.prototype;
