@@ -9,6 +9,7 @@ import { app, BrowserWindow, dialog } from "electron";
 import type { LabBackend, MultiLabBackend } from "../core/contract/backend.ts";
 import { surviveUncaughtErrors } from "../core/base/platform/node/uncaught-errors.ts";
 import { nameSources } from "../core/base/platform/node/source-stack.ts";
+import { setThreadDirectory } from "../core/base/platform/node/thread-files.ts";
 import { thisBuild } from "../core/cli/build-identity.ts";
 import { userDataDirectory, windowSettings } from "../core/cli/directories.ts";
 import { openManager, type OpenedManager, type StartOptions } from "../core/cli/open-manager.ts";
@@ -28,6 +29,7 @@ const here = dirname(fileURLToPath(import.meta.url));
  * commands share them.
  */
 const dist = app.isPackaged ? process.resourcesPath : dirname(here);
+setThreadDirectory(join(dist, "lib"));
 /** How long members get to exit at quit. After that they are terminated with the app. */
 const CLOSE_MS = 10_000;
 const settings = windowSettings();

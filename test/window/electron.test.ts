@@ -313,11 +313,13 @@ describe.skipIf(electronPath === undefined)(
         );
     });
 
-    test("installed, it runs members, an API server and a second lab; members exit with it, even on SIGKILL, and keep their data", async () => {
+    test("installed, it runs members, jq, an API server and a second lab; members exit with it, even on SIGKILL, and keep their data", async () => {
       const first = await openedInstalled();
       let app = first;
       try {
         await typed(first.page, "etcdctl put kept here", "OK");
+        // jq runs in a worker thread of the main process, whose file is outside the archive.
+        await typed(first.page, "etcdctl get kept -w json | jq -r '\"found \" + (.count | tostring)'", "found 1");
         await typed(
           first.page,
           "systemctl start kube-apiserver; until kubectl get namespace kube-system -o name; do sleep 0.3; done",

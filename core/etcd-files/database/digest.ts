@@ -1,14 +1,13 @@
 /** Verifies the SHA-256 that `etcdctl snapshot save` appends to a database. Only a restore does so in etcd itself. */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
+import { threadFile } from "../../base/platform/node/thread-files.ts";
 import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 import type { PageFile } from "./page-file.ts";
 
 /** Below this size, starting a thread takes longer than hashing. */
 const THREAD_BYTES_MIN = 8 * 1024 * 1024;
-const SLICE_BYTES = 1024 * 1024;
 
 export interface Digest {
   readonly status: "valid" | "invalid" | "none" | "unverified";
@@ -20,8 +19,6 @@ export interface Digest {
 export interface DigestOptions {
   /** false: the file is not hashed, and a digest that it has is "unverified" */
   readonly verifyDigest?: boolean;
-  /** false in a bundle that does not have digest-thread.mjs beside it, such as Electron's main process */
-  readonly hashInThread?: boolean;
 }
 
 export interface DigestCheck {
@@ -32,7 +29,7 @@ export interface DigestCheck {
   stop(): Promise<unknown>;
 }
 
-/** A large file is hashed while the caller reads its pages: in a thread, or else between its turns. */
+/** A large file is hashed in a thread while the caller reads its pages. */
 export function startDigestCheck(file: PageFile, options: DigestOptions): DigestCheck {
   const finished = (digest: Digest): DigestCheck => ({
     result: Promise.resolve(digest),
@@ -50,29 +47,12 @@ export function startDigestCheck(file: PageFile, options: DigestOptions): Digest
   });
   if (bytes < THREAD_BYTES_MIN)
     return finished(compare(createHash("sha256").update(file.read(0, bytes)).digest("hex")));
-  if (options.hashInThread === false) return hashInSlices(file, bytes, compare);
   const hashed = new Float64Array(new SharedArrayBuffer(8));
-  const worker = new Worker(new URL("digest-thread.mjs", import.meta.url), {
+  const worker = new Worker(threadFile(new URL("digest-thread.mjs", import.meta.url)), {
     workerData: { fd: file.fd, bytes, hashed },
   });
   const result = once(worker, "message").then(([hex]) => compare(hex as string));
   // The caller awaits it only after reading the pages.
   result.catch(() => {});
   return { result, progress: () => hashed[0]! / bytes, stop: () => worker.terminate() };
-}
-
-function hashInSlices(file: PageFile, bytes: number, compare: (computed: string) => Digest): DigestCheck {
-  let [done, stopped] = [0, false];
-  const run = async (): Promise<Digest> => {
-    const hash = createHash("sha256");
-    for (; done < bytes; done += SLICE_BYTES) {
-      await setImmediate();
-      if (stopped) break;
-      hash.update(file.read(done, Math.min(SLICE_BYTES, bytes - done)));
-    }
-    return compare(hash.digest("hex"));
-  };
-  const result = run();
-  const settled = result.catch(() => {});
-  return { result, progress: () => Math.min(1, done / bytes), stop: () => ((stopped = true), settled) };
 }

@@ -8,7 +8,7 @@ import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 export async function withVerified<T>(real: string, read: (database: BackupDatabase) => Promise<T>): Promise<T> {
   // The backup reader's own errors would name the path on this computer, not a `DiskError`'s code.
   await (await nodeDisk.open(real, "read")).close();
-  const database = await openDatabase(real, { hashInThread: false });
+  const database = await openDatabase(real);
   try {
     return await read(database);
   } finally {

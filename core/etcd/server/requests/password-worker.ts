@@ -1,5 +1,6 @@
 /** Runs bcrypt in a worker thread, which starts on first use and stops with the member. */
 import { Worker } from "node:worker_threads";
+import { threadFile } from "../../../base/platform/node/thread-files.ts";
 import { bcryptCost, type Passwords } from "../../auth/passwords.ts";
 import { Code, EtcdError, StatusError } from "../../../base/proto/errors.ts";
 
@@ -55,7 +56,7 @@ export class PasswordWorker implements Passwords {
   }
 
   private start(): Worker {
-    const worker = new Worker(new URL("password-thread.mjs", import.meta.url), { name: "bcrypt" });
+    const worker = new Worker(threadFile(new URL("password-thread.mjs", import.meta.url)), { name: "bcrypt" });
     worker.on("message", ({ id, answer }: { readonly id: number; readonly answer: string | boolean }) => {
       const waiting = this.waiting.get(id);
       this.waiting.delete(id);

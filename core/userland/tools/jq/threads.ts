@@ -3,6 +3,7 @@
  * is kept for the next call.
  */
 import { MessageChannel, Worker } from "node:worker_threads";
+import { threadFile } from "../../../base/platform/node/thread-files.ts";
 
 export interface Run {
   readonly argv: readonly string[];
@@ -35,7 +36,7 @@ const idle = new Set<JqThread>();
 class JqThread {
   private readonly answered = new Int32Array(new SharedArrayBuffer(4));
   private readonly channel = new MessageChannel();
-  private readonly worker = new Worker(new URL("jq-thread.mjs", import.meta.url), {
+  private readonly worker = new Worker(threadFile(new URL("jq-thread.mjs", import.meta.url)), {
     name: "jq",
     workerData: { answered: this.answered, answers: this.channel.port2 },
     transferList: [this.channel.port2],
