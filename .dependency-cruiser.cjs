@@ -172,7 +172,7 @@ const may = {
     "userland/tools/text",
     "programs",
   ],
-  "userland/tools/jq": ["programs"],
+  "userland/tools/jq": ["base/platform", "programs"],
   "userland/tools/yq": ["base/platform", "userland/tools/jq", "userland/tools/text", "programs"],
   "userland/tools/text": ["base/platform", "base/expressions", "programs"],
   "userland/tools/grep": ["base/platform", "base/expressions", "userland/tools/text", "programs"],
