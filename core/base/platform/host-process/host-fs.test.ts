@@ -75,7 +75,7 @@ it("has every function that the commands of a host import, and they start only t
   // A thread or a child process has Node's own `node:fs`. test/guards/quorum-lab-on-hosts.test.ts shows that diagnose
   // does not start journalctl on a lab's host.
   expect(text.match(/new Worker\([^,]*|.*node:child_process|.*\bexecFile\b[^,\n]*/g)).toEqual([
-    'new Worker(new URL("digest-thread.mjs"',
+    'new Worker(threadFile(new URL("digest-thread.mjs"',
     'import { execFile } from "node:child_process',
     '    const { stdout } = await promisify(execFile)("journalctl"',
   ]);
