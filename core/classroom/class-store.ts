@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { isRunning } from "../base/platform/node/is-running.ts";
+import { isRunning } from "../base/platform/node/process-status.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import type { AddedClass, ClassItem, ClassView } from "../contract/classroom.ts";
 import { DrillFormatError } from "../drills/format/drill.ts";

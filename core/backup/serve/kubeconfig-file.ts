@@ -1,7 +1,7 @@
 /** The file of `--kubeconfig`. It might be the user's ~/.kube/config, so only a file written here is ever replaced. */
 import { lstatSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { goError } from "../../base/platform/errno-text.ts";
-import { isRunning } from "../../base/platform/node/is-running.ts";
+import { isRunning } from "../../base/platform/node/process-status.ts";
 import { BackupError } from "../../etcd-files/backup-error.ts";
 
 /** kubectl drops comments when it rewrites a file, so a file with this line has not been changed by it. */

@@ -4,7 +4,7 @@ import { open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
-import { isRunning } from "../../base/platform/node/is-running.ts";
+import { isRunning } from "../../base/platform/node/process-status.ts";
 import { formatBytes } from "../../base/text/numbers.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Chunks, RegularFile } from "./chunks.ts";

@@ -216,6 +216,23 @@ describe("the library", () => {
     unlock();
     expect(readdirSync(directory)).toEqual(["lab.json"]);
   });
+  it.skipIf(process.platform !== "linux")("takes over the lock of a zombie, but not of a stopped process", () => {
+    const directory = catalog.directoryOf(catalog.create("a", shape));
+    const holder = spawn("sleep", ["infinity"], { stdio: "ignore" });
+    onTestFinished(() => void holder.kill("SIGKILL"));
+    const status = () => readFileSync(`/proc/${holder.pid}/stat`, "latin1").split(" ");
+    // The wait is synchronous, because the event loop would reap the zombie.
+    const signal = (name: NodeJS.Signals, state: string) => {
+      holder.kill(name);
+      while (status()[2] !== state) spawnSync("sleep", ["0.01"]);
+    };
+    writeFileSync(join(directory, "lab.lock"), `${holder.pid} ${status()[21]}`);
+    signal("SIGSTOP", "T");
+    expect(() => lockLab(directory)).toThrow(`is open in process ${holder.pid}`);
+    signal("SIGKILL", "Z");
+    lockLab(directory)();
+    expect(readdirSync(directory)).toEqual(["lab.json"]);
+  });
 });
 
 const hasLocks =

@@ -12,7 +12,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import { isRunning } from "../../base/platform/node/is-running.ts";
+import { isRunning, startOf } from "../../base/platform/node/process-status.ts";
 import { InputError, parseInputJson } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import { isHeld, isLocked, lockFileNow, locksHold } from "../../base/platform/node/file-lock.ts";
@@ -357,15 +357,5 @@ function release(path: string, text: string): void {
     if (readFileSync(path, "utf8") === text) rmSync(path, { force: true });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-  }
-}
-
-/** A process's start time in clock ticks since boot (field 22 of /proc/PID/stat); "" if not available. */
-function startOf(pid: number): string {
-  try {
-    const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
-    return stat.slice(stat.lastIndexOf(")") + 2).split(" ")[19] ?? "";
-  } catch {
-    return "";
   }
 }

@@ -1,8 +1,0 @@
-/** Whether a process with this ID exists, even if it belongs to another user. */
-export function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
-  }
-}
