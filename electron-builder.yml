@@ -29,8 +29,11 @@ extraResources:
       - lib/*.{js,mjs,wasm}
       - package.json
       - "!lib/api.js"
-  - LICENSE
-  - NOTICE
+  # With a bare pattern, electron-builder scans the whole checkout, and fails if a file disappears meanwhile.
+  - from: LICENSE
+    to: LICENSE
+  - from: NOTICE
+    to: NOTICE
 electronLanguages:
   - en-US
   - en

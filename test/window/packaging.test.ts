@@ -7,6 +7,7 @@ import { programFor, readOptions } from "../../electron/options.ts";
 
 interface BuilderConfig {
   readonly files: readonly string[];
+  readonly extraResources: readonly (string | { readonly from: string })[];
   readonly mac: { readonly minimumSystemVersion: string };
 }
 
@@ -15,6 +16,11 @@ describe("the packaged app", () => {
 
   test("does not package node_modules, including just-bash's optional runtimes", () => {
     expect(config.files).toContain("!node_modules/**");
+  });
+
+  test("takes its resources from named paths, so that packaging does not scan the whole checkout", () => {
+    const sources = config.extraResources.map((resource) => (typeof resource === "string" ? "." : resource.from));
+    expect(sources).not.toContain(".");
   });
 
   test("the docs name the version of Electron that is shipped, and the oldest macOS that it runs on", () => {
