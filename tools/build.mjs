@@ -47,7 +47,7 @@ const SHELL_LIBRARY = "just-bash";
 /** Worker threads and the process that reads backups: Node starts each from its own file, not through a launcher. */
 const THREADS = [
   "core/lab/backups/backup-reader.ts",
-  "core/etcd-files/database/digest-thread.mjs",
+  "core/recovery/etcd-files/database/digest-thread.mjs",
   "core/etcd/server/requests/password-thread.mjs",
   "core/userland/tools/jq/jq-thread.mjs",
 ];

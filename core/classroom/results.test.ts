@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { zip } from "../backup/testing/containers.ts";
+import { zip } from "../recovery/backup/testing/containers.ts";
 import { type Attempt, type Progress, readProgress, saveLesson } from "../drills/progress.ts";
 import { chosenName, exportResults } from "./learner.ts";
 import { overview } from "./overview.ts";

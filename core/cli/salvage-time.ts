@@ -1,9 +1,9 @@
 /** Finds the revision for `quorum-lab salvage --at`. */
 import { statSync } from "node:fs";
-import { Backup } from "../backup/backup.ts";
-import { revisionAt } from "../backup/history/moment.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { HistorySources } from "../salvage/inputs.ts";
+import { Backup } from "../recovery/backup/backup.ts";
+import { revisionAt } from "../recovery/backup/history/moment.ts";
+import { BackupError } from "../recovery/etcd-files/backup-error.ts";
+import type { HistorySources } from "../recovery/salvage/inputs.ts";
 import type { BackupCall } from "./backup/command.ts";
 import { checkTime } from "./backup/moment.ts";
 import { UsageError } from "./syntax/usage-error.ts";

@@ -1,6 +1,6 @@
 /** `quorum-lab salvage`. */
-import { salvage } from "../salvage/index.ts";
-import { salvageText } from "../salvage/text.ts";
+import { salvage } from "../recovery/salvage/index.ts";
+import { salvageText } from "../recovery/salvage/text.ts";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import type { BackupCall } from "./backup/command.ts";

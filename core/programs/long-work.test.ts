@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished, vi } from "vitest";
-import { fixtureBytes, TestBackups } from "../backup/testing/backups.ts";
+import { fixtureBytes, TestBackups } from "../recovery/backup/testing/backups.ts";
 import { plainAddressBook } from "../base/platform/address-book.ts";
 import { nextTurn } from "../base/platform/next-turn.ts";
 import { auger } from "./auger/index.ts";

@@ -1,7 +1,7 @@
 /** `quorum-lab backup diff` on the backups of a real cluster. */
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
+import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 
 const files = new TestBackups();

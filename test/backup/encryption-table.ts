@@ -2,7 +2,7 @@
  * Encryption configurations for one cluster, and what kube-apiserver does with each. A start is slow, so a row that
  * reads combines several harmless oddities. Every other row has one mistake.
  */
-import { configText, IDENTITY, keyOf, provider, type Rule } from "../../core/backup/check/testing/keys.ts";
+import { configText, IDENTITY, keyOf, provider, type Rule } from "../../core/recovery/backup/check/testing/keys.ts";
 import type { Outcome } from "./real-api-server.ts";
 
 const ROTATED = "aescbckey-2026-03-04T09:15:27Z";

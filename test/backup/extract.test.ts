@@ -1,7 +1,7 @@
 /** `quorum-lab backup extract` on the backups of a real cluster. */
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
+import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import type { ExtractReport } from "../../core/contract/backups.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { FIXTURES, TestBackups, type Write } from "../../core/backup/testing/backups.ts";
+import { FIXTURES, TestBackups, type Write } from "../../core/recovery/backup/testing/backups.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
 import { quorumLabSync } from "../shell/quorum-lab.ts";
 

@@ -1,8 +1,8 @@
 /** `quorum-lab backup history`, and the options for an earlier moment, on a purged WAL without Kubernetes. */
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
-import { RecordedCluster } from "../../core/history/testing/recorded-cluster.ts";
-import { put, remove } from "../../core/salvage/testing/directories.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
+import { RecordedCluster } from "../../core/recovery/history/testing/recorded-cluster.ts";
+import { put, remove } from "../../core/recovery/salvage/testing/directories.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 
 const files = new TestBackups();

@@ -1,7 +1,7 @@
 /** An afternoon on a real cluster: routine writes, a host with a wrong clock, and a person's mistakes. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, vi } from "vitest";
-import { remove } from "../../core/backup/extract/clean.ts";
+import { remove } from "../../core/recovery/backup/extract/clean.ts";
 import type { Random } from "../../core/base/platform/random.ts";
 import type { KubeObject } from "../../core/kubernetes/schema/index.ts";
 import { PATIENCE } from "./real-cluster.ts";

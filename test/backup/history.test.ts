@@ -1,11 +1,11 @@
 /** The history of a real cluster whose etcd has been compacted and has purged its WAL, compared with what a watch saw. */
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { Backup } from "../../core/backup/backup.ts";
-import { clockOf } from "../../core/backup/history/clock.ts";
+import { Backup } from "../../core/recovery/backup/backup.ts";
+import { clockOf } from "../../core/recovery/backup/history/clock.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { quote } from "../../core/base/text/shell-quote.ts";
-import { isUnknown, UNKNOWN_OR_ABSENT } from "../../core/etcd-files/database/read-record.ts";
+import { isUnknown, UNKNOWN_OR_ABSENT } from "../../core/recovery/etcd-files/database/read-record.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { run } from "../peers/harness/run.ts";

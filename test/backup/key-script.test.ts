@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
-import { extractKeys } from "../../core/backup/key-script/index.ts";
-import { TestBackups, type Write } from "../../core/backup/testing/backups.ts";
+import { extractKeys } from "../../core/recovery/backup/key-script/index.ts";
+import { TestBackups, type Write } from "../../core/recovery/backup/testing/backups.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { havePeers, needsPeers, realEtcd, realEtcdctl } from "../peers/harness/programs.ts";
 import { outcomeOf, run } from "../peers/harness/run.ts";

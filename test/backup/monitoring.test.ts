@@ -4,9 +4,9 @@ import { mkdtempSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { TestSeries } from "../../core/backup/testing/series.ts";
+import { TestSeries } from "../../core/recovery/backup/testing/series.ts";
 import type { SeriesReport } from "../../core/contract/backup-series.ts";
-import { DAY_MS, HOUR_MS } from "../../core/findings/thresholds.ts";
+import { DAY_MS, HOUR_MS } from "../../core/recovery/findings/thresholds.ts";
 import { outcomeOf } from "../peers/harness/run.ts";
 import { QUORUM_LAB, quorumLab } from "../shell/quorum-lab.ts";
 

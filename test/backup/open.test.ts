@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import type { BackendFrame, CommandName, Commands } from "../../core/contract/protocol.ts";
 import { missing, needs, start } from "../shell/quorum-lab.ts";
 

@@ -5,9 +5,9 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
-import { BackupError } from "../../core/etcd-files/backup-error.ts";
-import type { Checked } from "../../core/backup/check/testing/checks.ts";
-import { secret } from "../../core/backup/check/testing/keys.ts";
+import { BackupError } from "../../core/recovery/etcd-files/backup-error.ts";
+import type { Checked } from "../../core/recovery/backup/check/testing/checks.ts";
+import { secret } from "../../core/recovery/backup/check/testing/keys.ts";
 import { REAL_VERSIONS } from "../diagnosis/real-members.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { ORIGINAL, TABLE } from "./encryption-table.ts";

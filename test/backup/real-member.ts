@@ -1,7 +1,7 @@
 /** One member of real etcd, and a shell in which the commands that `backup check` prints run as they are. */
 import { rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { type Checked, TestChecks } from "../../core/backup/check/testing/checks.ts";
+import { type Checked, TestChecks } from "../../core/recovery/backup/check/testing/checks.ts";
 import type { RealVersion } from "../diagnosis/real-members.ts";
 import { MemberProcess } from "../peers/harness/member-process.ts";
 import { freePorts } from "../peers/harness/ports.ts";

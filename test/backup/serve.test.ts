@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { parse } from "yaml";
-import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
+import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { realKubectl, realKubectls } from "../kube/real-kubectl.ts";
 import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 

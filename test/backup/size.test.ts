@@ -1,7 +1,7 @@
 /** `quorum-lab backup size`, and its estimates against real etcd's compaction and defragmentation. */
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { join } from "node:path";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 import type { SizeReport } from "../../core/contract/backups.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";

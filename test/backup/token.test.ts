@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { TestChecks } from "../../core/backup/check/testing/checks.ts";
-import { bootstrapWith, configOf, encrypted, secret } from "../../core/backup/check/testing/keys.ts";
+import { TestChecks } from "../../core/recovery/backup/check/testing/checks.ts";
+import { bootstrapWith, configOf, encrypted, secret } from "../../core/recovery/backup/check/testing/keys.ts";
 import { realKubectl, realKubectls } from "../kube/real-kubectl.ts";
 import { run } from "../peers/harness/run.ts";
 import { QUORUM_LAB, quorumLab, quorumLabOrThrow, start } from "../shell/quorum-lab.ts";

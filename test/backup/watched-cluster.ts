@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { ifUnchanged, putOp } from "../../core/salvage/testing/directories.ts";
+import { ifUnchanged, putOp } from "../../core/recovery/salvage/testing/directories.ts";
 import { run } from "../peers/harness/run.ts";
 import { PATIENCE, RealCluster } from "./real-cluster.ts";
 import { Truth } from "./truth.ts";

@@ -1,8 +1,8 @@
 /** Makes a large snapshot and data directory from copies of a real cluster's objects. */
 import { renameSync, statSync, truncateSync } from "node:fs";
 import { join } from "node:path";
-import type { BackupDatabase } from "../../core/etcd-files/database/index.ts";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
+import type { BackupDatabase } from "../../core/recovery/etcd-files/database/index.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { DIGEST_BYTES } from "../../core/base/platform/snapshot-digest.ts";
 import { PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";

@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
-import { ifUnchanged, putOp } from "../../core/salvage/testing/directories.ts";
+import { ifUnchanged, putOp } from "../../core/recovery/salvage/testing/directories.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { run } from "../peers/harness/run.ts";
 import { builtProgram } from "./pair.ts";

@@ -1,8 +1,8 @@
 /** The states of a single member's data directory, and what etcd and the diagnosis must make of each. */
 import { closeSync, copyFileSync, openSync, readFileSync, renameSync, rmSync, truncateSync, writeSync } from "node:fs";
 import { basename, join } from "node:path";
-import { scanWal } from "../../core/data-directory/wal-scan.ts";
-import { PageFile } from "../../core/etcd-files/database/page-file.ts";
+import { scanWal } from "../../core/recovery/data-directory/wal-scan.ts";
+import { PageFile } from "../../core/recovery/etcd-files/database/page-file.ts";
 import type { DirectoryReport } from "../../core/contract/diagnosis.ts";
 import { databaseName, snapIndex } from "../../core/etcd/snap/snap-file.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";

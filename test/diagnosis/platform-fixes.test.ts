@@ -4,8 +4,8 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
-import { diagnose } from "../../core/diagnosis/index.ts";
-import { proceduresFor, restoreSteps, type Situation } from "../../core/procedures/index.ts";
+import { diagnose } from "../../core/recovery/diagnosis/index.ts";
+import { proceduresFor, restoreSteps, type Situation } from "../../core/recovery/procedures/index.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { MANIFESTS } from "../rehearsal/runbook-harness/host-files.ts";
 import { kubeadmPods, type Layout, plainUnits, type TestMember } from "../rehearsal/runbook-harness/layouts.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { bootstrapRecord, TestChecks } from "../../core/backup/check/testing/checks.ts";
+import { bootstrapRecord, TestChecks } from "../../core/recovery/backup/check/testing/checks.ts";
 import { writeTar } from "../../core/userland/tar-archive.ts";
 import { outcomeOf } from "../peers/harness/run.ts";
 import { QUORUM_LAB, quorumLab, start } from "../shell/quorum-lab.ts";

@@ -1,7 +1,7 @@
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { FIXTURES } from "../../core/backup/testing/backups.ts";
+import { FIXTURES } from "../../core/recovery/backup/testing/backups.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { checkGuide } from "./guide.ts";
 import { openTerminal, type Terminal } from "./terminal.ts";
@@ -19,7 +19,7 @@ const SAMPLE_NOTE = `> **This is a sample. Do not run its commands on your hosts
 > With \`--auto\` instead of \`--skip-rehearsal\`, the runbook also has the result and the times of each rehearsed procedure.`;
 
 const PREFLIGHT_NOTE = `> The sample leaves out the script, which is long. It begins with the facts about the cluster, and the rest is copied from
-> [these files](../../core/rehearsal/procedure/preflight/shell).`;
+> [these files](../../core/recovery/rehearsal/procedure/preflight/shell).`;
 
 /** Adds the notes, and replaces what changes with each day, each release and each edit of the preflight. */
 function sampleOf(runbook: string): string {

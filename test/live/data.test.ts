@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { AlarmRequest_AlarmAction, AlarmType } from "../../core/base/proto/gen/etcdserverpb.ts";
-import { observe, reportOf } from "../../core/live/index.ts";
+import { observe, reportOf } from "../../core/recovery/live/index.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { describeWithEach } from "../peers/harness/real-etcds.ts";
 import { run } from "../peers/harness/run.ts";

@@ -2,7 +2,7 @@
 import { expect, onTestFinished } from "vitest";
 import { AuthService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import type { LiveReport } from "../../core/live/report.ts";
+import type { LiveReport } from "../../core/recovery/live/report.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { outcomeOf, type RunOptions } from "../peers/harness/run.ts";
 import type { Release } from "../peers/real-etcd/releases.ts";

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { Database } from "../../core/etcd/bbolt/database.ts";
 import { encodeRevision } from "../../core/etcd/mvcc/revision.ts";
 import { nodeDisk } from "../../core/base/platform/node/disk.ts";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 
 const ALLOWED = [
   {
-    file: "core/etcd-files/input/limits.test.ts",
+    file: "core/recovery/etcd-files/input/limits.test.ts",
     title: /a file without permission \(not as root\)$/,
     reason: "CI runs as root, who can read every file",
   },

@@ -4,8 +4,8 @@
  */
 import { beforeEach, expect, it, vi } from "vitest";
 import type { Cause, DiagnosisReport, FixStep } from "../../core/contract/diagnosis.ts";
-import { inEtcdContainer } from "../../core/procedures/etcdctl.ts";
-import { collectCommand, type Location, LOCATIONS } from "../../core/procedures/locations.ts";
+import { inEtcdContainer } from "../../core/recovery/procedures/etcdctl.ts";
+import { collectCommand, type Location, LOCATIONS } from "../../core/recovery/procedures/locations.ts";
 import { type HostMember, HostOperator } from "../diagnosis/follow-fix.ts";
 import { describeOnRealHosts, HOSTS, type RealHosts } from "./real-hosts.ts";
 

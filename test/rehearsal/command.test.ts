@@ -2,10 +2,10 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import type { Backup } from "../../core/backup/backup.ts";
-import { extractObjects } from "../../core/backup/extract/index.ts";
-import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
-import { membersBucket } from "../../core/backup/testing/clusters.ts";
+import type { Backup } from "../../core/recovery/backup/backup.ts";
+import { extractObjects } from "../../core/recovery/backup/extract/index.ts";
+import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
+import { membersBucket } from "../../core/recovery/backup/testing/clusters.ts";
 import { AlarmMember, AlarmType } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { PREFLIGHT_HEADING, type RehearsalReport } from "../../core/contract/rehearsal.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";

@@ -4,13 +4,13 @@ import { chmodSync, mkdirSync, readFileSync, statSync, writeFileSync } from "nod
 import { type AddressInfo, createServer, Server } from "node:net";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import type { Backup } from "../../core/backup/backup.ts";
-import { FIXTURES, TestBackups } from "../../core/backup/testing/backups.ts";
+import type { Backup } from "../../core/recovery/backup/backup.ts";
+import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { prefixEnd } from "../../core/base/proto/prefix-end.ts";
 import type { ClusterProfile } from "../../core/contract/rehearsal.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
 import type { Lab, LabOptions } from "../../core/lab/index.ts";
-import { type LabPlanInput, planLab } from "../../core/rehearsal/lab/index.ts";
+import { type LabPlanInput, planLab } from "../../core/recovery/rehearsal/lab/index.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 import { cluster, etcdctl, member, openLab, quoted, restore, run, SLOW, startAndWait } from "./lab-harness.ts";

@@ -1,10 +1,10 @@
 /** What `quorum-lab backup rehearse` prints about the cluster before it creates a lab. */
 import { afterAll, expect, it } from "vitest";
-import { readRehearsalSource } from "../../core/cluster-profile/rehearsal-source/index.ts";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
-import { membersBucket } from "../../core/backup/testing/clusters.ts";
+import { readRehearsalSource } from "../../core/recovery/cluster-profile/rehearsal-source/index.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
+import { membersBucket } from "../../core/recovery/backup/testing/clusters.ts";
 import { profileText } from "../../core/cli/backup/rehearse-text.ts";
-import { Rehearsal } from "../../core/rehearsal/index.ts";
+import { Rehearsal } from "../../core/recovery/rehearsal/index.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());

@@ -1,7 +1,7 @@
 /** With any one fact wrong, the runbook stops before it changes anything, and says which fact. Real bash, real etcd. */
 import { copyFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { describe, it, type TestContext } from "vitest";
-import type { RehearsalSource } from "../../core/cluster-profile/rehearsal-source/index.ts";
+import type { RehearsalSource } from "../../core/recovery/cluster-profile/rehearsal-source/index.ts";
 import type { ClusterProfile, MemberProfile } from "../../core/contract/rehearsal.ts";
 import { newestOf } from "../peers/real-etcd/releases.ts";
 import { MANIFESTS, UNITS } from "./runbook-harness/host-files.ts";

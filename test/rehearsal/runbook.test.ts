@@ -9,7 +9,7 @@ import {
   SCENARIO_TITLES,
   type ScenarioResult,
 } from "../../core/contract/rehearsal.ts";
-import { type RunbookInput, runbookText } from "../../core/rehearsal/runbook/index.ts";
+import { type RunbookInput, runbookText } from "../../core/recovery/rehearsal/runbook/index.ts";
 import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
 import { type Block, printedCode, printedSteps } from "./runbook-harness/markdown-steps.ts";
 

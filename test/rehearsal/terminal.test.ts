@@ -1,6 +1,6 @@
 /** Drives `backup rehearse` by hand through a real pseudo-terminal. */
 import { expect, it, onTestFinished } from "vitest";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { CTRL_C, hasScript, PROMPT, PseudoTerminal, STRAY_KEYS } from "../drills/pseudo-terminal.ts";
 import { userSnapshot } from "./user-cluster.ts";
 

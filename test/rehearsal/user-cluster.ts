@@ -1,9 +1,9 @@
 /** Snapshots of a user's cluster: the objects of a real one, other members, and a webhook that must never be called. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import type { SnapshotOptions, TestBackups, Write } from "../../core/backup/testing/backups.ts";
-import { membersBucket } from "../../core/backup/testing/clusters.ts";
-import { put } from "../../core/backup/testing/writes.ts";
+import type { SnapshotOptions, TestBackups, Write } from "../../core/recovery/backup/testing/backups.ts";
+import { membersBucket } from "../../core/recovery/backup/testing/clusters.ts";
+import { put } from "../../core/recovery/backup/testing/writes.ts";
 import { Role, User } from "../../core/base/proto/gen/authpb.ts";
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
-import { TestBackups, type Write } from "../../core/backup/testing/backups.ts";
-import { tar } from "../../core/backup/testing/containers.ts";
-import { CLUSTER, put } from "../../core/backup/testing/writes.ts";
+import { TestBackups, type Write } from "../../core/recovery/backup/testing/backups.ts";
+import { tar } from "../../core/recovery/backup/testing/containers.ts";
+import { CLUSTER, put } from "../../core/recovery/backup/testing/writes.ts";
 import type { Vendor, VendorFacts } from "../../core/contract/rehearsal.ts";
-import type { RunbookInput } from "../../core/rehearsal/runbook/index.ts";
+import type { RunbookInput } from "../../core/recovery/rehearsal/runbook/index.ts";
 import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 import { runbookInput } from "./runbook-harness/inputs.ts";
 import { stepOf, VendorHost } from "./vendor-host.ts";

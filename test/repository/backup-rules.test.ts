@@ -1,8 +1,8 @@
 /** Checks that the manual lists exactly the rules of `quorum-lab backup check`. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { RULE_IDS } from "../../core/backup/check/index.ts";
-import { SERIES_RULE_IDS } from "../../core/backup/series/index.ts";
+import { RULE_IDS } from "../../core/recovery/backup/check/index.ts";
+import { SERIES_RULE_IDS } from "../../core/recovery/backup/series/index.ts";
 
 it.each([
   ["docs/backups.md", RULE_IDS],

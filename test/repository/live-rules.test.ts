@@ -1,7 +1,7 @@
 /** Checks that the manual lists exactly the rules of `quorum-lab check`. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { RULE_IDS } from "../../core/live/index.ts";
+import { RULE_IDS } from "../../core/recovery/live/index.ts";
 
 it("docs/live-check.md has a row for each rule", () => {
   const rows = readFileSync("docs/live-check.md", "utf8").matchAll(/^\| `([a-z][a-z-]+)` \|/gm);

@@ -8,7 +8,7 @@ import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
 import { commandReference } from "../../core/cli/syntax/help.ts";
 import { PLATFORM_NAMES, type Platform } from "../../core/contract/platforms.ts";
-import { collectCommand, LOCATIONS } from "../../core/procedures/locations.ts";
+import { collectCommand, LOCATIONS } from "../../core/recovery/procedures/locations.ts";
 import { type Section, SETTINGS } from "../../core/kubernetes/settings/index.ts";
 import { text } from "../../renderer/text/index.ts";
 import { KNOWN_DIFFERENCES } from "../peers/differential/known-differences.ts";

@@ -2,9 +2,9 @@
 import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { salvage } from "../../core/salvage/index.ts";
+import { salvage } from "../../core/recovery/salvage/index.ts";
 import type { SalvageReport } from "../../core/contract/diagnosis.ts";
-import { BUMP_FLAGS } from "../../core/findings/restore.ts";
+import { BUMP_FLAGS } from "../../core/recovery/findings/restore.ts";
 import { hasRealCluster, needsRealCluster, RealCluster } from "../backup/real-cluster.ts";
 import { ownProgram } from "../kube/servers.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";

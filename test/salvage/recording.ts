@@ -2,7 +2,7 @@
 import { closeSync, mkdirSync, openSync, readFileSync, readSync, rmSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { vi } from "vitest";
-import { PageFile } from "../../core/etcd-files/database/page-file.ts";
+import { PageFile } from "../../core/recovery/etcd-files/database/page-file.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";

@@ -1,7 +1,7 @@
 /** Restores a snapshot with the real programs of a release. */
 import { dirname, join } from "node:path";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { restoreTool } from "../../core/findings/restore.ts";
+import { restoreTool } from "../../core/recovery/findings/restore.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { run } from "../peers/harness/run.ts";

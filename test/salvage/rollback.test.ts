@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import type { SalvageReport } from "../../core/contract/diagnosis.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { BUMP_FLAGS, REVISION_BUMP } from "../../core/findings/restore.ts";
+import { BUMP_FLAGS, REVISION_BUMP } from "../../core/recovery/findings/restore.ts";
 import { copyDirectory, databasePath, filesOf, FLAGS, REAL_VERSIONS, startCluster } from "../diagnosis/real-members.ts";
 import { ownProgram } from "../kube/servers.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";

@@ -3,11 +3,11 @@ import { crc32 } from "node:zlib";
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import type { SalvageReport } from "../../core/contract/diagnosis.ts";
-import { openDatabase } from "../../core/etcd-files/database/index.ts";
-import { PageFile } from "../../core/etcd-files/database/page-file.ts";
-import { recordsOf } from "../../core/salvage/database/slices.ts";
-import { readTree } from "../../core/salvage/database/tree.ts";
-import { AuthState } from "../../core/salvage/replay/buckets/auth-state.ts";
+import { openDatabase } from "../../core/recovery/etcd-files/database/index.ts";
+import { PageFile } from "../../core/recovery/etcd-files/database/page-file.ts";
+import { recordsOf } from "../../core/recovery/salvage/database/slices.ts";
+import { readTree } from "../../core/recovery/salvage/database/tree.ts";
+import { AuthState } from "../../core/recovery/salvage/replay/buckets/auth-state.ts";
 import { leaseLine, roleLine, userLine } from "./settings.ts";
 import type { History } from "./workload.ts";
 

@@ -1,6 +1,6 @@
 /** Random writes to a real cluster, and its history as its own watch reports it. */
 import { expect, vi } from "vitest";
-import { ifUnchanged, putOp } from "../../core/salvage/testing/directories.ts";
+import { ifUnchanged, putOp } from "../../core/recovery/salvage/testing/directories.ts";
 import type { Random } from "../../core/base/platform/random.ts";
 import { StatusError } from "../../core/base/proto/errors.ts";
 import * as pb from "../../core/base/proto/gen/etcdserverpb.ts";

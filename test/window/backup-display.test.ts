@@ -2,8 +2,8 @@
 import { createPatch } from "diff";
 import { afterAll, describe, expect, test } from "vitest";
 import { inSettingsTerms } from "../../renderer/views/backups/rehearse/settings-terms.ts";
-import { measureSize } from "../../core/backup/size/index.ts";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
+import { measureSize } from "../../core/recovery/backup/size/index.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { unifiedDiffLines } from "../../renderer/derive/diff.ts";
 import {
   diffNotes,

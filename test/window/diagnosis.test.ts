@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { KEYS, powerLoss, realVersion } from "./power-loss.ts";

@@ -15,7 +15,7 @@ import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { ElectronApplication, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { fixtureBytes, FIXTURES } from "../../core/backup/testing/backups.ts";
+import { fixtureBytes, FIXTURES } from "../../core/recovery/backup/testing/backups.ts";
 import { DIGEST_BYTES } from "../../core/base/platform/snapshot-digest.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { freePort } from "../peers/harness/ports.ts";

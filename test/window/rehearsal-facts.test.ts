@@ -1,8 +1,8 @@
 /** The facts and settings of the Rehearse tab when the evidence about a cluster conflicts, with the built program. */
 import type { Locator } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { TestBackups } from "../../core/backup/testing/backups.ts";
-import { membersBucket } from "../../core/backup/testing/clusters.ts";
+import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
+import { membersBucket } from "../../core/recovery/backup/testing/clusters.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";

@@ -1,13 +1,13 @@
 /** `quorum-lab backup diff`. */
-import type { Backup } from "../../backup/backup.ts";
-import type { Revisions } from "../../backup/diff/compare.ts";
-import { gapsAt } from "../../backup/history/moment.ts";
-import { diffBackups, diffObject } from "../../backup/diff/index.ts";
-import { checkpoint } from "../../etcd-files/task.ts";
+import type { Backup } from "../../recovery/backup/backup.ts";
+import type { Revisions } from "../../recovery/backup/diff/compare.ts";
+import { gapsAt } from "../../recovery/backup/history/moment.ts";
+import { diffBackups, diffObject } from "../../recovery/backup/diff/index.ts";
+import { checkpoint } from "../../recovery/etcd-files/task.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../recovery/findings/format.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { positiveInteger } from "./call.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";

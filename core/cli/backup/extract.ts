@@ -1,12 +1,12 @@
 /** `quorum-lab backup extract`. */
-import { DEFAULT_FILE } from "../../backup/extract/commands.ts";
-import { extractObjects } from "../../backup/extract/index.ts";
-import { inNamespace, spansNamespaces } from "../../backup/extract/notes.ts";
-import { targetWords } from "../../backup/get/targets.ts";
+import { DEFAULT_FILE } from "../../recovery/backup/extract/commands.ts";
+import { extractObjects } from "../../recovery/backup/extract/index.ts";
+import { inNamespace, spansNamespaces } from "../../recovery/backup/extract/notes.ts";
+import { targetWords } from "../../recovery/backup/get/targets.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport, ExtractSelection } from "../../contract/backups.ts";
-import { nameOf } from "../../findings/format.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { nameOf } from "../../recovery/findings/format.ts";
+import { isUnavailable } from "../../recovery/findings/unavailable.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { isPrefix, mayBePrefixes, printKeyScript } from "./extract-keys.ts";

@@ -4,9 +4,9 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { readConfigFiles } from "../../backup/check/config/files.ts";
-import { operand } from "../../backup/series/rules.ts";
-import { looksLikeBackup } from "../../etcd-files/input/index.ts";
+import { readConfigFiles } from "../../recovery/backup/check/config/files.ts";
+import { operand } from "../../recovery/backup/series/rules.ts";
+import { looksLikeBackup } from "../../recovery/etcd-files/input/index.ts";
 import type { CommandInput } from "../syntax/input.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 

@@ -1,17 +1,17 @@
 /** Prints the report of `quorum-lab backup history`. */
-import type { Backup } from "../../backup/backup.ts";
-import { DEFAULT_FILE } from "../../backup/extract/commands.ts";
-import { isDeletion } from "../../backup/history/cascades.ts";
-import { diffChange, type HistoryFilter } from "../../backup/history/index.ts";
-import { timeText, zoneAt } from "../../backup/history/time-text.ts";
-import { DEFAULT_SCRIPT } from "../../backup/key-script/index.ts";
+import type { Backup } from "../../recovery/backup/backup.ts";
+import { DEFAULT_FILE } from "../../recovery/backup/extract/commands.ts";
+import { isDeletion } from "../../recovery/backup/history/cascades.ts";
+import { diffChange, type HistoryFilter } from "../../recovery/backup/history/index.ts";
+import { timeText, zoneAt } from "../../recovery/backup/history/time-text.ts";
+import { DEFAULT_SCRIPT } from "../../recovery/backup/key-script/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { quote } from "../../base/text/shell-quote.ts";
 import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../contract/backup-history.ts";
-import { isUnknown } from "../../etcd-files/database/read-record.ts";
-import { checkpoint } from "../../etcd-files/task.ts";
-import { argument, nameOf } from "../../findings/format.ts";
+import { isUnknown } from "../../recovery/etcd-files/database/read-record.ts";
+import { checkpoint } from "../../recovery/etcd-files/task.ts";
+import { argument, nameOf } from "../../recovery/findings/format.ts";
 import type { BackupCall } from "./command.ts";
 import { plainDiff } from "./diff.ts";
 import { TableOutput } from "./get-output.ts";

@@ -1,12 +1,12 @@
 /** `quorum-lab backup history`. */
 import { statSync } from "node:fs";
-import type { Backup } from "../../backup/backup.ts";
-import { targetWords } from "../../backup/get/targets.ts";
-import { type HistoryFilter, listHistory } from "../../backup/history/index.ts";
-import { firstRevision, momentOf, outsideHistory } from "../../backup/history/moment.ts";
-import { parseTime, TIME_FORMS } from "../../backup/history/time-text.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import type { Backup } from "../../recovery/backup/backup.ts";
+import { targetWords } from "../../recovery/backup/get/targets.ts";
+import { type HistoryFilter, listHistory } from "../../recovery/backup/history/index.ts";
+import { firstRevision, momentOf, outsideHistory } from "../../recovery/backup/history/moment.ts";
+import { parseTime, TIME_FORMS } from "../../recovery/backup/history/time-text.ts";
+import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import { isUnavailable } from "../../recovery/findings/unavailable.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { shortOption } from "./get-options.ts";

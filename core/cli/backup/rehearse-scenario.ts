@@ -1,5 +1,5 @@
 /** Plays one scenario of `quorum-lab backup rehearse`, unattended or in this terminal. */
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { RealEtcdRelease } from "../../contract/labs.ts";
@@ -7,7 +7,7 @@ import type { Scenario } from "../../contract/rehearsal.ts";
 import { DrillSetupError } from "../../drills/index.ts";
 import { spawnNodeMember } from "../../lab/index.ts";
 import { inspectChoices } from "../../lab/real-etcd/choices.ts";
-import type { Rehearsal } from "../../rehearsal/index.ts";
+import type { Rehearsal } from "../../recovery/rehearsal/index.ts";
 import { withInstalledPrograms } from "../../userland/programs.ts";
 import { etcdProgram } from "../directories.ts";
 import { runInteractively } from "../drill-shell.ts";

@@ -1,9 +1,9 @@
 /** `quorum-lab backup rehearse`. */
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import { OverrideError, parseOverrides } from "../../cluster-profile/overrides.ts";
-import { readRehearsalSource } from "../../cluster-profile/rehearsal-source/index.ts";
+import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import { OverrideError, parseOverrides } from "../../recovery/cluster-profile/overrides.ts";
+import { readRehearsalSource } from "../../recovery/cluster-profile/rehearsal-source/index.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import {
@@ -60,7 +60,7 @@ export const rehearse: BackupCommand = {
     // Loaded here, so that a usage error does not wait for the lab.
     const [{ preflightOf, Rehearsal, runbookOf }, { inspectRelease, playScenario }, { profileText }] =
       await Promise.all([
-        import("../../rehearsal/index.ts"),
+        import("../../recovery/rehearsal/index.ts"),
         import("./rehearse-scenario.ts"),
         import("./rehearse-text.ts"),
       ]);

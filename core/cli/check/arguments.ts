@@ -4,7 +4,7 @@ import type { ETCDCTL_OPTIONS } from "../syntax/commands/check.ts";
 import type { CommandInput } from "../syntax/input.ts";
 import type { Finding } from "../../contract/backups.ts";
 import { type Platform, PLATFORMS } from "../../contract/platforms.ts";
-import { endpointProblem, type LiveOptions, metricsUrlProblem, RULE_IDS } from "../../live/index.ts";
+import { endpointProblem, type LiveOptions, metricsUrlProblem, RULE_IDS } from "../../recovery/live/index.ts";
 import { parseDurationNs } from "../../programs/go/duration.ts";
 import { quote } from "../../userland/shell/quote.ts";
 import { UsageError } from "../syntax/usage-error.ts";

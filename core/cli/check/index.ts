@@ -5,7 +5,7 @@ import { MEBIBYTE } from "../../base/platform/node/input-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
 import type { CommandInput } from "../syntax/input.ts";
-import { observe, reportOf } from "../../live/index.ts";
+import { observe, reportOf } from "../../recovery/live/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { findingsText } from "../findings.ts";
 import { readCheckArguments } from "./arguments.ts";

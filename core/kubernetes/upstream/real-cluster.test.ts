@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { gunzipSync } from "node:zlib";
 import { afterAll, expect, it } from "vitest";
-import { FIXTURES, TestBackups } from "../../backup/testing/backups.ts";
+import { FIXTURES, TestBackups } from "../../recovery/backup/testing/backups.ts";
 import { jsonValue } from "../schema/json-text.ts";
 import type { KubeObject } from "../schema/object.ts";
 

@@ -2,11 +2,11 @@ import { createCipheriv, createHash, pbkdf2Sync } from "node:crypto";
 import { appendFileSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { FIXTURES, type Write } from "../../backup/testing/backups.ts";
-import { PASSWORD, writeMistakes } from "../../backup/testing/mistakes.ts";
+import { FIXTURES, type Write } from "../../recovery/backup/testing/backups.ts";
+import { PASSWORD, writeMistakes } from "../../recovery/backup/testing/mistakes.ts";
 import type { BackupSearch } from "../../contract/backup-commands.ts";
 import { checkArgs } from "../../contract/check.ts";
-import { compact, logOf, put, remove, writeDirectory } from "../../salvage/testing/directories.ts";
+import { compact, logOf, put, remove, writeDirectory } from "../../recovery/salvage/testing/directories.ts";
 import { READER, RUN_READER, TestLibrary } from "../testing/test-library.ts";
 import { OPEN_BACKUPS_MAX } from "./backup-service.ts";
 

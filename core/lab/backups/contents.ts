@@ -1,14 +1,14 @@
 /** What is browsed and exported of an open backup, and the lists that are computed once and then paged. */
-import type { Backup } from "../../backup/backup.ts";
-import { KeySearch } from "../../backup/browse/search.ts";
-import { ChangeTimeline } from "../../backup/browse/timeline.ts";
-import { listHistory } from "../../backup/history/index.ts";
-import type { KeySelection } from "../../backup/key-script/select.ts";
-import type { ObjectStore } from "../../backup/objects/object-store.ts";
-import { measureSize } from "../../backup/size/index.ts";
+import type { Backup } from "../../recovery/backup/backup.ts";
+import { KeySearch } from "../../recovery/backup/browse/search.ts";
+import { ChangeTimeline } from "../../recovery/backup/browse/timeline.ts";
+import { listHistory } from "../../recovery/backup/history/index.ts";
+import type { KeySelection } from "../../recovery/backup/key-script/select.ts";
+import type { ObjectStore } from "../../recovery/backup/objects/object-store.ts";
+import { measureSize } from "../../recovery/backup/size/index.ts";
 import type { BackupSelection } from "../../contract/backup-commands.ts";
 import type { ExtractSelection, SizeReport } from "../../contract/backups.ts";
-import type { Task } from "../../etcd-files/task.ts";
+import type { Task } from "../../recovery/etcd-files/task.ts";
 
 export class Contents {
   readonly search: KeySearch;

@@ -1,13 +1,13 @@
 /** The open backups inside the reader process, and the commands on them. */
-import type { Backup } from "../../backup/backup.ts";
-import { describeObject } from "../../backup/browse/object-detail.ts";
-import { checkBackup } from "../../backup/check/index.ts";
-import { diffBackups, diffObject } from "../../backup/diff/index.ts";
-import { helmReleases } from "../../backup/extract/helm-records.ts";
-import { diffChange } from "../../backup/history/index.ts";
-import type { ObjectStore } from "../../backup/objects/object-store.ts";
-import { readRehearsalSource } from "../../cluster-profile/rehearsal-source/index.ts";
-import type { Task } from "../../etcd-files/task.ts";
+import type { Backup } from "../../recovery/backup/backup.ts";
+import { describeObject } from "../../recovery/backup/browse/object-detail.ts";
+import { checkBackup } from "../../recovery/backup/check/index.ts";
+import { diffBackups, diffObject } from "../../recovery/backup/diff/index.ts";
+import { helmReleases } from "../../recovery/backup/extract/helm-records.ts";
+import { diffChange } from "../../recovery/backup/history/index.ts";
+import type { ObjectStore } from "../../recovery/backup/objects/object-store.ts";
+import { readRehearsalSource } from "../../recovery/cluster-profile/rehearsal-source/index.ts";
+import type { Task } from "../../recovery/etcd-files/task.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { DiffReport } from "../../contract/backups.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";

@@ -1,10 +1,10 @@
 /** An export for the UI: YAML for Kubernetes objects, and a script of `etcdctl` commands if there are only other keys. */
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { Backup } from "../../backup/backup.ts";
-import { extractObjects, type ExtractOptions } from "../../backup/extract/index.ts";
-import { gapsAt } from "../../backup/history/moment.ts";
-import { extractKeys } from "../../backup/key-script/index.ts";
-import type { KeySelection } from "../../backup/key-script/select.ts";
+import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import type { Backup } from "../../recovery/backup/backup.ts";
+import { extractObjects, type ExtractOptions } from "../../recovery/backup/extract/index.ts";
+import { gapsAt } from "../../recovery/backup/history/moment.ts";
+import { extractKeys } from "../../recovery/backup/key-script/index.ts";
+import type { KeySelection } from "../../recovery/backup/key-script/select.ts";
 import type { BackupExport } from "../../contract/backup-commands.ts";
 import type { BackupObjectName, ExtractSelection } from "../../contract/backups.ts";
 import { REPLY_BYTES_MAX } from "./reader-protocol.ts";

@@ -5,8 +5,8 @@
 import { constants, createReadStream, createWriteStream } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
-import { sealSnapshot } from "../../salvage/replay/seal.ts";
-import { StateMachine } from "../../salvage/replay/state-machine.ts";
+import { sealSnapshot } from "../../recovery/salvage/replay/seal.ts";
+import { StateMachine } from "../../recovery/salvage/replay/state-machine.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";

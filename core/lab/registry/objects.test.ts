@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { TestBackups } from "../../backup/testing/backups.ts";
+import { TestBackups } from "../../recovery/backup/testing/backups.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { Client, connectWaitForReady } from "../../etcd/client/index.ts";
 import { type ClientService, serveClients } from "../../etcd/rpc/serve-clients.ts";

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { TestBackups } from "../../backup/testing/backups.ts";
+import { TestBackups } from "../../recovery/backup/testing/backups.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { BackupCommands, OpenBackup } from "../../contract/backup-commands.ts";
 import { checkArgs } from "../../contract/check.ts";

@@ -1,9 +1,12 @@
 /** An administrator who writes a runbook from a backup of a test cluster, and pastes its blocks. */
 import { existsSync } from "node:fs";
 import type { TestContext } from "vitest";
-import { Backup } from "../../../core/backup/backup.ts";
-import { readRehearsalSource, type RehearsalSource } from "../../../core/cluster-profile/rehearsal-source/index.ts";
-import { Rehearsal } from "../../../core/rehearsal/index.ts";
+import { Backup } from "../../../core/recovery/backup/backup.ts";
+import {
+  readRehearsalSource,
+  type RehearsalSource,
+} from "../../../core/recovery/cluster-profile/rehearsal-source/index.ts";
+import { Rehearsal } from "../../../core/recovery/rehearsal/index.ts";
 import type { Layout } from "./layouts.ts";
 import { RunbookReader } from "./runbook-reader.ts";
 import { KUBELET_BLOCKED, TestCluster } from "./test-cluster.ts";

@@ -1,8 +1,8 @@
 /** The compiled decoder either agrees with the general one or gives up, and does not give up on usual values. */
 import { afterAll, expect, it } from "vitest";
-import { TestBackups } from "../../../backup/testing/backups.ts";
-import { corrupted } from "../../../backup/testing/corruption.ts";
-import { delimitedField, randomMessage } from "../../../backup/testing/random-messages.ts";
+import { TestBackups } from "../../../recovery/backup/testing/backups.ts";
+import { corrupted } from "../../../recovery/backup/testing/corruption.ts";
+import { delimitedField, randomMessage } from "../../../recovery/backup/testing/random-messages.ts";
 import { seededRandom } from "../../../base/platform/random.ts";
 import { decodeMessage } from "../../schema/decode.ts";
 import { jsonText } from "../../schema/json-text.ts";

@@ -1,0 +1,49 @@
+/** Parts of the commands that findings print. test/backup/printed-commands.test.ts runs them with the real programs. */
+import { basename, join } from "node:path";
+import type { Vendor } from "../../../contract/rehearsal.ts";
+import { argument } from "../../findings/format.ts";
+import type { Result } from "../../findings/result.ts";
+import * as etcdctl from "../../procedures/etcdctl.ts";
+import { asFix, proceduresFor } from "../../procedures/index.ts";
+import type { Backup } from "../backup.ts";
+
+export const DEFRAGMENT = `etcdctl ${etcdctl.DEFRAGMENT}`;
+export const ALREADY_COMPACTED = 'the error "required revision has been compacted" is harmless';
+
+export function compactAndDefragment(revision: number): string {
+  return `etcdctl ${etcdctl.compact(revision)}; ${DEFRAGMENT} --cluster`;
+}
+
+/** A distribution has its own way to reach etcd. */
+export function noSpaceFix(revision: number, vendor: Vendor | undefined): Pick<Result, "fix" | "steps"> {
+  const when = "In the live cluster, and after a restore";
+  if (vendor === undefined)
+    return { fix: `${when} (${ALREADY_COMPACTED}): ${compactAndDefragment(revision)}; etcdctl alarm disarm` };
+  const situation = { platform: vendor };
+  return asFix([
+    { text: `${when}, free space as follows.`, command: "" },
+    ...proceduresFor(situation).freeSpace(situation),
+  ]);
+}
+
+/** The plain database as an argument; a placeholder if it must be unpacked first. */
+export function databaseArgument({ input: { file } }: Backup): string {
+  if (file.containers.length > 0) return "UNPACKED.db";
+  return argument(file.entry === "" ? file.name : join(file.name, file.entry));
+}
+
+/** Never the name of the input, which the shell would truncate. */
+export function repairedName({ input: { file } }: Backup): string {
+  return basename(file.entry || file.name).toLowerCase() === "repaired.db" ? "repaired-2.db" : "repaired.db";
+}
+
+/** Writes the database's pages and their digest to a new file, which is the form of a saved snapshot. */
+export function addDigest(backup: Backup): string {
+  const to = repairedName(backup);
+  return `head -c ${backup.database.bytes} ${databaseArgument(backup)} > ${to} && openssl dgst -sha256 -binary ${to} >> ${to}`;
+}
+
+export function sizeCommand({ input, objects: { layout } }: Backup): string {
+  const prefix = layout.otherPrefixes.length > 0 ? ` --prefix ${argument(layout.prefixes[0]!)}` : "";
+  return `quorum-lab backup size ${argument(input.file.name)}${prefix}`;
+}

@@ -1,0 +1,53 @@
+/** The input of every rule of `check`. */
+import type { BackupTime } from "../../../contract/backup-series.ts";
+import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { DetectedPlatform } from "../../../contract/platforms.ts";
+import type { Vendor } from "../../../contract/rehearsal.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
+import type { KubeObject } from "../../../kubernetes/schema/index.ts";
+import type { Backup } from "../backup.ts";
+import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import type { ConfigFiles } from "./config/files.ts";
+import type { Settings } from "./config/settings.ts";
+import type { Inventory } from "./inventory.ts";
+
+export interface CheckContext {
+  readonly backup: Backup;
+  readonly objects: ObjectStore;
+  readonly inventory: Inventory;
+  readonly platform: DetectedPlatform | undefined;
+  /** the distribution, if it restores etcd with its own tool */
+  readonly vendor: Vendor | undefined;
+  /** 32 for Kubernetes 1.32; undefined if neither an API server's image nor a node shows it */
+  readonly kubernetesMinor: number | undefined;
+  /** undefined without --config */
+  readonly config: ConfigFiles | undefined;
+  /** for each program from --config, or else from its mirror pods */
+  readonly settings: readonly Settings[];
+  readonly now: number;
+  /** when the file was written; undefined for a pipe */
+  readonly fileTime: BackupTime | undefined;
+  readonly maxAgeMs: number | undefined;
+  readonly task: Task;
+}
+
+/**
+ * Decodes objects one at a time, and skips those that cannot be read: other rules report them.
+ * @param marker only values that contain this text are decoded, which is much faster than decoding all
+ */
+export async function* readEach(
+  { objects, task }: Pick<CheckContext, "objects" | "task">,
+  entries: readonly ObjectEntry[],
+  marker = "",
+): AsyncGenerator<{ readonly entry: BackupObjectName; readonly object: KubeObject }> {
+  for (const [done, entry] of entries.entries()) {
+    await checkpoint(task, "decoding", done, entries.length);
+    if (marker !== "") {
+      const value = objects.plainValue(entry.record);
+      if (isUnavailable(value) || !value.includes(marker)) continue;
+    }
+    const { object } = objects.read(entry.record);
+    if (object !== undefined) yield { entry, object };
+  }
+}

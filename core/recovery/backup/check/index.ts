@@ -1,0 +1,102 @@
+/** Checks a backup: whether it restores, what else must be kept to use it, and what is wrong with the cluster in it. */
+import type { CheckReport } from "../../../contract/backups.ts";
+import { findingsOf, type Result } from "../../findings/result.ts";
+import type { Backup } from "../backup.ts";
+import type { CheckContext } from "./context.ts";
+import { type CheckOptions, prepareContext } from "./prepare.ts";
+import { age } from "./rules/age.ts";
+import { alarms, authentication, members } from "./rules/cluster.ts";
+import { certificates, configCertificates } from "./rules/certificates.ts";
+import { partial, systemNamespace } from "./rules/completeness.ts";
+import { configFiles, flags } from "./rules/flags.ts";
+import { decoding } from "./rules/decoding.ts";
+import { encryptionKeys } from "./rules/encryption-keys.ts";
+import { plaintextSecrets, token } from "./rules/encryption.ts";
+import { digest, file, pages, startup, wal } from "./rules/integrity.ts";
+import { objectCounts, valueSize } from "./rules/limits.ts";
+import { contents, restore } from "./rules/restore.ts";
+import { fragmentation, history, quota } from "./rules/space.ts";
+import { v2Keys } from "./rules/v2-keys.ts";
+import { version } from "./rules/version.ts";
+import { webhooks } from "./rules/webhooks.ts";
+import { obstacleOf, verdictOf } from "./verdict.ts";
+
+export { unreadableReport } from "./verdict.ts";
+
+/** @returns undefined if it does not apply to this backup */
+type Rule = (context: CheckContext) => Result | undefined | Promise<Result | undefined>;
+
+/** By ID, which scripts rely on. Findings of the same status are in this order. */
+const RULES: Readonly<Record<string, Rule>> = {
+  file,
+  startup,
+  pages,
+  digest,
+  wal,
+  "v2-keys": v2Keys,
+  partial,
+  contents,
+  "system-namespace": systemNamespace,
+  decoding,
+  alarms,
+  age,
+  token,
+  "encryption-keys": encryptionKeys,
+  authentication,
+  members,
+  quota,
+  fragmentation,
+  history,
+  "value-size": valueSize,
+  "object-counts": objectCounts,
+  "plaintext-secrets": plaintextSecrets,
+  certificates,
+  webhooks,
+  config: configFiles,
+  flags,
+  version,
+  "config-certificates": configCertificates,
+  restore,
+};
+
+export const RULE_IDS: readonly string[] = Object.keys(RULES);
+
+/** @throws BackupError if one of `configPaths` cannot be read; the signal's reason */
+export async function checkBackup(backup: Backup, options: CheckOptions = {}): Promise<CheckReport> {
+  return (await runRules(backup, options)).report;
+}
+
+export interface RuleRun {
+  readonly report: CheckReport;
+  readonly context: CheckContext;
+  /** by rule ID */
+  readonly results: ReadonlyMap<string, Result>;
+}
+
+/** Like `checkBackup`, but it also returns what the report was made from. */
+export async function runRules(backup: Backup, options: CheckOptions): Promise<RuleRun> {
+  const context = await prepareContext(backup, options);
+  const results = new Map<string, Result>();
+  for (const [id, rule] of Object.entries(RULES)) {
+    options.signal?.throwIfAborted();
+    const result = await rule(context);
+    if (result !== undefined) results.set(id, result);
+  }
+  const damaged = results.get("startup")?.status === "error" ? results.get("startup") : undefined;
+  // A restore of the database alone would drop what salvage recovers from the WAL.
+  if (damaged !== undefined) results.delete("restore");
+  const restores = obstacleOf(backup) === "";
+  const keep = [...results.values()].flatMap((result) => result.keep ?? []);
+  const report = {
+    restores,
+    verdict:
+      damaged !== undefined && restores
+        ? `${damaged.message} A restore of its database alone can lose writes.`
+        : verdictOf(backup, [...results.values()], keep),
+    keep,
+    backup: backup.summary,
+    ...(context.platform && { platform: context.platform }),
+    findings: findingsOf(results),
+  };
+  return { report, context, results };
+}

@@ -1,0 +1,72 @@
+/** Gathers the input of the rules from a backup and the options of `check`. */
+import type { BackupTime } from "../../../contract/backup-series.ts";
+import type { Platform } from "../../../contract/platforms.ts";
+import { VENDORS } from "../../../contract/rehearsal.ts";
+import type { Backup } from "../backup.ts";
+import { readNodes } from "./nodes.ts";
+import { detectPlatform } from "./platform.ts";
+import type { Task } from "../../etcd-files/task.ts";
+import { type ConfigFiles, readConfigFiles } from "./config/files.ts";
+import { mirrorPodSettings } from "./config/mirror-pods.ts";
+import type { CheckContext } from "./context.ts";
+import { takeInventory } from "./inventory.ts";
+
+export interface CheckOptions extends Task {
+  /** files and directories: manifests, units, environment files, configuration files and certificates */
+  readonly configPaths?: readonly string[] | undefined;
+  /** `configPaths`, if they have been read already: a pipe cannot be read for each of several backups */
+  readonly config?: ConfigFiles | undefined;
+  /** in place of the modification time */
+  readonly fileTime?: BackupTime | undefined;
+  /** in place of the detected one */
+  readonly platform?: Platform | undefined;
+  /** an older backup is an error */
+  readonly maxAgeMs?: number | undefined;
+  /** in ms; by default the current time */
+  readonly now?: number | undefined;
+}
+
+/** @throws BackupError if one of `configPaths` cannot be read */
+export async function prepareContext(backup: Backup, task: CheckOptions): Promise<CheckContext> {
+  const { maxAgeMs, now = Date.now() } = task;
+  const config = await configOf(task);
+  const { objects } = backup;
+  const { modifiedAt } = backup.summary.file;
+  const fileTime = task.fileTime ?? (modifiedAt === "" ? undefined : { ms: Date.parse(modifiedAt), source: "mtime" });
+  const inventory = await takeInventory(backup, task);
+  const given = config?.settings ?? [];
+  const mirrored = await mirrorPodSettings({ objects, task });
+  const settings = [...given, ...mirrored.filter(({ program }) => !given.some((one) => one.program === program))];
+  const nodes = await readNodes(backup, task);
+  const platform = task.platform ? { id: task.platform, from: "" } : detectPlatform(backup, nodes, settings);
+  const vendor = VENDORS.find((one) => one === platform?.id);
+  const kubernetesMinor = newestMinor([
+    ...settings.filter(({ program }) => program !== "etcd").map(({ version }) => version),
+    ...nodes.map(({ kubeletVersion }) => kubeletVersion),
+  ]);
+  return {
+    backup,
+    objects,
+    inventory,
+    platform,
+    vendor,
+    kubernetesMinor,
+    config,
+    settings,
+    now,
+    fileTime,
+    maxAgeMs,
+    task,
+  };
+}
+
+/** @throws BackupError if one of `configPaths` cannot be read */
+export async function configOf(options: CheckOptions): Promise<ConfigFiles | undefined> {
+  const { config, configPaths = [] } = options;
+  return config ?? (configPaths.length === 0 ? undefined : readConfigFiles(configPaths, options));
+}
+
+function newestMinor(versions: readonly string[]): number | undefined {
+  const minors = versions.flatMap((version) => /^v?1\.(\d+)\./.exec(version)?.[1] ?? []).map(Number);
+  return minors.sort((a, b) => b - a)[0];
+}

@@ -1,0 +1,63 @@
+/** The rule on a backup's age. Copying a file resets its modification time, so the times in the data come first. */
+import type { BackupTime } from "../../../../contract/backup-series.ts";
+import { argument } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
+import { DAY_MS } from "../../../findings/thresholds.ts";
+import { humanDuration } from "../../../../kubernetes/schema/durations.ts";
+import { timeText } from "../../../../kubernetes/server/objects/kube-object.ts";
+import type { CheckContext } from "../context.ts";
+import { CLOCK_SKEW_MS, dataTime } from "../write-time.ts";
+
+export const duration = (ms: number): string => humanDuration(Math.max(0, Math.floor(ms / 1000)));
+
+export const TIME_SOURCES: Readonly<Record<BackupTime["source"], string>> = {
+  data: "the newest timestamp in its data",
+  name: "the date in its name",
+  mtime: "the file's modification time",
+};
+
+export function age(context: CheckContext): Result {
+  const { backup, now, fileTime, maxAgeMs } = context;
+  const { name } = backup.summary.file;
+  const written = dataTime(context);
+  const taken: BackupTime | undefined = written === undefined ? fileTime : { ms: written.ms, source: "data" };
+  if (taken === undefined) {
+    const result = notChecked("Age", "a file instead of a pipe, because the data has no usable timestamp");
+    // A job that asks for a recent backup must not pass without one.
+    return maxAgeMs === undefined
+      ? result
+      : { ...result, status: "error", fix: "Pass the file, or leave out --max-age." };
+  }
+  const takenMs = taken.ms;
+  if (takenMs > now + CLOCK_SKEW_MS)
+    return {
+      status: maxAgeMs === undefined ? "warning" : "error",
+      message: `The backup's age is unknown: ${TIME_SOURCES[taken.source]} is in the future (${timeText(takenMs)}).`,
+      fix: "Correct the clock of this computer, or of the computer that wrote the file. Then take a new backup, and move this file away.",
+    };
+  const old = `${duration(now - takenMs)} old`;
+  const message = `The backup is ${old} (${timeText(takenMs)}), by ${TIME_SOURCES[taken.source]}.`;
+  const evidence = [
+    written?.source ??
+      "the data has no timestamps, or they are later than the file. A copy can reset the time of a file, so the data may be older",
+  ];
+  if (maxAgeMs === undefined)
+    return now - takenMs <= DAY_MS
+      ? { status: "passed", message, evidence }
+      : {
+          status: "info",
+          message,
+          evidence,
+          fix: `To make an old backup an error in a scheduled job: quorum-lab backup check ${argument(name)} --max-age 36h`,
+        };
+  const threshold = `${duration(maxAgeMs)} (--max-age)`;
+  if (now - takenMs <= maxAgeMs) return { status: "passed", message, evidence, threshold };
+  return {
+    status: "error",
+    message,
+    evidence,
+    threshold,
+    fix: "Find out why the backup job has not written a newer one, and take one now: etcdctl snapshot save new.db",
+    caveat: `it is ${old}`,
+  };
+}

@@ -1,0 +1,40 @@
+/** Rules on data that is missing from a valid database. */
+import { plural } from "../../../../base/text/numbers.ts";
+import { keyBytes } from "../../../../etcd/mvcc/key-range.ts";
+import { keyText } from "../../../etcd-files/database/read-record.ts";
+import type { Result } from "../../../findings/result.ts";
+import type { CheckContext } from "../context.ts";
+
+/** With --etcd-servers-overrides, these are often stored in an etcd of their own. */
+const STORED_APART = /^(events|leases)(\.|$)/;
+
+export function partial({ backup }: CheckContext): Result | undefined {
+  const mark = backup.database.partial;
+  if (mark === undefined) return undefined;
+  const { doubtfulKeys, lostRevisions, warnings } = mark;
+  const doubts = [
+    ...(doubtfulKeys.length > 0 ? [`${plural(doubtfulKeys.length, "key")} may differ from the cluster's.`] : []),
+    ...(lostRevisions.length > 0 ? ["Some records are lost."] : []),
+  ];
+  return {
+    status: "warning",
+    message: ["This is the partial result of quorum-lab salvage.", ...doubts].join(" "),
+    evidence: [...warnings, ...doubtfulKeys.map(([key, doubt]) => `${keyText(keyBytes(key))}: ${doubt}`)],
+    fix: "Salvage again from the data directories of all members and any older snapshot. If you restore this file, check the doubtful keys afterward.",
+    caveat: "it is a partial salvage",
+  };
+}
+
+export function systemNamespace({ backup, objects, inventory }: CheckContext): Result | undefined {
+  if ([...inventory.resources.keys()].every((resource) => STORED_APART.test(resource))) return undefined;
+  const { records } = backup.database;
+  if (objects.layout.prefixes.some((prefix) => records.at(`${prefix}/namespaces/kube-system`)?.deleted === false))
+    return undefined;
+  return {
+    status: "warning",
+    message:
+      "The Kubernetes data has no namespace kube-system, which every cluster has. Other objects may be missing too.",
+    fix: "Prefer another backup, unless this etcd stores only some resources (--etcd-servers-overrides). If it was salvaged, salvage again with more members or an older snapshot.",
+    caveat: "it lacks the namespace kube-system",
+  };
+}

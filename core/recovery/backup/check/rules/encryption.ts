@@ -1,0 +1,83 @@
+/** Rules on encryption at rest: Secrets in plain text, and whether the K3s or RKE2 token fits. */
+import { formatCount, plural } from "../../../../base/text/numbers.ts";
+import { objectText } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
+import { ALREADY_COMPACTED, compactAndDefragment } from "../commands.ts";
+import type { CheckContext } from "../context.ts";
+
+const TOKEN_PATH = "/var/lib/rancher/{k3s,rke2}/server/token";
+const EXAMPLES = 3;
+
+export function plaintextSecrets({ inventory, objects, backup }: CheckContext): Result | undefined {
+  const { plainSecrets: live, plainSecretsInHistory: past, resources } = inventory;
+  if (inventory.objects === 0) return undefined;
+  const all = resources.get("secrets")?.count ?? 0;
+  if (live.length + past.length === 0)
+    return {
+      status: "passed",
+      message: all === 0 ? "There are no Secrets." : `Every Secret is encrypted (${formatCount(all)}).`,
+    };
+  const examples = (label: string, keys: readonly string[]): string[] => {
+    const names = keys.slice(0, EXAMPLES).map((key) => objectText({ ...objects.layout.locate(key), resource: "" }));
+    const more = keys.length > EXAMPLES ? ` and ${formatCount(keys.length - EXAMPLES)} more` : "";
+    return keys.length === 0 ? [] : [`${label}: ${names.join(", ")}${more}`];
+  };
+  const part = live.length < all ? `${formatCount(live.length)} of ` : "";
+  const rewrite = "kubectl get secrets -A -o json | kubectl replace -f -";
+  const remedy =
+    live.length === 0
+      ? `To keep them out of later backups (${ALREADY_COMPACTED}): ${compactAndDefragment(backup.summary.revision)}`
+      : live.length < all
+        ? `Encrypt those that were written before encryption was enabled: ${rewrite}`
+        : `To encrypt Secrets, give the API server an --encryption-provider-config, then run: ${rewrite}`;
+  return {
+    status: "warning",
+    message:
+      live.length > 0
+        ? `Anyone who has this file can read ${part}its ${plural(all, "Secret")}.`
+        : `Anyone who has this file can read earlier values of ${plural(past.length, "Secret")} in its history.`,
+    evidence: [...examples("in plain text", live), ...examples("only in the history", past)],
+    threshold: "none in plain text (CIS Kubernetes Benchmark 1.2.27)",
+    fix: `Store the backup encrypted. ${remedy}`,
+  };
+}
+
+export function token({ backup }: CheckContext): Result | undefined {
+  const { exists, token: outcome, isUnprotected } = backup.keys.bootstrap;
+  if (!exists)
+    return outcome === "not-given"
+      ? undefined
+      : {
+          status: "error",
+          message: "A token was given, but the backup has no bootstrap data of K3s or RKE2.",
+          fix: "Make sure that this is the right cluster's backup, or leave out --token-file.",
+          caveat: "it has no K3s or RKE2 bootstrap data",
+        };
+  const keep = ["the K3s/RKE2 server token"];
+  if (isUnprotected === true)
+    return {
+      status: "passed",
+      message:
+        "Any token fits: the bootstrap data has an empty password, so anyone who has this file can read the CAs' keys.",
+      keep,
+    };
+  if (outcome === "not-given") return { ...notChecked("K3s/RKE2 token", `--token-file (${TOKEN_PATH})`), keep };
+  if (outcome === "fits")
+    return { status: "passed", message: "The token decrypts the bootstrap data, which has the cluster's CAs.", keep };
+  return {
+    status: "error",
+    ...(outcome === "wrong"
+      ? {
+          message: "The token is not the one that this backup was taken with, so K3s or RKE2 would not start on it.",
+          evidence: ["its hash does not match the name of the bootstrap key"],
+          fix: `Use the server token from the time of the backup, not the agent token or a rotated one: ${TOKEN_PATH}`,
+          caveat: "the given token does not fit",
+        }
+      : {
+          message: "The token is the right one, but the bootstrap data does not decrypt with it.",
+          fix: "Use another backup, and keep a copy of /var/lib/rancher/{k3s,rke2}/server/{tls,cred}.",
+          caveat: "its bootstrap data does not decrypt",
+        }),
+    keep,
+  };
+}

@@ -1,0 +1,185 @@
+/** Collects the documents of an export, with the CustomResourceDefinitions and volumes that they need. */
+import { formatBytes } from "../../../base/text/numbers.ts";
+import type { BackupObjectName, ExtractReport } from "../../../contract/backups.ts";
+import { nameOf } from "../../findings/format.ts";
+import { type KubeObject, yamlText } from "../../../kubernetes/schema/index.ts";
+import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { BackupError } from "../../etcd-files/backup-error.ts";
+import type { Backup } from "../backup.ts";
+import type { ObjectEntry, Reading } from "../objects/object-store.ts";
+import { DEFINITIONS } from "../objects/resources.ts";
+import { addressesIn, noteLoadBalancer, settleAddresses } from "./addresses.ts";
+import { isTooLargeToAnnotate, NEW_DEFINITIONS, noteCautions, noteReleases, TOO_LARGE } from "./cautions.ts";
+import { clean } from "./clean.ts";
+import { assemble, type ExportedDocument } from "./commands.ts";
+import { isStillTerminating, type LastState, revisionBefore } from "./deletion.ts";
+import { whereEarlierIs } from "./earlier.ts";
+import { fieldManagersComment } from "./field-managers.ts";
+import { type Notes, someOf, spansNamespaces, type Topic } from "./notes.ts";
+import { byApplyOrder } from "./order.ts";
+import { References } from "./references.ts";
+import type { Timeline } from "./timeline.ts";
+import { undoComment } from "./undo.ts";
+import { mayBeReleased, NO_VOLUME, prepareVolume, reserveVolume } from "./volumes.ts";
+
+/** The YAML is one string, and V8's longest has 512 MiB. */
+const YAML_BYTES_MAX = 400_000_000;
+
+const BEFORE_DELETION: Topic = (list) => `Exported in their last state before their deletion began: ${list}.`;
+const COMPACTED: Topic = (list) =>
+  `Exported in a state from during their deletion, because the earlier ones have been compacted: ${list}.`;
+const TERMINATING: Topic = (list) =>
+  `Still Terminating in the backup: ${list}. Apply the file only after they are gone from the cluster. ` +
+  `Removing a finalizer to get there also deletes the objects that they own.`;
+const NO_DEFINITION: Topic = (list) =>
+  `The backup has no CustomResourceDefinition for ${list}. The cluster must already serve these resources.`;
+
+export class Manifest {
+  private readonly documents = new Map<string, ExportedDocument>();
+  private readonly leftOut = new Map<string, ExtractReport["leftOut"][number]>();
+  private readonly backup: Backup;
+  private readonly references: References;
+  private readonly addresses = new Set<string>();
+  private readonly defined = new Set<string>();
+  private readonly unreadable = new Set<string>();
+  private bytes = 0;
+
+  constructor(
+    private readonly timeline: Timeline,
+    private readonly notes: Notes,
+    private readonly bytesMax = YAML_BYTES_MAX,
+  ) {
+    this.backup = timeline.backup;
+    this.references = new References(timeline);
+  }
+
+  has(key: string): boolean {
+    return this.documents.has(key);
+  }
+
+  /** Without a conversion, a custom object is valid only against the schema of the version in which it is stored. */
+  read({ resource, record }: ObjectEntry): Reading {
+    const { objects } = this.backup;
+    const type = objects.resource(resource);
+    const stored = type?.origin === "custom" ? objects.readStored(record).object?.apiVersion : undefined;
+    const reading = objects.read(
+      record,
+      type?.apiVersions.find((served) => served === stored),
+    );
+    if (reading.object === undefined || reading.undecoded.length === 0) return reading;
+    // Applying only its metadata would replace the object with an empty one.
+    const hasContent = Object.keys(reading.object).some((field) => !["apiVersion", "kind", "metadata"].includes(field));
+    return hasContent
+      ? reading
+      : { object: undefined, reason: "undecodable", problem: "not decodable beyond its metadata" };
+  }
+
+  leaveOut({ key, resource, namespace, name }: BackupObjectName, reason: string): void {
+    this.leftOut.set(key, { key, resource, namespace, name, reason });
+  }
+
+  /**
+   * Adds the object and its dependencies, or lists it as unreadable. Add Services last: one keeps its cluster IP if
+   * an earlier object contains it.
+   * @throws BackupError if it all gets too large
+   */
+  add(state: LastState, reading = this.read(state.entry)): void {
+    const { entry } = state;
+    if (this.documents.has(entry.key)) return;
+    if (reading.object === undefined) {
+      this.unreadable.add(entry.key);
+      return this.leaveOut(entry, reading.problem);
+    }
+    const { object } = reading;
+    const undecoded = reading.undecoded.filter((field) => !/^status\b/.test(field));
+    const notes = this.notes.within(entry.namespace);
+    this.leftOut.delete(entry.key);
+    this.noteDeletion(state, notes);
+    if (undecoded.length > 0)
+      notes.add(`${nameOf(entry)} lacks fields that could not be decoded: ${someOf(undecoded)}.`);
+    if (entry.resource === "persistentvolumes") prepareVolume(state, object, notes);
+    const isBuiltIn = this.backup.objects.resource(entry.resource)?.origin === "built-in";
+    noteCautions(entry, object, isBuiltIn, notes);
+    noteLoadBalancer(nameOf(entry), object, notes);
+    if (entry.resource === "services") settleAddresses(object, this.addresses, notes);
+    this.addDocument(entry, object, notes);
+    if (!isBuiltIn) this.addDefinition(entry.resource);
+    if (entry.resource === "persistentvolumeclaims") this.addVolume(object, notes);
+  }
+
+  /** @param file where the YAML will be saved */
+  report(file: string): ExtractReport {
+    const documents = [...this.documents.values()].sort((a, b) => byApplyOrder(a.entry, b.entry));
+    const entries = documents.map(({ entry }) => entry);
+    this.references.note(entries, this.notes);
+    noteReleases(this.backup, entries, this.notes);
+    return {
+      ...assemble(documents, file),
+      objects: entries.map(({ key, resource, namespace, name, record }) => ({
+        key,
+        resource,
+        namespace,
+        name,
+        revision: record.revision,
+      })),
+      leftOut: [...this.leftOut.values()].sort((a, b) => +this.unreadable.has(b.key) - +this.unreadable.has(a.key)),
+      unreadable: this.unreadable.size,
+      notes: this.notes.all(spansNamespaces(entries)),
+    };
+  }
+
+  private addDocument(entry: ObjectEntry, object: KubeObject, notes: Notes): void {
+    const comment = fieldManagersComment(entry, object, notes);
+    clean(entry.resource, object, notes);
+    const undo = this.timeline.isPast ? undoComment(this.backup.objects, entry, object, notes) : "";
+    const yaml = yamlText(object) + undo + comment;
+    if ((this.bytes += yaml.length) > this.bytesMax)
+      throw new BackupError(
+        "too-large",
+        `the YAML exceeds ${formatBytes(this.bytesMax)}: export fewer objects at once`,
+      );
+    const isTooLarge = isTooLargeToAnnotate(object);
+    if (isTooLarge) notes.about(TOO_LARGE, nameOf(entry));
+    this.references.collect(entry, object);
+    for (const address of addressesIn(object)) this.addresses.add(address);
+    const needs = { isTooLarge, hasFieldManagers: comment !== "", mayBeReleased: mayBeReleased(entry, object) };
+    this.documents.set(entry.key, { entry, yaml, hasUndo: undo !== "", ...needs });
+  }
+
+  private noteDeletion(state: LastState, notes: Notes): void {
+    const { entry, began, compacted } = state;
+    if (this.timeline.isPast ? isStillTerminating(this.backup, entry.key) : began > 0 && entry.deletedAt === 0)
+      notes.about(TERMINATING, nameOf(entry));
+    if (began === 0) return;
+    if (entry.resource !== "namespaces" && !(entry.resource === DEFINITIONS && compacted))
+      return notes.about(compacted ? COMPACTED : BEFORE_DELETION, nameOf(entry));
+    const subject = `the ${entry.resource === DEFINITIONS ? "definition" : "namespace"} ${entry.name}`;
+    notes.add(
+      compacted
+        ? `The history begins after the deletion of ${subject} began. Objects that were deleted by ` +
+            `revision ${revisionBefore(this.backup, state)} are missing. ${whereEarlierIs(this.backup)}`
+        : `The deletion of ${subject} began at revision ${began}. This is its state just before that.`,
+    );
+  }
+
+  private addDefinition(resource: string): void {
+    if (this.defined.has(resource)) return;
+    this.defined.add(resource);
+    const definition = this.timeline.definition(resource);
+    this.notes.about(definition === undefined ? NO_DEFINITION : NEW_DEFINITIONS, resource);
+    if (definition !== undefined) this.add(definition);
+  }
+
+  private addVolume(claim: KubeObject, notes: Notes): void {
+    const name = textAt(claim, "spec.volumeName");
+    if (name === "") return;
+    // In its newest state, so that applying it does not undo a later change, such as to the reclaim policy Retain.
+    const volume = this.timeline.clusterScoped("persistentvolumes", name);
+    if (volume !== undefined) {
+      const reading = this.read(volume.entry);
+      if (reading.object === undefined || reserveVolume(reading.object, claim)) return this.add(volume, reading);
+      if (!this.documents.has(volume.entry.key)) this.leaveOut(volume.entry, "bound to another claim by now");
+    }
+    notes.about(NO_VOLUME, `${claim.metadata.name} (volume ${name})`);
+  }
+}

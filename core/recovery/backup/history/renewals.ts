@@ -1,0 +1,55 @@
+/** The renewals of Kubernetes' Leases in a history. etcd stores no time, but each renewal has that of its writer. */
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import type { Backup } from "../backup.ts";
+import { WITHOUT_MANAGED_FIELDS } from "../get/needed-fields.ts";
+
+export const LEASES = "leases.coordination.k8s.io";
+
+export interface Renewal {
+  readonly revision: number;
+  /** by the clock of its writer, from before the request was sent */
+  readonly ms: number;
+  /** one holder of one Lease */
+  readonly writer: Writer;
+  /** that writer's next renewal */
+  next: Renewal | undefined;
+}
+
+export interface Writer {
+  readonly host: string;
+  lastMs: number;
+  last: Renewal | undefined;
+}
+
+/** @returns them oldest first */
+export async function readRenewals({ database, objects, summary }: Backup, task: Task): Promise<Renewal[]> {
+  const leases = new Set(objects.list(LEASES, { show: "all" }).map(({ key }) => key));
+  const writers = new Map<string, Writer>();
+  const renewals: Renewal[] = [];
+  if (leases.size === 0) return renewals;
+  const first = summary.compactRevision;
+  for (const record of database.records.between(first + 1, Infinity)) {
+    if (record.deleted || !leases.has(record.key)) continue;
+    const pause = checkpoint(task, "decoding", record.revision - first, summary.revision - first);
+    if (pause !== undefined) await pause;
+    const { object } = objects.readStored(record, WITHOUT_MANAGED_FIELDS);
+    const ms = Date.parse(textAt(object, "spec.renewTime"));
+    if (object === undefined || Number.isNaN(ms)) continue;
+    const holder = textAt(object, "spec.holderIdentity");
+    const id = `${record.key} ${holder}`;
+    const writer = writers.get(id);
+    // A first write may have an old time, as when a Lease is edited or applied from a file.
+    if (writer === undefined) {
+      // The control plane's holders are named HOST_UUID, except for the API server's, which has a label.
+      const host = object.metadata.labels?.["kubernetes.io/hostname"] ?? holder.replace(/_[^_]*$/, "");
+      writers.set(id, { host: String(host), lastMs: ms, last: undefined });
+    } else if (ms !== writer.lastMs) {
+      const renewal: Renewal = { revision: record.revision, ms, writer, next: undefined };
+      if (writer.last !== undefined) writer.last.next = renewal;
+      [writer.last, writer.lastMs] = [renewal, ms];
+      renewals.push(renewal);
+    }
+  }
+  return renewals;
+}

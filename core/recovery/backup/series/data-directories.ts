@@ -1,0 +1,56 @@
+/** The rule on a directory that has both backups and a data directory, whose member may be running. */
+import { dirname, join } from "node:path";
+import { plural } from "../../../base/text/numbers.ts";
+import { visibleWord } from "../../../base/text/shell-quote.ts";
+import type { Finding } from "../../../contract/backups.ts";
+import { listNames } from "../../etcd-files/input/explanations.ts";
+import type { Result } from "../../findings/result.ts";
+import { DAY_MS } from "../../findings/thresholds.ts";
+import { duration } from "../check/rules/age.ts";
+import { type Limits, operand } from "./rules.ts";
+import type { Series } from "./series.ts";
+
+export const DATA_DIRECTORY_RULE = "data-directory";
+
+/** For the report on the backups. */
+export function uncountedDirectories(root: string, names: readonly string[]): Result {
+  return {
+    status: "info",
+    message: `${plural(names.length, "data directory does", "data directories do")} not count, because a running member would always look like a fresh backup.`,
+    evidence: [listNames(names.map(visibleWord))],
+    fix: `To check a data directory, name it: quorum-lab backup check ${operand(join(root, names[0]!))}`,
+  };
+}
+
+/**
+ * For the report on the data directory that `root` stands for.
+ * @param findings those on the backups and their age
+ */
+export function backupsBeside(
+  root: string,
+  dataDirectory: string,
+  { items, own }: Series,
+  findings: readonly Finding[],
+  { now, maxAgeMs }: Limits,
+): Result {
+  const newest = own.at(-1);
+  const problems = findings.filter(({ status }) => status === "error" || status === "warning");
+  const fails = newest === undefined || problems.some(({ status }) => status === "error");
+  const isStale = maxAgeMs === undefined && newest !== undefined && now - newest.taken.ms > DAY_MS;
+  const state =
+    newest === undefined
+      ? "No backup among them can be recommended."
+      : `The newest that will restore is ${visibleWord(newest.name)}, which is ${duration(now - newest.taken.ms)} old.`;
+  const { name, path } = newest ?? items.at(-1)!;
+  // Such a directory would stand for the data directory again.
+  const isMixed = dirname(name) === "." || `${dataDirectory}/`.startsWith(`${dirname(name)}/`);
+  return {
+    // Without --max-age, the exit code is about the data directory alone.
+    status: fails && maxAgeMs !== undefined ? "error" : fails || isStale || problems.length > 0 ? "warning" : "info",
+    message: `The verdict is about the data directory ${visibleWord(join(root, dataDirectory))}, which is no backup while its member runs. There ${items.length === 1 ? "is" : "are"} also ${plural(items.length, "backup")}. ${state}`,
+    evidence: problems.map(({ rule, message }) => `${rule}: ${message}`),
+    fix: isMixed
+      ? `Keep the backups in a directory of their own, and check that directory. For this backup alone: quorum-lab backup check ${operand(path)}`
+      : `To check the backups, name their directory: quorum-lab backup check ${operand(dirname(path))}`,
+  };
+}

@@ -1,0 +1,77 @@
+/** Puts the backups of a directory in order, separates the clusters, and picks the backup to restore. */
+import type { BackupTime } from "../../../contract/backup-series.ts";
+import type { Contents, Facts } from "./facts.ts";
+
+export interface Item extends Facts {
+  readonly name: string;
+  readonly path: string;
+  readonly bytes: number;
+  /** when the file was written, which is later than `taken` if its data is stale */
+  readonly written: BackupTime;
+  readonly taken: BackupTime;
+  /** when an earlier run read it; undefined if this run did */
+  readonly rememberedMs: number | undefined;
+}
+
+export type Restorable = Item & { readonly contents: Contents };
+
+/** Every list has the oldest first. */
+export interface Series {
+  readonly items: readonly Item[];
+  /** the backups that restore, by cluster; the cluster with the most comes first */
+  readonly clusters: readonly (readonly Restorable[])[];
+  /** those of the directory's cluster; empty if it is not clear which cluster that is */
+  readonly own: readonly Restorable[];
+  readonly foreign: ReadonlySet<Item>;
+}
+
+/** Modification times that follow each other this closely come from copying, or from the members of one cluster. */
+const COPY_PAUSE_MS = 2 * 60_000;
+/** With a narrower lead, two clusters that share a directory would take turns at being its cluster. */
+const MAJORITY_FACTOR = 2;
+
+const restores = (item: Item): item is Restorable => item.contents !== undefined;
+export const hasData = ({ contents }: Item): boolean => (contents?.objects ?? 0) > 0;
+const byRevision = (a: Item, b: Item): number => (a.contents?.revision ?? 0) - (b.contents?.revision ?? 0);
+
+export function seriesOf(unordered: readonly Item[]): Series {
+  const items = inOrder(unordered);
+  // Empty backups, however many, do not outvote those with data.
+  const votes = (cluster: readonly Restorable[]): number => cluster.filter(hasData).length;
+  const clusters = byCluster(items.filter(restores)).sort((a, b) => votes(b) - votes(a));
+  const [largest = [], second] = clusters;
+  // A cluster that came later does not take the directory over, however many backups it writes.
+  const wasFirst = largest.find(hasData) === items.find(hasData) && votes(largest) > 0;
+  const isClear = second === undefined || (wasFirst && votes(largest) >= MAJORITY_FACTOR * votes(second));
+  return { items, clusters, own: isClear ? largest : [], foreign: new Set(isClear ? clusters.slice(1).flat() : []) };
+}
+
+function inOrder(items: readonly Item[]): Item[] {
+  const sorted = items.toSorted(
+    (a, b) => a.taken.ms - b.taken.ms || byRevision(a, b) || a.written.ms - b.written.ms || (a.name < b.name ? -1 : 1),
+  );
+  const runs: Item[][] = [];
+  for (const item of sorted) {
+    const last = runs.at(-1)?.at(-1);
+    const continues =
+      last?.taken.source === "mtime" && item.taken.source === "mtime" && item.taken.ms - last.taken.ms < COPY_PAUSE_MS;
+    if (continues) runs.at(-1)!.push(item);
+    else runs.push([item]);
+  }
+  // A failed backup has no revision, and keeps its place.
+  return runs.flatMap((run) => {
+    const restorable = run.filter(restores).sort(byRevision);
+    return run.map((item) => (restores(item) ? restorable.shift()! : item));
+  });
+}
+
+/** Sharing a mark is transitive, so a cluster stays the same while its members are replaced one by one. */
+function byCluster(items: readonly Restorable[]): Restorable[][] {
+  let groups: Set<string>[] = [];
+  for (const { contents } of items) {
+    const joined = groups.filter((marks) => contents.clusterMarks.some((mark) => marks.has(mark)));
+    const merged = new Set([...contents.clusterMarks, ...joined.flatMap((marks) => [...marks])]);
+    groups = [...groups.filter((marks) => !joined.includes(marks)), merged];
+  }
+  return groups.map((marks) => items.filter(({ contents }) => marks.has(contents.clusterMarks[0]!)));
+}

@@ -1,0 +1,97 @@
+/** Whether two members of one cluster have the same data, as far as both of them go. */
+import { createHash } from "node:crypto";
+import { requestsOf } from "../../data-directory/lineage.ts";
+import { operationsOf, requestOf } from "../../data-directory/requests.ts";
+import type { Directory } from "../../data-directory/startup.ts";
+import type { BackupDatabase } from "../../etcd-files/database/index.ts";
+import { keyText } from "../../etcd-files/database/read-record.ts";
+import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import type { DirectoryComparison } from "../../../contract/diagnosis.ts";
+
+export interface Agreement {
+  readonly pair: readonly [Directory, Directory];
+  readonly agree: DirectoryComparison["agree"];
+  /** a sentence */
+  readonly text: string;
+}
+
+type Hasher = (database: BackupDatabase, revision: number) => Promise<string>;
+
+/** Compares every pair, so that one old or damaged directory does not weaken the comparison of the others. */
+export async function comparePairs(directories: readonly Directory[], task: Task): Promise<Agreement[]> {
+  const hashes = new Map<BackupDatabase, Map<number, string>>();
+  const hash: Hasher = async (database, revision) => {
+    const known = hashes.get(database) ?? new Map<number, string>();
+    hashes.set(database, known.set(revision, known.get(revision) ?? (await hashAt(database, revision, task))));
+    return known.get(revision)!;
+  };
+  const agreements: Agreement[] = [];
+  for (const [at, a] of directories.entries())
+    for (const b of directories.slice(at + 1)) {
+      const [agree, clause] = await compare(a, b, hash);
+      agreements.push({ pair: [a, b], agree, text: `${a.files.name} and ${b.files.name} ${clause}.` });
+    }
+  return agreements;
+}
+
+/**
+ * A pair is compared only up to the lower of its revisions, and the database has no checksums. So the later values must be
+ * in the member's WAL.
+ */
+export async function hasConfirmedValues(
+  directory: Directory,
+  pairs: readonly Agreement[],
+  task: Task,
+): Promise<boolean> {
+  const { content } = directory.database;
+  if (content === undefined) return true;
+  const agreeing = pairs.filter(({ pair, agree }) => agree === "yes" && pair.includes(directory));
+  const compared = Math.max(
+    0,
+    ...agreeing.map(({ pair }) => Math.min(...pair.map((one) => one.database.content!.revision))),
+  );
+  const pending = new Map<string, StoredRecord>();
+  for (const record of content.records.latest())
+    if (!record.deleted && record.revision > compared) pending.set(record.key, record);
+  for (const entry of requestsOf(directory.wal, "newest")) {
+    if (pending.size === 0) break;
+    await checkpoint(task, "reading", 0, 0);
+    for (const { key, value } of operationsOf(requestOf(entry)).puts) {
+      const record = pending.get(keyText(key));
+      if (record?.valueBytes === value.length && content.value(record).equals(value)) pending.delete(record.key);
+    }
+  }
+  return pending.size === 0;
+}
+
+async function compare(one: Directory, other: Directory, hash: Hasher): Promise<[Agreement["agree"], string]> {
+  const [a, b] = [one, other].map(({ database: { content }, faults, unread }) =>
+    unread.length > 0 || faults.some(({ id }) => id === "database-corrupt" || id === "foreign-database")
+      ? undefined
+      : content,
+  );
+  if (a === undefined || b === undefined)
+    return ["not-checked", "were not compared: a database is damaged or does not belong to its WAL"];
+  const index = a.metadata.appliedIndex;
+  if (index === b.metadata.appliedIndex && a.revision !== b.revision)
+    return ["no", `have both applied Raft index ${index}, but are at the revisions ${a.revision} and ${b.revision}`];
+  const revision = Math.min(a.revision, b.revision);
+  if (revision < Math.max(a.metadata.compactRevision, b.metadata.compactRevision))
+    return ["not-checked", `were not compared: one is at revision ${revision}, which the other has compacted`];
+  return (await hash(a, revision)) === (await hash(b, revision))
+    ? ["yes", `have the same keys and values at revision ${revision}`]
+    : ["no", `have different keys or values at revision ${revision}`];
+}
+
+async function hashAt(database: BackupDatabase, revision: number, task: Task): Promise<string> {
+  const hash = createHash("sha256");
+  const keys = database.records.keys.toSorted();
+  for (const [done, key] of keys.entries()) {
+    await checkpoint(task, "reading", done, keys.length);
+    const record = database.records.at(key, revision);
+    if (record === undefined || record.deleted) continue;
+    hash.update(JSON.stringify([key, record.revision, record.valueBytes])).update(database.value(record));
+  }
+  return hash.digest("hex");
+}

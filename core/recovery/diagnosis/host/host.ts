@@ -1,0 +1,79 @@
+/** Reads the computer that `diagnose` runs on. Paths are the host's own. */
+import { execFile } from "node:child_process";
+import { readdirSync, readlinkSync, type Stats, statSync } from "node:fs";
+import { posix } from "node:path";
+import { promisify } from "node:util";
+import { rootIn } from "../../../base/platform/confinement/server-process.ts";
+import { goError } from "../../../base/platform/errno-text.ts";
+import { InputError } from "../../../base/platform/input-text.ts";
+import { MEBIBYTE, readInputText } from "../../../base/platform/node/input-file.ts";
+import { isSystemError } from "../../etcd-files/backup-error.ts";
+import { journalArguments } from "../../procedures/locations.ts";
+
+const JOURNAL_BYTES_MAX = 256 * MEBIBYTE;
+
+export type Journal = { readonly text: string } | { readonly problem: string };
+
+export class Host {
+  /** the paths that this user may not read */
+  readonly denied = new Set<string>();
+
+  /** @param root the directory that stands for `/` in tests */
+  constructor(
+    private readonly root = "",
+    readonly journal: (unit: string, signal?: AbortSignal) => Promise<Journal> = runJournalctl,
+  ) {}
+
+  real(path: string): string {
+    return this.root + path;
+  }
+
+  stat(path: string): Stats | undefined {
+    return this.attempt(path, (real) => statSync(real));
+  }
+
+  has(path: string): boolean {
+    return this.stat(path) !== undefined;
+  }
+
+  /** @returns the paths of its entries, sorted */
+  list(directory: string): string[] {
+    const names = this.attempt(directory, (real) => readdirSync(real)) ?? [];
+    return names.sort().map((name) => posix.join(directory, name));
+  }
+
+  link(path: string): string | undefined {
+    return this.attempt(path, (real) => readlinkSync(real));
+  }
+
+  /** @returns undefined unless it is a small text file; a pipe would block */
+  text(path: string): string | undefined {
+    return this.stat(path)?.isFile() ? this.attempt(path, (real) => readInputText(real, MEBIBYTE)) : undefined;
+  }
+
+  private attempt<T>(path: string, read: (real: string) => T): T | undefined {
+    try {
+      return read(this.real(path));
+    } catch (error) {
+      if (!(error instanceof InputError || isSystemError(error))) throw error;
+      const reason = error instanceof InputError ? error.cause : error;
+      if (isSystemError(reason) && ["EACCES", "EPERM"].includes(reason.code)) this.denied.add(path);
+      return undefined;
+    }
+  }
+}
+
+async function runJournalctl(unit: string, signal?: AbortSignal): Promise<Journal> {
+  // It would start the real computer's program, outside the lab.
+  if (rootIn(process.env) !== undefined)
+    return { problem: `on a lab's host, pipe it into \`quorum-lab diagnose - DATA_DIR\`` };
+  try {
+    const options = { maxBuffer: JOURNAL_BYTES_MAX, ...(signal && { signal }) };
+    const { stdout } = await promisify(execFile)("journalctl", [...journalArguments(unit), "--quiet"], options);
+    return stdout === "" ? { problem: "it shows no entries" } : { text: stdout };
+  } catch (error) {
+    signal?.throwIfAborted();
+    const [message] = ((error as { stderr?: string }).stderr ?? "").split("\n");
+    return { problem: message?.replace(/\.$/, "") || goError(error) };
+  }
+}

@@ -1,0 +1,191 @@
+/** Turns the summaries of logs into their part of the report. */
+import type { Cause, DiagnosisReport, Evidence, LogEvent, LogReport, Symptom } from "../../../contract/diagnosis.ts";
+import type { DetectedPlatform, Platform } from "../../../contract/platforms.ts";
+import { evidenceStep } from "../../procedures/index.ts";
+import { adviceFor } from "../advice/index.ts";
+import { findCauses, type LogCause, unknownFailure } from "./causes.ts";
+import type { Facts } from "./facts.ts";
+import { historiesOf, type History } from "./history.ts";
+import type { Hit, MemberLog } from "./member-log.ts";
+import { endingOf, isRunning, newClusterSummary, type Observation, observe } from "./observation.ts";
+import { detectPlatform } from "./platform.ts";
+import { isEvent, isProblem, isSymptom, type ProblemId, PROBLEMS, type SymptomId, SYMPTOMS } from "./problems.ts";
+import { newClusterOf } from "./restarts.ts";
+
+const SYMPTOM_EVIDENCE_MAX = 3;
+const CAN_END: readonly SymptomId[] = [
+  "fatal-error",
+  "process-exited",
+  "server-exited",
+  "no-leader",
+  "learner-behind",
+  "connection-refused",
+  "connection-timeout",
+  "waiting-to-join",
+];
+const IDS = [...Object.keys(PROBLEMS), ...Object.keys(SYMPTOMS)] as (ProblemId | SymptomId)[];
+
+export interface LogDiagnosis extends Pick<
+  DiagnosisReport,
+  "causes" | "symptoms" | "logs" | "notes" | "platform" | "next"
+> {
+  /** what the logs show, for the verdict if there is no cause; undefined without logs */
+  readonly observation: Observation | undefined;
+  readonly members: readonly Facts[];
+  /** the members that still ran at the end of their logs */
+  readonly running: readonly History[];
+}
+
+/** @param chosen by the user; otherwise the logs may show it */
+export function diagnoseLogs(logs: readonly MemberLog[], chosen?: DetectedPlatform): LogDiagnosis {
+  // A directory of logs also has those of unrelated programs.
+  const recognized = logs.filter(({ tallies }) => tallies.length > 0);
+  const platform = chosen ?? detectPlatform(recognized.length > 0 ? recognized : logs);
+  const histories = historiesOf(logs);
+  const found = findCauses(histories);
+  const symptoms = IDS.flatMap((id) =>
+    symptomOf(
+      id,
+      histories.filter((history) => !isCause(id, history, found) && !isEvidence(history.last(id), found)),
+    ),
+  );
+  const observation = logs.length === 0 ? undefined : observe(histories);
+  return {
+    causes: found.map((cause) => causeOf(cause, platform?.id)),
+    symptoms: [...newClusters(histories, found), ...symptoms],
+    logs: histories.flatMap((history) => history.logs.map((log) => logReport(log, history, found))),
+    notes: [...new Set(histories.flatMap((history) => notesOf(history, found)))],
+    observation,
+    members: histories.map(({ facts }) => facts),
+    running: histories.filter(isRunning),
+    ...(observation?.need && { next: evidenceStep(observation.need, platform?.id, observation.host) }),
+    ...(platform && { platform }),
+  };
+}
+
+function newClusters(histories: readonly History[], causes: readonly LogCause[]): Symptom[] {
+  const starts = histories
+    .filter((history) => !isCause("member-data-lost", history, causes))
+    .flatMap((history) => newClusterOf(history) ?? []);
+  if (starts.length === 0) return [];
+  const evidence = starts.slice(0, SYMPTOM_EVIDENCE_MAX).map(evidenceOf);
+  return [{ id: "new-cluster", summary: newClusterSummary(starts[0]!), count: starts.length, evidence }];
+}
+
+function isCause(id: string, history: History, causes: readonly LogCause[]): boolean {
+  return causes.some((cause) => cause.id === id && cause.histories.includes(history));
+}
+
+function isEvidence(hit: Hit | undefined, causes: readonly LogCause[]): boolean {
+  return (
+    hit !== undefined &&
+    causes.some(({ evidence }) => evidence.some(({ file, order }) => file === hit.file && order === hit.order))
+  );
+}
+
+function evidenceOf({ file, line, text }: Hit): Evidence {
+  return { file, line, text };
+}
+
+function causeOf({ id, histories, evidence }: LogCause, platform: Platform | undefined): Cause {
+  const members =
+    id === "peer-unreachable" || id === "removed-peer"
+      ? evidence.map(({ topic }) => topic)
+      : histories.map(({ member }) => member);
+  return {
+    id,
+    summary: evidence[0]!.message.summary ?? PROBLEMS[id].summary,
+    members: [...new Set(members)].filter((member) => member !== ""),
+    evidence: evidence.map(evidenceOf),
+    ...adviceFor(id, histories[0]!, evidence, platform),
+  };
+}
+
+function symptomOf(id: ProblemId | SymptomId, histories: readonly History[]): Symptom[] {
+  const affected = histories.filter((history) => history.shows(id) && history.last(id) !== undefined);
+  if (affected.length === 0) return [];
+  const canEnd = isProblem(id) || CAN_END.includes(id);
+  const isOver =
+    canEnd &&
+    affected.every(
+      (history) => history.isOver(history.last(id)!) && !history.lasting.some(({ means }) => means === id),
+    );
+  // Every restart has a signal.
+  if (isOver && id === "stopped-by-signal") return [];
+  const tallies = affected.flatMap((history) => history.tallies).filter(({ message }) => message.means === id);
+  const summary = isProblem(id) ? PROBLEMS[id].summary : SYMPTOMS[id];
+  const isIsolated = isProblem(id) && affected.every((history) => history.isIsolated(id));
+  const prefix = isOver ? "Earlier, but not at the end of the log: " : isIsolated ? "Too rare to be a cause: " : "";
+  return [
+    {
+      id,
+      summary: prefix + summary,
+      count: tallies.reduce((sum, { count }) => sum + count, 0),
+      evidence: affected.slice(0, SYMPTOM_EVIDENCE_MAX).map((history) => evidenceOf(history.last(id)!)),
+    },
+  ];
+}
+
+/** Adds the newest occurrence of each message, because evidence is chosen from those. */
+function timelineOf({ events, tallies }: MemberLog): MemberLog["events"] {
+  const timeline = events.map((event) => ({ ...event }));
+  for (const hit of tallies.map(({ hits }) => hits.at(-1)!)) {
+    if (!isEvent(hit.means)) continue;
+    if (events.some((event) => event.hit.order === hit.order)) continue;
+    const run = timeline[events.findLastIndex((event) => event.hit.line <= hit.line)];
+    if (run?.hit.means === hit.means && run.count > 1) run.count--;
+    timeline.push({ hit, count: 1 });
+  }
+  return timeline.sort((a, b) => a.hit.line - b.hit.line);
+}
+
+function logReport(log: MemberLog, history: History, causes: readonly LogCause[]): LogReport {
+  const eventOf = ({ hit, count }: MemberLog["events"][number]): LogEvent => {
+    const { means, line, time, text } = hit;
+    const id = (isProblem(means) || isSymptom(means)) && history.shows(means) ? means : "";
+    const role = id === "" ? "context" : isCause(id, history, causes) && !history.isOver(hit) ? "cause" : "symptom";
+    return { line, count, ...(time === undefined ? {} : { time }), role, id, text };
+  };
+  return {
+    file: log.file,
+    member: history.member,
+    etcdVersion: log.facts.version ?? "",
+    lines: log.lines,
+    events: timelineOf(log).map(eventOf),
+  };
+}
+
+function notesOf(history: History, causes: readonly LogCause[]): string[] {
+  const notes: string[] = [];
+  const failure = unknownFailure(history);
+  if (failure !== undefined)
+    notes.push(
+      `The error at ${failure.file}:${failure.line} is not recognized. If it may concern the member's files, diagnose its data directory.`,
+    );
+  if (history.shows("nospace") && !isCause("nospace", history, causes) && history.last("alarm-disarmed") === undefined)
+    notes.push("The log does not show whether the NOSPACE alarm was disarmed. Check with `etcdctl alarm list`.");
+  if (causes.length === 0 && !history.logsAlarms && endingOf(history) === "serving")
+    notes.push(
+      "etcd 3.6 and later can refuse writes with a NOSPACE alarm and log nothing. Check with `etcdctl alarm list`.",
+    );
+  if (causes.length === 0 && endingOf(history) === "signal")
+    notes.push(
+      "If nobody stopped etcd on purpose, read the log of systemd or the kubelet. Failed probes stop it, and so does a cgroup driver of the kubelet that differs from containerd's (SystemdCgroup).",
+    );
+  const unknown = unknownPeers(history);
+  if (unknown.length > 1)
+    notes.push(
+      `${history.member || "The member"} does not recognize ${unknown.length} different peers (${unknown.join(", ")}), so suspect its own member list and data directory first. Diagnose the logs and data directories of all members together.`,
+    );
+  return notes;
+}
+
+/** A member that is catching up learns of the newer members, and then connects to them. */
+function unknownPeers(history: History): string[] {
+  const topics = history.tallies
+    .filter(({ message }) => message.means === "unknown-peer")
+    .map(({ hits }) => hits[0]!.topic);
+  return [...new Set(topics)].filter(
+    (peer) => peer !== "" && history.isAfter(history.last("unknown-peer", peer), history.last("peer-connected", peer)),
+  );
+}

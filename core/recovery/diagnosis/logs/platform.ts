@@ -1,0 +1,131 @@
+/** Which platform runs etcd, as far as logs and their paths show it. No platform is better than a wrong one. */
+import { type DetectedPlatform, type Platform, PLATFORMS } from "../../../contract/platforms.ts";
+import type { Facts } from "./facts.ts";
+import { withoutPayload } from "./redaction.ts";
+
+/** Bitnami's chart needs both of its signs. "other" is a product for which no platform's commands are right. */
+type Subject = Platform | Hint;
+type Hint = "bitnami-image" | "headless-service" | "k3s-or-rke2" | "other";
+
+export interface Sign {
+  readonly of: Subject;
+  /** No unbounded repetition, because the input is untrusted. */
+  readonly pattern: RegExp;
+  /** completes "detected from ..." */
+  readonly from: string;
+}
+
+const sign = (of: Subject, pattern: RegExp, from: string): Sign => ({ of, pattern, from });
+const path = (of: Subject, text: string): Sign => sign(of, new RegExp(`${text}(?![\\w-])`), `the path ${text}`);
+const service = (of: Subject, name: string, unit: string): Sign =>
+  sign(of, new RegExp(String.raw`(?:^| )${name}\[\d|\b${unit}\.service|Starting ${name} v\d`), `the log of ${name}`);
+
+const SIGNS: readonly Sign[] = [
+  path("k3s", "/var/lib/rancher/k3s"),
+  service("k3s", "k3s", "k3s"),
+  path("rke2", "/var/lib/rancher/rke2"),
+  service("rke2", "rke2", "rke2-server"),
+  sign("k3s-or-rke2", /reconcile with temporary etcd|etcd cluster join failed|not a member of the etcd cluster/, ""),
+  path("k0s", "/var/lib/k0s"),
+  service("k0s", "k0s", "k0scontroller"),
+  path("rke1", "/var/lib/rancher/etcd"),
+  sign("rke1", /\/etc\/kubernetes\/ssl\/kube-etcd-/, "the path /etc/kubernetes/ssl/kube-etcd-*"),
+  sign("kops", /etcd-manager-(?:main|events)/, "the name etcd-manager"),
+  path("talos", "/system/secrets/etcd"),
+  sign("talos", /\[talos\] /, "the log of Talos"),
+  sign("talos", /^EVENTS {3}\[[A-Z]/, "the output of talosctl"),
+  sign(
+    "talos",
+    /^(?:\S{0,80}[$#>❯] )?talosctl |^NODE {2,64}(?:SERVICE {2,64}STATE|MEMBER {2,64}[A-Z]|ID {2,64}HOSTNAME)/,
+    "the output of talosctl",
+  ),
+  sign("openshift", /\/etc\/kubernetes\/static-pod-(?:certs|resources)\//, "the path /etc/kubernetes/static-pod-*"),
+  sign("openshift", /\bopenshift-etcd\b/, "the namespace openshift-etcd"),
+  sign("openshift", /target=\{name="|dataDir has been destroyed/, "the output of discover-etcd-initial-cluster"),
+  sign(
+    "bitnami-image",
+    /\/bitnami\/etcd\b|bitnami(?:legacy)?\/etcd:|\/bitnami\/scripts\/etcd\/|Starting etcd setup|Bitnami etcd container/,
+    "",
+  ),
+  sign("headless-service", /-headless\.[\w-]{1,63}\.svc\b/, ""),
+  sign(
+    "compose",
+    /^(?:[\w.-]{0,64}etcd[\w.-]{0,64} {1,40}\| |[\w.-]{3,128} {1,40}\| (?:\{"level".{1,80}"caller":"(?:etcd|embed|raft)|[\d-]{10} [\d:.]{15} [A-Z] \| ))/,
+    "the prefixes of `docker compose logs`",
+  ),
+  sign(
+    "systemd",
+    /systemd\[1\]: (?:etcd\.service|(?:Start(?:ed|ing)|Failed to start) [Ee]tcd\b)|^\S{1,3} etcd\.service - /,
+    "the unit etcd.service",
+  ),
+  path("kubeadm", "/etc/kubernetes/pki/etcd"),
+  sign(
+    "kubeadm",
+    /^\[check-etcd\] |\[ERROR (?:Port|DirAvailable)-|error execution phase [a-z]|^k8s\.io\/kubernetes\/cmd\/kubeadm\//,
+    "the output of kubeadm",
+  ),
+  sign("kubeadm", /kube-system[_/]etcd-|\betcd-[\w.-]{1,253}_kube-system[_(]/, "the static pod kube-system/etcd-*"),
+  sign("other", /\/var\/lib\/minikube\/|\/var\/snap\/|\/etc\/ssl\/etcd\/ssl\/|k3s-io\/etcd/, ""),
+];
+
+const ANY_SIGN = new RegExp(SIGNS.map(({ pattern }) => pattern.source).join("|"));
+/** Later starts of etcd show in the member's facts. */
+const LINES_MAX = 1000;
+const LENGTH_MAX = 4096;
+
+/** Collects the signs in the first lines of a file. */
+export class SignReader {
+  readonly signs = new Set<Sign>();
+  private lines = 0;
+
+  add(line: string): void {
+    if (this.lines++ >= LINES_MAX) return;
+    const text = line.slice(0, LENGTH_MAX).replace(/\x1b\[[\d;]{0,32}m/g, "");
+    // A user's key can have any name.
+    if (ANY_SIGN.test(text)) for (const found of signsIn(withoutPayload(text))) this.signs.add(found);
+  }
+}
+
+function signsIn(text: string): Sign[] {
+  return SIGNS.filter(({ pattern }) => pattern.test(text));
+}
+
+interface Source {
+  readonly file: string;
+  readonly facts: Facts;
+  readonly signs: ReadonlySet<Sign>;
+}
+
+export function detectPlatform(logs: readonly Source[]): DetectedPlatform | undefined {
+  const seen = new Set(logs.flatMap(signsOf));
+  const found = SIGNS.filter((one) => seen.has(one));
+  const has = (subject: Subject): boolean => found.some(({ of }) => of === subject);
+  const candidates = new Map<Platform, string>();
+  if (has("bitnami-image") && has("headless-service"))
+    candidates.set("bitnami", "Bitnami's image and a headless service");
+  for (const { of, from } of found) if (isPlatform(of) && !candidates.has(of)) candidates.set(of, from);
+  // Others have such a static pod too, and an external etcd under systemd has kubeadm's certificates.
+  if ((candidates.size > 1 && !candidates.has("bitnami")) || has("other") || has("bitnami-image") || has("k3s-or-rke2"))
+    candidates.delete("kubeadm");
+  const [only] = candidates;
+  return only === undefined || candidates.size > 1 ? undefined : { id: only[0], from: only[1] };
+}
+
+/** For logs without a platform: the sentence that asks for one, if etcd's own tools are probably the wrong ones. */
+export function platformQuestion(logs: readonly Source[]): string | undefined {
+  const has = (subject: Subject): boolean => logs.flatMap(signsOf).some(({ of }) => of === subject);
+  if (has("k3s-or-rke2"))
+    return "This comes from K3s or RKE2, which manage etcd themselves. Diagnose it again with --platform k3s or --platform rke2, and follow those steps instead.";
+  return has("bitnami-image")
+    ? "This comes from Bitnami's image. If its Helm chart runs it, diagnose it again with --platform bitnami, and follow those steps instead."
+    : undefined;
+}
+
+const isPlatform = (subject: Subject): subject is Platform => PLATFORMS.some((one) => one === subject);
+
+function signsOf({ file, facts, signs }: Source): Sign[] {
+  const { dataDirectory, serverCertificate, peerCertificate, peerUrls, distribution } = facts;
+  const program = distribution === undefined ? "" : `${distribution}[1]`;
+  const texts = [file, dataDirectory, serverCertificate, peerCertificate, peerUrls, program];
+  return [...signs, ...texts.flatMap((text) => signsIn(text ?? ""))];
+}

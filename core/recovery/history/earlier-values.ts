@@ -1,0 +1,91 @@
+/** The value that a key had before its first write in the history. */
+import { isRevision, mainOf } from "../../etcd/mvcc/revision.ts";
+import type { BackupDatabase } from "../etcd-files/database/index.ts";
+import { PageFile } from "../etcd-files/database/page-file.ts";
+import { encodingOf, keyText, UNKNOWN, UNKNOWN_OR_ABSENT } from "../etcd-files/database/read-record.ts";
+import type { StoredRecord } from "../etcd-files/database/record-index.ts";
+import type { Task } from "../etcd-files/task.ts";
+import { allLeaves } from "../salvage/database/loose-pages.ts";
+import { endOf, validRecords } from "../salvage/database/slices.ts";
+import type { Additions } from "./additions.ts";
+import type { Write } from "./effects.ts";
+
+/** Values from free pages are kept in memory, because a running member reuses those pages. */
+const PAGE_VALUE_BYTES_MAX = 64 * 1024 * 1024;
+
+export interface EarlierSources {
+  /** the revision at which the history begins */
+  readonly from: number;
+  readonly older: BackupDatabase | undefined;
+  /** the path of the member's database */
+  readonly file: string | undefined;
+}
+
+/**
+ * A value from elsewhere is used only if it has exactly the revision that the first write expected.
+ * @returns how many values stay unknown
+ */
+export async function addEarlierValues(
+  firstWrites: readonly Write[],
+  { from, older, file }: EarlierSources,
+  additions: Additions,
+  task: Task,
+): Promise<number> {
+  const wanted = new Map<string, StoredRecord>();
+  for (const { key, before, creation, revision: written } of firstWrites) {
+    if (before === "absent" || creation?.revision === written) continue;
+    const known = before === "unknown" ? undefined : before;
+    const record: StoredRecord = {
+      key,
+      revision: known?.revision || from,
+      createRevision: (creation ?? known?.creation)?.revision ?? 0,
+      version: known?.version ?? 0,
+      deleted: false,
+      leased: (known?.lease ?? 0n) !== 0n,
+      encoding: known === undefined && creation === undefined ? UNKNOWN_OR_ABSENT : UNKNOWN,
+      valueOffset: 0,
+      valueBytes: 0,
+      storedBytes: 0,
+    };
+    const saved = known?.revision ? older?.records.at(key, known.revision) : undefined;
+    if (known?.value !== undefined) additions.add(record, known.value);
+    else if (saved?.revision === record.revision && !saved.deleted)
+      additions.add(saved, { database: older!, record: saved });
+    else if (known?.revision) wanted.set(key, record);
+    else additions.add(record, undefined);
+  }
+  if (wanted.size > 0 && file !== undefined) await searchFreePages(file, wanted, additions, task);
+  for (const record of wanted.values()) additions.add(record, undefined);
+  return additions.unknownValues;
+}
+
+/** Removes from `wanted` what it finds. */
+async function searchFreePages(
+  path: string,
+  wanted: Map<string, StoredRecord>,
+  additions: Additions,
+  task: Task,
+): Promise<void> {
+  const revisions = new Set([...wanted.values()].map(({ revision }) => revision));
+  const file = new PageFile(path);
+  let bytes = 0;
+  try {
+    for await (const page of allLeaves(file, task)) {
+      const isWanted = (at: number): boolean => isRevision(page.keyAt(at)) && revisions.has(mainOf(page.keyAt(at)));
+      if (!Array.from({ length: page.count }, (_, at) => at).some(isWanted)) continue;
+      for (const { pair, revision, deleted, at } of validRecords(page, file.pageSize)) {
+        const key = keyText(pair.key);
+        const record = wanted.get(key);
+        // Nothing shows whether the overflow pages of a free leaf have been reused.
+        if (deleted || record?.revision !== revision || endOf(page, at) > file.pageSize) continue;
+        const { createRevision, version, lease, value } = pair;
+        const found = { ...record, createRevision, version, leased: lease !== 0n, encoding: encodingOf(value) };
+        additions.add(found, Buffer.from(value));
+        wanted.delete(key);
+        if ((bytes += value.length) > PAGE_VALUE_BYTES_MAX) return;
+      }
+    }
+  } finally {
+    file.close();
+  }
+}

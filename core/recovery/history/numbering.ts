@@ -1,0 +1,341 @@
+/** Gives the writes of a WAL their revisions. The README says why the result is right. */
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import type { Entry } from "../../base/proto/gen/raftpb.ts";
+import { changesAlarms, requestOf } from "../data-directory/requests.ts";
+import type { BackupDatabase } from "../etcd-files/database/index.ts";
+import { checkpoint, type Task } from "../etcd-files/task.ts";
+import type { ClusterLog } from "../salvage/log/cluster-log.ts";
+import { Assumed } from "./assumed.ts";
+import type { ReadValue } from "./compares.ts";
+import { applyEffect, type Effect, effectOf, forgetTargets, type Write } from "./effects.ts";
+import type { Evidence } from "./evidence.ts";
+import { KeyStates } from "./key-states.ts";
+import type { Refusals } from "./refusals.ts";
+
+/**
+ * A transaction that lost a conflict at the start of the WAL looks like the one that won. So this many in a row must
+ * lead to consecutive revisions, before they count as an anchor.
+ */
+const STREAK_MIN = 4;
+/** Each count of old leases that expire together with keys takes another pass over their entries. */
+const EXPIRIES_MAX = 32;
+
+/** The revision after an entry, from a database that applied it last. */
+export interface Checkpoint {
+  readonly revision: number;
+  /** the whole state at that entry */
+  readonly base?: BackupDatabase | "empty";
+}
+
+export interface NumberingInput {
+  readonly log: ClusterLog;
+  /** the indexes to read, between which the log has no gap */
+  readonly first: number;
+  readonly last: number;
+  /** The writes are numbered up to the compacted revision of the first. */
+  readonly databases: readonly BackupDatabase[];
+  /** by index */
+  readonly checkpoints: ReadonlyMap<number, Checkpoint>;
+  readonly evidence: Evidence;
+  readonly refusals: Refusals;
+  readonly read: ReadValue;
+}
+
+export interface Numbered {
+  /** the revision before the first write */
+  readonly from: number;
+  /** every write since then, oldest first */
+  readonly writes: readonly Write[];
+  /** the whole state that the writes begin with or pass through */
+  readonly base: Checkpoint["base"];
+  /** whether the writes of earlier entries had to be left out */
+  readonly lacksEarlier: boolean;
+}
+
+/** The entries since the first open request that no anchor has settled yet. */
+interface Trial {
+  readonly index: number;
+  readonly revision: number;
+  readonly writes: number;
+  /**
+   * Which open requests are assumed to take effect, in the order in which this is tried. hidden: the creations of keys
+   * with a lease do, and the revocations of unknown leases do not. The count cannot confirm that, so those keys stay unknown.
+   */
+  readonly assumes: "all" | "none" | "hidden";
+  /** With "hidden": this many of those revocations make a revision after all. Which ones do makes no difference. */
+  readonly expiries: number;
+  /** how many of them have been met */
+  revocations: number;
+  readonly assumed: Assumed;
+}
+
+/** @returns undefined if no numbered writes lead to the compacted revision */
+export async function numberWrites(input: NumberingInput, task: Task): Promise<Numbered | undefined> {
+  const { first, last, log, databases } = input;
+  const numbering = new Numbering(input);
+  const { compactRevision } = databases[0]!.metadata;
+  for (let index = first; !numbering.hasReached(compactRevision); index = numbering.apply(log.entry(index)!)) {
+    if (index > last) return undefined;
+    const pause = checkpoint(task, "decoding", index - first, last - first);
+    if (pause !== undefined) await pause;
+  }
+  return numbering.result();
+}
+
+class Numbering {
+  private readonly states: KeyStates;
+  /** Until the first anchor, these have no revisions. */
+  private writes: Write[] = [];
+  /** 0 until the first anchor */
+  private revision = 0;
+  private from = 0;
+  private base: Checkpoint["base"];
+  private dropped = false;
+  private trial: Trial | undefined;
+  private streak = { length: 0, revision: 0 };
+
+  constructor(private readonly input: NumberingInput) {
+    this.states = new KeyStates(input.databases, input.evidence);
+    const start = input.checkpoints.get(input.first - 1);
+    if (start === undefined) return;
+    this.numberBackward(start.revision);
+    this.continueFrom(start);
+  }
+
+  hasReached(revision: number): boolean {
+    return this.revision >= revision && this.trial === undefined;
+  }
+
+  result(): Numbered {
+    return { from: this.from, writes: this.writes, base: this.base, lacksEarlier: this.dropped };
+  }
+
+  /** @returns the index to apply next, which is an earlier one if an assumption has turned out wrong */
+  apply(entry: Entry): number {
+    const request = requestOf(entry);
+    if (this.revision === 0) this.applyUnnumbered(entry, request);
+    else if (!this.applyNumbered(entry, request)) return this.retreat(entry.index);
+    if (this.revision > 0) this.continueFrom(this.input.checkpoints.get(entry.index));
+    return entry.index + 1;
+  }
+
+  private effectOf({ index }: Entry, request: InternalRaftRequest | undefined): Effect | "undecidable" | undefined {
+    const { refusals, read } = this.input;
+    if (request === undefined || refusals.isRefused(index, request)) return undefined;
+    this.states.position = { index, revision: this.revision };
+    if (request.leaseGrant !== undefined) this.states.grant(request.leaseGrant.ID);
+    return effectOf(index, request, this.states, read, refusals.mayBeDenied);
+  }
+
+  private applyUnnumbered(entry: Entry, request: InternalRaftRequest | undefined): void {
+    const { evidence, checkpoints } = this.input;
+    const effect = this.effectOf(entry, request);
+    const putRevision =
+      typeof effect === "object" && effect.writes.length > 0 ? evidence.anchorOf(entry, request!) : undefined;
+    if (typeof effect === "object" && (!effect.mayFail || putRevision !== undefined)) {
+      applyEffect(effect, this.states);
+      if (effect.isCertain || putRevision !== undefined) this.append(effect);
+      else if (effect.writes.length > 0) this.dropWrites();
+    } else if (effect !== undefined) {
+      forgetTargets(request!, this.states);
+      if (effect === "undecidable" || effect.writes.length > 0) this.dropWrites();
+    }
+    // The alarm may have been raised before, and the writes that were counted may then have been refused.
+    if (request !== undefined && changesAlarms(request)) this.forget();
+    const anchor = checkpoints.get(entry.index)?.revision ?? putRevision ?? this.streakAnchor(entry, request, effect);
+    if (anchor !== undefined) this.numberBackward(anchor);
+  }
+
+  /** If a put of Kubernetes took effect, its revision is the next one that a transaction on its key expects. */
+  private streakAnchor(
+    { index }: Entry,
+    request: InternalRaftRequest | undefined,
+    effect: unknown,
+  ): number | undefined {
+    const { evidence } = this.input;
+    const expected = effect === undefined ? undefined : evidence.expectationOf(request!);
+    if (expected?.isPut !== true || !evidence.isChain(expected.key)) return undefined;
+    const { next } = evidence.expectedAround(expected.key, expected.revision, index + 1);
+    this.streak = { length: next === this.streak.revision + 1 ? this.streak.length + 1 : 1, revision: next };
+    return this.streak.length >= STREAK_MIN ? next : undefined;
+  }
+
+  private numberBackward(anchor: number): void {
+    this.from = this.revision = anchor;
+    for (let at = this.writes.length - 1; at >= 0; at--) {
+      this.writes[at]!.revision = this.from;
+      if (this.writes[at - 1]?.index !== this.writes[at]!.index) this.from--;
+    }
+    if (this.from < 1) this.forget();
+  }
+
+  /** @returns false at a contradiction */
+  private applyNumbered(entry: Entry, request: InternalRaftRequest | undefined): boolean {
+    const { evidence, checkpoints } = this.input;
+    const effect = this.effectOf(entry, request);
+    if (effect === "undecidable") return false;
+    if (effect !== undefined) {
+      const expected = this.trustsExpectations ? evidence.expectationOf(request!) : undefined;
+      if ((expected?.revision ?? 0) > this.revision || !this.takeEffect(entry, request!, effect)) return false;
+    }
+    const anchor = checkpoints.get(entry.index)?.revision;
+    if (anchor === this.revision) this.settle();
+    // A put that failed can have the value of a record from before the WAL.
+    const put = evidence.revisionOf(entry) ?? 0;
+    return (anchor ?? this.revision) === this.revision && (put <= this.from || put === this.revision);
+  }
+
+  /** With a whole state, nothing has to be inferred, so a client that expects a wrong revision does no harm. */
+  private get trustsExpectations(): boolean {
+    return !this.states.isComplete || this.trial !== undefined;
+  }
+
+  /** @returns false at a contradiction */
+  private takeEffect(entry: Entry, request: InternalRaftRequest, effect: Effect): boolean {
+    const verdict = effect.writes.length === 0 ? "none" : this.verdictOn(entry, effect.writes);
+    if (verdict === "contradicted" && effect.isCertain) return false;
+    // Without a trial, the next revision is certain, so a request that contradicts it has failed.
+    const isOpen =
+      !effect.isCertain && (verdict === "possible" || (verdict === "contradicted" && this.trial !== undefined));
+    if (this.trial?.assumed.affects(request) === true && verdict !== "confirmed") {
+      // The count proves an assumption only if it gives the most revisions, or the fewest. This request could offset it.
+      const { assumes, assumed } = this.trial;
+      if (assumes === "hidden" || (assumes === "all" ? verdict === "none" : effect.isCertain)) return false;
+      assumed.add(request);
+    }
+    if (isOpen) {
+      if (this.trial === undefined) this.states.begin();
+      this.trial ??= {
+        index: entry.index,
+        revision: this.revision,
+        writes: this.writes.length,
+        assumes: "all",
+        expiries: 0,
+        revocations: 0,
+        assumed: new Assumed(this.states, this.revision),
+      };
+      if (effect.mayFail) this.trial.assumed.add(request);
+      if (this.trial.assumes === "hidden") return this.hide(request, effect, verdict === "possible");
+      if (this.trial.assumes === "none") this.skip(effect);
+      else if (verdict === "possible") this.write(effect);
+      return this.trial.assumes === "none" || verdict === "possible";
+    }
+    if (verdict === "confirmed" || verdict === "possible") this.write(effect);
+    else this.skip(effect);
+    if (verdict === "confirmed") this.settle();
+    return true;
+  }
+
+  private write(effect: Effect): void {
+    this.revision++;
+    this.append(effect);
+    applyEffect(effect, this.states);
+  }
+
+  private skip(effect: Effect): void {
+    if (!effect.mayFail) applyEffect({ ...effect, writes: [] }, this.states);
+    // Whether a lease without keys was revoked does not show in the revisions.
+    else if (effect.revoked !== undefined && effect.writes.length === 0) this.states.forgetLease(effect.revoked);
+  }
+
+  /**
+   * The new Event of Kubernetes, beside the expiry of an old lease, must not end the history. Either can have made the
+   * revision, so it is counted as a deletion of keys without names.
+   * @returns false if that would give any other key a wrong state
+   */
+  private hide(request: InternalRaftRequest, effect: Effect, isPossible: boolean): boolean {
+    const [write, ...others] = effect.writes;
+    if (others.length > 0 || this.writes.slice(this.trial!.writes).some(({ key }) => key !== "")) return false;
+    if (write!.key === "") {
+      if (this.trial!.revocations++ < this.trial!.expiries) {
+        if (!isPossible) return false;
+        this.write(effect);
+      } else this.skip(effect);
+      return effect.revoked !== undefined && !effect.mayFail;
+    }
+    if (!isPossible || write!.lease === 0n || this.states.get(write!.key) !== "unknown") return false;
+    forgetTargets(request, this.states);
+    this.revision++;
+    this.append({ ...effect, writes: [{ ...write!, key: "", deleted: true, value: undefined }] });
+    return true;
+  }
+
+  /** Whether these can be the writes of the next revision. */
+  private verdictOn(entry: Entry, writes: readonly Write[]): "confirmed" | "possible" | "contradicted" {
+    const { evidence, databases } = this.input;
+    const revision = this.revision + 1;
+    const database = databases[0]!;
+    if (revision > database.revision) return "contradicted";
+    let byKey: Map<string, Write> | undefined;
+    for (const { key, deleted, valueBytes } of database.records.between(revision, revision)) {
+      byKey ??= new Map(writes.map((write) => [write.key, write]));
+      const write = byKey.get(key) ?? byKey.get("");
+      if (
+        write?.deleted !== deleted ||
+        (write.value !== undefined && "bytes" in write.value && write.value.bytes !== valueBytes)
+      )
+        return "contradicted";
+    }
+    const put = evidence.revisionOf(entry) ?? 0;
+    if (put > this.from) return put === revision ? "confirmed" : "contradicted";
+    const expected = evidence.keyWrittenAt(revision);
+    if (expected === undefined) return "possible";
+    if (writes.some(({ key, deleted }) => key === expected && !deleted))
+      // Otherwise, a neighboring put of the same key could have made that revision.
+      return evidence.isChain(expected) ? "confirmed" : "possible";
+    return this.trustsExpectations ? "contradicted" : "possible";
+  }
+
+  private append({ writes }: Effect): void {
+    for (const write of writes) {
+      write.revision = this.revision;
+      this.writes.push(write);
+    }
+  }
+
+  private settle(): void {
+    this.trial = undefined;
+    this.states.commit();
+  }
+
+  private continueFrom(checkpoint: Checkpoint | undefined): void {
+    if (checkpoint?.base === undefined || this.states.isComplete) return;
+    this.base = checkpoint.base;
+    this.states.reset(checkpoint.base);
+  }
+
+  /** After a contradiction at this index. @returns the index to apply next */
+  private retreat(index: number): number {
+    const { trial } = this;
+    if (
+      trial === undefined ||
+      (trial.assumes === "hidden" && trial.expiries >= Math.min(trial.revocations, EXPIRIES_MAX))
+    ) {
+      this.forget();
+      return trial?.index ?? index;
+    }
+    this.states.rollBack();
+    this.writes.length = trial.writes;
+    this.revision = trial.revision;
+    this.trial = {
+      ...trial,
+      assumes: trial.assumes === "all" ? "none" : "hidden",
+      expiries: trial.expiries + Number(trial.assumes === "hidden"),
+      revocations: 0,
+      assumed: new Assumed(this.states, trial.revision),
+    };
+    return trial.index;
+  }
+
+  private dropWrites(): void {
+    this.dropped = true;
+    this.writes = [];
+  }
+
+  private forget(): void {
+    this.dropWrites();
+    this.states.reset();
+    [this.revision, this.base, this.trial] = [0, undefined, undefined];
+    this.streak = { length: 0, revision: 0 };
+  }
+}

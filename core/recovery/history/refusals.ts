@@ -1,0 +1,54 @@
+/** When a member refused writes for a reason other than their own conditions. */
+import { AlarmRequest_AlarmAction, AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import { changesAlarms, operationsOf } from "../data-directory/requests.ts";
+
+interface AlarmChange {
+  readonly index: number;
+  readonly id: string;
+  readonly type: number;
+  readonly isRaised: boolean;
+}
+
+export class Refusals {
+  private readonly changes: AlarmChange[] = [];
+  /** the alarms that are raised from each index on */
+  private periods: { readonly index: number; readonly types: readonly number[] }[] | undefined;
+
+  /** @param mayBeDenied Authentication was enabled at some time, and the permissions of that time are not known. */
+  constructor(public mayBeDenied: boolean) {}
+
+  /** Call it for every entry, before `isRefused`. */
+  add(index: number, request: InternalRaftRequest): void {
+    this.mayBeDenied ||= (request.authEnable ?? request.authDisable) !== undefined;
+    if (!changesAlarms(request)) return;
+    const { memberID, alarm: type, action } = request.alarm!;
+    this.changes.push({
+      index,
+      id: `${memberID} ${type}`,
+      type,
+      isRaised: action === AlarmRequest_AlarmAction.ACTIVATE,
+    });
+  }
+
+  /** Whether an alarm refuses the request. */
+  isRefused(index: number, request: InternalRaftRequest): boolean {
+    const types = (this.periods ??= this.findPeriods()).findLast((period) => period.index <= index)!.types;
+    if (types.includes(AlarmType.CORRUPT)) return true;
+    if (!types.includes(AlarmType.NOSPACE)) return false;
+    return request.leaseGrant !== undefined || operationsOf(request).puts.length > 0;
+  }
+
+  private findPeriods(): NonNullable<Refusals["periods"]> {
+    // An alarm that is disarmed before it is raised is older than the WAL.
+    const first = new Map(this.changes.toReversed().map((change) => [change.id, change]));
+    const raised = new Map([...first].flatMap(([id, { type, isRaised }]) => (isRaised ? [] : [[id, type] as const])));
+    const periods = [{ index: 0, types: [...raised.values()] }];
+    for (const { index, id, type, isRaised } of this.changes) {
+      if (isRaised) raised.set(id, type);
+      else raised.delete(id);
+      periods.push({ index, types: [...new Set(raised.values())] });
+    }
+    return periods;
+  }
+}

@@ -1,0 +1,28 @@
+/** The section on etcdctl and etcdutl, for an etcd that runs as a static pod. A unit's host has them from its installation. */
+import { codeBlock } from "../../../base/text/markdown.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import { restoreTool } from "../../findings/restore.ts";
+import { TOOLS_FROM_RUNNING_ETCD, toolsFromImage } from "../../procedures/tools-from-image.ts";
+import { minorVersion } from "../procedure/etcd-tools.ts";
+
+export const TOOLS_LINK = "[get etcd's tools](#get-etcds-tools)";
+export const ETCD_RELEASES = "[etcd's releases](https://github.com/etcd-io/etcd/releases)";
+
+/** The etcdctl in an image of 3.4 may be too old to bump a revision. */
+export function hasToolsInImage(profile: ClusterProfile): boolean {
+  return profile.service.form === "manifest" && restoreTool(minorVersion(profile)) === "etcdutl";
+}
+
+/** Older images of Kubernetes lack etcdutl: https://github.com/etcd-io/etcd/issues/13764 */
+export function toolsSection(profile: ClusterProfile): string[] {
+  if (!hasToolsInImage(profile)) return [];
+  return [
+    "## Get etcd's tools",
+    "kubeadm does not install `etcdctl` and `etcdutl`. On every member's host, copy them from etcd's image to " +
+      "`/usr/local/bin`. This needs no network. With containerd, whether etcd runs or not:",
+    codeBlock(`${toolsFromImage(profile.service.path)} && echo OK`),
+    "With another container runtime, only while etcd runs, so do it before an incident:",
+    codeBlock(`${TOOLS_FROM_RUNNING_ETCD} && echo OK`),
+    `If an older image lacks \`etcdutl\`, take it from ${ETCD_RELEASES}.`,
+  ];
+}

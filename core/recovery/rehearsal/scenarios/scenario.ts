@@ -1,0 +1,47 @@
+/** The definition of a scenario: the parts of a drill that depend on the user's backup. */
+import type { RehearsalSource } from "../../cluster-profile/rehearsal-source/index.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import { Args } from "../../../drills/checks/args.ts";
+import { checkKinds, type CheckSpec } from "../../../drills/checks/evaluate.ts";
+import type { Verdict } from "../../../drills/checks/verdict.ts";
+import type { Drill } from "../../../drills/format/drill.ts";
+import type { LabInspector } from "../../../drills/run/lab-inspector.ts";
+import type { UnattendedOptions } from "../unattended.ts";
+
+/** On the first host, which also stands for the user's workstation. */
+export const LAB_BACKUP = "/root/snapshot.db";
+/** On every host, for a rehearsal by hand. */
+export const LAB_PREFLIGHT = "/root/preflight.sh";
+/** Where the runbook expects it. */
+export const LAB_ENCRYPTION_CONFIG = "/root/etcd-recovery/encryption-config.yaml";
+
+export interface ScenarioContext {
+  readonly source: RehearsalSource;
+  /** of the lab */
+  readonly profile: ClusterProfile;
+}
+
+export interface ScenarioDefinition extends Pick<
+  Drill,
+  "minutes" | "why" | "task" | "cause" | "debrief" | "links" | "allow" | "checks"
+> {
+  /** Whether the members run on the backup's data before the incident. Otherwise they are empty. */
+  readonly startsRestored: boolean;
+  /** Causes the incident in the running cluster. */
+  readonly strike?: (inspector: LabInspector, options: UnattendedOptions) => Promise<void>;
+}
+
+/** A check of a kind that checks.yaml has. */
+export function standardCheck(id: string, name: string, kind: string, args: Record<string, unknown>): CheckSpec {
+  return { id, name, kind: checkKinds.get(kind)!, args: new Args(args), once: false };
+}
+
+export function ownCheck(id: string, name: string, evaluate: (inspector: LabInspector) => Promise<Verdict>): CheckSpec {
+  return {
+    id,
+    name,
+    kind: { name: id, takes: {}, slow: true, evaluate: (_, inspector) => evaluate(inspector as LabInspector) },
+    args: new Args({}),
+    once: false,
+  };
+}

@@ -1,0 +1,48 @@
+/** Tests a snapshot that is assumed to be the restored one against the revisions that transactions expect. */
+import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
+import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
+import { expectedRevision } from "../../data-directory/requests.ts";
+import type { Plan } from "../plans.ts";
+import type { Doubts } from "./doubts.ts";
+
+/** The cluster's revisions were higher, so the replay must start again. */
+export class BumpError extends Error {
+  override readonly name = "BumpError";
+
+  constructor(readonly bump: number) {
+    super(`the revision was bumped by ${bump}`);
+  }
+}
+
+export class AssumedBase {
+  private readonly failed = new Set<string>();
+  private isBumpKnown: boolean;
+
+  constructor(
+    private readonly plan: Plan,
+    private readonly doubts: Doubts,
+  ) {
+    this.isBumpKnown = plan.bump !== undefined;
+  }
+
+  /** Call it before the request is applied. @throws BumpError */
+  check(request: InternalRaftRequest): void {
+    const expected = expectedRevision(request);
+    if (expected === undefined) return;
+    const found = this.doubts.pairOf(expected.key)?.modRevision ?? 0;
+    // A bump leaves the revisions of the restored keys as they were.
+    const isReplayed = found > this.plan.start.revision;
+    if (expected.revision === found) this.isBumpKnown ||= isReplayed;
+    else if (expected.revision < found || !Number.isSafeInteger(2 * expected.revision))
+      this.failed.add(keyString(expected.key));
+    else if (isReplayed && !this.isBumpKnown) throw new BumpError(expected.revision - found);
+    // An update that comes after the key's deletion is an ordinary conflict.
+    else if (found === 0) this.failed.add(keyString(expected.key));
+    else this.doubts.add(expected.key);
+  }
+
+  /** A conflict cannot be told from the effect of a wrong snapshot. */
+  doubtFailed(): void {
+    for (const key of this.failed) this.doubts.add(keyBytes(key));
+  }
+}
