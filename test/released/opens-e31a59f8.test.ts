@@ -17,7 +17,7 @@ import { Replay } from "../../core/contract/replay.ts";
 import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { REDUCED_MOTION, chromiumPath, launchChromium } from "../window/browser.ts";
-import { RecordedLab } from "../window/recorded-lab.ts";
+import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
 import { inLab } from "./in-lab.ts";
 
 const archive = join(import.meta.dirname, "e31a59f8.tar.gz");

@@ -6,7 +6,7 @@ import type { ChangesFrame, LabBackend } from "../../core/contract/backend.ts";
 import type { CommandName } from "../../core/contract/protocol.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import { RecordedLab } from "./recorded-lab.ts";
+import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
 
 export class FloodedLab implements LabBackend {
   readonly recorded = new RecordedLab({ live: false, keys: 100_000 });

@@ -10,7 +10,7 @@ import { violations } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { LessonPlayer } from "./lesson-player.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
-import { RecordedLab } from "./recorded-lab.ts";
+import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
 
 const FENCE = "```";
 const LESSON = `---

@@ -3,8 +3,8 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import type { Commands } from "../../core/contract/protocol.ts";
 import { chromiumPath } from "./browser.ts";
-import { fromBase64, toBase64 } from "./recorded-keys.ts";
-import type { RecordedLab } from "./recorded-lab.ts";
+import { fromBase64, toBase64 } from "../../renderer/testing/recorded-keys.ts";
+import type { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 /** Answers the Kubernetes view from the plain keys, as if all were Pods. A search examines one page per call. */

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { CommandError } from "../../core/contract/backend.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
-import type { RecordedLab, RecordedLabOptions } from "./recorded-lab.ts";
+import type { RecordedLab, RecordedLabOptions } from "../../renderer/testing/recorded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 describe.skipIf(chromiumPath === undefined)(

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { UiSettingsFile } from "../../core/lab/ui-server/ui-settings.ts";
 import { REDUCED_MOTION, chromiumPath } from "./browser.ts";
-import { RecordedLab } from "./recorded-lab.ts";
+import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 /** The settings as 0.1.0 at 2b63522 stored them (test/released). */

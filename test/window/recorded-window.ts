@@ -7,7 +7,7 @@ import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import type { UiServer } from "../../core/lab/ui-server/serve-ui.ts";
 import { violations } from "./axe.ts";
 import { REDUCED_MOTION, launchChromium } from "./browser.ts";
-import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
+import { RecordedLab, type RecordedLabOptions } from "../../renderer/testing/recorded-lab.ts";
 
 const directory = resolve(process.env["WINDOW_FOLDER"] ?? "dist/window");
 

@@ -8,8 +8,8 @@ import { resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { launchChromium } from "./browser.ts";
-import { RecordedLab } from "./recorded-lab.ts";
-import type { RecordedLabOptions } from "./recorded-lab.ts";
+import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
+import type { RecordedLabOptions } from "../../renderer/testing/recorded-lab.ts";
 
 const directory = resolve("test/screens");
 const asked = process.argv.slice(2);

@@ -6,7 +6,7 @@ import type { Browser, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { violations, violationsInThemes } from "./axe.ts";
 import { chromiumPath, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
-import type { RecordedLab, RecordedLabOptions } from "./recorded-lab.ts";
+import type { RecordedLab, RecordedLabOptions } from "../../renderer/testing/recorded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 describe.skipIf(chromiumPath === undefined)(

@@ -1,9 +1,9 @@
 /** The pure functions behind partitions by dragging, pane layout, terminal links and keystroke labels. */
 import { describe, expect, test } from "vitest";
-import { sideAt, sidesOf } from "../../renderer/derive/partition.ts";
-import { arrange, type Panes } from "../../renderer/frame/arrangement.ts";
-import { keyPressLabel } from "../../renderer/frame/key-label.ts";
-import { linksIn } from "../../renderer/terminal/links-in-line.ts";
+import { sideAt, sidesOf } from "../derive/partition.ts";
+import { arrange, type Panes } from "./arrangement.ts";
+import { keyPressLabel } from "./key-label.ts";
+import { linksIn } from "../terminal/links-in-line.ts";
 
 const hosts = ["m1", "m2", "m3", "m4", "m5"];
 const cut = (a: string, b: string) => [

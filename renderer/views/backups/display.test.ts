@@ -1,19 +1,13 @@
 /** The pure functions behind the Your cluster view: the treemap's layout, diffs, and the text of reports. */
 import { createPatch } from "diff";
 import { afterAll, describe, expect, test } from "vitest";
-import { inSettingsTerms } from "../../renderer/views/backups/rehearse/settings-terms.ts";
-import { measureSize } from "../../core/recovery/backup/size/index.ts";
-import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
-import { unifiedDiffLines } from "../../renderer/derive/diff.ts";
-import {
-  diffNotes,
-  exportedText,
-  headlineOf,
-  splitCommand,
-  withoutManagedFields,
-} from "../../renderer/views/backups/report-text.ts";
-import { barAfterKey, heightOf } from "../../renderer/views/backups/history/bars.ts";
-import { type Cell, layOut } from "../../renderer/views/backups/treemap.ts";
+import { inSettingsTerms } from "./rehearse/settings-terms.ts";
+import { measureSize } from "../../../core/recovery/backup/size/index.ts";
+import { TestBackups } from "../../../core/recovery/backup/testing/backups.ts";
+import { unifiedDiffLines } from "../../derive/diff.ts";
+import { diffNotes, exportedText, headlineOf, splitCommand, withoutManagedFields } from "./report-text.ts";
+import { barAfterKey, heightOf } from "./history/bars.ts";
+import { type Cell, layOut } from "./treemap.ts";
 
 describe("the treemap", () => {
   const backups = new TestBackups();

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { lexer } from "marked";
 import { expect, it } from "vitest";
-import { markdownTokens } from "../../renderer/views/drills/markdown-tokens.ts";
+import { markdownTokens } from "./markdown-tokens.ts";
 
 it.each([
   ["block quotes", ">".repeat(100_000)],
@@ -16,7 +16,7 @@ it.each([
 
 it("Markdown within the limits is parsed as usual", () => {
   const texts = ["drill", "lesson"].flatMap((kind) => {
-    const directory = join(import.meta.dirname, "../../resources", `${kind}s`);
+    const directory = join(import.meta.dirname, "../../../resources", `${kind}s`);
     return readdirSync(directory)
       .filter((name) => name !== "README.md")
       .map((name) => readFileSync(join(directory, name, `${kind}.md`), "utf8"));

@@ -1,16 +1,16 @@
 /** The pure functions behind the picture of the control plane, tested without a browser. */
 import { describe, expect, test } from "vitest";
-import type { TrafficMark } from "../../core/contract/control-plane.ts";
-import type { ActiveFault, LabState } from "../../core/contract/state.ts";
-import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
-import { hasControlPlane } from "../../renderer/derive/control-plane.ts";
-import { draggedPlace, FACTS_WIDTH, NODE_RADIUS, type Point } from "../../renderer/views/cluster/geometry.ts";
-import { Layer, layOut, nearestBox, type Rectangle } from "../../renderer/views/control-plane/layout.ts";
-import { routeOf } from "../../renderer/views/control-plane/routes.ts";
-import { columnsOf, keyOf, linkKey, linksOf } from "../../renderer/views/control-plane/topology.ts";
-import { statusOf } from "../../renderer/views/control-plane/status.ts";
-import { isNotable, TrafficQueue } from "../../renderer/views/control-plane/traffic-queue.ts";
-import { at, controlPlaneState } from "./control-plane-state.ts";
+import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+import type { ActiveFault, LabState } from "../../../core/contract/state.ts";
+import { clusterStatusOf } from "../../derive/cluster-status.ts";
+import { hasControlPlane } from "../../derive/control-plane.ts";
+import { draggedPlace, FACTS_WIDTH, NODE_RADIUS, type Point } from "../cluster/geometry.ts";
+import { Layer, layOut, nearestBox, type Rectangle } from "./layout.ts";
+import { routeOf } from "./routes.ts";
+import { columnsOf, keyOf, linkKey, linksOf } from "./topology.ts";
+import { statusOf } from "./status.ts";
+import { isNotable, TrafficQueue } from "./traffic-queue.ts";
+import { at, controlPlaneState } from "../../testing/control-plane-state.ts";
 
 const NOW = 1_000_000;
 const HA = "cskae cskae cskae k k";

@@ -1,7 +1,7 @@
 /** Which table "What does this survive?" displays while a row's failure is tried, tested without a browser. */
 import { expect, test } from "vitest";
-import type { SurvivalRow, SurvivalTable } from "../../core/contract/survival.ts";
-import { nextDisplayed, RECOVERY_MS } from "../../renderer/views/survival/trial.ts";
+import type { SurvivalRow, SurvivalTable } from "../../../core/contract/survival.ts";
+import { nextDisplayed, RECOVERY_MS } from "./trial.ts";
 
 const effect = { outcome: "continues", reason: "" } as const;
 const row = (...hosts: string[]): SurvivalRow => ({

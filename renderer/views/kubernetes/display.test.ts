@@ -1,7 +1,7 @@
 /** The pure functions behind the Kubernetes view, tested without a browser. */
 import { describe, expect, it } from "vitest";
-import { NO_CONTROL_PLANE } from "../../core/contract/control-plane.ts";
-import { commandsOf, isListed, mayStillWrite } from "../../core/contract/kube-commands.ts";
+import { NO_CONTROL_PLANE } from "../../../core/contract/control-plane.ts";
+import { commandsOf, isListed, mayStillWrite } from "../../../core/contract/kube-commands.ts";
 import type {
   ApiserverView,
   EtcdOperation,
@@ -9,15 +9,15 @@ import type {
   KubeRequest,
   RequestStages,
   StreamFact,
-} from "../../core/contract/kubernetes.ts";
-import { kubernetesText } from "../../renderer/text/kubernetes.ts";
-import { apiWatchers } from "../../renderer/views/kubernetes/api-watchers.ts";
-import { stageRows } from "../../renderer/views/kubernetes/request-stages.ts";
-import { causeTree } from "../../renderer/views/kubernetes/cause-tree.ts";
-import { experiments } from "../../renderer/views/kubernetes/experiments.ts";
-import { whyNoDecision } from "../../renderer/views/kubernetes/no-decision.ts";
-import { commandStages } from "../../renderer/views/kubernetes/command-stages.ts";
-import { apiserverHealth } from "../../renderer/views/kubernetes/apiserver-health.ts";
+} from "../../../core/contract/kubernetes.ts";
+import { kubernetesText } from "../../text/kubernetes.ts";
+import { apiWatchers } from "./api-watchers.ts";
+import { stageRows } from "./request-stages.ts";
+import { causeTree } from "./cause-tree.ts";
+import { experiments } from "./experiments.ts";
+import { whyNoDecision } from "./no-decision.ts";
+import { commandStages } from "./command-stages.ts";
+import { apiserverHealth } from "./apiserver-health.ts";
 
 let ids = 0;
 function request(what: Partial<KubeRequest>): KubeRequest {

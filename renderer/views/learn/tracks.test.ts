@@ -2,9 +2,9 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { matchesWords, wordsOf } from "../../renderer/derive/word-search.ts";
-import { keyOf, pathOf, type Step } from "../../renderer/views/learn/path.ts";
-import { lessonAfter, type StepName, TRACKS } from "../../renderer/views/learn/tracks.ts";
+import { matchesWords, wordsOf } from "../../derive/word-search.ts";
+import { keyOf, pathOf, type Step } from "./path.ts";
+import { lessonAfter, type StepName, TRACKS } from "./tracks.ts";
 
 const builtIn = (kind: StepName["kind"]): string[] =>
   readdirSync(`resources/${kind}s`).filter((name) => existsSync(join(`resources/${kind}s`, name, `${kind}.md`)));

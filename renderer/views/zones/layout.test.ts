@@ -1,18 +1,18 @@
 /** How the pictures and the form of a new lab arrange zones, tested without a browser. */
 import { describe, expect, test } from "vitest";
-import type { ActiveFault, LabState } from "../../core/contract/state.ts";
-import type { Zone } from "../../core/contract/zones.ts";
-import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
-import { listedFaultsOf } from "../../renderer/derive/down-members.ts";
-import { hostGroupsOf, LANES_MAX, latenciesOf, obstacleTo, statesOf } from "../../renderer/derive/zones.ts";
-import { zonesForHosts } from "../../renderer/overlay/labs/host-zones.ts";
-import { NODE_RADIUS, type Point, ringPlaces } from "../../renderer/views/cluster/geometry.ts";
-import { layOutRing } from "../../renderer/views/cluster/ring-layout.ts";
-import { layOut, type Rectangle } from "../../renderer/views/control-plane/layout.ts";
-import { statusOf } from "../../renderer/views/control-plane/status.ts";
-import { columnsOf } from "../../renderer/views/control-plane/topology.ts";
-import { LABEL_HEIGHT, LANE_HEIGHT, lanesHeight } from "../../renderer/views/zones/frames.ts";
-import { at, controlPlaneState } from "./control-plane-state.ts";
+import type { ActiveFault, LabState } from "../../../core/contract/state.ts";
+import type { Zone } from "../../../core/contract/zones.ts";
+import { clusterStatusOf } from "../../derive/cluster-status.ts";
+import { listedFaultsOf } from "../../derive/down-members.ts";
+import { hostGroupsOf, LANES_MAX, latenciesOf, obstacleTo, statesOf } from "../../derive/zones.ts";
+import { zonesForHosts } from "../../overlay/labs/host-zones.ts";
+import { NODE_RADIUS, type Point, ringPlaces } from "../cluster/geometry.ts";
+import { layOutRing } from "../cluster/ring-layout.ts";
+import { layOut, type Rectangle } from "../control-plane/layout.ts";
+import { statusOf } from "../control-plane/status.ts";
+import { columnsOf } from "../control-plane/topology.ts";
+import { LABEL_HEIGHT, LANE_HEIGHT, lanesHeight } from "./frames.ts";
+import { at, controlPlaneState } from "../../testing/control-plane-state.ts";
 
 /** One letter for the zone of each host; "-" for a host in no zone. */
 const groupsOf = (zones: string): Zone[] =>

@@ -1,8 +1,8 @@
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import type { LogReport } from "../../core/contract/diagnosis.ts";
-import { isLogText, isMemberPath } from "../../renderer/views/backups/diagnosis/recognize.ts";
-import { timelineOf } from "../../renderer/views/backups/diagnosis/timeline.ts";
+import type { LogReport } from "../../../../core/contract/diagnosis.ts";
+import { isLogText, isMemberPath } from "./recognize.ts";
+import { timelineOf } from "./timeline.ts";
 
 function log(file: string, ...times: (number | undefined)[]): LogReport {
   const events = times.map((time, at) => ({

@@ -1,10 +1,10 @@
 /** What the Log view says about the safety of an entry, checked against the Raft paper. */
 import { expect, test } from "vitest";
-import type { LabState, LogEntryView, Role } from "../../core/contract/state.ts";
-import { text } from "../../renderer/text/index.ts";
-import { explainSafety } from "../../renderer/views/log/entry-safety.ts";
-import { entryStatusOf } from "../../renderer/views/log/lanes.ts";
-import { RecordedLab } from "./recorded-lab.ts";
+import type { LabState, LogEntryView, Role } from "../../../core/contract/state.ts";
+import { text } from "../../text/index.ts";
+import { explainSafety } from "./entry-safety.ts";
+import { entryStatusOf } from "./lanes.ts";
+import { RecordedLab } from "../../testing/recorded-lab.ts";
 
 const base = new RecordedLab({ members: 5, live: false, now: () => 0 }).state;
 const entry = (index: number, term: number): LogEntryView => ({ ...base.logs[0]!.entries[0]!, index, term });

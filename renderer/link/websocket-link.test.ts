@@ -1,7 +1,7 @@
 /** The UI's link to a backend that falls silent, with a scripted WebSocket and fake timers. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { CommandChannel } from "../../renderer/link/commands.ts";
-import { webSocketLink } from "../../renderer/link/websocket-link.ts";
+import { CommandChannel } from "./commands.ts";
+import { webSocketLink } from "./websocket-link.ts";
 
 let sockets: ScriptedSocket[];
 let states: string[];

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { programFor, readOptions } from "../../electron/options.ts";
+import { programFor, readOptions } from "./options.ts";
 
 interface BuilderConfig {
   readonly files: readonly string[];

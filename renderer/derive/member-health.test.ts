@@ -1,13 +1,13 @@
 /** The pure functions behind a member's color, the members listed as faults, and the folding of repeated events. */
 import { describe, expect, test } from "vitest";
 import type { ActiveFault, LabState, MemberView, RaftView, TimelineEvent } from "../../core/contract/state.ts";
-import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
-import { downMembersOf } from "../../renderer/derive/down-members.ts";
-import { foldEvents } from "../../renderer/derive/fold-events.ts";
-import { healthOf } from "../../renderer/derive/member-health.ts";
-import { recentEventsOf } from "../../renderer/derive/recent-events.ts";
-import { axisOf } from "../../renderer/state/history.ts";
-import { RecordedLab } from "./recorded-lab.ts";
+import { clusterStatusOf } from "./cluster-status.ts";
+import { downMembersOf } from "./down-members.ts";
+import { foldEvents } from "./fold-events.ts";
+import { healthOf } from "./member-health.ts";
+import { recentEventsOf } from "./recent-events.ts";
+import { axisOf } from "../state/history.ts";
+import { RecordedLab } from "../testing/recorded-lab.ts";
 
 /** m1 is the leader in term 2. */
 const base = new RecordedLab({ members: 5, live: false, now: () => 1_000_000 }).state;

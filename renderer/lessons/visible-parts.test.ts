@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { LESSON_PARTS } from "../../core/contract/lesson-parts.ts";
 import type { LessonDisplay, LessonPage, LessonStepView } from "../../core/contract/lessons.ts";
-import { visibleParts } from "../../renderer/lessons/visible-parts.ts";
+import { visibleParts } from "./visible-parts.ts";
 
 const step = (display: LessonDisplay, phase: LessonStepView["phase"] = "act"): LessonPage =>
   ({ kind: "step", phase, display }) as LessonStepView;
