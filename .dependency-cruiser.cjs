@@ -486,11 +486,17 @@ module.exports = {
     {
       name: "renderer imports only the contract",
       severity: "error",
-      from: { path: "^renderer/" },
+      from: { path: "^renderer/", pathNot: tests },
       to: {
         path: "^(core|electron|test|tools)/",
         pathNot: "^core/(contract|base/text)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
       },
+    },
+    {
+      name: "the UI and the desktop app import no test code",
+      severity: "error",
+      from: { path: "^(renderer|electron)/", pathNot: tests },
+      to: { path: tests, pathNot: "node_modules/" },
     },
     {
       name: "the contract imports from the platform only what the renderer may",

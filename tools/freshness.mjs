@@ -28,7 +28,7 @@ function fingerprint() {
   const visit = (directory) => {
     for (const entry of readdirSync(project + directory, { withFileTypes: true })) {
       const name = `${directory}/${entry.name}`;
-      if (entry.name === "node_modules") continue;
+      if (entry.name === "node_modules" || entry.name === "testing") continue;
       if (entry.isDirectory()) visit(name);
       else if (!name.endsWith(".test.ts")) note(name);
     }

@@ -44,6 +44,7 @@ const violations = [
   ["core/kubernetes/server/c.ts", "core/hosts/c.ts", "reading a backup does not reach the simulated hosts"],
   ["core/somewhere/a.ts", "core/base/proto/b.ts", "every directory of core has a rule"],
   ["renderer/a.ts", "core/lab/b4.ts", "renderer imports only the contract"],
+  ["renderer/b.ts", "renderer/testing/b.ts", "the UI and the desktop app import no test code"],
   ["core/lab/a.ts", "electron/b.ts", "core imports neither electron nor svelte"],
   ["core/etcd/rpc/a.ts", "@grpc/grpc-js", "grpc-js and etcd3 are for tests"],
 ] as const;
