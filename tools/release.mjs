@@ -1,6 +1,6 @@
 /**
  * The mechanical steps of docs/releasing.md. Each command makes one commit, and pushes nothing.
- * - `node tools/release.mjs make X.Y.Z`: stored set, version, changelog, format table, commit, tag and build.
+ * - `node tools/release.mjs make X.Y.Z`: all tests, stored set, version, changelog, format table, commit, tag and build.
  * - `node tools/release.mjs next X.Y.Z`: starts the development version X.Y.Z-dev.
  */
 import { spawnSync } from "node:child_process";
@@ -27,10 +27,13 @@ function git(...args) {
   return stdout.trimEnd();
 }
 
-/** @param {string} failure the message if it fails @param {...string} args */
-function node(failure, ...args) {
-  if (spawnSync(process.execPath, args, { cwd: project, stdio: "inherit" }).status !== 0) throw new Refusal(failure);
+/** @param {string} failure the message if it fails @param {string} program @param {...string} args */
+function run(failure, program, ...args) {
+  if (spawnSync(program, args, { cwd: project, stdio: "inherit" }).status !== 0) throw new Refusal(failure);
 }
+
+/** @param {string} failure @param {...string} args */
+const node = (failure, ...args) => run(failure, process.execPath, ...args);
 
 function checkClean() {
   const changes = git("status", "--porcelain");
@@ -94,6 +97,8 @@ function make(version) {
     [FORMATS]: formatTable(version),
   };
   const head = git("rev-parse", "HEAD");
+  // The gate leaves out the system tests. This stage runs them, and allows no missing reference program.
+  run("npm run test:all did not pass; nothing was changed", "bash", ".ci/nightly", "all");
   const scratch = mkdtempSync(join(tmpdir(), "quorum-release-"));
   try {
     const made = join(scratch, `${version}.tar.gz`);

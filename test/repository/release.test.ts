@@ -18,7 +18,8 @@ const FILES = {
   "CHANGELOG.md": CHANGELOG,
   "docs/lab-directory.md": "| a | After 0.9.0 | New |\n| b | 0.9.0 | After 0.9.0 it has c, and after 0.9.0 d |\n",
   "test/released/0.9.0.tar.gz": "",
-  // These two take the place of the slow steps.
+  // These three take the place of the slow steps.
+  ".ci/nightly": '[ "$*" = all ]',
   "tools/build.mjs": `import { writeFileSync } from "node:fs";
     import { identityConstants } from "./build-identity.mjs";
     writeFileSync("built", JSON.parse(identityConstants().QUORUM_LAB_VERSION));`,
@@ -117,6 +118,7 @@ it.each<[line: string, message: string, prepare: () => unknown]>([
   ["make 0.10.0", "lists no change", changelog(CHANGELOG.replace("## Unreleased", ""))],
   ["make 0.10.0", "has no heading of a release", changelog("## Unreleased\n\n- A fix.\n")],
   ["make 0.10.0", "a stored set is never replaced", () => commit({ [SET]: "" })],
+  ["make 0.10.0", "npm run test:all did not pass", () => commit({ ".ci/nightly": "exit 1" })],
   ["make 0.10.0", "the build failed", () => commit({ "tools/build.mjs": "process.exit(1)" })],
   ["make 0.10.0", "the stored set was not made", () => commit({ "tools/run-ts.mjs": "process.exit(1)" })],
   ["publish 0.10.0", "usage:", nothing],
