@@ -1,23 +1,42 @@
-/**
- * All test files share one queue (test/queue). They are not divided into projects, because a worker keeps its loaded
- * modules only within a project.
- */
+/** One project for each suite of test/runner/suites.ts. A suite starts when the suite before it has ended. */
+import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
-import { configDefaults, defineConfig } from "vitest/config";
-import { budgetedPool, MAX_WORKERS } from "./queue/pool.ts";
-import { LongestFirst } from "./queue/sequencer.ts";
-import Summary from "./queue/summary.ts";
+import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { type Suite, suiteOf, testFiles } from "./runner/suites.ts";
+import Summary from "./runner/summary.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const root = here("..");
+const files = testFiles(root);
+/** Each worker needs memory for its modules, and most files start several processes more. */
+const cores = Math.min(availableParallelism(), 8);
+
+interface Workers {
+  readonly maxWorkers: number;
+  /** whether each file gets a process of its own */
+  readonly isolate: boolean;
+}
+
+const WORKERS: Readonly<Record<Suite, Workers>> = {
+  static: { maxWorkers: cores + 1, isolate: false },
+  // Loading the modules costs as much as many of these tests. No file may leave state behind.
+  fast: { maxWorkers: cores + 1, isolate: false },
+  // These files run clusters in real time. In the gate, each gets a core.
+  smoke: { maxWorkers: cores, isolate: true },
+  e2e: { maxWorkers: cores, isolate: true },
+  // These files wait for about half of their time.
+  system: { maxWorkers: Math.floor(cores * 1.5), isolate: true },
+};
+
+const projects = Object.entries(WORKERS).map(([name, workers], groupOrder): TestProjectInlineConfiguration => ({
+  extends: true,
+  test: { name, include: files.filter((file) => suiteOf(file) === name), sequence: { groupOrder }, ...workers },
+}));
 
 export default defineConfig({
-  root: here(".."),
+  root,
   test: {
-    // Whatever else is named like a test is included, so that no file can be forgotten.
-    exclude: [...configDefaults.exclude, "{dist,out,test/results}/**"],
-    pool: budgetedPool,
-    maxWorkers: MAX_WORKERS,
-    sequence: { sequencer: LongestFirst },
+    projects,
     reporters: ["default", new Summary()],
     env: {
       // The same kubectl on every computer. Tests of an installed kubectl set this themselves.
@@ -27,9 +46,7 @@ export default defineConfig({
     },
     // The Node flags of tools/test.mjs.
     execArgv: process.execArgv,
-    // Files share a process, because loading the modules costs as much as many tests. No file may leave state behind.
-    isolate: false,
-    setupFiles: [here("queue/measure.ts"), here("no-open-lab.ts")],
+    setupFiles: [here("runner/seed-properties.ts"), here("runner/no-open-lab.ts")],
     // For `it.concurrent`.
     maxConcurrency: 3,
     // Generous, for busy computers: no test measures speed.

@@ -1,15 +1,17 @@
 /**
  * Builds the programs, and runs Vitest with test/vitest.config.ts.
- * - `npm test`: the static checks, the unit tests and the smoke tests.
+ * - `npm test`: the static checks, the fast tests and the smoke tests.
+ * - `npm test -- PATH`: one file or directory. Options, such as `-u` or `--project=e2e`, go to Vitest.
  * - `npm run test:all`: every test file.
- * - `npm test -- PATH`: one file or directory. Options, such as `-u` or `--shard=1/2`, go to Vitest.
+ * - `npm run test:all -- PATH`: the tests in a source directory, and the system tests that belong to it.
+ * With `--list`, each of these prints the files and runs nothing.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
-import { availableParallelism } from "node:os";
-import { join } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { project } from "./freshness.mjs";
+import { systemTestsOf } from "./system-tests.mjs";
 
 /**
  * Tests run much code a few times and create short-lived objects. A larger young generation saves a tenth of their
@@ -19,30 +21,7 @@ const NODE_FLAGS = [
   "--max-semi-space-size=64",
   ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
 ];
-const QUICK_PATHS = [
-  ...["core/", "electron/", "renderer/", "test/static/", "test/repository/", "test/linearizability/", "test/queue/"],
-  "test/simulation/first-seeds.test.ts",
-  // A cluster, a drill and the UI, each as built.
-  "test/shell/playbook.test.ts",
-  "test/drills/command-line.test.ts",
-  "test/window/labs.test.ts",
-];
-/** These would double the time of `npm test`. */
-const SLOW = [
-  "core/lab/{certificates,damaged-hosts,eight-hours,killed}.test.ts",
-  "core/lab/backups/{backup-service,create-lab}.test.ts",
-  "core/lab/disk/explore.test.ts",
-  "core/lab/library/same-lab.test.ts",
-  "core/userland/resource-limits.test.ts",
-  "test/queue/summary.test.ts",
-  "test/repository/{bench,release}.test.ts",
-];
-const QUICK = [
-  ...QUICK_PATHS,
-  ...SLOW.map((pattern) => `--exclude=${pattern}`),
-  // These files hardly wait, so further workers would only load the same modules again.
-  `--maxWorkers=${Math.min(availableParallelism(), 8) + 1}`,
-];
+const DEFAULT_SUITES = ["static", "fast", "renderer", "smoke"];
 const VITEST = join(project, "node_modules", "vitest", "vitest.mjs");
 
 /** The programs are built first, so no test file needs to bundle them again. */
@@ -81,14 +60,29 @@ async function node(...args) {
   if (code !== 0) process.exit(code ?? 1);
 }
 
+/** Shells complete a directory as `./core/lab/`, or with backslashes. @param {string} arg @returns {string} */
+const toProjectPath = (arg) => relative(project, resolve(project, arg)).replaceAll("\\", "/");
+
 const given = process.argv.slice(2);
-const args = given.length === 0 ? QUICK : given.filter((arg) => arg !== "all");
-// Vitest would ignore a mistyped path beside a correct one.
+const isAll = given[0] === "all";
+const args = given.slice(isAll ? 1 : 0).filter((arg) => arg !== "--list");
+const paths = args.filter((arg) => !arg.startsWith("-") && existsSync(resolve(project, arg))).map(toProjectPath);
+// Vitest would ignore a mistyped path beside a correct path.
 const missing = args.find((arg) => /^[\w.]+\//.test(arg) && !existsSync(join(project, arg)));
 if (missing !== undefined) refuse(`no such file or directory: ${missing}`);
+if (args.some((arg) => arg.startsWith("--changed")))
+  refuse("--changed misses the tests that start built programs: run npm run test:all -- DIRECTORY");
 if (!existsSync(VITEST)) refuse("Vitest is not installed: run npm ci");
 
-// The build regenerates the catalogs, so the committed ones are checked first.
-if (given.length === 0) await node("tools/catalogs.mjs", "--check");
-await node("tools/build.mjs", "--if-stale");
-await node(VITEST, "run", "--config", "test/vitest.config.ts", ...args);
+const isDefault = !isAll && args.every((arg) => /^-(?!-project)/.test(arg));
+if (isDefault) args.push(...DEFAULT_SUITES.map((suite) => `--project=${suite}`));
+if (isAll) args.unshift(...paths.flatMap(systemTestsOf));
+args.push("--config=test/vitest.config.ts");
+
+if (given.includes("--list")) await node(VITEST, "list", "--filesOnly", ...args);
+else {
+  // The build regenerates the catalogs, so the committed catalogs are checked first.
+  if (isDefault) await node("tools/catalogs.mjs", "--check");
+  await node("tools/build.mjs", "--if-stale");
+  await node(VITEST, "run", ...args);
+}

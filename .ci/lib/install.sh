@@ -146,42 +146,11 @@ install_real_hosts() {
   node tools/run-ts.mjs test/real-hosts/programs.ts
 }
 
-# wrap_node NODE DIRECTORY: writes DIRECTORY/node, which runs NODE with a startup snapshot. Node's own releases have such
-# a snapshot built in. conda-forge's have none, which more than doubles the CPU time of each of thousands of starts.
-wrap_node() {
-  # A random hash seed makes each start slower, and protects only against attackers.
-  local always=(--no-rehash-snapshot)
-  # Most processes of a test end before optimized code repays its compilation, and no core is free for a second GC thread.
-  always+=(--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=40000 --single-threaded-gc)
-  # The compiled code in a snapshot is valid for one set of V8 flags. These are a member's, from tools/launcher.mjs.
-  local member=(--heap-growing-percent=20 --max-semi-space-size=8)
-  # V8 starts with a small heap, and collects it many times while it grows. Members keep theirs, which tests measure.
-  local others=(--min-semi-space-size=16 --initial-old-space-size=128)
-  # With --snapshot-blob.
-  local added=$((${#always[@]} + 1))
-  mkdir "$2"
-  "$1" "${always[@]}" "${others[@]}" --snapshot-blob="$2/default" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node" \
-    "$((added + ${#others[@]}))"
-  "$1" "${always[@]}" "${member[@]}" --snapshot-blob="$2/member" --build-snapshot .ci/lib/node-snapshot.cjs "$2/node" "$added"
-  cat >"$2/node" <<END
-#!/bin/sh
-case "\$*" in *"${member[*]}"*) exec "$1" --snapshot-blob="$2/member" ${always[*]} "\$@" ;; esac
-exec "$1" --snapshot-blob="$2/default" ${always[*]} ${others[*]} "\$@"
-END
-  chmod +x "$2/node"
-}
-
 # with_node MAJOR: puts that version of Node on PATH, but not its dependencies, which would shadow reference programs.
 with_node() {
   [[ $(node --version) != v$1.* ]] || return 0
   from_conda "node-$1" "nodejs=$1"
-  if [ "$1" -eq 20 ]; then
-    # It refuses a snapshot that was built with other V8 flags.
-    cached node-20-link link_program "$prefix/bin/node"
-  else
-    cached "node-$1-wrapper-$(declare -f wrap_node | cat - .ci/lib/node-snapshot.cjs | cksum | cut -d ' ' -f 1)" \
-      wrap_node "$prefix/bin/node"
-  fi
+  cached "node-$1-link" link_program "$prefix/bin/node"
   PATH=$prefix:$PATH
 }
 

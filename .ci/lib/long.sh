@@ -1,8 +1,10 @@
 # The stages of .ci/nightly: the tests that are too long for each commit.
-# SHARD=K/N selects the Kth of N shards. CI_SEED, by default the commit hash as a number, selects the seeds.
+# SHARD=K/N selects the Kth of N shards. CI_SEED selects the seeds.
 # shellcheck shell=bash
 
-: "${CI_SEED:=$((16#$(git rev-parse HEAD | cut -c 1-7)))}"
+# Each day has seeds of its own. No stage uses more than 10,000.
+: "${CI_SEED:=$(($(date +%s) / 86400 * 10000))}"
+export CI_SEED
 
 # seed_range FIRST COUNT: sets `from` and `count` to this shard's share of the COUNT seeds from FIRST.
 seed_range() {
@@ -10,6 +12,24 @@ seed_range() {
   local index=${shard%/*} total=${shard#*/}
   from=$(($1 + $2 * (index - 1) / total))
   count=$(($1 + $2 * index / total - from))
+}
+
+# With the seeds of the gate, because a merge or a release must not fail on an old bug that a new seed finds.
+all_files() {
+  needs everything
+  local shard=${SHARD:-1/1}
+  # Vitest divides the files, so a file must not divide its cases as well.
+  env -u CI_SEED -u SHARD npm run test:all -- "--shard=$shard"
+}
+
+# Some defects appear only when a process gets its turn late.
+under_load() {
+  needs everything
+  local shard=${SHARD:-1/1} stage=$BASHPID core
+  for ((core = 0; core < $(nproc); core += 2)); do
+    (while kill -0 "$stage" 2>/dev/null; do :; done) >/dev/null &
+  done
+  env -u SHARD npm run test:all -- "--shard=$shard"
 }
 
 long_drills() {
@@ -32,7 +52,7 @@ long_etcd() {
 long_lessons() {
   needs browser project
   mkdir -p test/results/lessons
-  LESSON_SHOTS=test/results/lessons npm test -- test/window/lessons.test.ts
+  LESSONS=all LESSON_SHOTS=test/results/lessons npm test -- test/window/lessons.test.ts
 }
 
 long_careless() {
@@ -64,7 +84,7 @@ long_runbooks() {
 long_real_hosts() {
   local lacking
   lacking=$(test/real-hosts/hosts/real-hosts requirements)
-  [ -z "$lacking" ] || skip_stage "$lacking"
+  [ -z "$lacking" ] || cannot_run "$lacking"
   needs everything real_hosts buildah
   REAL_HOSTS=new npm test -- test/real-hosts --no-file-parallelism "--shard=${SHARD:-1/1}"
 }

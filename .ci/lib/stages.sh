@@ -21,10 +21,10 @@ list_stages() {
   for name in "${stage_names[@]}"; do printf '%-18s %s\n' "$name" "${stage_descriptions[$name]}"; done
 }
 
-# skip_stage REASON: ends a stage that this computer cannot run. The table then says "skipped" instead of "ok".
-skip_stage() {
-  echo "stage skipped: $1"
-  exit 0
+# cannot_run REASON: ends a stage that this computer cannot run. The stage fails, because it has checked nothing.
+cannot_run() {
+  echo "stage not run: $1"
+  exit 1
 }
 
 usage_error() {
@@ -60,12 +60,13 @@ summarize() {
     read -r passed _ failed _ skipped _ <<<"${counts:-$((status == 0)) passed, 0 failed}"
     if ((failed == 0 && (status != 0 || passed == 0))); then failed=1; fi
     if ((failed == 0)); then result=ok; else result=FAILED; fi
-    if ((failed == 0)) && grep -aq '^stage skipped: ' "$records/$index.log"; then result=skipped passed=0 skipped=1; fi
+    if grep -aq '^stage not run: ' "$records/$index.log"; then result='NOT RUN'; fi
     # shellcheck disable=SC2059
     printf "$row" "$name" "$result" "$passed" "$failed" "${skipped:-0}" "$(minutes "$seconds")"
     ((all_passed += passed, all_failed += failed, all_skipped += ${skipped:-0}, index += 1))
   done
   echo "total time: $(minutes "$SECONDS")"
+  grep -ah '^test files left to npm run test:all: ' "$records"/*.log | tail -n 1
   echo "$all_passed passed, $all_failed failed, $all_skipped skipped"
   ((all_failed == 0))
 }

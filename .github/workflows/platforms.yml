@@ -1,4 +1,4 @@
-# What only real macOS and Windows can show, and the installers whose tools have to be fetched. All else is in .ci/run.
+# What only real macOS and Windows can show, and the installers whose tools have to be fetched.
 name: platforms
 
 on:

@@ -1,5 +1,5 @@
-# Builds the command-line archive and its image for amd64 and arm64. For a tag, it attaches them to a draft release.
-# No image is pushed to a registry.
+# Builds the command-line archive and its image for amd64 and arm64. For a tag, it attaches them to a draft release,
+# if every test file passes. No image is pushed to a registry.
 name: release
 
 on:
@@ -11,6 +11,9 @@ permissions:
   contents: read
 
 jobs:
+  test-all:
+    uses: ./.github/workflows/test-all.yml
+
   build:
     strategy:
       matrix:
@@ -56,7 +59,7 @@ jobs:
 
   draft:
     if: github.ref_type == 'tag'
-    needs: build
+    needs: [test-all, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

@@ -1,4 +1,4 @@
-# The quick suite. A test whose reference program the runner lacks is skipped and listed; .ci/run runs it.
+# The gate, before a change lands.
 name: test
 
 on:
@@ -10,17 +10,20 @@ permissions:
   contents: read
 
 jobs:
-  test:
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 24]
+  gate:
+    uses: ./.github/workflows/stages.yml
+    with:
+      script: .ci/run
+      stages: '["scripts", "node-20", "node-24"]'
+
+  # The README's command, on a computer without the reference programs.
+  npm-test:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 24
       - run: npm ci
       - run: npm test

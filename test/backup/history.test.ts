@@ -10,13 +10,13 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { run } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
+import { SEED } from "../runner/seed.ts";
 import { ALL_KEYS } from "../salvage/workload.ts";
 import { QUORUM_LAB, quorumLab, quorumLabOrThrow } from "../shell/quorum-lab.ts";
 import { type Afternoon, contentsOf, liveThroughAfternoon, makeMistakes } from "./history-scenario.ts";
 import { hasRealCluster, needsRealCluster } from "./real-cluster.ts";
 import { WatchedCluster } from "./watched-cluster.ts";
 
-const SEED = Number(process.env["CI_SEED"] ?? 11);
 /** etcd 3.6 refuses the data of 3.7, whereas all three releases start on that of 3.6. */
 const ETCD = newestOf("3.6");
 const random = seededRandom(SEED);

@@ -1,6 +1,6 @@
 /** These tests install software on the system or contact a registry, so only `npm run test:installers` runs them. */
 import { defineConfig } from "vitest/config";
-import Summary from "../queue/summary.ts";
+import Summary from "../runner/summary.ts";
 
 export default defineConfig({
   test: {

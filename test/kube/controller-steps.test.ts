@@ -1,6 +1,7 @@
 /** Step mode for controllers, from the shell command to the embedded components, in one process on a manual clock. */
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { seededRandom } from "../../core/base/platform/random.ts";
 import { ManualClock } from "../../core/base/platform/testing/manual-clock.ts";
 import { componentChannels } from "../../core/base/probe/component-channel.ts";
 import { Controllers } from "../../core/kubernetes/controllers/index.ts";
@@ -55,7 +56,7 @@ const phases = async (): Promise<string[]> =>
 
 beforeEach(async () => {
   clock = new ManualClock();
-  api = memoryApi(clock, kinds, { draw: Math.random });
+  api = memoryApi(clock, kinds, { draw: seededRandom(1).float });
   const channels = componentChannels((name, fact) => void (fact.kind === "step" && steps.accept("m1", name, fact)));
   steps = new ControllerSteps({
     clock,
@@ -66,7 +67,7 @@ beforeEach(async () => {
     api,
     clock,
     channels,
-    draw: Math.random,
+    draw: seededRandom(1).float,
     identity: "m1_1",
     node: "m1",
     address: "127.0.1.1",

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { seededRandom } from "../../core/base/platform/random.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { bootstrap } from "../../core/kubernetes/controllers/bootstrap.ts";
 import { Cluster, CACHED_RESOURCES } from "../../core/kubernetes/controllers/cluster.ts";
@@ -29,7 +30,7 @@ beforeEach(async () => {
     api: new InProcessApiAccess(api),
     mirrored: CACHED_RESOURCES,
     clock: nodeClock,
-    draw: Math.random,
+    draw: seededRandom(1).float,
     log: () => undefined,
   });
   for (const name of ["shop", "staging"])

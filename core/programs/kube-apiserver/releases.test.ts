@@ -1,5 +1,6 @@
 /** Tests that the API server and its controllers behave as their Kubernetes release does. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { seededRandom } from "../../base/platform/random.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { clusterRolesOf } from "../../kubernetes/controllers/bootstrap-policy.ts";
 import { CACHED_RESOURCES, Cluster } from "../../kubernetes/controllers/cluster.ts";
@@ -41,7 +42,7 @@ describe.each([
       release,
       mirrored: CACHED_RESOURCES,
       clock: nodeClock,
-      draw: Math.random,
+      draw: seededRandom(1).float,
       log: () => undefined,
     });
     await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);

@@ -19,6 +19,13 @@ describe("npm test", () => {
       stderr: "no such file or directory: test/rafts\n",
     });
   });
+
+  it("refuses --changed, and names the command that finds the system tests", () => {
+    expect(run(process.execPath, ["tools/test.mjs", "--changed"])).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining("npm run test:all -- DIRECTORY"),
+    });
+  });
 });
 
 describe("shards", () => {
@@ -43,17 +50,27 @@ describe.runIf(process.platform === "linux")("the stage runner (Linux)", () => {
     stage --background late "fails after its tests" "echo '2 passed, 0 failed'; exit 3"
     stage empty "runs no test" "echo '0 passed, 0 failed, 0 skipped'"
     stage good "passes" 'echo "shard \${SHARD:-}"; echo "5 passed, 0 failed, 1 skipped"'
-    stage impossible "cannot run here" "skip_stage 'needs root'; false"
+    stage impossible "cannot run here" "cannot_run 'needs root'; echo continued"
+    stage gate "leaves files out" "echo 'test files left to npm run test:all: 9'; echo '1 passed, 0 failed'"
     run_stages "$@"`;
   const stages = (...args: string[]) => run("bash", ["-c", STAGES, "stages", ...args]);
 
   it("runs and reports every stage after a failure", () => {
     const result = stages();
-    expect(result).toMatchObject({ status: 1, lastLine: "7 passed, 3 failed, 2 skipped" });
+    expect(result).toMatchObject({ status: 1, lastLine: "8 passed, 4 failed, 1 skipped" });
     expect(result.stdout).toMatch(/^broken +FAILED .*\nlate +FAILED .*\nempty +FAILED .*\ngood +ok /m);
-    expect(result.stdout).toMatch(/^stage skipped: needs root$[^]*^impossible +skipped +0 +0 +1 /m);
     expect(result.stdout).toContain("=== late: fails after its tests\n2 passed");
     expect(result.stdout).not.toContain("continued");
+  });
+
+  it("fails if a stage cannot run on this computer", () => {
+    const result = stages("good", "impossible");
+    expect(result.status).toBe(1);
+    expect(result.stdout).toMatch(/^stage not run: needs root$[^]*^impossible +NOT RUN +0 +1 +0 /m);
+  });
+
+  it("ends with the number of files that are left to test:all", () => {
+    expect(stages("gate", "good").stdout).toMatch(/\ntest files left to npm run test:all: 9\n6 passed, .*\n$/);
   });
 
   it("runs one shard of one stage", () => {

@@ -1,23 +1,20 @@
-/** A run must not pass without testing. These tests run Vitest, with our pool and reporter, on a made-up project. */
+/** A run must not pass without testing. These tests run Vitest, with our reporter, on a made-up project. */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { formatCosts } from "./costs.ts";
 
 const project = join(import.meta.dirname, "../..");
 const quoted = (path: string): string => JSON.stringify(join(project, path));
 
 let root: string;
-beforeEach(() => void (root = mkdtempSync(join(tmpdir(), "quorum-lab-queue-"))));
+beforeEach(() => void (root = mkdtempSync(join(tmpdir(), "quorum-lab-summary-"))));
 afterEach(() => rmSync(root, { recursive: true }));
 
-function run(files: Record<string, string>, strict: string) {
-  const config = `
-    import { budgetedPool as pool } from ${quoted("test/queue/pool.ts")};
-    const setupFiles = [${quoted("test/queue/measure.ts")}];
-    export default { test: { globals: true, isolate: false, pool, setupFiles, reporters: [${quoted("test/queue/summary.ts")}] } };`;
+function run(files: Record<string, string>, strict: string, ...options: string[]) {
+  const reporter = quoted("test/runner/summary.ts");
+  const config = `export default { test: { name: "fast", globals: true, isolate: false, reporters: [${reporter}] } };`;
   for (const [name, text] of Object.entries({ ...files, "config.mjs": config })) {
     mkdirSync(dirname(join(root, name)), { recursive: true });
     writeFileSync(join(root, name), text);
@@ -29,6 +26,7 @@ function run(files: Record<string, string>, strict: string) {
     root,
     "--config=config.mjs",
     "--configLoader=runner",
+    ...options,
   ];
   const env = { ...process.env, STRICT_SKIPS: strict };
   const { status, stdout } = spawnSync(process.execPath, args, { cwd: project, env, encoding: "utf8" });
@@ -67,7 +65,7 @@ describe("a skipped test", () => {
 });
 
 describe("the summary", () => {
-  it("names the failures outside tests too, and the most expensive files", () => {
+  it("names the failures outside tests too, and the slowest files", () => {
     const result = run(
       {
         "assertion.test.js": `it("adds", () => expect(1).toBe(2));`,
@@ -80,7 +78,7 @@ describe("the summary", () => {
     expect(result.stdout).toContain("failed: assertion.test.js: adds\n    expected 1 to be 2");
     expect(result.stdout).toContain("failed: hook.test.js: outside its tests\n    still open");
     expect(result.stdout).toContain("failed: import.test.js: outside its tests\n    not loaded");
-    expect(result.stdout).toMatch(/^ +\d+ s +\d+ s {2}hook\.test\.js$/m);
+    expect(result.stdout).toMatch(/^ +\d+ s {2}hook\.test\.js$/m);
   });
 
   it("fails if a worker dies", () => {
@@ -88,11 +86,14 @@ describe("the summary", () => {
     expect(result.status).toBe(1);
     expect(result.stdout).toContain("failed: an error outside any test");
   });
-});
 
-describe("the table of costs", () => {
-  it("is in the form that a run writes", () => {
-    const text = readFileSync(join(import.meta.dirname, "costs.json"), "utf8");
-    expect(formatCosts(new Map(Object.entries(JSON.parse(text))))).toBe(text);
+  it("says how many files a run of some suites has left to the other commands", () => {
+    const test = `it("runs", () => {});`;
+    const files = { "a.test.js": test, "b.e2e.test.ts": test, "c.system.test.ts": test, "test/kube/d.test.ts": test };
+    expect(run(files, "", "--project=fast", "a.test.js").stdout.trimEnd().split("\n").slice(-3)).toEqual([
+      "test files left to .ci/run: 1",
+      "test files left to npm run test:all: 2",
+      "1 passed, 0 failed, 0 skipped",
+    ]);
   });
 });

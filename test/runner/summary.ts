@@ -1,17 +1,17 @@
 /**
- * Ends a run with what the reader of a long log looks for: the most expensive files, the skipped and the failed tests
- * by name, and `N passed, N failed, N skipped`. With STRICT_SKIPS=1, a skipped test fails unless it is allowed.
+ * Ends a run with what the reader of a long log looks for: the slowest files, the skipped and the failed tests by name,
+ * the files that the run left out, and `N passed, N failed, N skipped`. With STRICT_SKIPS=1, a skipped test fails unless
+ * it is allowed.
  */
-import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import type { Reporter, TestCase, TestModule, Vitest } from "vitest/node";
-import { type Cost, formatCosts } from "./costs.ts";
 import { reasonToSkip, skipsAreStrict } from "./skips.ts";
+import { suiteOf, testFiles } from "./suites.ts";
 
 /** Lines of each error that are shown here. Vitest prints the full text before this summary. */
 const ERROR_LINES = 6;
-const EXPENSIVE_FILES = 10;
+const SLOWEST_FILES = 10;
+const LATER_SUITES = { e2e: ".ci/run", system: "npm run test:all" };
 
 type Errors = readonly { readonly message: string }[];
 
@@ -20,19 +20,26 @@ function failure(name: string, errors: Errors): string {
   return [`failed: ${name}`, ...lines.slice(0, ERROR_LINES)].join("\n    ");
 }
 
-function costTable(costs: ReadonlyMap<string, Cost>): string[] {
-  const seconds = (value: number): string => `${value.toFixed(0)} s`.padStart(8);
-  const rows = [...costs].sort(([, a], [, b]) => b.cpu - a.cpu);
-  return [
-    "     CPU    WALL  MOST EXPENSIVE FILES",
-    ...rows.slice(0, EXPENSIVE_FILES).map(([file, { cpu, wall }]) => `${seconds(cpu)}${seconds(wall)}  ${file}`),
-    `${seconds(rows.reduce((sum, [, { cpu }]) => sum + cpu, 0))}${seconds(process.uptime())}  all ${rows.length} files`,
-  ];
+function slowest(files: readonly TestModule[]): string[] {
+  return files
+    .map((file) => ({ path: file.relativeModuleId, seconds: file.diagnostic().duration / 1000 }))
+    .sort((a, b) => b.seconds - a.seconds)
+    .slice(0, SLOWEST_FILES)
+    .map(({ path, seconds }) => `${seconds.toFixed(0).padStart(5)} s  ${path}`);
+}
+
+/** A passed gate must not look like a run of all tests. */
+function leftOut({ config }: Vitest): string[] {
+  const selected = config.project;
+  if (selected.length === 0) return [];
+  const suites = testFiles(config.root).map(suiteOf);
+  return Object.entries(LATER_SUITES)
+    .filter(([suite]) => !selected.includes(suite))
+    .map(([suite, command]) => `test files left to ${command}: ${suites.filter((name) => name === suite).length}`);
 }
 
 export default class Summary implements Reporter {
   private vitest!: Vitest;
-  private readonly costs = new Map<string, Cost>();
 
   onInit(vitest: Vitest): void {
     this.vitest = vitest;
@@ -43,16 +50,6 @@ export default class Summary implements Reporter {
     const { state, errors } = test.result();
     if (state === "failed")
       this.vitest.logger.log(failure(`${test.module.relativeModuleId}: ${test.fullName}`, errors));
-  }
-
-  /** Saves after each file, so that an interrupted run leaves its figures too. */
-  onTestModuleEnd(file: TestModule): void {
-    const { cost } = file.meta();
-    if (cost === undefined) return;
-    this.costs.set(file.relativeModuleId, cost);
-    const directory = join(this.vitest.config.root, "test", "results");
-    mkdirSync(directory, { recursive: true });
-    writeFileSync(join(directory, "costs.json"), formatCosts(this.costs));
   }
 
   onTestRunEnd(files: readonly TestModule[], unhandled: Errors): void {
@@ -77,9 +74,8 @@ export default class Summary implements Reporter {
       }
     }
     const counts = `${passed} passed, ${failed.length} failed, ${skipped.length} skipped`;
-    this.vitest.logger.log(
-      [...(this.costs.size > 1 ? costTable(this.costs) : []), ...skipped, ...failed, counts].join("\n"),
-    );
+    const times = files.length > 1 ? ["The slowest files:", ...slowest(files)] : [];
+    this.vitest.logger.log([...times, ...skipped, ...failed, ...leftOut(this.vitest), counts].join("\n"));
     if (failed.length > 0) process.exitCode = 1;
   }
 }

@@ -1,9 +1,9 @@
 /**
- * Runs with every test file. Files share a process, and while a lab is open, that process refuses paths outside its hosts.
+ * Runs with every test file. The fast files share a process, and while a lab is open, that process refuses paths outside its hosts.
  * This fails the file that leaves a lab open, instead of whichever files happen to run after it.
  */
 import { afterAll, vi } from "vitest";
-import { isConfined } from "../core/base/platform/confinement/roots.ts";
+import { isConfined } from "../../core/base/platform/confinement/roots.ts";
 
 const wasConfined = isConfined();
 
