@@ -98,7 +98,7 @@ long_real_etcds() {
   needs everything
   REAL_ETCD_LESSONS=all npm test -- test/lessons/real-etcd.test.ts
   REAL_ETCD=all LIFE_OF=real npm test -- test/live/{check,data}.test.ts test/member/cluster-life.test.ts \
-    test/peers/{auth-mixed,lease-members,mixed-cluster,mixed-combinations,same-answers-random}.test.ts
+    test/peers/{auth-mixed,lease-members.e2e,mixed-cluster,mixed-combinations,same-answers-random}.test.ts
   REAL_ETCD_DRILLS=all SLOW_LINKS=all npm test -- test/peers/real-etcd/drills.test.ts test/peers/slow-links/real.test.ts
 }
 
@@ -121,12 +121,12 @@ long_api_mutations() {
 
 long_damaged_labs() {
   needs project
-  KILLED_AT=every SPOIL=each npm test -- core/lab/{certificates,killed,damaged-hosts}.test.ts
+  KILLED_AT=every SPOIL=each npm test -- core/lab/{certificates,killed,damaged-hosts}.system.test.ts
 }
 
 long_platform_drills() {
   needs debian project
-  PLATFORM_DRILLS=all npm test -- test/platforms/drills.test.ts
+  PLATFORM_DRILLS=all npm test -- test/platforms/drills.e2e.test.ts
 }
 
 long_welcome() {
@@ -149,7 +149,7 @@ long_random_requests() {
 long_random_scripts() {
   needs debian project
   seed_range "$CI_SEED" 1000
-  BASH_SEED=$from BASH_COUNT=$count npm test -- test/shell/same-as-bash-random.test.ts
+  BASH_SEED=$from BASH_COUNT=$count npm test -- test/shell/same-as-bash-random.e2e.test.ts
 }
 
 long_fuzz() {
@@ -189,7 +189,7 @@ long_simulation() {
 test_on_node_26() {
   needs debian project
   with_node 26
-  npm test -- core/ test/shell/{playbook,same-as-bash}.test.ts
+  npm test -- core/ test/shell/{playbook.smoke,same-as-bash}.test.ts
 }
 
 # Only the installers that are made without a download.

@@ -1,6 +1,6 @@
 /**
  * Checks, with a stub, which arguments and credentials are passed to a kubectl installed on your computer. The real
- * kubectl is tested in test/kube/kubelet.test.ts and test/guards/installed-kubectl.test.ts.
+ * kubectl is tested in test/kube/kubelet.e2e.test.ts and test/guards/installed-kubectl.test.ts.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Checks a page of docs/guides. `npm test -- test/guides/NAME.test.ts -u` rewrites output that is out of date. */
+/** Checks a page of docs/guides. `npm test -- test/guides -u` rewrites output that is out of date. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";

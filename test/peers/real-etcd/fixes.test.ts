@@ -1,7 +1,7 @@
 /**
  * Checks the fixes in the changelogs of etcd 3.7 and 3.8, and the security advisories of 2026, against our member and
  * the newest real 3.7. New features are tested with their modules. Two fixes are tested elsewhere: the duplicate
- * `RaftTerm` in `tools.test.ts`, and the five-minute header timeout with the HTTP server in `core/base`.
+ * `RaftTerm` in `tools.e2e.test.ts`, and the five-minute header timeout with the HTTP server in `core/base`.
  */
 import { once } from "node:events";
 import { connect as dial } from "node:net";

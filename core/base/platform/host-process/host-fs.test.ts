@@ -72,7 +72,7 @@ it("has every function that the commands of a host import, and they start only t
     ),
   );
   expect(absent).toEqual([]);
-  // A thread or a child process has Node's own `node:fs`. test/guards/quorum-lab-on-hosts.test.ts shows that diagnose
+  // A thread or a child process has Node's own `node:fs`. test/guards/quorum-lab-on-hosts.e2e.test.ts shows that diagnose
   // does not start journalctl on a lab's host.
   expect(text.match(/new Worker\([^,]*|.*node:child_process|.*\bexecFile\b[^,\n]*/g)).toEqual([
     'new Worker(threadFile(new URL("digest-thread.mjs"',

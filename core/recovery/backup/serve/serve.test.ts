@@ -1,4 +1,4 @@
-/** Tests the served API over HTTPS. test/backup/serve.test.ts has the real clients. */
+/** Tests the served API over HTTPS. test/backup/serve.e2e.test.ts has the real clients. */
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";

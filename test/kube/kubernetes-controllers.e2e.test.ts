@@ -2,7 +2,7 @@
  * Runs the upstream controller manager and scheduler against our API server, in place of the lab's simplified ones.
  * Everything that they watch, list and write must be served.
  *
- *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/kubernetes-controllers.test.ts
+ *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/kubernetes-controllers.e2e.test.ts
  */
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
