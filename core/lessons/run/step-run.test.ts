@@ -1,0 +1,66 @@
+/** Plays single steps in a lab that is never started. The tests write the learner's commands into its transcript. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import type { LessonStepView } from "../../contract/lessons.ts";
+import { fakeMembers } from "../../lab/testing/fake-members.ts";
+import { withInstalledPrograms } from "../../userland/programs.ts";
+import { readLesson } from "../format/read-lesson.ts";
+import { LessonLab } from "./lesson-lab.ts";
+import { StepRun } from "./step-run.ts";
+
+const COMMAND = "etcdctl put hello world";
+const FRONT_MATTER = "---\nversion: 2\ntitle: T\nquestion: Q\nminutes: 1\nneeds: { members: 2 }\n---\n";
+
+type Typed = readonly [host: string, line: string];
+
+/** Completes a step that asks for COMMAND on m1. Every typed command succeeds and prints OK. */
+async function complete(until: string, typed: readonly Typed[]): Promise<LessonStepView> {
+  const text = `${FRONT_MATTER}## Write\n\`\`\`yaml step\nhost: m1\nrun: ${COMMAND}\nuntil: ${until}\n\`\`\`\n`;
+  const { lesson, problems } = readLesson({ name: "write", texts: new Map([["lesson.md", text]]) });
+  expect(problems).toEqual([]);
+  const directory = mkdtempSync(join(tmpdir(), "quorum-step-run-"));
+  const lab = await LessonLab.create(lesson!, {
+    directory,
+    version: "0",
+    clock: nodeClock,
+    spawnMember: fakeMembers().spawn,
+    etcdProgram: "etcd",
+    programs: withInstalledPrograms(),
+  });
+  onTestFinished(async () => {
+    lab.interrupt();
+    await lab.close("discard");
+    rmSync(directory, { recursive: true, force: true });
+  });
+
+  const step = new StepRun(lesson!.steps[0]!, lab, () => undefined);
+  const finished = step.run(() => Promise.resolve());
+  await expect.poll(() => step.view.phase).toBe("act");
+  for (const [host, line] of typed) {
+    lab.transcript.begin(host, line).ended(0);
+    lab.transcript.addOutput(host, "OK\n");
+  }
+  step.leave();
+  await finished;
+  return step.view;
+}
+
+test("a completed step shows the command that it accepted, and that command's terminal", async () => {
+  const view = await complete("{ ran: etcdctl put hello }", [
+    ["m2", "etcdctl put hello everyone"],
+    ["m1", "ls"],
+  ]);
+  expect(view).toMatchObject({ phase: "done", ran: ["etcdctl put hello everyone"], display: { terminal: "m2" } });
+});
+
+test("a step that checks only the result shows the last attempt at its command, with the typing mistake", async () => {
+  const view = await complete("{ output: OK }", [
+    ["m2", COMMAND],
+    ["m1", "etcdctl put hello wrold"],
+    ["m2", "ls"],
+  ]);
+  expect(view).toMatchObject({ phase: "done", ran: ["etcdctl put hello wrold"], display: { terminal: "m1" } });
+});
