@@ -314,7 +314,10 @@ const may = {
     "contract",
     ...etcdFormats,
   ],
+  // From Kubernetes it needs the helpers that read an object's fields.
+  "recovery/configuration": ["recovery/etcd-files", "kubernetes/server", "base/platform", "base/systemd"],
   "recovery/backup": [
+    "recovery/configuration",
     "recovery/history",
     "recovery/salvage",
     "recovery/data-directory",
@@ -334,6 +337,7 @@ const may = {
     ...etcdFormats,
   ],
   "recovery/cluster-profile": [
+    "recovery/configuration",
     "recovery/backup",
     "recovery/etcd-files",
     "recovery/findings",
@@ -343,9 +347,8 @@ const may = {
   ],
   "recovery/findings": ["contract", "base/tls"],
   "recovery/procedures": ["recovery/findings", "contract"],
-  // From backups it needs the reader of manifests and units.
   "recovery/diagnosis": [
-    "recovery/backup",
+    "recovery/configuration",
     "recovery/data-directory",
     "recovery/etcd-files",
     "recovery/procedures",
@@ -414,6 +417,7 @@ const may = {
   api: ["lab", "hosts", "cli", "base/platform"],
   cli: [
     "cli/syntax",
+    "recovery/configuration",
     "recovery/cluster-profile",
     "recovery/etcd-files",
     "recovery/salvage",

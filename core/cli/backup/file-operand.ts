@@ -4,7 +4,7 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { readConfigFiles } from "../../recovery/backup/check/config/files.ts";
+import { readConfigFiles } from "../../recovery/configuration/files.ts";
 import { operand } from "../../recovery/backup/series/rules.ts";
 import { looksLikeBackup } from "../../recovery/etcd-files/input/index.ts";
 import type { CommandInput } from "../syntax/input.ts";

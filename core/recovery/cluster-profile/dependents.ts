@@ -2,7 +2,7 @@
 import type { Dependent } from "../../contract/rehearsal.ts";
 import type { Backup } from "../backup/backup.ts";
 import type { Provenance } from "./evidence.ts";
-import { printable } from "../backup/check/config/values.ts";
+import { printable } from "../configuration/values.ts";
 
 /** Of each kind, so that the runbook stays readable. */
 const DEPENDENTS_MAX = 20;

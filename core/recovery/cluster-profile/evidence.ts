@@ -2,12 +2,12 @@
 import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
 import type { Backup } from "../backup/backup.ts";
-import { type ConfigFiles, readConfigFiles } from "../backup/check/config/files.ts";
-import { mirrorPodSettings } from "../backup/check/config/mirror-pods.ts";
-import type { Settings } from "../backup/check/config/settings.ts";
+import { type ConfigFiles, readConfigFiles } from "../configuration/files.ts";
+import { mirrorPodSettings } from "../backup/check/mirror-pods.ts";
+import type { Settings } from "../configuration/settings.ts";
 import { type NodeFacts, readNodes } from "../backup/check/nodes.ts";
 import type { Task } from "../etcd-files/task.ts";
-import { hostOf, isHost, isLoopback, type Peer } from "../backup/check/config/values.ts";
+import { hostOf, isHost, isLoopback, type Peer } from "../configuration/values.ts";
 
 export interface Evidence {
   readonly backup: Backup;

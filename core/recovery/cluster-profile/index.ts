@@ -13,7 +13,7 @@ import { describeMembers } from "./members.ts";
 import { type Overrides, parseOverrides } from "./overrides.ts";
 import { selectSettings } from "./selection.ts";
 import { manifestService, unitService } from "./service.ts";
-import { printable } from "../backup/check/config/values.ts";
+import { printable } from "../configuration/values.ts";
 import { vendorFactsOf } from "./vendor-facts.ts";
 import { detectVendor } from "../backup/check/vendor.ts";
 

@@ -1,6 +1,6 @@
 /** Who the members are: the backup's member list, compared with the mirror pods, the nodes and --config. */
 import { BackupError } from "../etcd-files/backup-error.ts";
-import type { Settings } from "../backup/check/config/settings.ts";
+import type { Settings } from "../configuration/settings.ts";
 import { clientEndpoints } from "./api-servers.ts";
 import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";
 import { OverrideError, type Overrides } from "./overrides.ts";
@@ -15,7 +15,7 @@ import {
   plainUrls,
   printable,
   sharesUrl,
-} from "../backup/check/config/values.ts";
+} from "../configuration/values.ts";
 
 export interface Listed extends Peer {
   readonly clientUrls: readonly string[];

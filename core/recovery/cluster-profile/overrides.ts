@@ -13,7 +13,7 @@ import {
   plainUrls,
   printable,
   urlsIn,
-} from "../backup/check/config/values.ts";
+} from "../configuration/values.ts";
 
 /** A wrong key, member or value. */
 export class OverrideError extends BackupError {

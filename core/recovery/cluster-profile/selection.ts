@@ -1,7 +1,7 @@
 /** Chooses, among the mirror pods and the files of --config, the settings of the etcd that the backup came from. */
 import { basename } from "node:path";
 import { BackupError } from "../etcd-files/backup-error.ts";
-import type { Settings } from "../backup/check/config/settings.ts";
+import type { Settings } from "../configuration/settings.ts";
 import { etcdOf, type Evidence, type Provenance } from "./evidence.ts";
 import type { Overrides } from "./overrides.ts";
 import {
@@ -13,7 +13,7 @@ import {
   printable,
   sharesUrl,
   urlsIn,
-} from "../backup/check/config/values.ts";
+} from "../configuration/values.ts";
 
 /** How well settings fit the backup's members. A name says less than a URL: two clusters on a host can share names. */
 const FIT = { other: -1, unknown: 0, byName: 1, byUrl: 2 } as const;

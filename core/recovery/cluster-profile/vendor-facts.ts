@@ -4,7 +4,7 @@ import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
 import type { Backup } from "../backup/backup.ts";
 import type { Evidence, Provenance } from "./evidence.ts";
-import { absolutePath, isHost, printable } from "../backup/check/config/values.ts";
+import { absolutePath, isHost, printable } from "../configuration/values.ts";
 
 export function vendorFactsOf(vendor: Vendor, evidence: Evidence, notes: Provenance): VendorFacts {
   switch (vendor) {

@@ -8,8 +8,8 @@ import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { checkpoint, type Task } from "../../etcd-files/task.ts";
-import type { ConfigFiles } from "./config/files.ts";
-import type { Settings } from "./config/settings.ts";
+import type { ConfigFiles } from "../../configuration/files.ts";
+import type { Settings } from "../../configuration/settings.ts";
 import type { Inventory } from "./inventory.ts";
 
 export interface CheckContext {

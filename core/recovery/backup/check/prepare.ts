@@ -6,8 +6,8 @@ import type { Backup } from "../backup.ts";
 import { readNodes } from "./nodes.ts";
 import { detectPlatform } from "./platform.ts";
 import type { Task } from "../../etcd-files/task.ts";
-import { type ConfigFiles, readConfigFiles } from "./config/files.ts";
-import { mirrorPodSettings } from "./config/mirror-pods.ts";
+import { type ConfigFiles, readConfigFiles } from "../../configuration/files.ts";
+import { mirrorPodSettings } from "./mirror-pods.ts";
 import type { CheckContext } from "./context.ts";
 import { takeInventory } from "./inventory.ts";
 

@@ -1,8 +1,8 @@
 /** The etcd that a host's manifests, units and distributions are set up to run. */
 import { hostname } from "node:os";
 import { posix } from "node:path";
-import { readConfigFiles } from "../../backup/check/config/files.ts";
-import { pathOnHost, type Settings } from "../../backup/check/config/settings.ts";
+import { readConfigFiles } from "../../configuration/files.ts";
+import { pathOnHost, type Settings } from "../../configuration/settings.ts";
 import { parseUnit, UnitFileError } from "../../../base/systemd/unit-file.ts";
 import type { Task } from "../../etcd-files/task.ts";
 import { type Location, LOCATIONS, POD_LOGS } from "../../procedures/locations.ts";

@@ -3,7 +3,7 @@ import { plural } from "../../../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../../findings/thresholds.ts";
 import type { StoredMember } from "../../../etcd-files/database/metadata.ts";
-import { peerOf, sharesUrl } from "../config/values.ts";
+import { peerOf, sharesUrl } from "../../../configuration/values.ts";
 import { noSpaceFix } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
 

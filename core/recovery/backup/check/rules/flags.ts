@@ -2,7 +2,7 @@
 import { plural } from "../../../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import { GIB } from "../../../findings/thresholds.ts";
-import { isTrue, type Settings } from "../config/settings.ts";
+import { isTrue, type Settings } from "../../../configuration/settings.ts";
 import type { CheckContext } from "../context.ts";
 
 const QUOTA_MAX = 8 * GIB;

@@ -4,7 +4,7 @@ import { limitText, objectText } from "../../../findings/format.ts";
 import type { Result } from "../../../findings/result.ts";
 import { MIB } from "../../../findings/thresholds.ts";
 import { sizeCommand } from "../commands.ts";
-import { smallestEtcdFlag } from "../config/settings.ts";
+import { smallestEtcdFlag } from "../../../configuration/settings.ts";
 import type { CheckContext } from "../context.ts";
 
 const DEFAULT_REQUEST_BYTES = 1.5 * MIB;

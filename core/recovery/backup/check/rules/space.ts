@@ -15,7 +15,7 @@ import {
 } from "../../../findings/thresholds.ts";
 import { humanDuration } from "../../../../kubernetes/schema/durations.ts";
 import { DEFRAGMENT, sizeCommand } from "../commands.ts";
-import { smallestEtcdFlag } from "../config/settings.ts";
+import { smallestEtcdFlag } from "../../../configuration/settings.ts";
 import type { CheckContext } from "../context.ts";
 import { newestTime } from "../write-time.ts";
 

@@ -1,5 +1,5 @@
 /** An environment file of --config, which may be meant for systemd or for a shell. */
-import { parseEnvironmentFile } from "../../../../base/systemd/unit-file.ts";
+import { parseEnvironmentFile } from "../../base/systemd/unit-file.ts";
 
 /** An etcd variable whose value is one word or is quoted, and a comment after it. */
 const INLINE_COMMENT = /^([ \t]*(?:export[ \t]+)?(ETCD_\w+)=(?:"[^"\n]*"|'[^'\n]*'|[^\s"']*))[ \t]+#.*$/gm;

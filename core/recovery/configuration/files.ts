@@ -2,14 +2,14 @@
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseAllDocuments } from "yaml";
-import { decodeText } from "../../../../base/platform/decode-text.ts";
-import { goError } from "../../../../base/platform/errno-text.ts";
-import { decodeInput, InputError } from "../../../../base/platform/input-text.ts";
-import { MEBIBYTE, readInputFile } from "../../../../base/platform/node/input-file.ts";
-import { yamlLimitProblem } from "../../../../base/platform/yaml-limits.ts";
-import { expandWords, parseUnit, UnitFileError } from "../../../../base/systemd/unit-file.ts";
-import { BackupError } from "../../../etcd-files/backup-error.ts";
-import { checkpoint, type Task } from "../../../etcd-files/task.ts";
+import { decodeText } from "../../base/platform/decode-text.ts";
+import { goError } from "../../base/platform/errno-text.ts";
+import { decodeInput, InputError } from "../../base/platform/input-text.ts";
+import { MEBIBYTE, readInputFile } from "../../base/platform/node/input-file.ts";
+import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
+import { expandWords, parseUnit, UnitFileError } from "../../base/systemd/unit-file.ts";
+import { BackupError } from "../etcd-files/backup-error.ts";
+import { checkpoint, type Task } from "../etcd-files/task.ts";
 import { readEnvironmentFile } from "./environment-file.ts";
 import {
   commandSettings,

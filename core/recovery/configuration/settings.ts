@@ -1,6 +1,6 @@
 /** The flags of etcd and the API server, from each form in which they are configured. */
 import { posix } from "node:path";
-import { at, isPlainObject, listAt, textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
+import { at, isPlainObject, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 
 const PROGRAMS = ["etcd", "kube-apiserver"] as const;
 type Program = (typeof PROGRAMS)[number];

@@ -1,5 +1,5 @@
 /** Recognizes a YAML document that runs etcd in containers which a controller creates. */
-import { at, isPlainObject, listAt, textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
+import { at, isPlainObject, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 
 const CONTROLLERS = ["StatefulSet", "Deployment", "DaemonSet"];
 /** The custom resources of the etcd operators, and of Gardener's etcd-druid. */

@@ -1,6 +1,6 @@
 /** Looks through the shell and the container runtime that a unit may start its program with. */
 import { posix } from "node:path";
-import { splitWords } from "../../../../base/systemd/unit-text.ts";
+import { splitWords } from "../../base/systemd/unit-text.ts";
 import type { Mount } from "./settings.ts";
 
 const RUNTIMES = ["docker", "podman", "nerdctl"];
