@@ -1,7 +1,7 @@
 /** Finds the revision for `quorum-lab salvage --at`. */
 import { statSync } from "node:fs";
 import { Backup } from "../recovery/backup/backup.ts";
-import { revisionAt } from "../recovery/backup/history/moment.ts";
+import { revisionAt } from "../recovery/history/times/moment.ts";
 import { BackupError } from "../recovery/etcd-files/backup-error.ts";
 import type { HistorySources } from "../recovery/salvage/inputs.ts";
 import type { BackupCall } from "./backup/command.ts";

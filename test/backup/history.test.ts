@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { Backup } from "../../core/recovery/backup/backup.ts";
-import { clockOf } from "../../core/recovery/backup/history/clock.ts";
+import { clockOf } from "../../core/recovery/history/times/clock.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { quote } from "../../core/base/text/shell-quote.ts";
 import { isUnknown, UNKNOWN_OR_ABSENT } from "../../core/recovery/etcd-files/database/read-record.ts";

@@ -1,9 +1,9 @@
 /** Prints the report of `quorum-lab backup history`. */
 import type { Backup } from "../../recovery/backup/backup.ts";
 import { DEFAULT_FILE } from "../../recovery/backup/extract/commands.ts";
-import { isDeletion } from "../../recovery/backup/history/cascades.ts";
-import { diffChange, type HistoryFilter } from "../../recovery/backup/history/index.ts";
-import { timeText, zoneAt } from "../../recovery/backup/history/time-text.ts";
+import { isDeletion } from "../../recovery/history/changes/cascades.ts";
+import { diffChange, type HistoryFilter } from "../../recovery/history/changes/list.ts";
+import { timeText, zoneAt } from "../../recovery/history/times/time-text.ts";
 import { DEFAULT_SCRIPT } from "../../recovery/backup/key-script/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";

@@ -2,9 +2,9 @@
 import { statSync } from "node:fs";
 import type { Backup } from "../../recovery/backup/backup.ts";
 import { targetWords } from "../../recovery/backup/get/targets.ts";
-import { type HistoryFilter, listHistory } from "../../recovery/backup/history/index.ts";
-import { firstRevision, momentOf, outsideHistory } from "../../recovery/backup/history/moment.ts";
-import { parseTime, TIME_FORMS } from "../../recovery/backup/history/time-text.ts";
+import { type HistoryFilter, listHistory } from "../../recovery/history/changes/list.ts";
+import { firstRevision, momentOf, outsideHistory } from "../../recovery/history/times/moment.ts";
+import { parseTime, TIME_FORMS } from "../../recovery/history/times/time-text.ts";
 import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
 import { isUnavailable } from "../../recovery/findings/unavailable.ts";
 import { UsageError } from "../syntax/usage-error.ts";

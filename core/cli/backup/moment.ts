@@ -1,7 +1,7 @@
 /** The options with which a command reads an earlier state: --at, --revision and --older-snapshot. */
 import type { Backup } from "../../recovery/backup/backup.ts";
-import { gapsAt, revisionAt } from "../../recovery/backup/history/moment.ts";
-import { parseTime, TIME_FORMS } from "../../recovery/backup/history/time-text.ts";
+import { gapsAt, revisionAt } from "../../recovery/history/times/moment.ts";
+import { parseTime, TIME_FORMS } from "../../recovery/history/times/time-text.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, OpenOptions } from "./command.ts";
 

@@ -1,8 +1,8 @@
 /** What is browsed and exported of an open backup, and the lists that are computed once and then paged. */
 import type { Backup } from "../../recovery/backup/backup.ts";
 import { KeySearch } from "../../recovery/backup/browse/search.ts";
-import { ChangeTimeline } from "../../recovery/backup/browse/timeline.ts";
-import { listHistory } from "../../recovery/backup/history/index.ts";
+import { ChangeTimeline } from "../../recovery/history/changes/timeline.ts";
+import { listHistory } from "../../recovery/history/changes/list.ts";
 import type { KeySelection } from "../../recovery/backup/key-script/select.ts";
 import type { ObjectStore } from "../../recovery/backup/objects/object-store.ts";
 import { measureSize } from "../../recovery/backup/size/index.ts";

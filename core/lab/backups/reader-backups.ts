@@ -4,7 +4,7 @@ import { describeObject } from "../../recovery/backup/browse/object-detail.ts";
 import { checkBackup } from "../../recovery/backup/check/index.ts";
 import { diffBackups, diffObject } from "../../recovery/backup/diff/index.ts";
 import { helmReleases } from "../../recovery/backup/extract/helm-records.ts";
-import { diffChange } from "../../recovery/backup/history/index.ts";
+import { diffChange } from "../../recovery/history/changes/list.ts";
 import type { ObjectStore } from "../../recovery/backup/objects/object-store.ts";
 import { readRehearsalSource } from "../../recovery/cluster-profile/rehearsal-source/index.ts";
 import type { Task } from "../../recovery/etcd-files/task.ts";

@@ -10,7 +10,7 @@ import { ClusterKeys } from "../etcd-files/cluster-keys.ts";
 import { readKeyFile } from "./objects/keyring.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import type * as Reading from "../salvage/reading/index.ts";
-import { DATABASE_ONLY, type Reach } from "../history/reach.ts";
+import { DATABASE_ONLY, type Reach } from "./reach.ts";
 import { type BackupSource, closeSource, openSource, withName } from "../etcd-files/source.ts";
 
 export interface BackupOptions extends InputOptions {
@@ -90,7 +90,7 @@ export class Backup {
         const { olderSnapshot, olderSnapshotName: name = olderSnapshot ?? "" } = options;
         if (olderSnapshot !== undefined)
           older = await openSource(olderSnapshot, { ...options, name, verifyDigest: true });
-        ({ source, reach } = await (await import("../history/index.ts")).withHistory(source, older, options));
+        ({ source, reach } = await (await import("../history/wal/extend.ts")).withHistory(source, older, options));
       }
       if (isDirectory && options.withCompacted === true)
         source = await (await reading()).withCompactedKeys(source, options);

@@ -3,9 +3,9 @@ import type { BackupObjectName } from "../../../contract/backups.ts";
 import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { selects } from "../../../kubernetes/server/http/list-options.ts";
-import { parseSelectors, type Selectors } from "../get/select.ts";
-import { resolveTargets, type TargetWords } from "../get/targets.ts";
-import type { ObjectStore } from "../objects/object-store.ts";
+import { parseSelectors, type Selectors } from "../../backup/get/select.ts";
+import { resolveTargets, type TargetWords } from "../../backup/get/targets.ts";
+import type { ObjectStore } from "../../backup/objects/object-store.ts";
 
 export interface HistoryFilter {
   /** with its Namespace object; undefined: all */

@@ -2,8 +2,8 @@
 import { plural } from "../../../base/text/numbers.ts";
 import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Task } from "../../etcd-files/task.ts";
-import type { Backup } from "../backup.ts";
-import { routineGroup } from "../objects/routine.ts";
+import type { Backup } from "../../backup/backup.ts";
+import { routineGroup } from "../../backup/objects/routine.ts";
 import { type Clock, clockOf } from "./clock.ts";
 import { LEASES } from "./renewals.ts";
 import { localTime, parseTime, TIME_FORMS, timeText, zoneAt } from "./time-text.ts";

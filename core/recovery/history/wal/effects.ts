@@ -1,9 +1,9 @@
 /** What a request does to keys that may be only partly known. */
-import type { Compare, PutRequest, RequestOp, TxnRequest } from "../../base/proto/gen/etcdserverpb.ts";
-import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
-import { EMPTY } from "../../base/proto/wire.ts";
-import { type KeySpan, operationsOf } from "../data-directory/requests.ts";
-import { encodingOf } from "../etcd-files/database/read-record.ts";
+import type { Compare, PutRequest, RequestOp, TxnRequest } from "../../../base/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
+import { EMPTY } from "../../../base/proto/wire.ts";
+import { type KeySpan, operationsOf } from "../../data-directory/requests.ts";
+import { encodingOf } from "../../etcd-files/database/read-record.ts";
 import { comparesHold, type ReadValue, stateIfHolds } from "./compares.ts";
 import type { KeyState, KeyStates, Version } from "./key-states.ts";
 

@@ -1,10 +1,10 @@
 import { afterAll, describe, expect, test } from "vitest";
 import type { HistoryEntry } from "../../../contract/backup-history.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
-import { TestBackups, type Write } from "../testing/backups.ts";
-import { CLUSTER, type Kind, put, remove } from "../testing/writes.ts";
-import { diffChange, type HistoryFilter, listHistory } from "./index.ts";
-import { revisionAt } from "./moment.ts";
+import { TestBackups, type Write } from "../../backup/testing/backups.ts";
+import { CLUSTER, type Kind, put, remove } from "../../backup/testing/writes.ts";
+import { diffChange, type HistoryFilter, listHistory } from "./list.ts";
+import { revisionAt } from "../times/moment.ts";
 
 const backups = new TestBackups();
 afterAll(() => backups.close());

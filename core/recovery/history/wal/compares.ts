@@ -3,9 +3,9 @@ import {
   type Compare,
   Compare_CompareResult as Result,
   Compare_CompareTarget as Target,
-} from "../../base/proto/gen/etcdserverpb.ts";
-import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { agrees } from "../../etcd/apply/compare.ts";
+} from "../../../base/proto/gen/etcdserverpb.ts";
+import { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
+import { agrees } from "../../../etcd/apply/compare.ts";
 import type { KeyState, KeyStates, Version } from "./key-states.ts";
 
 export type ReadValue = (value: NonNullable<Version["value"]>) => Buffer;
