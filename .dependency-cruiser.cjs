@@ -241,6 +241,7 @@ const may = {
     "base/systemd",
     "etcd/server",
     "recovery/backup",
+    "recovery/history",
     "recovery/cluster-profile",
     "recovery/etcd-files",
     "recovery/salvage",
@@ -306,19 +307,10 @@ const may = {
     "etcd/lease",
     ...etcdFormats,
   ],
-  // It reads the log and the free pages as salvage does, and evaluates compares as a member does.
-  "recovery/history": [
-    "recovery/salvage",
-    "recovery/data-directory",
-    "recovery/etcd-files",
-    "contract",
-    ...etcdFormats,
-  ],
   // From Kubernetes it needs the helpers that read an object's fields.
   "recovery/configuration": ["recovery/etcd-files", "kubernetes/server", "base/platform", "base/systemd"],
   "recovery/backup": [
     "recovery/configuration",
-    "recovery/history",
     "recovery/salvage",
     "recovery/data-directory",
     "recovery/etcd-files",
@@ -334,6 +326,18 @@ const may = {
     "kubernetes/server",
     "kubernetes/upstream",
     "base/tls",
+    ...etcdFormats,
+  ],
+  // It reads the log and the free pages as salvage does, and evaluates compares as a member does.
+  "recovery/history": [
+    "recovery/backup",
+    "recovery/salvage",
+    "recovery/data-directory",
+    "recovery/etcd-files",
+    "contract",
+    "kubernetes/schema",
+    "kubernetes/server",
+    "base/schedule",
     ...etcdFormats,
   ],
   "recovery/cluster-profile": [
@@ -424,6 +428,7 @@ const may = {
     "recovery/procedures",
     "recovery/findings",
     "recovery/backup",
+    "recovery/history",
     "recovery/diagnosis",
     "recovery/live",
     "base/tls",
@@ -483,7 +488,10 @@ module.exports = {
     {
       name: "reading a backup does not reach the simulated hosts",
       severity: "error",
-      from: { path: withImports("recovery/cluster-profile", "recovery/diagnosis").map(inDirectory), pathNot: tests },
+      from: {
+        path: withImports("recovery/cluster-profile", "recovery/diagnosis", "recovery/history").map(inDirectory),
+        pathNot: tests,
+      },
       // Test helpers may import anything.
       to: { path: ["^core/(hosts|userland|lab)/", "^core/.*/testing/"] },
     },

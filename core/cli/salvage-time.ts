@@ -4,6 +4,7 @@ import { Backup } from "../recovery/backup/backup.ts";
 import { revisionAt } from "../recovery/history/times/moment.ts";
 import { BackupError } from "../recovery/etcd-files/backup-error.ts";
 import type { HistorySources } from "../recovery/salvage/inputs.ts";
+import { extendHistory } from "../recovery/history/index.ts";
 import type { BackupCall } from "./backup/command.ts";
 import { checkTime } from "./backup/moment.ts";
 import { UsageError } from "./syntax/usage-error.ts";
@@ -53,7 +54,7 @@ async function momentIn(
   olderSnapshot: string | undefined,
   time: string,
 ): Promise<Moment> {
-  const backup = await Backup.open(path, { ...call.backupOptions(), withWal: true, withHistory: true, olderSnapshot });
+  const backup = await Backup.open(path, { ...call.backupOptions(), withWal: true, extendHistory, olderSnapshot });
   try {
     return await revisionAt(backup, time, call.task);
   } finally {

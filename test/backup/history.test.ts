@@ -6,6 +6,7 @@ import { clockOf } from "../../core/recovery/history/times/clock.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { quote } from "../../core/base/text/shell-quote.ts";
 import { isUnknown, UNKNOWN_OR_ABSENT } from "../../core/recovery/etcd-files/database/read-record.ts";
+import { extendHistory } from "../../core/recovery/history/index.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { run } from "../peers/harness/run.ts";
@@ -25,7 +26,7 @@ let cluster: WatchedCluster;
 let afternoon: Afternoon;
 
 async function open(olderSnapshot?: string): Promise<Backup> {
-  const backup = await Backup.open(afternoon.dataDir, { withWal: true, withHistory: true, olderSnapshot });
+  const backup = await Backup.open(afternoon.dataDir, { withWal: true, extendHistory, olderSnapshot });
   onTestFinished(() => backup.close());
   return backup;
 }

@@ -15,7 +15,7 @@ export interface BackupCommand {
 
 export type OpenOptions = Pick<
   BackupOptions,
-  "verifyDigest" | "withWal" | "withHistory" | "olderSnapshot" | "withCompacted"
+  "verifyDigest" | "withWal" | "extendHistory" | "olderSnapshot" | "withCompacted"
 > & {
   readonly quiet?: boolean;
 };

@@ -1,7 +1,7 @@
 /** `quorum-lab backup diff`. */
 import type { Backup } from "../../recovery/backup/backup.ts";
 import type { Revisions } from "../../recovery/backup/diff/compare.ts";
-import { gapsAt } from "../../recovery/history/times/moment.ts";
+import { gapsAt } from "../../recovery/backup/reach.ts";
 import { diffBackups, diffObject } from "../../recovery/backup/diff/index.ts";
 import { checkpoint } from "../../recovery/etcd-files/task.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";

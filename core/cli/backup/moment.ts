@@ -1,6 +1,8 @@
 /** The options with which a command reads an earlier state: --at, --revision and --older-snapshot. */
 import type { Backup } from "../../recovery/backup/backup.ts";
-import { gapsAt, revisionAt } from "../../recovery/history/times/moment.ts";
+import { gapsAt } from "../../recovery/backup/reach.ts";
+import { extendHistory } from "../../recovery/history/index.ts";
+import { revisionAt } from "../../recovery/history/times/moment.ts";
 import { parseTime, TIME_FORMS } from "../../recovery/history/times/time-text.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, OpenOptions } from "./command.ts";
@@ -29,18 +31,20 @@ export function openWithHistory(
   { olderSnapshot = call.text("older-snapshot"), ...options }: OpenOptions = {},
 ): Promise<Backup> {
   if (olderSnapshot === "") throw new UsageError("--older-snapshot is empty; was no backup found?");
-  return call.open(path, { withWal: true, withHistory: true, olderSnapshot, ...options });
+  return call.open(path, { withWal: true, extendHistory, olderSnapshot, ...options });
 }
 
 /** The history is read only if an option or the caller asks for it. @throws UsageError, BackupError */
-export async function openAtMoment(call: BackupCall, path: string, options: OpenOptions = {}): Promise<OpenedAt> {
+export async function openAtMoment(
+  call: BackupCall,
+  path: string,
+  { withHistory = false, ...options }: OpenOptions & { readonly withHistory?: boolean } = {},
+): Promise<OpenedAt> {
   const [at, given] = [call.text("at"), call.count("revision")];
   if (at !== undefined && given !== undefined) throw new UsageError("--at cannot be combined with --revision");
   if (at !== undefined) checkTime("at", at);
-  const needsHistory = asksForPast(call) || options.withHistory === true;
-  const backup = await (needsHistory
-    ? openWithHistory(call, path, { ...options, withHistory: true })
-    : call.open(path, options));
+  const needsHistory = asksForPast(call) || withHistory;
+  const backup = await (needsHistory ? openWithHistory(call, path, options) : call.open(path, options));
   const moment = at ?? given;
   const revision = moment === undefined ? undefined : await resolveMoment(call, backup, moment);
   if (revision !== undefined) for (const gap of gapsAt(backup, revision)) call.note(`note: ${gap}`);

@@ -4,11 +4,12 @@ import { Backup, type BackupOptions } from "../../recovery/backup/backup.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
 import type { Task } from "../../recovery/etcd-files/task.ts";
+import { extendHistory } from "../../recovery/history/index.ts";
 import { Contents } from "./contents.ts";
 
 type Options = Pick<BackupOptions, "name" | "temporaryDirectory">;
 
-const WITH_HISTORY = { withWal: true, withHistory: true } as const;
+const WITH_HISTORY = { withWal: true, extendHistory } as const;
 
 export class OpenedBackup {
   private readonly stamp: string;

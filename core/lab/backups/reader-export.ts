@@ -2,7 +2,7 @@
 import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
 import type { Backup } from "../../recovery/backup/backup.ts";
 import { extractObjects, type ExtractOptions } from "../../recovery/backup/extract/index.ts";
-import { gapsAt } from "../../recovery/history/times/moment.ts";
+import { gapsAt } from "../../recovery/backup/reach.ts";
 import { extractKeys } from "../../recovery/backup/key-script/index.ts";
 import type { KeySelection } from "../../recovery/backup/key-script/select.ts";
 import type { BackupExport } from "../../contract/backup-commands.ts";

@@ -10,7 +10,7 @@ import { ClusterKeys } from "../etcd-files/cluster-keys.ts";
 import { readKeyFile } from "./objects/keyring.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import type * as Reading from "../salvage/reading/index.ts";
-import { DATABASE_ONLY, type Reach } from "./reach.ts";
+import { DATABASE_ONLY, type ExtendHistory, type Reach } from "./reach.ts";
 import { type BackupSource, closeSource, openSource, withName } from "../etcd-files/source.ts";
 
 export interface BackupOptions extends InputOptions {
@@ -24,9 +24,9 @@ export interface BackupOptions extends InputOptions {
   readonly verifyDigest?: boolean;
   /** For a data directory: include the writes that are only in its WAL. */
   readonly withWal?: boolean;
-  /** For a data directory: extend the history with the writes of its WAL from before the last compaction. */
-  readonly withHistory?: boolean;
-  /** With `withHistory`: the path of an earlier snapshot of the same cluster, which has the values from before the WAL. */
+  /** For a data directory: adds the writes of its WAL from before the last compaction. The history module has it. */
+  readonly extendHistory?: ExtendHistory;
+  /** With `extendHistory`: the path of an earlier snapshot of the same cluster, for the values from before the WAL. */
   readonly olderSnapshot?: string | undefined;
   /** the name to show for it, if that is not the path */
   readonly olderSnapshotName?: string | undefined;
@@ -86,11 +86,11 @@ export class Backup {
     try {
       const isDirectory = source.input.member !== undefined;
       if (isDirectory && options.withWal === true) source = await (await reading()).withWal(source, options);
-      if (options.withHistory === true && (isDirectory || options.olderSnapshot !== undefined)) {
+      if (options.extendHistory !== undefined && (isDirectory || options.olderSnapshot !== undefined)) {
         const { olderSnapshot, olderSnapshotName: name = olderSnapshot ?? "" } = options;
         if (olderSnapshot !== undefined)
           older = await openSource(olderSnapshot, { ...options, name, verifyDigest: true });
-        ({ source, reach } = await (await import("../history/wal/extend.ts")).withHistory(source, older, options));
+        ({ source, reach } = await options.extendHistory(source, older, options));
       }
       if (isDirectory && options.withCompacted === true)
         source = await (await reading()).withCompactedKeys(source, options);

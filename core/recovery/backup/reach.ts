@@ -1,3 +1,8 @@
+/** How far back an open backup's history reaches. core/recovery/history extends it. */
+import { plural } from "../../base/text/numbers.ts";
+import type { BackupSource } from "../etcd-files/source.ts";
+import type { Task } from "../etcd-files/task.ts";
+
 /** Why the WAL's history does not begin earlier. */
 export type WalLimit =
   | "cluster-start"
@@ -30,3 +35,23 @@ export const DATABASE_ONLY: Reach = {
   unknownValues: 0,
   unnamedDeletions: [],
 };
+
+/**
+ * Closing the result closes `source`, but not `older`, which must stay open as long.
+ * @throws BackupError if `older` is not of the same history; the signal's reason
+ */
+export type ExtendHistory = (
+  source: BackupSource,
+  older: BackupSource | undefined,
+  task: Task,
+) => Promise<{ source: BackupSource; reach: Reach }>;
+
+/** What is missing from the state at a revision, apart from the objects that are named as unknown. */
+export function gapsAt({ reach }: { readonly reach: Reach }, revision: number): string[] {
+  const later = reach.unnamedDeletions.filter((one) => one > revision).length;
+  if (later === 0) return [];
+  return [
+    "Keys that later expired or were deleted as a range may be missing, because the WAL does not name the keys of such " +
+      `a deletion. They are usually Events. This concerns up to ${plural(later, "deletion")}.`,
+  ];
+}

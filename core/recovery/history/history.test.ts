@@ -15,6 +15,7 @@ import { isUnknown, UNKNOWN_OR_ABSENT } from "../etcd-files/database/read-record
 import { ifUnchanged, put, putOp, remove, type Request, update } from "../salvage/testing/directories.ts";
 import { RecordedCluster } from "./testing/recorded-cluster.ts";
 import { grant, kubernetesWorkload, plainWorkload, revoke } from "./testing/workloads.ts";
+import { extendHistory } from "./index.ts";
 
 let backups: TestBackups;
 // Each database is preallocated, so many seeds would fill the disk.
@@ -28,7 +29,7 @@ const SEED_WITHOUT_AMBIGUITY = 2;
 const FIRST_SEED = Number(process.env["HISTORY_FROM"] ?? 1);
 
 const open = (path: string, olderSnapshot?: string): Promise<Backup> =>
-  backups.open(path, { withWal: true, withHistory: true, olderSnapshot });
+  backups.open(path, { withWal: true, extendHistory, olderSnapshot });
 
 /** Every key at every revision is right, or is named as unknown, or is covered by a deletion without names. */
 function compare(backup: Backup, cluster: RecordedCluster): { unknown: number } {

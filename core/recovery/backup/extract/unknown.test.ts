@@ -19,6 +19,7 @@ import { TestBackups, type Write } from "../testing/backups.ts";
 import { APP, ownedBy } from "../testing/exports.ts";
 import { CLUSTER, put } from "../testing/writes.ts";
 import { extractObjects } from "./index.ts";
+import { extendHistory } from "../../history/index.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());
@@ -49,7 +50,7 @@ beforeAll(async () => {
   const log = logOf([...purged, ...kept]);
   const path = join(files.directory, "member");
   await writeDirectory(path, { commits: [log], segments: [log.slice(-kept.length)] });
-  backup = await files.open(path, { withWal: true, withHistory: true });
+  backup = await files.open(path, { withWal: true, extendHistory });
 });
 
 const extract = (selection: ExtractSelection, owned = false) =>
@@ -76,7 +77,7 @@ it("reads the values of the history also after a search for compacted keys", asy
   const log = logOf([putKey("x"), ...before, putKey("/a", "1"), putKey("/a", "2"), compact(7)]);
   const path = join(files.directory, "compacted");
   await writeDirectory(path, { commits: [log], segments: [log.slice(-7)] });
-  const opened = await files.open(path, { withWal: true, withHistory: true, withCompacted: true });
+  const opened = await files.open(path, { withWal: true, extendHistory, withCompacted: true });
   const { script } = await extractKeys(opened, { prefixes: ["/"] }, { secrets: true, revision: 6, deleted: true });
   expect(script.match(/^put .*/gm)).toEqual(['put -- "/a" "1"', 'put -- "/gone" "value of /gone"']);
 });
@@ -98,7 +99,7 @@ it("warns that a range deletion may have had keys that no input names", async ()
   const log = logOf([putKey("/a/old"), putKey("/a/new"), { deleteRange }, putKey("/b"), compact(5)]);
   const path = join(files.directory, "range");
   await writeDirectory(path, { commits: [log], segments: [log.slice(-4)] });
-  const opened = await files.open(path, { withWal: true, withHistory: true });
+  const opened = await files.open(path, { withWal: true, extendHistory });
   const { keys, notes } = await extractKeys(opened, { prefixes: ["/a/"] }, { secrets: true });
   expect(keys).toMatchObject([{ key: "/a/new" }]);
   expect(notes.join("\n")).toContain("deleted as a range may be missing");

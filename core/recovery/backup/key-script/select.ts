@@ -5,7 +5,7 @@ import type { Backup } from "../backup.ts";
 import { earlierHint } from "../extract/earlier.ts";
 import { checklist } from "../extract/notes.ts";
 import { keysWithPrefix } from "../get/keys.ts";
-import { gapsAt } from "../../history/times/moment.ts";
+import { gapsAt } from "../reach.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import type { Task } from "../../etcd-files/task.ts";
 

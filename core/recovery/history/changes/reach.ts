@@ -1,11 +1,11 @@
 /** Says how far back a history reaches, what is missing before that, and how exact its times are. */
 import { plural } from "../../../base/text/numbers.ts";
 import type { HistoryReach } from "../../../contract/backup-history.ts";
-import type { Reach } from "../../backup/reach.ts";
+import { gapsAt, type Reach } from "../../backup/reach.ts";
 import type { Backup } from "../../backup/backup.ts";
 import { someOf } from "../../backup/extract/notes.ts";
 import type { Clock } from "../times/clock.ts";
-import { firstRevision, gapsAt, whyNoTimes } from "../times/moment.ts";
+import { firstRevision, whyNoTimes } from "../times/moment.ts";
 
 const OTHER_MEMBER = "Another member's data directory may reach further back.";
 const WAL_LIMITS: Readonly<Record<NonNullable<Reach["walLimit"]>, string>> = {

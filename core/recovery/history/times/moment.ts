@@ -85,16 +85,6 @@ export async function outsideHistory(backup: Backup, { ms, isAfterEnd }: Moment,
   );
 }
 
-/** What is missing from the state at a revision, apart from the objects that are named as unknown. */
-export function gapsAt({ reach }: Backup, revision: number): string[] {
-  const later = reach.unnamedDeletions.filter((one) => one > revision).length;
-  if (later === 0) return [];
-  return [
-    "Keys that later expired or were deleted as a range may be missing, because the WAL does not name the keys of such " +
-      `a deletion. They are usually Events. This concerns up to ${plural(later, "deletion")}.`,
-  ];
-}
-
 /** A clause. */
 export function whyNoTimes({ objects }: Backup): string {
   const [lease] = objects.list(LEASES);

@@ -14,11 +14,8 @@ import { readWalHistory } from "./read.ts";
 
 const readStored: ReadValue = (value) => ("record" in value ? value.database.value(value.record) : Buffer.alloc(0));
 
-/**
- * Closing the result closes `source`, but not `older`, which must stay open as long.
- * @throws BackupError if `older` is not of the same history; the signal's reason
- */
-export async function withHistory(
+/** See `ExtendHistory` for what it closes and throws. */
+export async function extendHistory(
   source: BackupSource,
   older: BackupSource | undefined,
   task: Task,
