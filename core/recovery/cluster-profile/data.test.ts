@@ -4,7 +4,7 @@ import { afterAll, expect, it } from "vitest";
 import type { Write } from "../backup/testing/backups.ts";
 import { TestProfiles } from "../backup/testing/profiles.ts";
 import { CLUSTER, keyOf } from "../backup/testing/writes.ts";
-import { detectProfile } from "./index.ts";
+import { detectProfile } from "./detect-profile.ts";
 
 const files = new TestProfiles();
 afterAll(() => files.close());

@@ -4,7 +4,7 @@ import type { ClusterProfile } from "../../contract/rehearsal.ts";
 import { addressOf, kubeadmConfig, kubeadmNodes, mirrorPod, node } from "../backup/testing/clusters.ts";
 import { ETCD_35, TestProfiles } from "../backup/testing/profiles.ts";
 import { CLUSTER } from "../backup/testing/writes.ts";
-import { detectProfile } from "./index.ts";
+import { detectProfile } from "./detect-profile.ts";
 
 const files = new TestProfiles();
 const { profileOf } = files;

@@ -7,7 +7,7 @@ import { TestBackups, type Write } from "../backup/testing/backups.ts";
 import { addressOf, membersBucket, mirrorPod, node } from "../backup/testing/clusters.ts";
 import { tar } from "../backup/testing/containers.ts";
 import { CLUSTER, put } from "../backup/testing/writes.ts";
-import { detectProfile, type ProfileOptions } from "./index.ts";
+import { detectProfile, type ProfileOptions } from "./detect-profile.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());

@@ -5,7 +5,7 @@ import { gzipSync } from "node:zlib";
 import { expect, it, onTestFinished } from "vitest";
 import { tar } from "../backup/testing/containers.ts";
 import { FILES_MAX } from "../etcd-files/input/members.ts";
-import { diagnose } from "./index.ts";
+import { diagnose } from "./diagnose.ts";
 import { at, failure, idsOf } from "./testing/logs.ts";
 
 function directoryOf(files: Record<string, string | Buffer>): string {

@@ -7,7 +7,7 @@ import { tar } from "../backup/testing/containers.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { RequestHeader } from "../../base/proto/gen/internalpb.ts";
 import type { SalvageReport } from "../../contract/diagnosis.ts";
-import { salvage } from "./index.ts";
+import { salvage } from "./salvage.ts";
 import {
   compact,
   type DirectoryPlan,

@@ -21,7 +21,7 @@ import { bucketRoots } from "../etcd-files/database/scan.ts";
 import { TreeWalk } from "../etcd-files/database/tree-walk.ts";
 import { extractObjects } from "../backup/extract/index.ts";
 import { TestBackups } from "../backup/testing/backups.ts";
-import { salvage } from "./index.ts";
+import { salvage } from "./salvage.ts";
 import { publish } from "./output.ts";
 import {
   compact,

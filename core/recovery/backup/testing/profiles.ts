@@ -2,7 +2,7 @@
 import { mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { ClusterProfile } from "../../../contract/rehearsal.ts";
-import { detectProfile, type ProfileOptions } from "../../cluster-profile/index.ts";
+import { detectProfile, type ProfileOptions } from "../../cluster-profile/detect-profile.ts";
 import { type SnapshotOptions, TestBackups, type Write } from "./backups.ts";
 import { membersBucket } from "./clusters.ts";
 

@@ -6,7 +6,7 @@ import { BackupError } from "../../etcd-files/backup-error.ts";
 import type { Backup } from "../../backup/backup.ts";
 import { checkBackup } from "../../backup/check/index.ts";
 import { isEncrypted } from "../../etcd-files/database/read-record.ts";
-import { detectProfile, type ProfileOptions } from "../index.ts";
+import { detectProfile, type ProfileOptions } from "../detect-profile.ts";
 import { checkpoint } from "../../etcd-files/task.ts";
 import { chooseNamespace, type DeletedNamespace } from "./namespace.ts";
 

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
 import type { Cause } from "../../../contract/diagnosis.ts";
 import { type Platform, PLATFORMS } from "../../../contract/platforms.ts";
-import { diagnose } from "../index.ts";
+import { diagnose } from "../diagnose.ts";
 import type { Facts } from "../logs/facts.ts";
 import { History } from "../logs/history.ts";
 import type { Hit } from "../logs/member-log.ts";

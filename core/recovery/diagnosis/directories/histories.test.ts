@@ -6,7 +6,7 @@ import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
 import { extended, logOf, overwrite, put } from "../../salvage/testing/directories.ts";
 import { Workspace } from "../../salvage/testing/workspace.ts";
-import { diagnose } from "../index.ts";
+import { diagnose } from "../diagnose.ts";
 
 const workspace = new Workspace();
 afterAll(() => workspace.close());

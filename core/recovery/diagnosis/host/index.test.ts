@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { TestBackups } from "../../backup/testing/backups.ts";
 import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
-import { diagnoseHost } from "../index.ts";
+import { diagnoseHost } from "../diagnose.ts";
 import { failure, sample, start } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";
 import { Host } from "./host.ts";

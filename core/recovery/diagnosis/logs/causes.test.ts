@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
 import { evidenceStep } from "../../procedures/index.ts";
-import { diagnose } from "../index.ts";
+import { diagnose } from "../diagnose.ts";
 import { causesOf, failure, idsOf, PEER, ready, reportOf, start, zap } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";
 

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import type { Platform } from "../../../contract/platforms.ts";
 import { evidenceStep, type Need } from "../../procedures/index.ts";
-import { diagnose } from "../index.ts";
+import { diagnose } from "../diagnose.ts";
 import { at, causesOf, idsOf, ready, reportOf, sample, start, zap } from "../testing/logs.ts";
 
 it.each<[string, string, Platform?]>([

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Platform } from "../../../contract/platforms.ts";
-import { diagnose } from "../index.ts";
+import { diagnose } from "../diagnose.ts";
 import { ready, reportOf, start, zap } from "../testing/logs.ts";
 
 const tls = (file: string): string => zap(0, "starting with client TLS", { "tls-info": `cert = ${file}, key = k` });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
-import { diagnose } from "../index.ts";
+import { diagnose } from "../diagnose.ts";
 import { failure, idsOf, PEER, ready, reportOf, sample, start, zap } from "../testing/logs.ts";
 
 const OWN = "a1a1a1a1a1a1a1a1";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
-import { diagnose } from "../index.ts";
+import { diagnose } from "../diagnose.ts";
 
 export const PEER = "b2b2b2b2b2b2b2b2";
 export const at = (second: number): string => new Date(Date.UTC(2026, 2, 5, 10, 0, second)).toISOString();

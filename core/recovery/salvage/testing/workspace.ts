@@ -7,7 +7,7 @@ import type { SalvageReport } from "../../../contract/diagnosis.ts";
 import { PageFile } from "../../etcd-files/database/page-file.ts";
 import { recordsOf } from "../database/slices.ts";
 import { readTree } from "../database/tree.ts";
-import { salvage } from "../index.ts";
+import { salvage } from "../salvage.ts";
 import { AuthState } from "../replay/buckets/auth-state.ts";
 import { salvageText } from "../text.ts";
 import { type DirectoryPlan, writeDirectory } from "./directories.ts";

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { addressOf, kubeadmConfig, kubeadmNodes, mirrorPod, node } from "../backup/testing/clusters.ts";
 import { TestProfiles } from "../backup/testing/profiles.ts";
 import { CLUSTER } from "../backup/testing/writes.ts";
-import { detectProfile } from "./index.ts";
+import { detectProfile } from "./detect-profile.ts";
 
 const files = new TestProfiles();
 const { profileOf } = files;
