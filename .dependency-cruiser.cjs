@@ -469,6 +469,16 @@ const directions = Object.entries(may).map(([directory, targets]) => ({
   },
 }));
 
+/** Tests are exempt: they may examine a part of a module, and use its test helpers. */
+const entryPoints = Object.keys(may)
+  .filter((directory) => directory.startsWith("recovery/"))
+  .map((directory) => ({
+    name: `core/${directory} is imported only through its index.ts`,
+    severity: "error",
+    from: { path: "^(core|electron|renderer|tools)/", pathNot: [inDirectory(directory), tests] },
+    to: { path: inDirectory(directory), pathNot: `^core/${directory}/index\\.ts$` },
+  }));
+
 /** The directories and all that they may import, at any depth. The option `reachable` is much slower. */
 function withImports(...directories) {
   const all = new Set([...directories, "base/text"]);
@@ -485,6 +495,7 @@ module.exports = {
       from: { path: "^core/", pathNot: [...Object.keys(may).map(inDirectory), tests] },
       to: { path: "." },
     },
+    ...entryPoints,
     {
       name: "reading a backup does not reach the simulated hosts",
       severity: "error",

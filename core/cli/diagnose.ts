@@ -4,8 +4,7 @@ import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import type { DiagnosisReport } from "../contract/diagnosis.ts";
 import { PLATFORMS } from "../contract/platforms.ts";
-import { diagnose, diagnoseHost } from "../recovery/diagnosis/diagnose.ts";
-import { diagnosisText } from "../recovery/diagnosis/text.ts";
+import { diagnose, diagnoseHost, diagnosisText } from "../recovery/diagnosis/index.ts";
 import type { BackupCall } from "./backup/command.ts";
 import { runCommand } from "./backup/index.ts";
 

@@ -3,7 +3,7 @@ import { plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import type { Finding, FindingStatus } from "../contract/backups.ts";
 import { type DetectedPlatform, platformText } from "../contract/platforms.ts";
-import { stepLines } from "../recovery/diagnosis/text.ts";
+import { stepLines } from "../recovery/procedures/index.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import { table } from "./backup/table.ts";
 

@@ -9,7 +9,7 @@ import {
   type PublishedPort,
   type SpawnMember,
 } from "../lab/index.ts";
-import { removeAbandonedCopies } from "../recovery/etcd-files/input/temporary-files.ts";
+import { removeAbandonedCopies } from "../recovery/etcd-files/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import type { ServeArguments } from "./arguments.ts";

@@ -1,10 +1,9 @@
 /** Finds the revision for `quorum-lab salvage --at`. */
 import { statSync } from "node:fs";
-import { Backup } from "../recovery/backup/backup.ts";
-import { revisionAt } from "../recovery/history/times/moment.ts";
-import { BackupError } from "../recovery/etcd-files/backup-error.ts";
-import type { HistorySources } from "../recovery/salvage/inputs.ts";
-import { extendHistory } from "../recovery/history/index.ts";
+import { Backup } from "../recovery/backup/index.ts";
+import { extendHistory, revisionAt } from "../recovery/history/index.ts";
+import { BackupError } from "../recovery/etcd-files/index.ts";
+import type { HistorySources } from "../recovery/salvage/index.ts";
 import type { BackupCall } from "./backup/command.ts";
 import { checkTime } from "./backup/moment.ts";
 import { UsageError } from "./syntax/usage-error.ts";

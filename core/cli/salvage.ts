@@ -1,6 +1,5 @@
 /** `quorum-lab salvage`. */
-import { salvage } from "../recovery/salvage/salvage.ts";
-import { salvageText } from "../recovery/salvage/text.ts";
+import { salvage, salvageText } from "../recovery/salvage/index.ts";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import type { BackupCall } from "./backup/command.ts";

@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import type { CheckReport } from "../../core/contract/backups.ts";
 import type { DiagnosisReport, FixStep } from "../../core/contract/diagnosis.ts";
-import { diagnose } from "../../core/recovery/diagnosis/diagnose.ts";
+import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { leaveToNightly } from "../nightly.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";

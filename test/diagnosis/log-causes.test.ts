@@ -3,7 +3,7 @@ import { chmodSync, copyFileSync, readFileSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { describe, expect, it, vi } from "vitest";
 import { CertificateAuthority, newPrivateKey, validity } from "../../core/base/tls/certificate-authority.ts";
-import { diagnose } from "../../core/recovery/diagnosis/diagnose.ts";
+import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { ALL_FIXES, followFix, inBash } from "./follow-fix.ts";
 import { LogScenario } from "./log-scenario.ts";

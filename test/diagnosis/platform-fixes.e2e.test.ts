@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { describe, expect, it, vi } from "vitest";
-import { diagnose } from "../../core/recovery/diagnosis/diagnose.ts";
+import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { proceduresFor, restoreSteps, type Situation } from "../../core/recovery/procedures/index.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { MANIFESTS } from "../rehearsal/runbook-harness/host-files.ts";

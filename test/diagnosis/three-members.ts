@@ -1,7 +1,7 @@
 /** A cluster of three real members, of which one lags. */
 import { expect, vi } from "vitest";
 import type { Cause, DiagnosisReport } from "../../core/contract/diagnosis.ts";
-import { diagnose } from "../../core/recovery/diagnosis/diagnose.ts";
+import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { pairs } from "./directory-states.ts";

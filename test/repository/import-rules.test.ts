@@ -42,11 +42,40 @@ const violations = [
   ["core/recovery/backup/a.ts", "core/hosts/b.ts", "core/recovery/backup imports only the modules listed for it"],
   ["core/recovery/backup/c.ts", "core/userland/c.ts", "reading a backup does not reach the simulated hosts"],
   ["core/kubernetes/server/c.ts", "core/hosts/c.ts", "reading a backup does not reach the simulated hosts"],
+  [
+    "core/recovery/backup/d.ts",
+    "core/recovery/history/index.ts",
+    "core/recovery/backup imports only the modules listed for it",
+  ],
+  [
+    "core/recovery/configuration/a.ts",
+    "core/recovery/backup/index.ts",
+    "core/recovery/configuration imports only the modules listed for it",
+  ],
+  [
+    "core/cli/a.ts",
+    "core/recovery/backup/check/index.ts",
+    "core/recovery/backup is imported only through its index.ts",
+  ],
+  [
+    "core/recovery/history/a.ts",
+    "core/recovery/salvage/b.ts",
+    "core/recovery/salvage is imported only through its index.ts",
+  ],
+  ["electron/a.ts", "core/recovery/live/b.ts", "core/recovery/live is imported only through its index.ts"],
   ["core/somewhere/a.ts", "core/base/proto/b.ts", "every directory of core has a rule"],
   ["renderer/a.ts", "core/lab/b4.ts", "renderer imports only the contract"],
   ["renderer/b.ts", "renderer/testing/b.ts", "the UI and the desktop app import no test code"],
   ["core/lab/a.ts", "electron/b.ts", "core imports neither electron nor svelte"],
   ["core/etcd/rpc/a.ts", "@grpc/grpc-js", "grpc-js and etcd3 are for tests"],
+] as const;
+
+/** importing file, imported file */
+const permitted = [
+  ["core/cli/through-entry-point.ts", "core/recovery/backup/index.ts"],
+  ["core/recovery/backup/own-file.ts", "core/recovery/backup/check/index.ts"],
+  ["core/cli/part.test.ts", "core/recovery/backup/check/index.ts"],
+  ["core/lab/testing/helper.ts", "core/recovery/backup/testing/b.ts"],
 ] as const;
 
 describe("import directions", () => {
@@ -71,7 +100,7 @@ describe("import directions", () => {
       mkdirSync(dirname(join(directory, path)), { recursive: true });
       writeFileSync(join(directory, path), text);
     };
-    for (const [from, to] of violations) {
+    for (const [from, to] of [...violations, ...permitted]) {
       const isFile = to.endsWith(".ts");
       const depth = from.split("/").length - 1;
       write(
@@ -103,6 +132,11 @@ describe("import directions", () => {
     test(`${from} may not import ${to}`, () => {
       const line = report.split("\n").find((one) => one.includes(rule) && one.includes(from));
       expect(line, report).toBeDefined();
+    });
+  }
+  for (const [from, to] of permitted) {
+    test(`${from} may import ${to}`, () => {
+      expect(report).not.toContain(from);
     });
   }
   test("cycles are reported", () => {

@@ -2,7 +2,7 @@
 import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { salvage } from "../../core/recovery/salvage/salvage.ts";
+import { salvage } from "../../core/recovery/salvage/index.ts";
 import type { SalvageReport } from "../../core/contract/diagnosis.ts";
 import { BUMP_FLAGS } from "../../core/recovery/findings/restore.ts";
 import { hasRealCluster, needsRealCluster, RealCluster } from "../backup/real-cluster.ts";

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { Backup } from "../../core/recovery/backup/backup.ts";
 import { BUMP_FLAGS, restoreTool } from "../../core/recovery/findings/restore.ts";
-import { salvage } from "../../core/recovery/salvage/salvage.ts";
+import { salvage } from "../../core/recovery/salvage/index.ts";
 import { databasePath, FLAGS, REAL_VERSIONS, type RealVersion, startCluster } from "../diagnosis/real-members.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";

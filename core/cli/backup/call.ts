@@ -1,8 +1,7 @@
 /** Connects a subcommand of `quorum-lab backup` to the process: its options, files, output and progress. */
 import { once } from "node:events";
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
-import { Backup, type BackupOptions } from "../../recovery/backup/backup.ts";
-import { readKeyFile } from "../../recovery/backup/objects/keyring.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
+import { Backup, type BackupOptions, readKeyFile } from "../../recovery/backup/index.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";

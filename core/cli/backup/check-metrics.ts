@@ -6,7 +6,7 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { SERIES_RESULTS, type SeriesRow } from "../../contract/backup-series.ts";
 import type { Finding } from "../../contract/backups.ts";
-import { isSystemError } from "../../recovery/etcd-files/backup-error.ts";
+import { isSystemError } from "../../recovery/etcd-files/index.ts";
 import { checkOutputFile, type OutputKind } from "../output-file.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 

@@ -2,8 +2,8 @@
 import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
 import { visibleWord } from "../../base/text/shell-quote.ts";
 import type { SeriesReport, SeriesRow } from "../../contract/backup-series.ts";
-import { TIME_SOURCES } from "../../recovery/backup/check/rules/age.ts";
-import { listNames } from "../../recovery/etcd-files/input/explanations.ts";
+import { TIME_SOURCES } from "../../recovery/backup/index.ts";
+import { listNames } from "../../recovery/etcd-files/index.ts";
 import { findingsText } from "../findings.ts";
 import { table } from "./table.ts";
 

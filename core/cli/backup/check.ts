@@ -1,15 +1,20 @@
 /** `quorum-lab backup check`. */
 import { isAbsolute, join } from "node:path";
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
-import { RULE_IDS, runRules, unreadableReport } from "../../recovery/backup/check/index.ts";
-import type { CachePlace } from "../../recovery/backup/series/cache.ts";
-import { factsOf } from "../../recovery/backup/series/facts.ts";
-import { checkSeries, SERIES_RULE_IDS } from "../../recovery/backup/series/index.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
+import {
+  type CachePlace,
+  checkSeries,
+  factsOf,
+  RULE_IDS,
+  runRules,
+  SERIES_RULE_IDS,
+  unreadableReport,
+} from "../../recovery/backup/index.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import type { SeriesReport } from "../../contract/backup-series.ts";
 import type { CheckReport, UnreadableReport } from "../../contract/backups.ts";
 import { PLATFORMS } from "../../contract/platforms.ts";
-import { bySeverity } from "../../recovery/findings/result.ts";
+import { bySeverity } from "../../recovery/findings/index.ts";
 import { thisBuild, versionLine } from "../build-identity.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { failureTest, findingsText } from "../findings.ts";

@@ -1,6 +1,6 @@
 /** How a subcommand of `quorum-lab backup` is run. Its options and help are in core/cli/syntax. */
-import type { Backup, BackupOptions } from "../../recovery/backup/backup.ts";
-import type { Task } from "../../recovery/etcd-files/task.ts";
+import type { Backup, BackupOptions } from "../../recovery/backup/index.ts";
+import type { Task } from "../../recovery/etcd-files/index.ts";
 import type { CommandInput } from "../syntax/input.ts";
 
 export interface BackupCommand {

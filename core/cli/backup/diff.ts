@@ -1,13 +1,10 @@
 /** `quorum-lab backup diff`. */
-import type { Backup } from "../../recovery/backup/backup.ts";
-import type { Revisions } from "../../recovery/backup/diff/compare.ts";
-import { gapsAt } from "../../recovery/backup/reach.ts";
-import { diffBackups, diffObject } from "../../recovery/backup/diff/index.ts";
-import { checkpoint } from "../../recovery/etcd-files/task.ts";
+import { type Backup, diffBackups, diffObject, gapsAt, type Revisions } from "../../recovery/backup/index.ts";
+import { checkpoint } from "../../recovery/etcd-files/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
-import { nameOf } from "../../recovery/findings/format.ts";
+import { nameOf } from "../../recovery/findings/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { positiveInteger } from "./call.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";

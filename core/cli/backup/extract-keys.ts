@@ -1,7 +1,7 @@
 /** `quorum-lab backup extract` with key prefixes. */
-import { DEFAULT_SCRIPT, extractKeys, streamKeys } from "../../recovery/backup/key-script/index.ts";
+import { DEFAULT_SCRIPT, extractKeys, streamKeys } from "../../recovery/backup/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
-import { isUnknown } from "../../recovery/etcd-files/database/read-record.ts";
+import { isUnknown } from "../../recovery/etcd-files/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { KeyScriptReport } from "../../contract/backups.ts";
 import type { BackupCall } from "./command.ts";

@@ -1,12 +1,14 @@
 /** `quorum-lab backup extract`. */
-import { DEFAULT_FILE } from "../../recovery/backup/extract/commands.ts";
-import { extractObjects } from "../../recovery/backup/extract/index.ts";
-import { inNamespace, spansNamespaces } from "../../recovery/backup/extract/notes.ts";
-import { targetWords } from "../../recovery/backup/get/targets.ts";
+import {
+  DEFAULT_FILE,
+  extractObjects,
+  inNamespace,
+  spansNamespaces,
+  targetWords,
+} from "../../recovery/backup/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport, ExtractSelection } from "../../contract/backups.ts";
-import { nameOf } from "../../recovery/findings/format.ts";
-import { isUnavailable } from "../../recovery/findings/unavailable.ts";
+import { isUnavailable, nameOf } from "../../recovery/findings/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { isPrefix, mayBePrefixes, printKeyScript } from "./extract-keys.ts";

@@ -4,9 +4,9 @@
  */
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { readConfigFiles } from "../../recovery/configuration/files.ts";
-import { operand } from "../../recovery/backup/series/rules.ts";
-import { looksLikeBackup } from "../../recovery/etcd-files/input/index.ts";
+import { readConfigFiles } from "../../recovery/configuration/index.ts";
+import { operand } from "../../recovery/backup/index.ts";
+import { looksLikeBackup } from "../../recovery/etcd-files/index.ts";
 import type { CommandInput } from "../syntax/input.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 

@@ -1,10 +1,12 @@
 /** `quorum-lab backup get` with key prefixes. */
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { compactionHint } from "../../recovery/backup/get/elsewhere.ts";
-import { keyDocument, keysWithPrefix } from "../../recovery/backup/get/keys.ts";
-import type { ReadProblems } from "../../recovery/backup/get/read-problems.ts";
-import { isUnknown } from "../../recovery/etcd-files/database/read-record.ts";
-import { checkpoint } from "../../recovery/etcd-files/task.ts";
+import {
+  type Backup,
+  compactionHint,
+  keyDocument,
+  keysWithPrefix,
+  type ReadProblems,
+} from "../../recovery/backup/index.ts";
+import { checkpoint, isUnknown } from "../../recovery/etcd-files/index.ts";
 import { formatBytes, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { UsageError } from "../syntax/usage-error.ts";

@@ -1,18 +1,26 @@
 /** `quorum-lab backup get` with Kubernetes types. */
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { isEncrypted, isUnknown } from "../../recovery/etcd-files/database/read-record.ts";
-import { RowPrinter } from "../../recovery/backup/get/cells.ts";
-import { entriesOf, hintsForEmpty, type Scope } from "../../recovery/backup/get/elsewhere.ts";
-import { rowFields, WITHOUT_MANAGED_FIELDS } from "../../recovery/backup/get/needed-fields.ts";
-import type { ReadProblems } from "../../recovery/backup/get/read-problems.ts";
-import { ObjectSelector, parseSelectors, type Selected } from "../../recovery/backup/get/select.ts";
-import { type BackupType, qualifiedName } from "../../recovery/backup/get/served-type.ts";
-import { resolveTargets, type Target, targetWords } from "../../recovery/backup/get/targets.ts";
-import type { ObjectEntry } from "../../recovery/backup/objects/object-store.ts";
-import { checkpoint } from "../../recovery/etcd-files/task.ts";
+import { BackupError, checkpoint, isEncrypted, isUnknown } from "../../recovery/etcd-files/index.ts";
+import {
+  type Backup,
+  type BackupType,
+  entriesOf,
+  hintsForEmpty,
+  type ObjectEntry,
+  ObjectSelector,
+  parseSelectors,
+  qualifiedName,
+  type ReadProblems,
+  resolveTargets,
+  rowFields,
+  RowPrinter,
+  type Scope,
+  type Selected,
+  type Target,
+  targetWords,
+  WITHOUT_MANAGED_FIELDS,
+} from "../../recovery/backup/index.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import { isUnavailable } from "../../recovery/findings/unavailable.ts";
+import { isUnavailable } from "../../recovery/findings/index.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall } from "./command.ts";

@@ -1,5 +1,5 @@
 /** The options of `quorum-lab backup get`. */
-import type { Scope } from "../../recovery/backup/get/elsewhere.ts";
+import type { Scope } from "../../recovery/backup/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall } from "./command.ts";
 

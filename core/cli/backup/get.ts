@@ -1,5 +1,5 @@
 /** `quorum-lab backup get`. */
-import { ReadProblems } from "../../recovery/backup/get/read-problems.ts";
+import { ReadProblems } from "../../recovery/backup/index.ts";
 import type { BackupCommand } from "./command.ts";
 import { getKeys } from "./get-keys.ts";
 import { getObjects } from "./get-objects.ts";

@@ -1,17 +1,12 @@
 /** Prints the report of `quorum-lab backup history`. */
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { DEFAULT_FILE } from "../../recovery/backup/extract/commands.ts";
-import { isDeletion } from "../../recovery/history/changes/cascades.ts";
-import { diffChange, type HistoryFilter } from "../../recovery/history/changes/list.ts";
-import { timeText, zoneAt } from "../../recovery/history/times/time-text.ts";
-import { DEFAULT_SCRIPT } from "../../recovery/backup/key-script/index.ts";
+import { type Backup, DEFAULT_FILE, DEFAULT_SCRIPT } from "../../recovery/backup/index.ts";
+import { diffChange, type HistoryFilter, isDeletion, timeText, zoneAt } from "../../recovery/history/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { quote } from "../../base/text/shell-quote.ts";
 import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../contract/backup-history.ts";
-import { isUnknown } from "../../recovery/etcd-files/database/read-record.ts";
-import { checkpoint } from "../../recovery/etcd-files/task.ts";
-import { argument, nameOf } from "../../recovery/findings/format.ts";
+import { checkpoint, isUnknown } from "../../recovery/etcd-files/index.ts";
+import { argument, nameOf } from "../../recovery/findings/index.ts";
 import type { BackupCall } from "./command.ts";
 import { plainDiff } from "./diff.ts";
 import { TableOutput } from "./get-output.ts";

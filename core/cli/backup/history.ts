@@ -1,12 +1,17 @@
 /** `quorum-lab backup history`. */
 import { statSync } from "node:fs";
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { targetWords } from "../../recovery/backup/get/targets.ts";
-import { type HistoryFilter, listHistory } from "../../recovery/history/changes/list.ts";
-import { firstRevision, momentOf, outsideHistory } from "../../recovery/history/times/moment.ts";
-import { parseTime, TIME_FORMS } from "../../recovery/history/times/time-text.ts";
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
-import { isUnavailable } from "../../recovery/findings/unavailable.ts";
+import { type Backup, targetWords } from "../../recovery/backup/index.ts";
+import {
+  firstRevision,
+  type HistoryFilter,
+  listHistory,
+  momentOf,
+  outsideHistory,
+  parseTime,
+  TIME_FORMS,
+} from "../../recovery/history/index.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
+import { isUnavailable } from "../../recovery/findings/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { shortOption } from "./get-options.ts";

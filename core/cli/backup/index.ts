@@ -1,5 +1,5 @@
 /** `quorum-lab backup`: loads the subcommand, and turns failures into exit codes. */
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { lastWord } from "../syntax/definition.ts";
 import type { CommandInput } from "../syntax/input.ts";

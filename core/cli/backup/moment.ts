@@ -1,9 +1,6 @@
 /** The options with which a command reads an earlier state: --at, --revision and --older-snapshot. */
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { gapsAt } from "../../recovery/backup/reach.ts";
-import { extendHistory } from "../../recovery/history/index.ts";
-import { revisionAt } from "../../recovery/history/times/moment.ts";
-import { parseTime, TIME_FORMS } from "../../recovery/history/times/time-text.ts";
+import { type Backup, gapsAt } from "../../recovery/backup/index.ts";
+import { extendHistory, parseTime, revisionAt, TIME_FORMS } from "../../recovery/history/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, OpenOptions } from "./command.ts";
 

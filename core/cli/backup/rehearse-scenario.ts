@@ -1,5 +1,5 @@
 /** Plays one scenario of `quorum-lab backup rehearse`, unattended or in this terminal. */
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { RealEtcdRelease } from "../../contract/labs.ts";

@@ -1,9 +1,8 @@
 /** `quorum-lab backup rehearse`. */
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
-import { OverrideError, parseOverrides } from "../../recovery/cluster-profile/overrides.ts";
-import { readRehearsalSource } from "../../recovery/cluster-profile/rehearsal-source/index.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
+import { OverrideError, parseOverrides, readRehearsalSource } from "../../recovery/cluster-profile/index.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import {

@@ -2,8 +2,7 @@
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { parse } from "yaml";
-import { type BackupServer, serveBackup } from "../../recovery/backup/serve/index.ts";
-import { writeKubeconfig } from "../../recovery/backup/serve/kubeconfig-file.ts";
+import { type BackupServer, serveBackup, writeKubeconfig } from "../../recovery/backup/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { openAtMoment } from "./moment.ts";

@@ -1,5 +1,5 @@
 /** `quorum-lab backup size`. */
-import { measureSize } from "../../recovery/backup/size/index.ts";
+import { measureSize } from "../../recovery/backup/index.ts";
 import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { NamedUsage, SizeReport } from "../../contract/backups.ts";

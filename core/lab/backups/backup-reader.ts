@@ -3,7 +3,7 @@
  * The process that reads the open backups, dist/lib/backup-reader.mjs. It keeps long work, a crash and a lack of memory
  * away from the labs. It writes no output, and exits when the lab process is gone.
  */
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 import { ReaderBackups } from "./reader-backups.ts";

@@ -8,7 +8,7 @@ import { cp, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
 import { basename, join, sep } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { RehearsalSource } from "../../recovery/cluster-profile/rehearsal-source/index.ts";
+import type { RehearsalSource } from "../../recovery/cluster-profile/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
 import type { DiagnosisCommands } from "../../contract/diagnosis-commands.ts";

@@ -1,5 +1,5 @@
 /** One open backup as the lab process sees it: its state, its running commands and its temporary directory. */
-import type { Task } from "../../recovery/etcd-files/task.ts";
+import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { OpenBackup } from "../../contract/backup-commands.ts";
 import type { BackupProgress } from "../../contract/backups.ts";

@@ -1,14 +1,15 @@
 /** What is browsed and exported of an open backup, and the lists that are computed once and then paged. */
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { KeySearch } from "../../recovery/backup/browse/search.ts";
-import { ChangeTimeline } from "../../recovery/history/changes/timeline.ts";
-import { listHistory } from "../../recovery/history/changes/list.ts";
-import type { KeySelection } from "../../recovery/backup/key-script/select.ts";
-import type { ObjectStore } from "../../recovery/backup/objects/object-store.ts";
-import { measureSize } from "../../recovery/backup/size/index.ts";
+import {
+  type Backup,
+  KeySearch,
+  type KeySelection,
+  measureSize,
+  type ObjectStore,
+} from "../../recovery/backup/index.ts";
+import { ChangeTimeline, listHistory } from "../../recovery/history/index.ts";
 import type { BackupSelection } from "../../contract/backup-commands.ts";
 import type { ExtractSelection, SizeReport } from "../../contract/backups.ts";
-import type { Task } from "../../recovery/etcd-files/task.ts";
+import type { Task } from "../../recovery/etcd-files/index.ts";
 
 export class Contents {
   readonly search: KeySearch;

@@ -4,7 +4,7 @@
  */
 import { appendFileSync, mkdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Task } from "../../recovery/etcd-files/task.ts";
+import type { Task } from "../../recovery/etcd-files/index.ts";
 import { ETCD_RELEASES, isEtcdMinor, isSince37, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";

@@ -1,9 +1,9 @@
 /** One open backup inside the reader process. */
 import { statSync } from "node:fs";
-import { Backup, type BackupOptions } from "../../recovery/backup/backup.ts";
+import { Backup, type BackupOptions } from "../../recovery/backup/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
-import type { Task } from "../../recovery/etcd-files/task.ts";
+import type { Task } from "../../recovery/etcd-files/index.ts";
 import { extendHistory } from "../../recovery/history/index.ts";
 import { Contents } from "./contents.ts";
 

@@ -1,13 +1,16 @@
 /** The open backups inside the reader process, and the commands on them. */
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { describeObject } from "../../recovery/backup/browse/object-detail.ts";
-import { checkBackup } from "../../recovery/backup/check/index.ts";
-import { diffBackups, diffObject } from "../../recovery/backup/diff/index.ts";
-import { helmReleases } from "../../recovery/backup/extract/helm-records.ts";
-import { diffChange } from "../../recovery/history/changes/list.ts";
-import type { ObjectStore } from "../../recovery/backup/objects/object-store.ts";
-import { readRehearsalSource } from "../../recovery/cluster-profile/rehearsal-source/index.ts";
-import type { Task } from "../../recovery/etcd-files/task.ts";
+import {
+  type Backup,
+  checkBackup,
+  describeObject,
+  diffBackups,
+  diffObject,
+  helmReleases,
+  type ObjectStore,
+} from "../../recovery/backup/index.ts";
+import { diffChange } from "../../recovery/history/index.ts";
+import { readRehearsalSource } from "../../recovery/cluster-profile/index.ts";
+import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { DiffReport } from "../../contract/backups.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";

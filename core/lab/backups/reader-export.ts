@@ -1,10 +1,13 @@
 /** An export for the UI: YAML for Kubernetes objects, and a script of `etcdctl` commands if there are only other keys. */
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
-import type { Backup } from "../../recovery/backup/backup.ts";
-import { extractObjects, type ExtractOptions } from "../../recovery/backup/extract/index.ts";
-import { gapsAt } from "../../recovery/backup/reach.ts";
-import { extractKeys } from "../../recovery/backup/key-script/index.ts";
-import type { KeySelection } from "../../recovery/backup/key-script/select.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
+import {
+  type Backup,
+  extractKeys,
+  extractObjects,
+  type ExtractOptions,
+  gapsAt,
+  type KeySelection,
+} from "../../recovery/backup/index.ts";
 import type { BackupExport } from "../../contract/backup-commands.ts";
 import type { BackupObjectName, ExtractSelection } from "../../contract/backups.ts";
 import { REPLY_BYTES_MAX } from "./reader-protocol.ts";

@@ -1,6 +1,6 @@
 /** Starts the process that reads backups (backup-reader.ts), and sends it commands. */
 import { dirname, join } from "node:path";
-import type { Task } from "../../recovery/etcd-files/task.ts";
+import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { cleanEnvironment, type MemberProcess, spawnNodeMember } from "../../hosts/member/member-process.ts";
 import type { FromReader, ReaderCommand, ReaderCommands, ToReader } from "./reader-protocol.ts";

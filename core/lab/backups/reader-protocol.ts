@@ -1,5 +1,5 @@
 /** The messages between the lab process and the process that reads its backups. */
-import type { RehearsalSource, SourceOptions } from "../../recovery/cluster-profile/rehearsal-source/index.ts";
+import type { RehearsalSource, SourceOptions } from "../../recovery/cluster-profile/index.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 import type { DiagnosisCommands, SalvageSummary } from "../../contract/diagnosis-commands.ts";

@@ -1,5 +1,5 @@
 /** Decides in the reader process whether a backup can become a lab. */
-import type { Backup } from "../../recovery/backup/backup.ts";
+import type { Backup } from "../../recovery/backup/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { RestoreSource } from "./reader-protocol.ts";
 

@@ -1,8 +1,7 @@
 /** Takes a lab's snapshot from the member with the most up-to-date log, which has every acknowledged write. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { openDatabase } from "../../recovery/etcd-files/database/index.ts";
-import type { EtcdMetadata } from "../../recovery/etcd-files/database/metadata.ts";
+import { type EtcdMetadata, openDatabase } from "../../recovery/etcd-files/index.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { UnstableReadError } from "../disk/stable-read.ts";

@@ -5,8 +5,7 @@
 import { constants, createReadStream, createWriteStream } from "node:fs";
 import { copyFile } from "node:fs/promises";
 import { pipeline } from "node:stream/promises";
-import { sealSnapshot } from "../../recovery/salvage/replay/seal.ts";
-import { StateMachine } from "../../recovery/salvage/replay/state-machine.ts";
+import { sealSnapshot, StateMachine } from "../../recovery/salvage/index.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";

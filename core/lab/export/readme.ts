@@ -1,6 +1,6 @@
 /** The README.md of an export: the parts that do not depend on the target. */
 import { plural } from "../../base/text/numbers.ts";
-import { BUMP_FLAGS } from "../../recovery/findings/restore.ts";
+import { BUMP_FLAGS } from "../../recovery/findings/index.ts";
 import type { ExportPlan } from "./plan.ts";
 
 /** Markdown for each section. */

@@ -1,5 +1,5 @@
 /** Converts the errors of the file readers into `Damage`, with the location and the path on the host. */
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { DiskError } from "../../base/platform/disk.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";

@@ -21,7 +21,7 @@ export async function kindOfFile(path: string): Promise<"recording" | "saved lab
   if (beginsAsRecording(head)) return "recording";
   if (path.toLowerCase().endsWith(CLASS_EXTENSION) || beginsAsClass(head.subarray(0, bytesRead))) return "class";
   // Loaded on demand, to keep startup fast.
-  const { looksLikeBackup } = await import("../../recovery/etcd-files/input/index.ts");
+  const { looksLikeBackup } = await import("../../recovery/etcd-files/index.ts");
   if (!OWN_NAME.test(path) && (await looksLikeBackup(path))) return "backup";
   return head.readUInt16BE(0) === GZIP ? "saved lab" : undefined;
 }

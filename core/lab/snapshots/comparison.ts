@@ -1,5 +1,5 @@
 /** The counts and rows of a comparison. Unlike `backup diff`, it lists every key, and one side can be the cluster. */
-import { keyChanges } from "../../recovery/backup/diff/key-changes.ts";
+import { keyChanges } from "../../recovery/backup/index.ts";
 import { DIFF_ROWS_MAX, type DifferenceKind, type DifferenceRow } from "../../contract/snapshots.ts";
 import type { KeyAt, KeyState } from "./key-state.ts";
 

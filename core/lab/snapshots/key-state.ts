@@ -2,7 +2,7 @@
  * The live keys on one side of a comparison: a snapshot file or the current cluster. Only each value's revision, size
  * and CRC are kept.
  */
-import { BackupError } from "../../recovery/etcd-files/backup-error.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";

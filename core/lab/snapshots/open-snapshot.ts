@@ -1,5 +1,5 @@
 /** Opens a host's snapshot or database for the duration of a function. Nothing is written or locked. */
-import { type BackupDatabase, openDatabase } from "../../recovery/etcd-files/database/index.ts";
+import { type BackupDatabase, openDatabase } from "../../recovery/etcd-files/index.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";

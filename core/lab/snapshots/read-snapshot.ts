@@ -1,5 +1,5 @@
 /** The verdict of core/recovery/backup's reader on a snapshot file, and the figures of `etcdutl snapshot status`. */
-import type { BackupDatabase } from "../../recovery/etcd-files/database/index.ts";
+import type { BackupDatabase } from "../../recovery/etcd-files/index.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { DIGEST_BYTES } from "../../base/platform/snapshot-digest.ts";

@@ -1,17 +1,23 @@
 /** Opens a user's backup. The file is never changed, and no connection is made to anything that is named in it. */
 import { plural } from "../../base/text/numbers.ts";
 import type { BackupSummary } from "../../contract/backups.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
+import {
+  type BackupDatabase,
+  BackupError,
+  type BackupInput,
+  type BackupSource,
+  closeSource,
+  ClusterKeys,
+  type InputOptions,
+  openSource,
+  withName,
+} from "../etcd-files/index.ts";
 import { explainDamagedDirectory } from "./check/data-directory.ts";
-import type { BackupDatabase } from "../etcd-files/database/index.ts";
-import type { BackupInput, InputOptions } from "../etcd-files/input/index.ts";
 import { type BackupKeys, findKeys, type GivenKeys, keyWarnings } from "./keys/index.ts";
-import { ClusterKeys } from "../etcd-files/cluster-keys.ts";
 import { readKeyFile } from "./objects/keyring.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
-import type * as Reading from "../salvage/reading/index.ts";
+import type * as Salvage from "../salvage/index.ts";
 import { DATABASE_ONLY, type ExtendHistory, type Reach } from "./reach.ts";
-import { type BackupSource, closeSource, openSource, withName } from "../etcd-files/source.ts";
 
 export interface BackupOptions extends InputOptions {
   /** the text of an EncryptionConfiguration */
@@ -35,7 +41,7 @@ export interface BackupOptions extends InputOptions {
 }
 
 /** It loads a member's stores, which a snapshot does not need. */
-const reading = (): Promise<typeof Reading> => import("../salvage/reading/index.ts");
+const loadSalvage = (): Promise<typeof Salvage> => import("../salvage/index.ts");
 
 export class Backup {
   readonly summary: BackupSummary;
@@ -79,13 +85,13 @@ export class Backup {
     const given = { file: encryptionConfig === undefined ? undefined : readKeyFile(encryptionConfig), token };
     let source = await openSource(path, options).catch(async (error: unknown) => {
       const canRetry = options.withWal === true && error instanceof BackupError;
-      return (canRetry ? await (await reading()).openFromWal(path, options) : undefined) ?? Promise.reject(error);
+      return (canRetry ? await (await loadSalvage()).openFromWal(path, options) : undefined) ?? Promise.reject(error);
     });
     let older: BackupSource | undefined;
     let reach = DATABASE_ONLY;
     try {
       const isDirectory = source.input.member !== undefined;
-      if (isDirectory && options.withWal === true) source = await (await reading()).withWal(source, options);
+      if (isDirectory && options.withWal === true) source = await (await loadSalvage()).withWal(source, options);
       if (options.extendHistory !== undefined && (isDirectory || options.olderSnapshot !== undefined)) {
         const { olderSnapshot, olderSnapshotName: name = olderSnapshot ?? "" } = options;
         if (olderSnapshot !== undefined)
@@ -93,7 +99,7 @@ export class Backup {
         ({ source, reach } = await options.extendHistory(source, older, options));
       }
       if (isDirectory && options.withCompacted === true)
-        source = await (await reading()).withCompactedKeys(source, options);
+        source = await (await loadSalvage()).withCompactedKeys(source, options);
       const { input, database, warnings } = source;
       return new Backup(input, database, warnings, reach, older, layoutOf(source, options.prefix), given);
     } catch (error) {

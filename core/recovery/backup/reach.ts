@@ -1,7 +1,6 @@
 /** How far back an open backup's history reaches. core/recovery/history extends it. */
 import { plural } from "../../base/text/numbers.ts";
-import type { BackupSource } from "../etcd-files/source.ts";
-import type { Task } from "../etcd-files/task.ts";
+import type { BackupSource, Task } from "../etcd-files/index.ts";
 
 /** Why the WAL's history does not begin earlier. */
 export type WalLimit =

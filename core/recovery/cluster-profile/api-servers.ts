@@ -1,10 +1,18 @@
 /** What the API servers' settings say about etcd, and where the control plane runs. */
 import type { ControlPlaneProfile, EtcdService, MemberProfile, TlsFiles } from "../../contract/rehearsal.ts";
 import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import type { Settings } from "../configuration/settings.ts";
+import {
+  absolutePath,
+  hostOf,
+  isHost,
+  isLoopback,
+  plainUrls,
+  printable,
+  type Settings,
+  urlsIn,
+} from "../configuration/index.ts";
 import type { Evidence, Provenance } from "./evidence.ts";
 import type { Overrides } from "./overrides.ts";
-import { absolutePath, hostOf, isHost, isLoopback, plainUrls, printable, urlsIn } from "../configuration/values.ts";
 
 const apiServersOf = ({ mirrored, configured }: Evidence): Settings[] =>
   [...mirrored, ...configured].filter(({ program }) => program === "kube-apiserver");

@@ -1,8 +1,8 @@
 /** Finds the clients that act on an outage or a rollback of etcd. */
 import type { Dependent } from "../../contract/rehearsal.ts";
-import type { Backup } from "../backup/backup.ts";
+import type { Backup } from "../backup/index.ts";
 import type { Provenance } from "./evidence.ts";
-import { printable } from "../configuration/values.ts";
+import { printable } from "../configuration/index.ts";
 
 /** Of each kind, so that the runbook stays readable. */
 const DEPENDENTS_MAX = 20;

@@ -1,8 +1,8 @@
 /** Describes the cluster that a backup came from: by --set, then the backup and --config, and then by defaults. */
 import { type ClusterProfile, type Distribution, DISTRIBUTION_NAMES, isVendor } from "../../contract/rehearsal.ts";
 import { at, isPlainObject, textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import type { Backup } from "../backup/backup.ts";
-import type { Task } from "../etcd-files/task.ts";
+import { type Backup, detectVendor } from "../backup/index.ts";
+import type { Task } from "../etcd-files/index.ts";
 import { controlPlaneOf, reportOtherClusters } from "./api-servers.ts";
 import { dependentsOf } from "./dependents.ts";
 import { collectEvidence, etcdOf, type Evidence, Provenance } from "./evidence.ts";
@@ -13,9 +13,8 @@ import { describeMembers } from "./members.ts";
 import { type Overrides, parseOverrides } from "./overrides.ts";
 import { selectSettings } from "./selection.ts";
 import { manifestService, unitService } from "./service.ts";
-import { printable } from "../configuration/values.ts";
+import { printable } from "../configuration/index.ts";
 import { vendorFactsOf } from "./vendor-facts.ts";
-import { detectVendor } from "../backup/check/vendor.ts";
 
 export interface ProfileOptions extends Task {
   /** as for `check` */

@@ -1,13 +1,17 @@
 /** Collects what a backup and the user's configuration files say about the cluster. */
 import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
-import type { Backup } from "../backup/backup.ts";
-import { type ConfigFiles, readConfigFiles } from "../configuration/files.ts";
-import { mirrorPodSettings } from "../backup/check/mirror-pods.ts";
-import type { Settings } from "../configuration/settings.ts";
-import { type NodeFacts, readNodes } from "../backup/check/nodes.ts";
-import type { Task } from "../etcd-files/task.ts";
-import { hostOf, isHost, isLoopback, type Peer } from "../configuration/values.ts";
+import { type Backup, mirrorPodSettings, type NodeFacts, readNodes } from "../backup/index.ts";
+import {
+  type ConfigFiles,
+  hostOf,
+  isHost,
+  isLoopback,
+  type Peer,
+  readConfigFiles,
+  type Settings,
+} from "../configuration/index.ts";
+import type { Task } from "../etcd-files/index.ts";
 
 export interface Evidence {
   readonly backup: Backup;

@@ -1,6 +1,6 @@
 /** What tells this cluster's database from another's. */
 import type { ClusterIdentity } from "../../contract/rehearsal.ts";
-import type { Backup } from "../backup/backup.ts";
+import type { Backup } from "../backup/index.ts";
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 

@@ -1,6 +1,6 @@
 /** Recognizes ways of running etcd for which the runbook has no commands. */
 import { etcdOf, type Evidence, type Provenance } from "./evidence.ts";
-import { hostOf, plainUrls, printable } from "../configuration/values.ts";
+import { hostOf, plainUrls, printable } from "../configuration/index.ts";
 
 /** A pod's name in a headless Service, such as etcd-0.etcd-headless.apps.svc.cluster.local. */
 const POD_NAME =

@@ -2,11 +2,10 @@
 import { posix } from "node:path";
 import type { MemberProfile, TlsFiles } from "../../contract/rehearsal.ts";
 import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import { pathOnHost, type Settings } from "../configuration/settings.ts";
+import { absolutePath, pathOnHost, peerOf, printable, type Settings } from "../configuration/index.ts";
 import { clientCertificates } from "./api-servers.ts";
 import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";
 import type { MemberOverrides } from "./overrides.ts";
-import { absolutePath, printable, peerOf } from "../configuration/values.ts";
 
 const DEFAULT_DATA_DIR = "/var/lib/etcd";
 const KUBEADM_PKI = "/etc/kubernetes/pki";

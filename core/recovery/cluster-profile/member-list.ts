@@ -1,10 +1,5 @@
 /** Who the members are: the backup's member list, compared with the mirror pods, the nodes and --config. */
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { Settings } from "../configuration/settings.ts";
-import { clientEndpoints } from "./api-servers.ts";
-import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";
-import { OverrideError, type Overrides } from "./overrides.ts";
-import { peersOf } from "./selection.ts";
+import { BackupError } from "../etcd-files/index.ts";
 import {
   hostOf,
   isMemberName,
@@ -14,8 +9,13 @@ import {
   peersIn,
   plainUrls,
   printable,
+  type Settings,
   sharesUrl,
-} from "../configuration/values.ts";
+} from "../configuration/index.ts";
+import { clientEndpoints } from "./api-servers.ts";
+import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";
+import { OverrideError, type Overrides } from "./overrides.ts";
+import { peersOf } from "./selection.ts";
 
 export interface Listed extends Peer {
   readonly clientUrls: readonly string[];

@@ -1,12 +1,11 @@
 /** Each member's host, client URL, directories and certificates. */
 import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal.ts";
-import type { Settings } from "../configuration/settings.ts";
+import { hostOf, isHost, isLoopback, isSamePeer, printable, type Settings, urlsIn } from "../configuration/index.ts";
 import { apiServerHosts, clientEndpoints } from "./api-servers.ts";
 import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";
 import { MemberFiles } from "./member-files.ts";
 import { configures, type Listed } from "./member-list.ts";
 import { OverrideError, type Overrides, overridesByMember } from "./overrides.ts";
-import { hostOf, isHost, isLoopback, isSamePeer, printable, urlsIn } from "../configuration/values.ts";
 
 /**
  * @param isStaticPod whether etcd is known or assumed to run as kubeadm runs it

@@ -1,6 +1,6 @@
 /** The option `--set [MEMBER:]KEY=VALUE`, which decides a fact about the cluster whatever the evidence says. */
 import type { ControlPlaneProfile, EtcdService } from "../../contract/rehearsal.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
+import { BackupError } from "../etcd-files/index.ts";
 import {
   absolutePath,
   isHost,
@@ -13,7 +13,7 @@ import {
   plainUrls,
   printable,
   urlsIn,
-} from "../configuration/values.ts";
+} from "../configuration/index.ts";
 
 /** A wrong key, member or value. */
 export class OverrideError extends BackupError {

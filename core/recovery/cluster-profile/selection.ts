@@ -1,9 +1,6 @@
 /** Chooses, among the mirror pods and the files of --config, the settings of the etcd that the backup came from. */
 import { basename } from "node:path";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { Settings } from "../configuration/settings.ts";
-import { etcdOf, type Evidence, type Provenance } from "./evidence.ts";
-import type { Overrides } from "./overrides.ts";
+import { BackupError } from "../etcd-files/index.ts";
 import {
   isUnitName,
   type Peer,
@@ -11,9 +8,12 @@ import {
   peersIn,
   plainUrls,
   printable,
+  type Settings,
   sharesUrl,
   urlsIn,
-} from "../configuration/values.ts";
+} from "../configuration/index.ts";
+import { etcdOf, type Evidence, type Provenance } from "./evidence.ts";
+import type { Overrides } from "./overrides.ts";
 
 /** How well settings fit the backup's members. A name says less than a URL: two clusters on a host can share names. */
 const FIT = { other: -1, unknown: 0, byName: 1, byUrl: 2 } as const;

@@ -2,12 +2,11 @@
 import { basename, resolve, sep } from "node:path";
 import type { EtcdService } from "../../contract/rehearsal.ts";
 import { at } from "../../kubernetes/server/objects/kube-object.ts";
-import type { Settings, StartingUnit } from "../configuration/settings.ts";
+import { absolutePath, isUserName, type Settings, type StartingUnit } from "../configuration/index.ts";
 import { clientCertificates } from "./api-servers.ts";
 import { etcdOf, type Evidence, type Provenance } from "./evidence.ts";
 import type { Overrides } from "./overrides.ts";
 import { unitOf } from "./selection.ts";
-import { absolutePath, isUserName } from "../configuration/values.ts";
 
 const MANIFESTS = "/etc/kubernetes/manifests";
 const UNITS = "/etc/systemd/system";

@@ -2,9 +2,9 @@
 import type { Vendor, VendorFacts } from "../../contract/rehearsal.ts";
 import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
-import type { Backup } from "../backup/backup.ts";
+import type { Backup } from "../backup/index.ts";
 import type { Evidence, Provenance } from "./evidence.ts";
-import { absolutePath, isHost, printable } from "../configuration/values.ts";
+import { absolutePath, isHost, printable } from "../configuration/index.ts";
 
 export function vendorFactsOf(vendor: Vendor, evidence: Evidence, notes: Provenance): VendorFacts {
   switch (vendor) {

@@ -8,8 +8,7 @@ import { decodeInput, InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputFile } from "../../base/platform/node/input-file.ts";
 import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { expandWords, parseUnit, UnitFileError } from "../../base/systemd/unit-file.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import { checkpoint, type Task } from "../etcd-files/task.ts";
+import { BackupError, checkpoint, type Task } from "../etcd-files/index.ts";
 import { readEnvironmentFile } from "./environment-file.ts";
 import {
   commandSettings,

@@ -1,6 +1,5 @@
 /** Recognizes a database that does not belong to the WAL beside it, as when an old file is copied back after a restore. */
-import type { BackupDatabase } from "../etcd-files/database/index.ts";
-import { keyText } from "../etcd-files/database/read-record.ts";
+import { type BackupDatabase, keyText } from "../etcd-files/index.ts";
 import { operationsOf, requestOf } from "./requests.ts";
 import { requestsOf } from "./lineage.ts";
 import type { Membership } from "./membership.ts";

@@ -6,7 +6,7 @@ import { idHex } from "../../base/proto/id-hex.ts";
 import { decodeContext } from "../../etcd/membership/member.ts";
 import { readV2Request } from "../../etcd/membership/v2-request.ts";
 import type { ClusterState } from "../../etcd/membership/v2-snapshot.ts";
-import type { EtcdMetadata, StoredMember } from "../etcd-files/database/metadata.ts";
+import type { EtcdMetadata, StoredMember } from "../etcd-files/index.ts";
 
 /** Larger entries are not searched for a member's attributes. */
 const ENTRY_BYTES_MAX = 4096;

@@ -7,11 +7,14 @@ import { MembershipError } from "../../etcd/membership/membership-error.ts";
 import { type ClusterState, decodeV2Snapshot } from "../../etcd/membership/v2-snapshot.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
 import { databaseIndex, decodeSnapFile, snapIndex } from "../../etcd/snap/snap-file.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import { type BackupDatabase, openDatabase } from "../etcd-files/database/index.ts";
-import { ClusterKeys } from "../etcd-files/cluster-keys.ts";
-import type { Task } from "../etcd-files/task.ts";
-import type { MemberFiles } from "../etcd-files/member-files.ts";
+import {
+  type BackupDatabase,
+  BackupError,
+  ClusterKeys,
+  type MemberFiles,
+  openDatabase,
+  type Task,
+} from "../etcd-files/index.ts";
 import { type Foreign, foreignDatabase } from "./foreign-database.ts";
 import { type Lineage, lineageOf } from "./lineage.ts";
 import { mayChangeMembership, Membership } from "./membership.ts";

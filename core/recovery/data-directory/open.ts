@@ -1,9 +1,14 @@
 /** Opens the data directories in a directory or an archive, whichever of their files are damaged or missing. */
 import { stat } from "node:fs/promises";
-import { type InputOptions, readInput, withTemporaryFiles } from "../etcd-files/input/index.ts";
-import { groupMembers, membersInDirectory } from "../etcd-files/input/members.ts";
-import { Search } from "../etcd-files/input/search.ts";
-import type { MemberFiles } from "../etcd-files/member-files.ts";
+import {
+  groupMembers,
+  type InputOptions,
+  type MemberFiles,
+  membersInDirectory,
+  readInput,
+  Search,
+  withTemporaryFiles,
+} from "../etcd-files/index.ts";
 
 export interface DataDirectories {
   /** empty if the input has none, as with a log or a snapshot */

@@ -1,7 +1,7 @@
 /** Predicts whether etcd 3.4 to 3.7 starts on a data directory, by the steps of server/etcdserver/bootstrap.go. */
 import type { DirectoryReport, Evidence } from "../../contract/diagnosis.ts";
 import { snapName } from "../../etcd/snap/snap-file.ts";
-import { layoutOf } from "../etcd-files/member-files.ts";
+import { layoutOf } from "../etcd-files/index.ts";
 import type { DatabaseFile, ObservedMember } from "./observe.ts";
 import { readAsEtcd, type WalReading } from "./wal-reading.ts";
 import { lastIndexOf } from "./wal-runs.ts";

@@ -4,7 +4,7 @@ import { Reader, WireError } from "../../base/proto/wire.ts";
 import { RecordDecoder } from "../../etcd/wal/record-decoder.ts";
 import { FRAME_WORD_BYTES, paddingFor, readFrameWord } from "../../etcd/wal/record.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import { checkpoint, type Task } from "../etcd-files/task.ts";
+import { checkpoint, type Task } from "../etcd-files/index.ts";
 
 /** The start of a record, and the running CRC before it. */
 export interface Boundary {

@@ -10,7 +10,7 @@ import { RecordDecoder } from "../../etcd/wal/record-decoder.ts";
 import { recordTypes } from "../../etcd/wal/record.ts";
 import { parseSegmentName, type SegmentName } from "../../etcd/wal/segment-name.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import { checkpoint, type Task } from "../etcd-files/task.ts";
+import { checkpoint, type Task } from "../etcd-files/index.ts";
 import { type Boundary, nextBoundary } from "./wal-boundary.ts";
 import { type EntryRun, type LogPosition, type Overwrite, RunBuilder } from "./wal-runs.ts";
 

@@ -1,9 +1,8 @@
 /** Finds out why etcd does not start or serve, from logs and data directories. */
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { InputOptions } from "../etcd-files/input/index.ts";
+import { BackupError, type InputOptions } from "../etcd-files/index.ts";
 import type { Cause, DiagnosisReport, DirectoryReport } from "../../contract/diagnosis.ts";
 import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
-import type { Directory } from "../data-directory/startup.ts";
+import type { Directory } from "../data-directory/index.ts";
 import { evidenceStep } from "../procedures/index.ts";
 import type { Copy } from "./directories/copies.ts";
 import { diagnoseDirectories } from "./directories/index.ts";

@@ -1,23 +1,28 @@
 /** Looks through one input for logs, by their content, and notices whether it also has data directories. */
 import { readdir, realpath, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { BackupError } from "../etcd-files/backup-error.ts";
 import {
   type ArchiveEntry,
+  BackupError,
+  checkFileCount,
   type Chunks,
+  decompressZstd,
+  explain,
+  FILES_MAX,
+  type Format,
+  formatOf,
+  HEAD_BYTES,
+  inflate,
+  isMemberFile,
+  type Obstacle,
   PeekableChunks,
   readRange,
   type RegularFile,
-} from "../etcd-files/input/chunks.ts";
-import { explain, type Obstacle } from "../etcd-files/input/explanations.ts";
-import { type Format, formatOf, HEAD_BYTES } from "../etcd-files/input/formats.ts";
-import { inflate } from "../etcd-files/input/inflate.ts";
-import { checkFileCount, FILES_MAX, isMemberFile } from "../etcd-files/input/members.ts";
-import type { SearchOptions } from "../etcd-files/input/search.ts";
-import { tarEntries } from "../etcd-files/input/tar.ts";
-import type { TemporaryFiles } from "../etcd-files/input/temporary-files.ts";
-import { zipEntries } from "../etcd-files/input/zip.ts";
-import { decompressZstd } from "../etcd-files/input/zstd.ts";
+  type SearchOptions,
+  tarEntries,
+  type TemporaryFiles,
+  zipEntries,
+} from "../etcd-files/index.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { formatCount } from "../../base/text/numbers.ts";
 import type { BackupContainer } from "../../contract/backups.ts";

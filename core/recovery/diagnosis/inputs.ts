@@ -1,11 +1,8 @@
 /** Collects the logs and data directories of all inputs. */
 import { stat } from "node:fs/promises";
 import { Readable } from "node:stream";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { MemberFiles } from "../etcd-files/member-files.ts";
-import { openDataDirectories } from "../data-directory/open.ts";
-import { type InputOptions, withTemporaryFiles } from "../etcd-files/input/index.ts";
-import { readPipe } from "../etcd-files/input/pipe.ts";
+import { BackupError, type InputOptions, type MemberFiles, readPipe, withTemporaryFiles } from "../etcd-files/index.ts";
+import { openDataDirectories } from "../data-directory/index.ts";
 import { plural } from "../../base/text/numbers.ts";
 import { LogSearch } from "./find-logs.ts";
 import type { MemberLog } from "./logs/member-log.ts";

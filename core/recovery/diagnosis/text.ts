@@ -1,21 +1,20 @@
 /** A diagnosis as text for a terminal. Its first line is the verdict. */
 import { plural } from "../../base/text/numbers.ts";
-import { markedLine, plainLine } from "../../base/text/plain-line.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
 import type {
   Cause,
   DiagnosisReport,
   DirectoryReport,
   Evidence,
-  FixStep,
   HostReport,
   LogReport,
   Symptom,
 } from "../../contract/diagnosis.ts";
 import { fixBranches } from "../../contract/fix-branches.ts";
 import { platformText } from "../../contract/platforms.ts";
+import { stepLines, TEXT_WIDTH, wrapped } from "../procedures/index.ts";
 
-const WIDTH = 100;
-/** The first step begins within these rows of a terminal that is WIDTH columns wide. */
+/** The first step begins within these rows of a terminal that is TEXT_WIDTH columns wide. */
 const FIRST_SCREEN = 25;
 const STARTS: Readonly<Record<DirectoryReport["starts"], string>> = {
   yes: "etcd will start",
@@ -100,7 +99,7 @@ function causeBlocks(title: readonly string[], { evidence, dataAtRisk, risk, avo
 function rowsOf(blocks: readonly (readonly string[])[]): number {
   return blocks
     .flatMap((lines) => (lines.length === 0 ? [] : [...lines, ""]))
-    .reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / WIDTH)), 0);
+    .reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / TEXT_WIDTH)), 0);
 }
 
 function section(title: string, lines: readonly string[]): string[] {
@@ -109,12 +108,6 @@ function section(title: string, lines: readonly string[]): string[] {
 
 function bullet(text: string): string[] {
   return wrapped("  - ", text);
-}
-
-/** Commands are not wrapped, so that they can be copied. */
-export function stepLines({ text, command }: FixStep, prefix: string): string[] {
-  const commands = command === "" ? [] : command.split("\n");
-  return [...wrapped(prefix, text), ...commands.map((line) => `${" ".repeat(prefix.length + 2)}${markedLine(line)}`)];
 }
 
 function evidenceLine({ file, line, offset, text }: Evidence): string {
@@ -157,15 +150,4 @@ function logLine({ file, member, etcdVersion, lines }: LogReport): string {
 
 function known(facts: Readonly<Record<string, string | number | undefined>>): string[] {
   return Object.entries(facts).flatMap(([label, value]) => ((value ?? "") === "" ? [] : `${label} ${value}`));
-}
-
-/** Further lines are indented by the length of `prefix`. A command in backquotes stays on one line. */
-function wrapped(prefix: string, text: string): string[] {
-  const lines: string[] = [];
-  for (const word of plainLine(text).match(/`[^`]{1,80}`\S*|\S+/g) ?? []) {
-    const last = lines.at(-1);
-    if (last !== undefined && last.length + word.length < WIDTH) lines[lines.length - 1] = `${last} ${word}`;
-    else lines.push((last === undefined ? prefix : " ".repeat(prefix.length)) + word);
-  }
-  return lines;
 }

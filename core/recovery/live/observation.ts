@@ -1,5 +1,5 @@
 /** What was read from a cluster. It is plain data, so the rules can be tested on recorded observations. */
-import type { Unavailable } from "../findings/unavailable.ts";
+import type { Unavailable } from "../findings/index.ts";
 
 export interface Failure {
   /** network: nothing answered. tls, auth: something answered, so the member may be healthy. */

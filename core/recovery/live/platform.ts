@@ -1,7 +1,6 @@
 /** Which platform runs a checked cluster. A client sees only the paths of its own certificates. */
 import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
-import { defaultDataDir } from "../procedures/platforms/k3s.ts";
-import { PKI } from "../procedures/platforms/kubeadm.ts";
+import { defaultDataDir, PKI } from "../procedures/index.ts";
 import type { Observation } from "./observation.ts";
 
 const PATHS: readonly (readonly [Platform, string])[] = [

@@ -2,8 +2,7 @@
 import { plural } from "../../base/text/numbers.ts";
 import type { Finding } from "../../contract/backups.ts";
 import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
-import { findingsOf, notChecked, type Result } from "../findings/result.ts";
-import { isUnavailable } from "../findings/unavailable.ts";
+import { findingsOf, isUnavailable, notChecked, type Result } from "../findings/index.ts";
 import { Cluster } from "./cluster.ts";
 import type { Observation, Status } from "./observation.ts";
 import { detectPlatform } from "./platform.ts";

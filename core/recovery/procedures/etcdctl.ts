@@ -2,8 +2,7 @@
 import { quote } from "../../base/text/shell-quote.ts";
 import type { FixStep } from "../../contract/diagnosis.ts";
 import type { TlsFiles } from "../../contract/rehearsal.ts";
-import { argument } from "../findings/format.ts";
-import { restoreTool } from "../findings/restore.ts";
+import { argument, restoreTool } from "../findings/index.ts";
 import type { Access, FullDatabases, Request, Target } from "./procedures.ts";
 import type { MemberFacts, Situation } from "./situation.ts";
 import { continued, sentences, step, subject, voters } from "./steps.ts";

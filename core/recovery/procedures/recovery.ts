@@ -1,6 +1,6 @@
 /** Replaces a member, or restores every member from a backup or from the damaged files. */
 import type { FixStep } from "../../contract/diagnosis.ts";
-import { argument } from "../findings/format.ts";
+import { argument } from "../findings/index.ts";
 import { proceduresFor } from "./catalog.ts";
 import { dataPath, walPath } from "./self-managed/service.ts";
 import type { Situation } from "./situation.ts";

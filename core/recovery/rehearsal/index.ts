@@ -1,3 +1,4 @@
-/** The public interface of the rehearsal module. */
+/** Rehearses the recovery of a user's own cluster, and writes its runbook. */
 export { Rehearsal } from "./rehearsal.ts";
 export { preflightOf, runbookOf } from "./source-runbook.ts";
+export { RehearsalService, type RehearsalServiceOptions } from "./rehearsal-service.ts";

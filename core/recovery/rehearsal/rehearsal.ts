@@ -2,8 +2,8 @@
 import { rmSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { RehearsalSource } from "../cluster-profile/rehearsal-source/index.ts";
+import { BackupError } from "../etcd-files/index.ts";
+import type { RehearsalSource } from "../cluster-profile/index.ts";
 import type { RealEtcdRelease } from "../../contract/labs.ts";
 import {
   type ClusterProfile,
@@ -17,7 +17,7 @@ import { DrillRun } from "../../drills/run/drill-run.ts";
 import type { DrillRunOptions } from "../../drills/run/run-options.ts";
 import { DrillSetupError } from "../../drills/run/setup.ts";
 import type { Report } from "../../drills/run/report.ts";
-import { isUnavailable } from "../findings/unavailable.ts";
+import { isUnavailable } from "../findings/index.ts";
 import type { LabCatalog } from "../../lab/index.ts";
 import { spaceProblem } from "../../lab/library/free-space.ts";
 import { type LabPlan, planLab } from "./lab/index.ts";

@@ -1,7 +1,7 @@
 /** The procedures' input and the runbook for a backup. Neither needs a lab. */
-import type { RehearsalSource } from "../cluster-profile/rehearsal-source/index.ts";
+import type { RehearsalSource } from "../cluster-profile/index.ts";
 import { isVendor } from "../../contract/rehearsal.ts";
-import { isUnavailable } from "../findings/unavailable.ts";
+import { isUnavailable } from "../findings/index.ts";
 import { preflightFile } from "./procedure/preflight/index.ts";
 import type { ProcedureInput } from "./procedure/step.ts";
 import { type RunbookInput, runbookText } from "./runbook/index.ts";

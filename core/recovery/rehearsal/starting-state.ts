@@ -2,7 +2,7 @@
 import { constants } from "node:fs";
 import { chmod, copyFile, link, mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { RehearsalSource } from "../cluster-profile/rehearsal-source/index.ts";
+import type { RehearsalSource } from "../cluster-profile/index.ts";
 import { AlarmRequest_AlarmAction as Action } from "../../base/proto/gen/etcdserverpb.ts";
 import { quote } from "../../base/text/shell-quote.ts";
 import type { BackupSummary } from "../../contract/backups.ts";
@@ -11,7 +11,7 @@ import type { LabInspector } from "../../drills/run/lab-inspector.ts";
 import type { Lab } from "../../lab/index.ts";
 import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG, LAB_PREFLIGHT } from "./scenarios/scenario.ts";
 import { perform, type UnattendedOptions } from "./unattended.ts";
-import { restoreCommand } from "../procedures/restore-command.ts";
+import { restoreCommand } from "../procedures/index.ts";
 import { clusterToken, initialCluster } from "./procedure/etcd-tools.ts";
 
 const REQUEST_MS = 5000;

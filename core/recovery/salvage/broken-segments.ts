@@ -3,9 +3,8 @@
  * record off a segment, and people rename a segment to get etcd started.
  */
 import { posix } from "node:path";
-import { scanWal } from "../data-directory/wal-scan.ts";
-import type { MemberFiles } from "../etcd-files/member-files.ts";
-import type { Task } from "../etcd-files/task.ts";
+import { scanWal } from "../data-directory/index.ts";
+import type { MemberFiles, Task } from "../etcd-files/index.ts";
 
 export interface WithBrokenSegments {
   readonly files: MemberFiles;

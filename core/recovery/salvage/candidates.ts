@@ -1,7 +1,6 @@
 /** The databases from which a salvage can start, each checked, and with its gaps filled as far as possible. */
 import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
-import type { PageFile } from "../etcd-files/database/page-file.ts";
-import type { Task } from "../etcd-files/task.ts";
+import type { PageFile, Task } from "../etcd-files/index.ts";
 import { audit, type AuditContext, type AuditedTree, flawsOf, withStaleGaps } from "./database/audit.ts";
 import { offeredBy, withHistoryOf, withLoosePages, withRecordsOf } from "./database/fill.ts";
 import { type LoosePages, readLoosePages } from "./database/loose-pages.ts";

@@ -4,10 +4,8 @@
  */
 import { idHex } from "../../base/proto/id-hex.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import { beganAfter, lineageOf } from "../data-directory/lineage.ts";
-import { type EntryRun, lastIndexOf, termAt } from "../data-directory/wal-runs.ts";
-import { checkpoint, type Task } from "../etcd-files/task.ts";
+import { BackupError, checkpoint, type Task } from "../etcd-files/index.ts";
+import { beganAfter, type EntryRun, lastIndexOf, lineageOf, termAt } from "../data-directory/index.ts";
 import { looksDamaged } from "./database/damaged-values.ts";
 import { PeerCheck } from "./database/peer-check.ts";
 import { recordsOf } from "./database/slices.ts";

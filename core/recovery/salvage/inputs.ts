@@ -1,10 +1,15 @@
 /** Opens what a salvage is given: data directories, archives of them, and single databases. */
 import { readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import { joinWalDirectories, layoutOf, type MemberFiles } from "../etcd-files/member-files.ts";
-import { openDataDirectories } from "../data-directory/open.ts";
-import { type InputOptions, openInput } from "../etcd-files/input/index.ts";
+import {
+  BackupError,
+  type InputOptions,
+  joinWalDirectories,
+  layoutOf,
+  type MemberFiles,
+  openInput,
+} from "../etcd-files/index.ts";
+import { openDataDirectories } from "../data-directory/index.ts";
 import { withBrokenSegments } from "./broken-segments.ts";
 import type { NamedPath } from "./output.ts";
 

@@ -1,12 +1,8 @@
 /** Reads what each member has: its WAL, and the current tree of its database. */
 import { goError } from "../../base/platform/errno-text.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { MemberFiles } from "../etcd-files/member-files.ts";
-import { scanWal } from "../data-directory/wal-scan.ts";
-import { PageFile } from "../etcd-files/database/page-file.ts";
-import type { Task } from "../etcd-files/task.ts";
+import { BackupError, type MemberFiles, PageFile, type Task } from "../etcd-files/index.ts";
+import { scanWal, WalReader } from "../data-directory/index.ts";
 import { readTree, type Tree } from "./database/tree.ts";
-import { WalReader } from "../data-directory/wal-reader.ts";
 
 export interface MemberDatabase {
   /** such as "the database of m1" */

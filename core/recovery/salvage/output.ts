@@ -4,7 +4,7 @@ import { chmod, link, rename } from "node:fs/promises";
 import { basename, dirname, join, sep } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
-import { BackupError } from "../etcd-files/backup-error.ts";
+import { BackupError } from "../etcd-files/index.ts";
 
 export interface NamedPath {
   readonly path: string;

@@ -1,6 +1,6 @@
 /** Carries the doubts of a partial result into its snapshot, and from there into a later salvage. */
 import type { SalvageReport } from "../../contract/diagnosis.ts";
-import { type PartialMark, readPartialMark } from "../etcd-files/database/partial-mark.ts";
+import { type PartialMark, readPartialMark } from "../etcd-files/index.ts";
 import type { Member } from "./members.ts";
 import { type Ranges, union } from "./ranges.ts";
 import type { Outcome } from "./replay/run-plan.ts";

@@ -3,15 +3,6 @@
  * that index would then get the wrong revisions. So a replay starts at an entry that is seen to have written a record.
  */
 import type { Entry } from "../../base/proto/gen/raftpb.ts";
-import { termAt } from "../data-directory/wal-runs.ts";
-import type { Candidate } from "./candidates.ts";
-import { flawsOf } from "./database/audit.ts";
-import type { Anchor } from "./database/log-check.ts";
-import { recordsOf } from "./database/slices.ts";
-import { revisionOf } from "./database/tree.ts";
-import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
-import type { LogCut } from "./log/cuts.ts";
-import { contradictsOwnWal } from "./log/foreign-database.ts";
 import {
   canWrite,
   changesAlarms,
@@ -20,7 +11,16 @@ import {
   isWrite,
   operationsOf,
   requestOf,
-} from "../data-directory/requests.ts";
+  termAt,
+} from "../data-directory/index.ts";
+import type { Candidate } from "./candidates.ts";
+import { flawsOf } from "./database/audit.ts";
+import type { Anchor } from "./database/log-check.ts";
+import { recordsOf } from "./database/slices.ts";
+import { revisionOf } from "./database/tree.ts";
+import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
+import type { LogCut } from "./log/cuts.ts";
+import { contradictsOwnWal } from "./log/foreign-database.ts";
 import { hasForeignDatabase, type Member } from "./members.ts";
 import { only, type Ranges, type RevisionRange, union, within } from "./ranges.ts";
 

@@ -1,9 +1,7 @@
 /** Makes the best database that some members' files allow: the newest, and among equally new ones, an exact one. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { BackupError } from "../etcd-files/backup-error.ts";
-import type { MemberFiles } from "../etcd-files/member-files.ts";
-import type { Task } from "../etcd-files/task.ts";
+import { BackupError, type MemberFiles, type Task } from "../etcd-files/index.ts";
 import { isBetter } from "./better.ts";
 import { findCandidates } from "./candidates.ts";
 import { changedError } from "./database/slices.ts";

@@ -2,14 +2,14 @@
  * Relates databases to a WAL that begins after a restore. A restore counts Raft indexes from 1 again, and its WAL says
  * nothing of the snapshot.
  */
-import { checkpoint, type Task } from "../etcd-files/task.ts";
+import { checkpoint, type Task } from "../etcd-files/index.ts";
 import { audit } from "./database/audit.ts";
 import { recordsOf } from "./database/slices.ts";
 import { revisionOf, type Tree, withoutIndex } from "./database/tree.ts";
 import { endsInLog } from "./histories.ts";
 import { ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import { LoggedPuts } from "./log/logged-puts.ts";
-import { isWrite, requestOf } from "../data-directory/requests.ts";
+import { isWrite, requestOf } from "../data-directory/index.ts";
 import { hasForeignDatabase, type Member } from "./members.ts";
 
 /** Restored records are the oldest. Several are compared, because a client may have written some of them again. */

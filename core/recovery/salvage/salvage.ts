@@ -2,10 +2,14 @@
 import { dirname } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
 import type { SalvageReport } from "../../contract/diagnosis.ts";
-import { BackupError, isSystemError } from "../etcd-files/backup-error.ts";
-import type { MemberFiles } from "../etcd-files/member-files.ts";
-import type { InputOptions } from "../etcd-files/input/index.ts";
-import { removeAbandonedCopies, TemporaryFiles } from "../etcd-files/input/temporary-files.ts";
+import {
+  BackupError,
+  type InputOptions,
+  isSystemError,
+  type MemberFiles,
+  removeAbandonedCopies,
+  TemporaryFiles,
+} from "../etcd-files/index.ts";
 import { historySources, type HistorySources, openInputs } from "./inputs.ts";
 import { checkOutput, type NamedPath, outputError, publish } from "./output.ts";
 import { markFor } from "./partial.ts";

@@ -3,7 +3,7 @@
  * neither that nor a crash affects the open backups.
  */
 import { randomUUID } from "node:crypto";
-import type { Task } from "../../../recovery/etcd-files/task.ts";
+import type { Task } from "../../../recovery/etcd-files/index.ts";
 import type { JobStatus } from "../../../contract/diagnosis-commands.ts";
 import type { TemporaryDirectory } from "../../library/catalog.ts";
 import type { LabLibrary } from "../create-lab.ts";

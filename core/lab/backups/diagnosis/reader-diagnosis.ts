@@ -1,11 +1,11 @@
 /** The diagnosis and the salvage inside a reader process. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { salvage } from "../../../recovery/salvage/salvage.ts";
-import type { Task } from "../../../recovery/etcd-files/task.ts";
+import { salvage } from "../../../recovery/salvage/index.ts";
+import type { Task } from "../../../recovery/etcd-files/index.ts";
 import { SALVAGED_NAMES } from "../../../contract/diagnosis-commands.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
-import { diagnose } from "../../../recovery/diagnosis/diagnose.ts";
+import { diagnose } from "../../../recovery/diagnosis/index.ts";
 import type { JobCommands } from "../reader-protocol.ts";
 
 /** All keys of a large cluster would not fit in a reply. */

@@ -2,12 +2,10 @@
 import { formatBytes, formatCount } from "../../../base/text/numbers.ts";
 import type { BackupObjectDetail } from "../../../contract/backup-commands.ts";
 import { hexDump } from "../../../contract/hex-dump.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { isUnavailable } from "../../findings/index.ts";
 import { yamlText } from "../../../kubernetes/schema/index.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError, encodingOf, isEncrypted, isUnknown, type StoredRecord } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
-import { encodingOf, isEncrypted, isUnknown } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
 import { isConfidentialKey, isMaskable, isSecret, MASK, maskSecret } from "../objects/secrets.ts";
 import { textOf } from "../objects/value-text.ts";
 

@@ -4,7 +4,7 @@ import type { BackupRow, BackupSearch } from "../../../contract/backup-commands.
 import type { BackupObjectName } from "../../../contract/backups.ts";
 import type { Backup } from "../backup.ts";
 import { KeyGroups } from "../size/key-groups.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { knownBytes } from "./object-detail.ts";
 
 const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);

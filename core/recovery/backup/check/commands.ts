@@ -1,17 +1,15 @@
 /** Parts of the commands that findings print. test/backup/printed-commands.test.ts runs them with the real programs. */
 import { basename, join } from "node:path";
 import type { Vendor } from "../../../contract/rehearsal.ts";
-import { argument } from "../../findings/format.ts";
-import type { Result } from "../../findings/result.ts";
-import * as etcdctl from "../../procedures/etcdctl.ts";
-import { asFix, proceduresFor } from "../../procedures/index.ts";
+import { argument, type Result } from "../../findings/index.ts";
+import { asFix, compact, DEFRAGMENT as DEFRAGMENT_ARGUMENTS, proceduresFor } from "../../procedures/index.ts";
 import type { Backup } from "../backup.ts";
 
-export const DEFRAGMENT = `etcdctl ${etcdctl.DEFRAGMENT}`;
+export const DEFRAGMENT = `etcdctl ${DEFRAGMENT_ARGUMENTS}`;
 export const ALREADY_COMPACTED = 'the error "required revision has been compacted" is harmless';
 
 export function compactAndDefragment(revision: number): string {
-  return `etcdctl ${etcdctl.compact(revision)}; ${DEFRAGMENT} --cluster`;
+  return `etcdctl ${compact(revision)}; ${DEFRAGMENT} --cluster`;
 }
 
 /** A distribution has its own way to reach etcd. */

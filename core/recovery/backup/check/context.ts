@@ -3,13 +3,12 @@ import type { BackupTime } from "../../../contract/backup-series.ts";
 import type { BackupObjectName } from "../../../contract/backups.ts";
 import type { DetectedPlatform } from "../../../contract/platforms.ts";
 import type { Vendor } from "../../../contract/rehearsal.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { isUnavailable } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
-import type { ConfigFiles } from "../../configuration/files.ts";
-import type { Settings } from "../../configuration/settings.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
+import type { ConfigFiles, Settings } from "../../configuration/index.ts";
 import type { Inventory } from "./inventory.ts";
 
 export interface CheckContext {

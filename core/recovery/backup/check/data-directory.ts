@@ -1,15 +1,9 @@
 /** The diagnosis of a data directory, as the `backup` commands report it. */
 import { stat } from "node:fs/promises";
-import { argument } from "../../findings/format.ts";
-import type { Result } from "../../findings/result.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { InputOptions } from "../../etcd-files/input/index.ts";
-import type { Task } from "../../etcd-files/task.ts";
+import { argument, type Result } from "../../findings/index.ts";
+import { BackupError, type InputOptions, layoutOf, type MemberFiles, type Task } from "../../etcd-files/index.ts";
 import { salvageCommand } from "../../procedures/index.ts";
-import { layoutOf, type MemberFiles } from "../../etcd-files/member-files.ts";
-import { Observer } from "../../data-directory/observe.ts";
-import { openDataDirectories } from "../../data-directory/open.ts";
-import { type Directory, predictStart } from "../../data-directory/startup.ts";
+import { type Directory, Observer, openDataDirectories, predictStart } from "../../data-directory/index.ts";
 
 export async function checkStartup(files: MemberFiles, task: Task): Promise<Result> {
   const { starts, reason: message, faults } = await examine(files, task);

@@ -1,6 +1,6 @@
 /** Checks a backup: whether it restores, what else must be kept to use it, and what is wrong with the cluster in it. */
 import type { CheckReport } from "../../../contract/backups.ts";
-import { findingsOf, type Result } from "../../findings/result.ts";
+import { findingsOf, type Result } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
 import type { CheckContext } from "./context.ts";
 import { type CheckOptions, prepareContext } from "./prepare.ts";

@@ -1,9 +1,7 @@
 /** What the rules need to know about all keys, gathered in one pass. No value is read. */
 import type { Backup } from "../backup.ts";
-import { isEncrypted } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import { checkpoint, isEncrypted, type StoredRecord, type Task } from "../../etcd-files/index.ts";
 import { Largest } from "../size/largest.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
 
 const SAMPLE_MAX = 8;
 const LARGEST = 10;

@@ -1,6 +1,6 @@
 /** The control plane's flags and versions, from the pods that the kubelet creates to mirror its static pods. */
 import { type CheckContext, readEach } from "./context.ts";
-import { podSettings, type Settings } from "../../configuration/settings.ts";
+import { podSettings, type Settings } from "../../configuration/index.ts";
 
 const MIRROR = "kubernetes.io/config.mirror";
 const NAMESPACES = ["kube-system", "openshift-etcd", "openshift-kube-apiserver"];

@@ -1,5 +1,5 @@
 /** What the Node objects of a backup say about their hosts. */
-import type { Task } from "../../etcd-files/task.ts";
+import type { Task } from "../../etcd-files/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
 import { readEach } from "./context.ts";

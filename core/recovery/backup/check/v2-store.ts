@@ -9,10 +9,9 @@ import { RecordDecoder } from "../../../etcd/wal/record-decoder.ts";
 import { recordTypes } from "../../../etcd/wal/record.ts";
 import { selectSegments } from "../../../etcd/wal/segment-name.ts";
 import { WalError } from "../../../etcd/wal/wal-error.ts";
-import { MIB } from "../../findings/thresholds.ts";
+import { MIB } from "../../findings/index.ts";
 import { at, isPlainObject, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import type { MemberFiles } from "../../etcd-files/member-files.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type MemberFiles, type Task } from "../../etcd-files/index.ts";
 
 /** Clients' keys. The membership is under /0. */
 const KEYS = "/1/";

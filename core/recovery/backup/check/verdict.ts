@@ -1,9 +1,8 @@
 /** Whether a backup restores, and the one line that says so. */
 import type { UnreadableReport } from "../../../contract/backups.ts";
-import type { Result } from "../../findings/result.ts";
-import type { BackupError } from "../../etcd-files/backup-error.ts";
+import type { Result } from "../../findings/index.ts";
+import type { BackupError, DatabaseDamage } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
-import type { DatabaseDamage } from "../../etcd-files/database/scan.ts";
 
 /** bbolt falls back to the other meta page, and ignores what follows its last page. */
 const TOLERATED: ReadonlySet<DatabaseDamage["kind"]> = new Set(["meta", "length", "inconsistent"]);

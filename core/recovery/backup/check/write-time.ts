@@ -1,8 +1,7 @@
 /** When records were written. etcd stores no time, but the Kubernetes objects in them do. */
-import { objectText } from "../../findings/format.ts";
-import { DAY_MS, HOUR_MS } from "../../findings/thresholds.ts";
+import { DAY_MS, HOUR_MS, objectText } from "../../findings/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import type { StoredRecord } from "../../etcd-files/index.ts";
 import type { CheckContext } from "./context.ts";
 
 /** Fields that are set to the current time. Others, such as deletionTimestamp, can be in the future. */

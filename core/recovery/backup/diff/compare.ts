@@ -1,10 +1,9 @@
 /** Decides whether two stored values of a key are the same, with as little decoding as possible. */
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { isUnavailable } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { isPlainObject, sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
-import { isUnknown } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import { isUnknown, type StoredRecord } from "../../etcd-files/index.ts";
 import type { Reading } from "../objects/object-store.ts";
 
 /** A key's value in one of the two backups. */

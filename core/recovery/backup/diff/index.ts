@@ -1,10 +1,9 @@
 /** Compares two backups, or two revisions of one, to show what a restore of the older state would lose. */
 import { plural } from "../../../base/text/numbers.ts";
 import type { BackupChange, BackupObjectName, BackupSummary, DiffReport } from "../../../contract/backups.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import { routineGroup } from "../objects/routine.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { compareContent, type Comparison, type Revisions, sameBytes, type Side, sideOf } from "./compare.ts";
 import { keyChanges, type KeySet } from "./key-changes.ts";
 

@@ -1,10 +1,10 @@
 /** Shows how one key differs between two backups, without the values of Secrets. */
 import { formatBytes } from "../../../base/text/numbers.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { isUnavailable } from "../../findings/index.ts";
 import { type KubeObject, yamlText } from "../../../kubernetes/schema/index.ts";
 import { at, isPlainObject, sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
-import { isEncrypted, isUnknown } from "../../etcd-files/database/read-record.ts";
+import { isEncrypted, isUnknown } from "../../etcd-files/index.ts";
 import { isConfidentialKey, isMaskable, MASK, maskSecret } from "../objects/secrets.ts";
 import { textOf } from "../objects/value-text.ts";
 import { readBoth, type Revisions, sameBytes, type Side, sideOf } from "./compare.ts";

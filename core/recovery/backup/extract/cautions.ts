@@ -1,5 +1,5 @@
 /** Notes on what can make `kubectl apply` fail, or the applied objects behave differently than before. */
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { at, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";

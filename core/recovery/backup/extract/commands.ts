@@ -1,7 +1,7 @@
 /** Joins the documents of an export, and writes the commands that apply the file. */
 import { quote } from "../../../base/text/shell-quote.ts";
 import type { ExtractReport } from "../../../contract/backups.ts";
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { fieldManagersCommand } from "./field-managers.ts";

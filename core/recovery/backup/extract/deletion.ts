@@ -1,7 +1,7 @@
 /** Finds an object's state before its deletion began. With finalizers, that is long before its key is deleted. */
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { Backup } from "../backup.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import type { StoredRecord } from "../../etcd-files/index.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 
 export interface LastState {

@@ -1,9 +1,8 @@
 /** Finds the objects that the selected ones own, which the garbage collector deletes with them. */
-import { isUnknown } from "../../etcd-files/database/read-record.ts";
-import { nameOf } from "../../findings/format.ts";
+import { checkpoint, isUnknown, type Task } from "../../etcd-files/index.ts";
+import { nameOf } from "../../findings/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { lastObject, lastState, revisionBefore } from "./deletion.ts";
 import { leftOutByName } from "./left-out.ts";
 import { checklist, type Notes, type Topic } from "./notes.ts";

@@ -6,7 +6,7 @@
  */
 import { quote } from "../../../base/text/shell-quote.ts";
 import type { BackupObjectName } from "../../../contract/backups.ts";
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, listAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { LAST_APPLIED } from "./clean.ts";

@@ -1,8 +1,7 @@
 /** The Secrets or ConfigMaps in which Helm 3 and 4 store each version of a release (Helm's pkg/storage/driver). */
 import { gunzipSync } from "node:zlib";
 import { parseAllDocuments } from "yaml";
-import { MIB } from "../../findings/thresholds.ts";
-import type { Unavailable } from "../../findings/unavailable.ts";
+import { MIB, type Unavailable } from "../../findings/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { KUBERNETES_YAML, objectValue } from "../../../kubernetes/server/objects/yaml-object.ts";
 import type { Backup } from "../backup.ts";

@@ -1,10 +1,8 @@
 /** Selects a Helm release: its history, and the objects of its manifest as they were before it was uninstalled. */
-import { nameOf } from "../../findings/format.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { isUnavailable, nameOf } from "../../findings/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import {
   type HelmRecord,
   helmRecords,

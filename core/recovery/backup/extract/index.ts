@@ -1,10 +1,10 @@
 /** Exports objects of a backup, deleted ones too, as YAML that `kubectl apply` accepts. */
 import { plural } from "../../../base/text/numbers.ts";
 import type { ExtractReport, ExtractSelection } from "../../../contract/backups.ts";
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { DEFAULT_FILE } from "./commands.ts";
 import { type LastState, lastState, revisionBefore } from "./deletion.ts";
 import { dependentsOf } from "./dependents.ts";

@@ -2,7 +2,7 @@
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { parseLabelSelector } from "../../../kubernetes/server/objects/selector-text.ts";
 import { type LabelSelector, matchesLabels } from "../../../kubernetes/server/objects/selectors.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import { lastObject } from "./deletion.ts";
 

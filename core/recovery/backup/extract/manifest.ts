@@ -1,10 +1,10 @@
 /** Collects the documents of an export, with the CustomResourceDefinitions and volumes that they need. */
 import { formatBytes } from "../../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport } from "../../../contract/backups.ts";
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../findings/index.ts";
 import { type KubeObject, yamlText } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry, Reading } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";

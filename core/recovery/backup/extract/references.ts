@@ -1,6 +1,6 @@
 /** Notes the objects that the exported ones name, and that are not in the file. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { leftOutByName } from "./left-out.ts";

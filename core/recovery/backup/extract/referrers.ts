@@ -1,10 +1,10 @@
 /** Notes the cluster-scoped objects, of any kind, that refer to an exported namespace. */
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../../kubernetes/server/objects/selectors.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { checklist, type Notes, type Topic } from "./notes.ts";
 import type { Timeline } from "./timeline.ts";
 import { fieldsIn } from "./walk.ts";

@@ -1,11 +1,10 @@
 /** Turns what the user asked for into the stored states to export. */
 import type { ExtractSelection, ObjectSelection } from "../../../contract/backups.ts";
-import { nameOf } from "../../findings/format.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { nameOf } from "../../findings/index.ts";
+import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
 import { resolveTargets } from "../get/targets.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import { beforeRecreation, type LastState } from "./deletion.ts";
 import { helmRecords } from "./helm-records.ts";
 import { selectRelease } from "./helm-release.ts";

@@ -1,5 +1,5 @@
 /** Decides at which revision objects are read: deleting a namespace or a definition deletes all of its objects. */
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";

@@ -4,7 +4,7 @@
  * Such a document has a JSON merge patch in a comment. The patch has the changed values too: it makes the whole change
  * in one update, because a mixture of both states may be invalid, and a Deployment would roll it out.
  */
-import { nameOf } from "../../findings/format.ts";
+import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, isPlainObject, type JsonMap, sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";

@@ -1,10 +1,9 @@
 /** A backup's keys by prefix, for a database without Kubernetes or for the keys that are not objects. */
 import { isUtf8 } from "node:buffer";
-import { isUnavailable } from "../../findings/unavailable.ts";
-import { isUnknown } from "../../etcd-files/database/read-record.ts";
+import { isUnavailable } from "../../findings/index.ts";
+import { checkpoint, isUnknown, type Task } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
 import type { Scope } from "./elsewhere.ts";
 import type { ReadProblems } from "./read-problems.ts";
 

@@ -6,7 +6,7 @@ import { matchesFields, parseFieldSelector } from "../../../kubernetes/server/ob
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { fieldsOf } from "../../../kubernetes/server/served-type.ts";
 import type { FieldFilter } from "../../../kubernetes/upstream/index.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import { encryptionOf } from "../objects/keyring.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import type { ReadProblems } from "./read-problems.ts";

@@ -1,6 +1,6 @@
 /** Resolves kubectl's arguments: `TYPE[,TYPE...] [NAME...]`, `TYPE/NAME...`, and categories such as `all`. */
-import type { Unavailable } from "../../findings/unavailable.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import type { Unavailable } from "../../findings/index.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import type { ObjectStore } from "../objects/object-store.ts";
 import { backupType, type BackupType } from "./served-type.ts";
 

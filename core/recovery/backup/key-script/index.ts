@@ -2,14 +2,12 @@
 import { formatBytes, plural } from "../../../base/text/numbers.ts";
 import { quote } from "../../../base/text/shell-quote.ts";
 import type { KeyScriptReport } from "../../../contract/backups.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import { isUnknown } from "../../etcd-files/database/read-record.ts";
-import type { Unavailable } from "../../findings/unavailable.ts";
+import { BackupError, checkpoint, isUnknown } from "../../etcd-files/index.ts";
+import type { Unavailable } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
 import { checklist } from "../extract/notes.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import { isConfidentialKey } from "../objects/secrets.ts";
-import { checkpoint } from "../../etcd-files/task.ts";
 import { type Put, scriptOf } from "./script.ts";
 import { type KeySelection, selectKeys, type SelectOptions } from "./select.ts";
 

@@ -1,13 +1,12 @@
 /** Finds the keys to export, and goes back to before their deletion if none of them is left. */
 import { plural } from "../../../base/text/numbers.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError, type Task } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import { earlierHint } from "../extract/earlier.ts";
 import { checklist } from "../extract/notes.ts";
 import { keysWithPrefix } from "../get/keys.ts";
 import { gapsAt } from "../reach.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
-import type { Task } from "../../etcd-files/task.ts";
 
 /** A deleted key in `keys` is exported with its last value. */
 export type KeySelection = { readonly prefixes: readonly string[] } | { readonly keys: readonly string[] };

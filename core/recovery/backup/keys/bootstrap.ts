@@ -1,7 +1,7 @@
 /** The record in which K3s and RKE2 keep the cluster's CAs and encryption keys, encrypted with the server token. */
 import { createDecipheriv, createHash, pbkdf2Sync } from "node:crypto";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
+import type { BackupDatabase } from "../../etcd-files/index.ts";
 
 const PREFIX = "/bootstrap/";
 const KEY = /^\/bootstrap\/[0-9a-f]{12}$/;

@@ -1,9 +1,6 @@
 /** Finds the keys for a backup's objects: those that the user gave, and those inside the backup or its archive. */
 import { at, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import type { BackupInput } from "../../etcd-files/input/index.ts";
-import type { ClusterKeys } from "../../etcd-files/cluster-keys.ts";
+import { type BackupDatabase, BackupError, type BackupInput, type ClusterKeys } from "../../etcd-files/index.ts";
 import { type KeyFile, Keyring, readKeyFile } from "../objects/keyring.ts";
 import { ObjectStore } from "../objects/object-store.ts";
 import { type Bootstrap, openBootstrap } from "./bootstrap.ts";

@@ -1,15 +1,14 @@
 /** The keys of an EncryptionConfiguration, for decrypting values. */
 import { YAMLError } from "yaml";
 import { yamlLimitProblem } from "../../../base/platform/yaml-limits.ts";
-import type { Unavailable } from "../../findings/unavailable.ts";
+import type { Unavailable } from "../../findings/index.ts";
 import {
   EncryptionConfigError,
   type EncryptionRule,
   encryptionRules,
 } from "../../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../../kubernetes/server/storage/encryption.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import { encodingOf } from "../../etcd-files/database/read-record.ts";
+import { BackupError, encodingOf } from "../../etcd-files/index.ts";
 
 /** The parts of an encrypted record's `encoding`. For KMS, `keyName` is the name of the provider. */
 export function encryptionOf(encoding: string): { readonly provider: string; readonly keyName: string } {

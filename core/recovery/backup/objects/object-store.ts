@@ -1,6 +1,6 @@
 /** The Kubernetes objects of a backup, at any revision of its history. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
-import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
+import { isUnavailable, type Unavailable } from "../../findings/index.ts";
 import { applyDefaults, DecodeError, type KubeObject, schemaOfCrd } from "../../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { typeName } from "../../../kubernetes/server/served-type.ts";
@@ -12,11 +12,15 @@ import {
   type FieldFilter,
   upstreamResources,
 } from "../../../kubernetes/upstream/index.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import { isEncrypted, isUnknown, UNKNOWN } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
-import type { ClusterKeys } from "../../etcd-files/cluster-keys.ts";
+import {
+  type BackupDatabase,
+  BackupError,
+  type ClusterKeys,
+  isEncrypted,
+  isUnknown,
+  type StoredRecord,
+  UNKNOWN,
+} from "../../etcd-files/index.ts";
 import type { Keyring } from "./keyring.ts";
 import {
   type BackupResource,

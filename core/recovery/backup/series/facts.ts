@@ -2,7 +2,7 @@
 import { stat } from "node:fs/promises";
 import type { BackupTime } from "../../../contract/backup-series.ts";
 import type { CheckReport } from "../../../contract/backups.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import { Backup, type BackupOptions } from "../backup.ts";
 import { type RuleRun, runRules } from "../check/index.ts";
 import type { CheckOptions } from "../check/prepare.ts";

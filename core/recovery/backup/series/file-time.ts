@@ -1,6 +1,6 @@
 /** When a file was written. Copying resets the modification time, but keeps a date in the name. */
 import type { BackupTime } from "../../../contract/backup-series.ts";
-import { DAY_MS } from "../../findings/thresholds.ts";
+import { DAY_MS } from "../../findings/index.ts";
 
 /** 2027-01-02, 20270102_0304, 2027/01/02, 2027-01-02T03:04:05Z. Other orders of day and month are ambiguous. */
 const DATE =

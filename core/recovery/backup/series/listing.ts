@@ -4,13 +4,19 @@ import { readdir, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { formatCount } from "../../../base/text/numbers.ts";
-import { BackupError, isSystemError } from "../../etcd-files/backup-error.ts";
-import { dataDirectoryAt, DEPTH_MAX } from "../../etcd-files/input/directory.ts";
-import type { Obstacle } from "../../etcd-files/input/explanations.ts";
-import { type InputOptions, withTemporaryFiles } from "../../etcd-files/input/index.ts";
-import { FILES_MAX, isMemberFile } from "../../etcd-files/input/members.ts";
-import { Search } from "../../etcd-files/input/search.ts";
-import { staticResourcesPath } from "../../etcd-files/input/static-resources.ts";
+import {
+  BackupError,
+  dataDirectoryAt,
+  DEPTH_MAX,
+  FILES_MAX,
+  type InputOptions,
+  isMemberFile,
+  isSystemError,
+  type Obstacle,
+  Search,
+  staticResourcesPath,
+  withTemporaryFiles,
+} from "../../etcd-files/index.ts";
 import { latestTimeIn } from "./file-time.ts";
 
 /** opaque: encrypted or compressed in a way that hides whether it is a backup */

@@ -1,9 +1,7 @@
 /** The rules that compare the backups of a directory. */
 import { formatCount, plural } from "../../../base/text/numbers.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import { percent } from "../../findings/format.ts";
-import { notChecked, type Result } from "../../findings/result.ts";
-import { HOUR_MS } from "../../findings/thresholds.ts";
+import { HOUR_MS, notChecked, percent, type Result } from "../../findings/index.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import { duration } from "../check/rules/age.ts";
 import { NODE_SKEW_MS } from "../check/write-time.ts";

@@ -2,7 +2,7 @@
  * Finds the gaps in a schedule that is known only from the times of its backups. Retention thins out the oldest backups
  * first, so each pause is compared with the pauses before it.
  */
-import { DAY_MS, HOUR_MS } from "../../findings/thresholds.ts";
+import { DAY_MS, HOUR_MS } from "../../findings/index.ts";
 
 export interface Gap {
   readonly from: number;

@@ -9,7 +9,7 @@ import type { AddressInfo } from "node:net";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../../base/tls/certificate-authority.ts";
 import { kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import { Catalog } from "./catalog.ts";
 import { Handler, type HandlerOptions, USER } from "./handler.ts";

@@ -2,7 +2,7 @@
 import { lstatSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { isRunning } from "../../../base/platform/node/process-status.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 
 /** kubectl drops comments when it rewrites a file, so a file with this line has not been changed by it. */
 const FIRST_LINE = "# Written by quorum-lab backup serve, and valid only while it runs. Process ID: ";

@@ -8,7 +8,7 @@ import { ReadProblems } from "../get/read-problems.ts";
 import { ObjectSelector, type Selected, type Selectors } from "../get/select.ts";
 import type { BackupType } from "../get/served-type.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
-import { checkpoint } from "../../etcd-files/task.ts";
+import { checkpoint } from "../../etcd-files/index.ts";
 import type { Shape } from "./shape.ts";
 
 const BUFFERED_CHARACTERS_MAX = 16 * 1024 * 1024;

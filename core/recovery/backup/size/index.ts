@@ -1,7 +1,7 @@
 /** What fills a backup: bytes and counts by kind, namespace and key. No value is read. */
 import type { NamedUsage, SizeReport, Usage } from "../../../contract/backups.ts";
 import type { Backup } from "../backup.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { KeyGroups } from "./key-groups.ts";
 import { Largest } from "./largest.ts";
 import { PackedSize } from "./packed-size.ts";

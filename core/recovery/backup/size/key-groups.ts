@@ -1,7 +1,7 @@
 /** The two levels by which keys are grouped in `size`, and by which the Your cluster view filters them. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
 import type { Backup } from "../backup.ts";
-import type { RecordIndex } from "../../etcd-files/database/record-index.ts";
+import type { RecordIndex } from "../../etcd-files/index.ts";
 
 const HELM_RELEASE = "sh.helm.release.";
 const HELM_SECRETS = "secrets (Helm releases)";

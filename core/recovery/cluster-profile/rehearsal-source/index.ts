@@ -1,13 +1,10 @@
 /** Reads everything that a rehearsal needs to know about a backup. The result is small, and can be sent as JSON. */
 import type { CheckReport } from "../../../contract/backups.ts";
 import type { ClusterProfile } from "../../../contract/rehearsal.ts";
-import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { Backup } from "../../backup/backup.ts";
-import { checkBackup } from "../../backup/check/index.ts";
-import { isEncrypted } from "../../etcd-files/database/read-record.ts";
+import { isUnavailable, type Unavailable } from "../../findings/index.ts";
+import { BackupError, checkpoint, isEncrypted } from "../../etcd-files/index.ts";
+import { type Backup, checkBackup } from "../../backup/index.ts";
 import { detectProfile, type ProfileOptions } from "../detect-profile.ts";
-import { checkpoint } from "../../etcd-files/task.ts";
 import { chooseNamespace, type DeletedNamespace } from "./namespace.ts";
 
 export { type DeletedNamespace, exportedObjects } from "./namespace.ts";

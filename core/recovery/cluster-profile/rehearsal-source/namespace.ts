@@ -1,14 +1,12 @@
 /** Chooses the namespace that a rehearsal deletes, and finds what belongs to it. */
 import { parseAllDocuments } from "yaml";
 import { formatCount, plural } from "../../../base/text/numbers.ts";
-import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
+import { isUnavailable, type Unavailable } from "../../findings/index.ts";
 import { applyDefaults, type KubeObject, readObject, ShapeError, validate } from "../../../kubernetes/schema/index.ts";
 import { KUBERNETES_YAML, objectValue } from "../../../kubernetes/server/objects/yaml-object.ts";
 import { BUILT_IN, groupVersion } from "../../../kubernetes/server/served-type.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { Backup } from "../../backup/backup.ts";
-import { extractObjects } from "../../backup/extract/index.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
+import { type Backup, extractObjects } from "../../backup/index.ts";
 
 /** The API server refuses to delete the first three, and the cluster does not work without the others. */
 const SYSTEM = /^(default$|kube-|openshift)/;

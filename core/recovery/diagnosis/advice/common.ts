@@ -1,7 +1,6 @@
 /** What the advice for all causes shares. Commands have a placeholder in capitals for what the log does not show. */
 import type { Advice } from "./damage.ts";
-import { directoriesOf, proceduresFor, type Situation } from "../../procedures/index.ts";
-import { step } from "../../procedures/steps.ts";
+import { directoriesOf, proceduresFor, type Situation, step } from "../../procedures/index.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";
 import type { Facts } from "../logs/facts.ts";
 import { UNAFFECTED } from "../risk.ts";

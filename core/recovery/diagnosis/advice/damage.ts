@@ -1,6 +1,6 @@
 /** What to do, and what not to do, about a member whose files are damaged or no longer fit its cluster. */
 import type { Cause, FixStep } from "../../../contract/diagnosis.ts";
-import type { DamageId } from "../../data-directory/startup.ts";
+import type { DamageId } from "../../data-directory/index.ts";
 import { quorumStep, replaceSteps, salvageSteps, type Situation } from "../../procedures/index.ts";
 import type { Risk } from "../risk.ts";
 

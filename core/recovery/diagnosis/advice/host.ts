@@ -2,12 +2,12 @@
 import {
   directoriesOf,
   evidenceStep,
+  onlyIf,
   proceduresFor,
   quorumStep,
   replaceSteps,
   type Situation,
 } from "../../procedures/index.ts";
-import { onlyIf } from "../../procedures/steps.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";
 import { type Adviser, checkFilesAndStart, harmless, KEEP_DATA, onHost, startAndCheck, step } from "./common.ts";
 

@@ -1,8 +1,14 @@
 /** Advice for members that do not fit or reach their cluster. See https://etcd.io/docs/v3.5/op-guide/runtime-configuration/. */
 import { type Advice, replaceMemberAdvice } from "./damage.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";
-import { proceduresFor, quorumStep, replaceSteps, requestStep, type Situation } from "../../procedures/index.ts";
-import { onlyIf } from "../../procedures/steps.ts";
+import {
+  onlyIf,
+  proceduresFor,
+  quorumStep,
+  replaceSteps,
+  requestStep,
+  type Situation,
+} from "../../procedures/index.ts";
 import { type Adviser, anotherMember, checkFilesAndStart, harmless, type Observed, onHost, step } from "./common.ts";
 
 const NOT_NEW = "Do not set --initial-cluster-state=new to get past the error: that can start a second, empty cluster.";

@@ -1,5 +1,5 @@
 /** Advice for certificates. A rejected handshake is logged on both sides, so the log rarely shows whose certificate it is. */
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import type { Facts } from "../logs/facts.ts";
 import { proceduresFor, requestStep, type Situation } from "../../procedures/index.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";

@@ -1,12 +1,7 @@
 /** Whether two members of one cluster have the same data, as far as both of them go. */
 import { createHash } from "node:crypto";
-import { requestsOf } from "../../data-directory/lineage.ts";
-import { operationsOf, requestOf } from "../../data-directory/requests.ts";
-import type { Directory } from "../../data-directory/startup.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import { keyText } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { type Directory, operationsOf, requestOf, requestsOf } from "../../data-directory/index.ts";
+import { type BackupDatabase, checkpoint, keyText, type StoredRecord, type Task } from "../../etcd-files/index.ts";
 import type { DirectoryComparison } from "../../../contract/diagnosis.ts";
 
 export interface Agreement {

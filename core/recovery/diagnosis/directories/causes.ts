@@ -1,9 +1,9 @@
 /** The causes that data directories show: damaged files, and members that no longer fit their cluster. */
 import { type Advice, damagedFilesAdvice, replaceMemberAdvice } from "../advice/damage.ts";
 import { byNewest, type ClusterDirectories, isIntact } from "./cluster.ts";
-import type { Directory, Fault } from "../../data-directory/startup.ts";
+import type { Directory, Fault } from "../../data-directory/index.ts";
 import type { Cause, FixStep } from "../../../contract/diagnosis.ts";
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import { ALARM_ADVICE } from "../advice/alarms.ts";
 import { PROBLEMS } from "../logs/problems.ts";
 import type { Agreement } from "./agreement.ts";

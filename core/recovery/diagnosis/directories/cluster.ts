@@ -1,12 +1,9 @@
 /** What the data directories of one history say together: who its members are, and whether they can form a quorum. */
 import { posix } from "node:path";
 import type { Platform } from "../../../contract/platforms.ts";
-import type { StoredMember } from "../../etcd-files/database/metadata.ts";
+import { layoutOf, type StoredMember } from "../../etcd-files/index.ts";
 import type { MemberFacts, Situation } from "../../procedures/index.ts";
-import { layoutOf } from "../../etcd-files/member-files.ts";
-import type { Membership } from "../../data-directory/membership.ts";
-import type { Directory } from "../../data-directory/startup.ts";
-import { restorePoint } from "../../data-directory/wal-scan.ts";
+import { type Directory, type Membership, restorePoint } from "../../data-directory/index.ts";
 import { contains } from "./containment.ts";
 import type { Copy } from "./copies.ts";
 

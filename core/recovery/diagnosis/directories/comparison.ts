@@ -1,6 +1,6 @@
 /** Sums up several data directories: whether they are of one cluster, whether they agree, and which is the newest. */
 import { byNewest, type ClusterDirectories } from "./cluster.ts";
-import type { Directory } from "../../data-directory/startup.ts";
+import type { Directory } from "../../data-directory/index.ts";
 import type { DirectoryComparison } from "../../../contract/diagnosis.ts";
 import type { Agreement } from "./agreement.ts";
 import { divergence } from "./histories.ts";

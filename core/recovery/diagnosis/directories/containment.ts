@@ -2,10 +2,8 @@
  * Whether one member's files have everything that another's have. A quorum alone does not prove that: its members may
  * have restarted empty, or may be older copies.
  */
-import { hasEntry, requestsOf } from "../../data-directory/lineage.ts";
-import type { Directory } from "../../data-directory/startup.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import { type Directory, hasEntry, requestsOf } from "../../data-directory/index.ts";
+import type { BackupDatabase, StoredRecord } from "../../etcd-files/index.ts";
 
 /** @param holder an intact directory @returns undefined if the files do not show it */
 export function contains(holder: Directory, member: Directory): boolean | undefined {

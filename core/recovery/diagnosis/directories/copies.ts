@@ -2,7 +2,7 @@
  * Files can seem damaged when they are not: those of a running member are read or copied at different moments, and an
  * interrupted transfer lacks some. The fix for damage would then give up a healthy member.
  */
-import type { Directory, Fault } from "../../data-directory/startup.ts";
+import type { Directory, Fault } from "../../data-directory/index.ts";
 
 /** of-running-member: the log that was copied with it ends while etcd runs. incomplete: its archive is damaged. */
 export type Copy = "of-running-member" | "incomplete";

@@ -1,6 +1,5 @@
 /** Sorts data directories by the history that they belong to, which their IDs alone do not show. */
-import { beganAfter, hasEntry, requestsOf } from "../../data-directory/lineage.ts";
-import type { Directory } from "../../data-directory/startup.ts";
+import { beganAfter, type Directory, hasEntry, requestsOf } from "../../data-directory/index.ts";
 
 /** Only the WAL shows the history. A directory without one joins the first history whose members it lists. */
 export function groupByHistory(directories: readonly Directory[]): Directory[][] {

@@ -1,9 +1,6 @@
 /** Diagnoses data directories: whether etcd starts on each, how they compare, and what to do. */
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import { joinWalDirectories, type MemberFiles } from "../../etcd-files/member-files.ts";
-import { Observer } from "../../data-directory/observe.ts";
-import { type Directory, predictStart } from "../../data-directory/startup.ts";
-import type { Task } from "../../etcd-files/task.ts";
+import { BackupError, joinWalDirectories, type MemberFiles, type Task } from "../../etcd-files/index.ts";
+import { type Directory, Observer, predictStart } from "../../data-directory/index.ts";
 import type { Cause, DirectoryComparison, DirectoryReport, FixStep } from "../../../contract/diagnosis.ts";
 import { type Agreement, comparePairs, hasConfirmedValues } from "./agreement.ts";
 import { alarmCauses, damageCauses, disagreementCauses, removalCause, withLostData } from "./causes.ts";

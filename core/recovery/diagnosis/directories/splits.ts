@@ -1,7 +1,7 @@
 /** The cause for members that should be peers, but whose data has two histories. No majority decides between those. */
 import { plural } from "../../../base/text/numbers.ts";
 import type { Cause, Evidence, FixStep } from "../../../contract/diagnosis.ts";
-import type { Directory } from "../../data-directory/startup.ts";
+import type { Directory } from "../../data-directory/index.ts";
 import { quorumStep, replaceSteps, salvageSteps } from "../../procedures/index.ts";
 import { diffCommand } from "./causes.ts";
 import { byNewest, type ClusterDirectories } from "./cluster.ts";

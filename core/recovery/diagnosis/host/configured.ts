@@ -1,13 +1,20 @@
 /** The etcd that a host's manifests, units and distributions are set up to run. */
 import { hostname } from "node:os";
 import { posix } from "node:path";
-import { readConfigFiles } from "../../configuration/files.ts";
-import { pathOnHost, type Settings } from "../../configuration/settings.ts";
+import { pathOnHost, readConfigFiles, type Settings } from "../../configuration/index.ts";
 import { parseUnit, UnitFileError } from "../../../base/systemd/unit-file.ts";
-import type { Task } from "../../etcd-files/task.ts";
-import { type Location, LOCATIONS, POD_LOGS } from "../../procedures/locations.ts";
-import { configFile, dbDirectory, type Program } from "../../procedures/platforms/k3s.ts";
-import { MANIFESTS, PKI, STOPPED } from "../../procedures/platforms/kubeadm.ts";
+import type { Task } from "../../etcd-files/index.ts";
+import {
+  configFile,
+  dbDirectory,
+  type Location,
+  LOCATIONS,
+  MANIFESTS,
+  PKI,
+  POD_LOGS,
+  type Program,
+  STOPPED,
+} from "../../procedures/index.ts";
 import type { Host } from "./host.ts";
 import type { Installation } from "./installation.ts";
 

@@ -7,8 +7,8 @@ import { rootIn } from "../../../base/platform/confinement/server-process.ts";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { InputError } from "../../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../../base/platform/node/input-file.ts";
-import { isSystemError } from "../../etcd-files/backup-error.ts";
-import { journalArguments } from "../../procedures/locations.ts";
+import { isSystemError } from "../../etcd-files/index.ts";
+import { journalArguments } from "../../procedures/index.ts";
 
 const JOURNAL_BYTES_MAX = 256 * MEBIBYTE;
 

@@ -1,10 +1,8 @@
 /** Finds the logs and the data directory of this host's etcd, and adds them to the inputs. */
 import type { HostReport } from "../../../contract/diagnosis.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { Task } from "../../etcd-files/task.ts";
-import { argument } from "../../findings/format.ts";
-import { LOCATIONS, POD_LOGS } from "../../procedures/locations.ts";
-import { MANIFESTS } from "../../procedures/platforms/kubeadm.ts";
+import { BackupError, type Task } from "../../etcd-files/index.ts";
+import { argument } from "../../findings/index.ts";
+import { LOCATIONS, MANIFESTS, POD_LOGS } from "../../procedures/index.ts";
 import type { DiagnosisInput, Inputs } from "../inputs.ts";
 import { ConfiguredEtcd } from "./configured.ts";
 import type { Host } from "./host.ts";

@@ -1,5 +1,5 @@
 /** Reads one file as a stream, and separates the members whose lines it has. */
-import type { Chunks } from "../../etcd-files/input/chunks.ts";
+import type { Chunks } from "../../etcd-files/index.ts";
 import { factOf } from "./facts.ts";
 import { Matcher } from "./match.ts";
 import { type MemberLog, MemberLogBuilder } from "./member-log.ts";

@@ -1,6 +1,6 @@
 /** Groups the changes that follow from another change. */
 import type { HistoryChange, HistoryEntry } from "../../../contract/backup-history.ts";
-import { DEFINITIONS } from "../../backup/objects/resources.ts";
+import { DEFINITIONS } from "../../backup/index.ts";
 import type { Facts } from "./facts.ts";
 
 /** A Deployment's default progress deadline. Later changes to what an object owns have other causes. */

@@ -4,7 +4,7 @@ import type { InferredTime } from "../../../contract/backup-history.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import { LAST_APPLIED } from "../../backup/extract/clean.ts";
+import { LAST_APPLIED } from "../../backup/index.ts";
 
 interface Manager {
   readonly name: string;

@@ -1,11 +1,15 @@
 /** Which changes a history lists. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { selects } from "../../../kubernetes/server/http/list-options.ts";
-import { parseSelectors, type Selectors } from "../../backup/get/select.ts";
-import { resolveTargets, type TargetWords } from "../../backup/get/targets.ts";
-import type { ObjectStore } from "../../backup/objects/object-store.ts";
+import {
+  type ObjectStore,
+  parseSelectors,
+  resolveTargets,
+  type Selectors,
+  type TargetWords,
+} from "../../backup/index.ts";
 
 export interface HistoryFilter {
   /** with its Namespace object; undefined: all */

@@ -1,12 +1,8 @@
 /** Lists what changed, in the order of the revisions. */
 import type { HistoryChange, HistoryReport } from "../../../contract/backup-history.ts";
 import type { BackupObjectName } from "../../../contract/backups.ts";
-import { UNKNOWN_OR_ABSENT } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
-import type { Backup } from "../../backup/backup.ts";
-import { diffObject } from "../../backup/diff/index.ts";
-import { routineGroup } from "../../backup/objects/routine.ts";
+import { checkpoint, type StoredRecord, type Task, UNKNOWN_OR_ABSENT } from "../../etcd-files/index.ts";
+import { type Backup, diffObject, routineGroup } from "../../backup/index.ts";
 import { Cascades } from "./cascades.ts";
 import { type Clock, clockOf } from "../times/clock.ts";
 import { type Facts, factsOf, isStatusUpdate, managerOf } from "./facts.ts";

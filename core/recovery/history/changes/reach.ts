@@ -1,9 +1,7 @@
 /** Says how far back a history reaches, what is missing before that, and how exact its times are. */
 import { plural } from "../../../base/text/numbers.ts";
 import type { HistoryReach } from "../../../contract/backup-history.ts";
-import { gapsAt, type Reach } from "../../backup/reach.ts";
-import type { Backup } from "../../backup/backup.ts";
-import { someOf } from "../../backup/extract/notes.ts";
+import { type Backup, gapsAt, type Reach, someOf } from "../../backup/index.ts";
 import type { Clock } from "../times/clock.ts";
 import { firstRevision, whyNoTimes } from "../times/moment.ts";
 

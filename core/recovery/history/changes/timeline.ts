@@ -2,10 +2,10 @@
 import { isDeepStrictEqual } from "node:util";
 import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../../contract/backup-history.ts";
 import type { TimelineOverview, TimelineRow, TimelineSearch, TimelineSpan } from "../../../contract/backup-timeline.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { isDeletion } from "./cascades.ts";
 import { barsOver } from "./histogram.ts";
-import { wordMatcher } from "../../backup/browse/search.ts";
+import { wordMatcher } from "../../backup/index.ts";
 
 interface Match {
   /** its position among all changes, so those of its cascade have the next IDs */

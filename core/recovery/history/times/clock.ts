@@ -4,9 +4,8 @@
  * the second renewal after it, however slow etcd was.
  */
 import type { InferredTime } from "../../../contract/backup-history.ts";
-import type { Task } from "../../etcd-files/task.ts";
-import type { Backup } from "../../backup/backup.ts";
-import type { ObjectStore } from "../../backup/objects/object-store.ts";
+import type { Task } from "../../etcd-files/index.ts";
+import type { Backup, ObjectStore } from "../../backup/index.ts";
 import { readRenewals, type Renewal, type Writer } from "./renewals.ts";
 
 /** How many renewals on each side of a revision are compared. In a small cluster, they span about a minute. */

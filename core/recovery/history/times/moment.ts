@@ -1,9 +1,7 @@
 /** Finds the revision of a time. */
 import { plural } from "../../../base/text/numbers.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { Task } from "../../etcd-files/task.ts";
-import type { Backup } from "../../backup/backup.ts";
-import { routineGroup } from "../../backup/objects/routine.ts";
+import { BackupError, type Task } from "../../etcd-files/index.ts";
+import { type Backup, routineGroup } from "../../backup/index.ts";
 import { type Clock, clockOf } from "./clock.ts";
 import { LEASES } from "./renewals.ts";
 import { localTime, parseTime, TIME_FORMS, timeText, zoneAt } from "./time-text.ts";

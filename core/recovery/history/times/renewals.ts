@@ -1,8 +1,7 @@
 /** The renewals of Kubernetes' Leases in a history. etcd stores no time, but each renewal has that of its writer. */
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import type { Backup } from "../../backup/backup.ts";
-import { WITHOUT_MANAGED_FIELDS } from "../../backup/get/needed-fields.ts";
+import { type Backup, WITHOUT_MANAGED_FIELDS } from "../../backup/index.ts";
 
 export const LEASES = "leases.coordination.k8s.io";
 

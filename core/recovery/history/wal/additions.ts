@@ -1,7 +1,5 @@
 /** Adds records to a database's index whose values are elsewhere: in the WAL, in another database, or in memory. */
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import { isUnknown } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import { type BackupDatabase, isUnknown, type StoredRecord } from "../../etcd-files/index.ts";
 import type { ReadValue } from "./compares.ts";
 import type { LoggedValue, StoredValue } from "./key-states.ts";
 

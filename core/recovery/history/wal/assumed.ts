@@ -1,7 +1,7 @@
 /** What would be different now if an open request had had the other result. */
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import { EMPTY } from "../../../base/proto/wire.ts";
-import { type KeySpan, operationsOf } from "../../data-directory/requests.ts";
+import { type KeySpan, operationsOf } from "../../data-directory/index.ts";
 import type { KeyStates } from "./key-states.ts";
 
 export class Assumed {

@@ -1,12 +1,16 @@
 /** The value that a key had before its first write in the history. */
 import { isRevision, mainOf } from "../../../etcd/mvcc/revision.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import { PageFile } from "../../etcd-files/database/page-file.ts";
-import { encodingOf, keyText, UNKNOWN, UNKNOWN_OR_ABSENT } from "../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
-import type { Task } from "../../etcd-files/task.ts";
-import { allLeaves } from "../../salvage/database/loose-pages.ts";
-import { endOf, validRecords } from "../../salvage/database/slices.ts";
+import {
+  type BackupDatabase,
+  encodingOf,
+  keyText,
+  PageFile,
+  type StoredRecord,
+  type Task,
+  UNKNOWN,
+  UNKNOWN_OR_ABSENT,
+} from "../../etcd-files/index.ts";
+import { allLeaves, endOf, validRecords } from "../../salvage/index.ts";
 import type { Additions } from "./additions.ts";
 import type { Write } from "./effects.ts";
 

@@ -2,8 +2,8 @@
 import type { Compare, PutRequest, RequestOp, TxnRequest } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import { EMPTY } from "../../../base/proto/wire.ts";
-import { type KeySpan, operationsOf } from "../../data-directory/requests.ts";
-import { encodingOf } from "../../etcd-files/database/read-record.ts";
+import { type KeySpan, operationsOf } from "../../data-directory/index.ts";
+import { encodingOf } from "../../etcd-files/index.ts";
 import { comparesHold, type ReadValue, stateIfHolds } from "./compares.ts";
 import type { KeyState, KeyStates, Version } from "./key-states.ts";
 

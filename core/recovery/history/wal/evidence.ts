@@ -1,10 +1,15 @@
 /** What the database and the WAL show about the revisions of the WAL's entries. */
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
-import { expectedRevision, fingerprint, operationsOf } from "../../data-directory/requests.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import { encodingOf, isEncrypted, keyText } from "../../etcd-files/database/read-record.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { expectedRevision, fingerprint, operationsOf } from "../../data-directory/index.ts";
+import {
+  type BackupDatabase,
+  checkpoint,
+  encodingOf,
+  isEncrypted,
+  keyText,
+  type Task,
+} from "../../etcd-files/index.ts";
 
 /** The revisions that the transactions on one key expect, in the order of the WAL. */
 interface Expectations {

@@ -1,15 +1,18 @@
 /** Extends the history of a database with the writes of its WAL, and with an older snapshot. */
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
-import type { BackupSource } from "../../etcd-files/source.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import {
+  type BackupDatabase,
+  type BackupSource,
+  checkpoint,
+  type StoredRecord,
+  type Task,
+} from "../../etcd-files/index.ts";
 import { Additions } from "./additions.ts";
 import type { ReadValue } from "./compares.ts";
 import { addEarlierValues } from "./earlier-values.ts";
 import type { Write } from "./effects.ts";
 import type { Numbered } from "./numbering.ts";
 import { checkOlderSnapshot } from "./older-snapshot.ts";
-import { DATABASE_ONLY, type Reach } from "../../backup/reach.ts";
+import { DATABASE_ONLY, type Reach } from "../../backup/index.ts";
 import { readWalHistory } from "./read.ts";
 
 const readStored: ReadValue = (value) => ("record" in value ? value.database.value(value.record) : Buffer.alloc(0));

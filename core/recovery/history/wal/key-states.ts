@@ -1,8 +1,7 @@
 /** What is known about each key and lease at one entry of the WAL. */
-import type { KeySpan } from "../../data-directory/requests.ts";
+import type { KeySpan } from "../../data-directory/index.ts";
 import { keyBytes, keyRange, keyString } from "../../../etcd/mvcc/key-range.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import type { StoredRecord } from "../../etcd-files/database/record-index.ts";
+import type { BackupDatabase, StoredRecord } from "../../etcd-files/index.ts";
 import type { Evidence } from "./evidence.ts";
 
 /** A put in the WAL: `position` counts the puts of all branches of its entry. */

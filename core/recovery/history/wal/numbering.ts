@@ -1,10 +1,9 @@
 /** Gives the writes of a WAL their revisions. The README says why the result is right. */
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
-import { changesAlarms, requestOf } from "../../data-directory/requests.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
-import type { ClusterLog } from "../../salvage/log/cluster-log.ts";
+import { changesAlarms, requestOf } from "../../data-directory/index.ts";
+import { type BackupDatabase, checkpoint, type Task } from "../../etcd-files/index.ts";
+import type { ClusterLog } from "../../salvage/index.ts";
 import { Assumed } from "./assumed.ts";
 import type { ReadValue } from "./compares.ts";
 import { applyEffect, type Effect, effectOf, forgetTargets, type Write } from "./effects.ts";

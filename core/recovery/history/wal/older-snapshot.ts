@@ -1,7 +1,5 @@
 /** Whether a snapshot is an earlier state of the same history. A cluster uses revisions again after a restore. */
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { BackupSource } from "../../etcd-files/source.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { BackupError, type BackupSource, checkpoint, type Task } from "../../etcd-files/index.ts";
 
 /** Two new clusters can have the same keys at the same revisions, but their values have other UIDs. */
 const VALUES_COMPARED = 200;

@@ -1,18 +1,19 @@
 /** Reads a member's WAL for the history, and numbers its writes. */
 import { goError } from "../../../base/platform/errno-text.ts";
-import { operationsOf, requestOf } from "../../data-directory/requests.ts";
-import { WalReader } from "../../data-directory/wal-reader.ts";
-import { scanWal } from "../../data-directory/wal-scan.ts";
+import { operationsOf, requestOf, scanWal, WalReader } from "../../data-directory/index.ts";
 import { parseSegmentName } from "../../../etcd/wal/segment-name.ts";
-import { BackupError, isSystemError } from "../../etcd-files/backup-error.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import type { MemberFiles } from "../../etcd-files/member-files.ts";
-import type { Task } from "../../etcd-files/task.ts";
-import { ClusterLog, wasRestored } from "../../salvage/log/cluster-log.ts";
+import {
+  type BackupDatabase,
+  BackupError,
+  isSystemError,
+  type MemberFiles,
+  type Task,
+} from "../../etcd-files/index.ts";
+import { ClusterLog, wasRestored } from "../../salvage/index.ts";
 import type { ReadValue } from "./compares.ts";
 import { Evidence } from "./evidence.ts";
 import { type Checkpoint, type Numbered, numberWrites } from "./numbering.ts";
-import type { WalLimit } from "../../backup/reach.ts";
+import type { WalLimit } from "../../backup/index.ts";
 import { Refusals } from "./refusals.ts";
 
 /** Each takes about 400 bytes of memory. Five files of a Kubernetes cluster have about 500,000. */

@@ -1,7 +1,7 @@
 /** When a member refused writes for a reason other than their own conditions. */
 import { AlarmRequest_AlarmAction, AlarmType } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
-import { changesAlarms, operationsOf } from "../../data-directory/requests.ts";
+import { changesAlarms, operationsOf } from "../../data-directory/index.ts";
 
 interface AlarmChange {
   readonly index: number;

@@ -1,5 +1,5 @@
 /** Asks the members for hashes that can be compared, although clients write and compact meanwhile. */
-import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
+import { isUnavailable, type Unavailable } from "../../findings/index.ts";
 import { areComparable } from "../hashes.ts";
 import type { KeyHash } from "../observation.ts";
 import type { MemberClient } from "./member-client.ts";

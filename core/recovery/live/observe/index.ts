@@ -3,7 +3,7 @@ import { StatusError } from "../../../base/proto/errors.ts";
 import { certificatesIn } from "../../../base/tls/chain-problem.ts";
 import { noTls, readTlsFile } from "../../../base/tls/tls-info.ts";
 import type { User } from "../../../etcd/client/index.ts";
-import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
+import { isUnavailable, type Unavailable } from "../../findings/index.ts";
 import { isSameAddress } from "../addresses.ts";
 import type { Answer, Etcdctl, Failure, KeyHash, Metrics, Observation, Sample } from "../observation.ts";
 import { atOneIndex } from "../revisions.ts";

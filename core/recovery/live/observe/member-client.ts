@@ -10,7 +10,7 @@ import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { noTls, type TlsInfo } from "../../../base/tls/tls-info.ts";
 import { type Endpoint, parseEndpoint } from "../../../etcd/client/endpoint.ts";
 import { type CallOptions, Client, connect, type MemberChannel, type User } from "../../../etcd/client/index.ts";
-import type { Unavailable } from "../../findings/unavailable.ts";
+import type { Unavailable } from "../../findings/index.ts";
 import type { KeyHash, ListedMember, Metrics, Position, Sample, Status } from "../observation.ts";
 import { causeOf, isEtcdError } from "./failure.ts";
 import { fetchMetrics } from "./metrics.ts";

@@ -7,7 +7,7 @@ import { plainAddressBook } from "../../../base/platform/address-book.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import type { TlsInfo } from "../../../base/tls/tls-info.ts";
 import { dialOptions, type Endpoint, parseEndpoint } from "../../../etcd/client/endpoint.ts";
-import type { Unavailable } from "../../findings/unavailable.ts";
+import type { Unavailable } from "../../findings/index.ts";
 import type { Metrics } from "../observation.ts";
 
 /** etcd's extensive metrics take less than 1 MB. */

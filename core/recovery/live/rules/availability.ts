@@ -1,8 +1,7 @@
 /** Rules on whether the cluster serves requests: endpoints, quorum, leader and cluster ID. */
 import { plural } from "../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../findings/result.ts";
-import { asFix, proceduresFor } from "../../procedures/index.ts";
-import { step } from "../../procedures/steps.ts";
+import { notChecked, type Result } from "../../findings/index.ts";
+import { asFix, proceduresFor, step } from "../../procedures/index.ts";
 import type { Cluster, VoterState } from "../cluster.ts";
 import { failuresTolerated, linkBetween, type LinkState, pairsOf } from "../links.ts";
 import type { ListedMember } from "../observation.ts";

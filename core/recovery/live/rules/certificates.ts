@@ -1,6 +1,5 @@
 /** The rule on the expiry of the certificates that the check saw. Peer certificates are not among them. */
-import { controlPlaneExpiry, Expiries } from "../../findings/expiry.ts";
-import type { Result } from "../../findings/result.ts";
+import { controlPlaneExpiry, Expiries, type Result } from "../../findings/index.ts";
 import { renewalFix } from "../../procedures/index.ts";
 import type { Cluster } from "../cluster.ts";
 

@@ -1,9 +1,7 @@
 /** The rule on whether the members have the same data: their revisions at one applied index, and their hashes. */
 import { plural } from "../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../findings/result.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
-import { asFix, quorumStep, replaceSteps } from "../../procedures/index.ts";
-import { sentences, step } from "../../procedures/steps.ts";
+import { isUnavailable, notChecked, type Result } from "../../findings/index.ts";
+import { asFix, quorumStep, replaceSteps, sentences, step } from "../../procedures/index.ts";
 import type { Cluster } from "../cluster.ts";
 import { areComparable } from "../hashes.ts";
 import { pairsOf } from "../links.ts";

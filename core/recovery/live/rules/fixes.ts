@@ -1,5 +1,5 @@
 /** The parts of fixes that depend on the state of the cluster. */
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import type { MemberFacts, Situation } from "../../procedures/index.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Answer } from "../observation.ts";

@@ -1,9 +1,7 @@
 /** Rules on the latency of disks and peers, from histograms that cover the whole life of each member's process. */
 import { formatSpan } from "../../../base/schedule/time-span.ts";
 import { formatCount, plural } from "../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../findings/result.ts";
-import { HOUR_MS } from "../../findings/thresholds.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { HOUR_MS, isUnavailable, notChecked, type Result } from "../../findings/index.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Histogram, Metrics } from "../observation.ts";
 

@@ -1,8 +1,7 @@
 /** Rules on what only the members' metrics show about the cluster: links between peers, and elections. */
 import { formatSpan } from "../../../base/schedule/time-span.ts";
 import { plural } from "../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../findings/result.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
+import { isUnavailable, notChecked, type Result } from "../../findings/index.ts";
 import type { Cluster } from "../cluster.ts";
 import { linkBetween, pairsOf } from "../links.ts";
 

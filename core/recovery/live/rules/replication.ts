@@ -1,7 +1,6 @@
 /** Rules on whether the members agree: their position in the Raft log, and their member lists. */
 import { formatCount, plural } from "../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../findings/result.ts";
-import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../findings/thresholds.ts";
+import { MEMBERS_MAX, MEMBERS_THRESHOLD, notChecked, type Result } from "../../findings/index.ts";
 import type { Cluster } from "../cluster.ts";
 import { linkBetween } from "../links.ts";
 import type { ListedMember, Sample } from "../observation.ts";

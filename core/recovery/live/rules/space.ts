@@ -1,19 +1,19 @@
 /** Rules on the members' databases: alarms, quota and fragmentation. */
 import { formatBytes } from "../../../base/text/numbers.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";
-import { limitText, percent } from "../../findings/format.ts";
-import type { Result } from "../../findings/result.ts";
 import {
   DEFAULT_QUOTA,
   FRAGMENTATION_THRESHOLD,
   isFragmented,
+  isUnavailable,
+  limitText,
+  percent,
   QUOTA_ERROR,
   QUOTA_THRESHOLD,
   QUOTA_WARNING,
-} from "../../findings/thresholds.ts";
-import { isUnavailable } from "../../findings/unavailable.ts";
-import { DEFRAGMENT, defragmentOffline } from "../../procedures/etcdctl.ts";
-import { asFix, proceduresFor } from "../../procedures/index.ts";
+  type Result,
+} from "../../findings/index.ts";
+import { asFix, DEFRAGMENT, defragmentOffline, proceduresFor } from "../../procedures/index.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Answer } from "../observation.ts";
 import { etcdctl, onceQuorate, QUORUM_FIRST, situationOf } from "./fixes.ts";

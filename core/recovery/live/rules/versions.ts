@@ -1,6 +1,5 @@
 /** Rules on the members' etcd versions: skew, and releases with known bugs. */
-import { knownBugs } from "../../findings/known-bugs.ts";
-import { notChecked, type Result } from "../../findings/result.ts";
+import { knownBugs, notChecked, type Result } from "../../findings/index.ts";
 import type { Cluster } from "../cluster.ts";
 
 const RELEASE = /^3\.(\d+)\.\d+/;

@@ -3,7 +3,7 @@
  * bitnami/etcd/3.6/debian-12/rootfs/opt/bitnami/scripts/libetcd.sh, and bitnami/charts, bitnami/etcd/templates.
  */
 import { quote } from "../../../base/text/shell-quote.ts";
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import { ownClient, removeMember } from "../etcdctl.ts";
 import type { Procedures } from "../procedures.ts";
 import type { MemberFacts } from "../situation.ts";

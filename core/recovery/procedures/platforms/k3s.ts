@@ -5,7 +5,7 @@
 import { quote } from "../../../base/text/shell-quote.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";
 import { PLATFORM_NAMES } from "../../../contract/platforms.ts";
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import { accessWith, inEtcdContainer, onLocalhost, ownClient, whereToRun } from "../etcdctl.ts";
 import type { Procedures } from "../procedures.ts";
 import type { MemberFacts, Situation } from "../situation.ts";

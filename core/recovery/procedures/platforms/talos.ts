@@ -1,7 +1,7 @@
 /** Talos, whose nodes have no shell. The commands are from its pages on disaster recovery and on etcd's maintenance. */
 import { quote } from "../../../base/text/shell-quote.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import type { Procedures, Request, Target } from "../procedures.ts";
 import type { MemberFacts, Situation } from "../situation.ts";
 import { chain, diagnosed, follow, hostOf, sentences, step, subject, voters } from "../steps.ts";

@@ -1,7 +1,7 @@
 /** What differs between the platforms on which the operator runs etcd's own tools. */
 import { posix } from "node:path";
 import type { FixStep } from "../../../contract/diagnosis.ts";
-import { argument } from "../../findings/format.ts";
+import { argument } from "../../findings/index.ts";
 import type { Client } from "../etcdctl.ts";
 import type { Procedures } from "../procedures.ts";
 import type { MemberFacts, Situation } from "../situation.ts";

@@ -4,7 +4,7 @@
  * Open the lab with the plan's shape, in a subdirectory of `LabCatalog.temporaryDirectory`, and call `configure` before
  * `start`. To keep it, close it and pass its directory and its real etcd to `LabCatalog.adopt`.
  */
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import { ETCD_RELEASES, minorOf } from "../../../base/platform/etcd-versions.ts";
 import { plural } from "../../../base/text/numbers.ts";
 import {

@@ -1,5 +1,5 @@
 /** Brings a namespace back through the API server, without a rollback of etcd. */
-import { fieldManagersCommand } from "../../backup/extract/field-managers.ts";
+import { fieldManagersCommand } from "../../backup/index.ts";
 import { code } from "../../../base/text/markdown.ts";
 import { backupName } from "./backup-file.ts";
 import { continued, localPath, on, quote, WORKSTATION_DIRECTORY } from "./shell.ts";

@@ -1,8 +1,7 @@
 /** etcdctl and etcdutl, as a member's host runs them. */
 import { code } from "../../../base/text/markdown.ts";
 import type { ClusterProfile, MemberProfile } from "../../../contract/rehearsal.ts";
-import { ETCD_CONTAINER_LOG } from "../../procedures/platforms/kubeadm.ts";
-import { journalOf } from "../../procedures/platforms/systemd.ts";
+import { ETCD_CONTAINER_LOG, journalOf } from "../../procedures/index.ts";
 import { quote } from "./shell.ts";
 import type { BackupFacts } from "./step.ts";
 

@@ -1,6 +1,6 @@
 /** Renews the certificates that kubeadm has issued. etcd reads them for each connection, so it has a quorum again before any restart. */
 import { posix } from "node:path";
-import { PKI as DEFAULT_PKI, RENEW_ALL } from "../../procedures/platforms/kubeadm.ts";
+import { PKI as DEFAULT_PKI, RENEW_ALL } from "../../procedures/index.ts";
 import { START_CONTROL_PLANE, START_WITHOUT_WAITING, STOP_CONTROL_PLANE } from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { orReadLog, preflightStep } from "./shared-steps.ts";

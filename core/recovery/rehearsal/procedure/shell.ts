@@ -1,10 +1,10 @@
 /** Builds command lines. Every name, path and URL can come from a backup, so each goes through `quote`. */
 import { quote as quotePrintable } from "../../../base/text/shell-quote.ts";
 import { traceQuoted } from "../../../userland/shell/quote.ts";
-import { chain } from "../../procedures/steps.ts";
+import { chain } from "../../procedures/index.ts";
 import type { Action } from "./step.ts";
 
-export { chain, continued } from "../../procedures/steps.ts";
+export { chain, continued } from "../../procedures/index.ts";
 
 /** On every member's host: the snapshot, and copies of edited files. */
 export const HOST_DIRECTORY = "/var/backups/etcd-recovery";

@@ -1,7 +1,7 @@
 /** Restores every member from the backup. The restore comes first, so a wrong file or tool is found while nothing has stopped. */
 import { code } from "../../../base/text/markdown.ts";
-import { restoreTool, REVISION_BUMP } from "../../findings/restore.ts";
-import { restoreCommand } from "../../procedures/restore-command.ts";
+import { restoreTool, REVISION_BUMP } from "../../findings/index.ts";
+import { restoreCommand } from "../../procedures/index.ts";
 import { databasePath, unpack } from "./backup-file.ts";
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
 import { clusterToken, minorVersion } from "./etcd-tools.ts";

@@ -3,7 +3,7 @@ import { code, plain, table } from "../../../base/text/markdown.ts";
 import { formatBytes } from "../../../base/text/numbers.ts";
 import type { Finding } from "../../../contract/backups.ts";
 import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../../contract/rehearsal.ts";
-import { firstWithBump, restoreTool } from "../../findings/restore.ts";
+import { firstWithBump, restoreTool } from "../../findings/index.ts";
 import { UNPACKERS } from "../procedure/backup-file.ts";
 import { minorVersion } from "../procedure/etcd-tools.ts";
 import type { RunbookInput } from "./input.ts";

@@ -1,8 +1,8 @@
 /** The section on etcdctl and etcdutl, for an etcd that runs as a static pod. A unit's host has them from its installation. */
 import { codeBlock } from "../../../base/text/markdown.ts";
 import type { ClusterProfile } from "../../../contract/rehearsal.ts";
-import { restoreTool } from "../../findings/restore.ts";
-import { TOOLS_FROM_RUNNING_ETCD, toolsFromImage } from "../../procedures/tools-from-image.ts";
+import { restoreTool } from "../../findings/index.ts";
+import { TOOLS_FROM_RUNNING_ETCD, toolsFromImage } from "../../procedures/index.ts";
 import { minorVersion } from "../procedure/etcd-tools.ts";
 
 export const TOOLS_LINK = "[get etcd's tools](#get-etcds-tools)";

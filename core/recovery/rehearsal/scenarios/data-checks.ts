@@ -1,5 +1,5 @@
 /** Checks that the lab's etcd has the data of the backup, and what was written after it. */
-import { addToTally, type KeyTally, type RehearsalSource } from "../../cluster-profile/rehearsal-source/index.ts";
+import { addToTally, type KeyTally, type RehearsalSource } from "../../cluster-profile/index.ts";
 import { formatCount, plural } from "../../../base/text/numbers.ts";
 import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
 import { bad, good, short, type Verdict } from "../../../drills/checks/verdict.ts";

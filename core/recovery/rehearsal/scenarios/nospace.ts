@@ -1,5 +1,5 @@
 /** The history of one key has filled the database, and etcd has raised the NOSPACE alarm. */
-import type { RehearsalSource } from "../../cluster-profile/rehearsal-source/index.ts";
+import type { RehearsalSource } from "../../cluster-profile/index.ts";
 import { formatBytes } from "../../../base/text/numbers.ts";
 import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
 import { statuses } from "../../../drills/checks/queries.ts";

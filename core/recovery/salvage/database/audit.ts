@@ -1,6 +1,6 @@
 /** One pass over a tree's records that checks them against each other, the log and the other members. */
 import { keyString } from "../../../etcd/mvcc/key-range.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import type { ClusterLog } from "../log/cluster-log.ts";
 import type { LoggedPuts } from "../log/logged-puts.ts";
 import { ALL_REVISIONS, complement, FIRST_WRITE, only, type Ranges, union, within } from "../ranges.ts";

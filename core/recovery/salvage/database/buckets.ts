@@ -7,9 +7,7 @@ import { leaseKey } from "../../../etcd/lease/lease.ts";
 import { decodeMember } from "../../../etcd/membership/member.ts";
 import { keyBytes } from "../../../etcd/mvcc/key-range.ts";
 import { isRevision } from "../../../etcd/mvcc/revision.ts";
-import type { BucketEntries } from "../../etcd-files/database/metadata.ts";
-import { bucketEntries } from "../../etcd-files/database/scan.ts";
-import type { TreeRoot, TreeWalk } from "../../etcd-files/database/tree-walk.ts";
+import { type BucketEntries, bucketEntries, type TreeRoot, type TreeWalk } from "../../etcd-files/index.ts";
 
 export interface Buckets {
   readonly entries: ReadonlyMap<BucketName, BucketEntries>;

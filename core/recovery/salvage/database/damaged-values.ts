@@ -1,5 +1,5 @@
 /** Signs that a part of a value did not reach the disk. bbolt has no checksums, so its page still looks valid. */
-import { encodingOf } from "../../etcd-files/database/read-record.ts";
+import { encodingOf } from "../../etcd-files/index.ts";
 import { endOf, type LeafRecord } from "./slices.ts";
 
 const SECTOR_BYTES = 512;

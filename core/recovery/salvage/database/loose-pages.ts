@@ -1,9 +1,15 @@
 /** Looks at every page of a file, for the leaves that no tree leads to. Free pages keep their content until reused. */
 import { BUCKET_FLAG, Page } from "../../../etcd/bbolt/page.ts";
-import type { PageFile } from "../../etcd-files/database/page-file.ts";
-import { encodingOf, isEncrypted } from "../../etcd-files/database/read-record.ts";
-import { type TreeRoot, treeRootOf, TreeWalk } from "../../etcd-files/database/tree-walk.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import {
+  checkpoint,
+  encodingOf,
+  isEncrypted,
+  type PageFile,
+  type Task,
+  type TreeRoot,
+  treeRootOf,
+  TreeWalk,
+} from "../../etcd-files/index.ts";
 import { complement, only, type Ranges, type RevisionRange, union, within } from "../ranges.ts";
 import { NO_BUCKETS, OTHER_BUCKETS, readBuckets } from "./buckets.ts";
 import { inOrder, type LeafRecord, type Slice, sliceOf, validRecords } from "./slices.ts";

@@ -3,8 +3,7 @@ import { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { WireError } from "../../../base/proto/wire.ts";
 import { Page, readPageHeader } from "../../../etcd/bbolt/page.ts";
 import { isRevision, isTombstone, mainOf, subOf } from "../../../etcd/mvcc/revision.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import type { PageFile } from "../../etcd-files/database/page-file.ts";
+import { BackupError, type PageFile } from "../../etcd-files/index.ts";
 import type { RevisionRange } from "../ranges.ts";
 
 /** Those of a leaf's first `count` records that are in the range. */

@@ -1,11 +1,16 @@
 /** One committed state of a database, as far as the tree of a meta page leads to it. */
 import { Page, PAGE_HEADER_BYTES, readPageHeader } from "../../../etcd/bbolt/page.ts";
 import { mainOf, isRevision, subOf } from "../../../etcd/mvcc/revision.ts";
-import { type EtcdMetadata, readMetadata } from "../../etcd-files/database/metadata.ts";
-import type { PageFile } from "../../etcd-files/database/page-file.ts";
-import { bucketRoots } from "../../etcd-files/database/scan.ts";
-import { type KeyRange, TreeWalk } from "../../etcd-files/database/tree-walk.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import {
+  bucketRoots,
+  checkpoint,
+  type EtcdMetadata,
+  type KeyRange,
+  type PageFile,
+  readMetadata,
+  type Task,
+  TreeWalk,
+} from "../../etcd-files/index.ts";
 import { ALL_REVISIONS, FIRST_WRITE, type Ranges, type RevisionRange, union } from "../ranges.ts";
 import { type Buckets, readBuckets } from "./buckets.ts";
 import { type Slice, sliceOf, validRecords } from "./slices.ts";

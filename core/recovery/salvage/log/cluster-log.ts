@@ -1,10 +1,15 @@
 /** The Raft log of a cluster, pieced together from its members' WALs, and what shows that an entry was committed. */
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
-import { type EntryRun, lastIndexOf, type LogPosition, termAt } from "../../data-directory/wal-runs.ts";
-import { restorePoint } from "../../data-directory/wal-scan.ts";
+import {
+  type EntryRun,
+  lastIndexOf,
+  type LogPosition,
+  restorePoint,
+  termAt,
+  type WalReader,
+} from "../../data-directory/index.ts";
 import { type Ranges, union } from "../ranges.ts";
 import { LogCut } from "./cuts.ts";
-import type { WalReader } from "../../data-directory/wal-reader.ts";
 
 interface Source {
   readonly wal: WalReader;

@@ -4,9 +4,7 @@
  * new entries up to its index. The WAL records neither that index nor the release.
  */
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
-import type { Overwrite } from "../../data-directory/wal-runs.ts";
-import { changesAlarms, isWrite, requestOf } from "../../data-directory/requests.ts";
-import type { WalReader } from "../../data-directory/wal-reader.ts";
+import { changesAlarms, isWrite, type Overwrite, requestOf, type WalReader } from "../../data-directory/index.ts";
 
 export class LogCut {
   /** of the first dropped entry, and of the entry that replaced it */

@@ -1,9 +1,8 @@
 /** Recognizes a database that was copied back beside the WAL of another history, also if it is ahead of that WAL. */
-import { termAt } from "../../data-directory/wal-runs.ts";
+import { canWrite, changesAlarms, requestOf, termAt } from "../../data-directory/index.ts";
 import type { Candidate } from "../candidates.ts";
 import { recordsOf } from "../database/slices.ts";
 import { ClusterLog, wasBootstrapped } from "./cluster-log.ts";
-import { canWrite, changesAlarms, requestOf } from "../../data-directory/requests.ts";
 
 export function contradictsOwnWal(base: Candidate): boolean {
   return hasEarlierTerm(base) || beginsDifferently(base);

@@ -1,8 +1,8 @@
 /** The entries of a log that concern users, roles and leases. They are few, so they are kept in memory. */
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import type { ClusterLog } from "./cluster-log.ts";
-import { changesAlarms, changesAuth, leaseIdOf, requestOf } from "../../data-directory/requests.ts";
+import { changesAlarms, changesAuth, leaseIdOf, requestOf } from "../../data-directory/index.ts";
 
 export interface LoggedChange {
   readonly index: number;

@@ -1,9 +1,9 @@
 /** The values that a log has for each key. A WAL has checksums, so they verify the records of a database. */
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { keyString } from "../../../etcd/mvcc/key-range.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import type { ClusterLog } from "./cluster-log.ts";
-import { fingerprint, operationsOf, requestOf } from "../../data-directory/requests.ts";
+import { fingerprint, operationsOf, requestOf } from "../../data-directory/index.ts";
 
 export const SEVERAL_ENTRIES = -1;
 

@@ -1,6 +1,6 @@
 /** Makes sure that more input never gives less: a partial result gets what each input gives when it is salvaged alone. */
 import { rm } from "node:fs/promises";
-import type { Task } from "../../etcd-files/task.ts";
+import type { Task } from "../../etcd-files/index.ts";
 import { isBetter } from "../better.ts";
 import type { Member } from "../members.ts";
 import type { Outcome } from "../replay/run-plan.ts";

@@ -2,7 +2,7 @@
 import { AlarmType } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import {
   changesAuth,
   expectedRevision,
@@ -10,7 +10,7 @@ import {
   operationsOf,
   requestOf,
   spans,
-} from "../../data-directory/requests.ts";
+} from "../../data-directory/index.ts";
 import type { Outcome } from "../replay/run-plan.ts";
 
 export class LoggedDeletions {

@@ -2,7 +2,7 @@
  * Gives each key of a partial result the best record that another result has. Nothing shows that such a record was still
  * its key's last one, so every key that changes here is in doubt.
  */
-import type { Task } from "../../etcd-files/task.ts";
+import type { Task } from "../../etcd-files/index.ts";
 import { wasRestored } from "../log/cluster-log.ts";
 import { overlaps } from "../ranges.ts";
 import type { Outcome } from "../replay/run-plan.ts";

@@ -1,8 +1,7 @@
 /** The database of a finished salvage, and what it shows about each key. */
 import { crc32 } from "node:zlib";
 import { keyString } from "../../../etcd/mvcc/key-range.ts";
-import { PageFile } from "../../etcd-files/database/page-file.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, PageFile, type Task } from "../../etcd-files/index.ts";
 import { type LeafRecord, recordsOf } from "../database/slices.ts";
 import { readTree } from "../database/tree.ts";
 import { uncertainRevisions } from "../partial.ts";

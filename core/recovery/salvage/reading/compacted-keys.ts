@@ -2,17 +2,27 @@
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { plural } from "../../../base/text/numbers.ts";
-import { scanWal } from "../../data-directory/wal-scan.ts";
-import type { BackupDatabase } from "../../etcd-files/database/index.ts";
-import { PageFile } from "../../etcd-files/database/page-file.ts";
-import { encodingOf, keyText } from "../../etcd-files/database/read-record.ts";
-import type { BackupSource } from "../../etcd-files/source.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import {
+  expectedRevision,
+  type KeySpan,
+  operationsOf,
+  requestOf,
+  scanWal,
+  spans,
+  WalReader,
+} from "../../data-directory/index.ts";
+import {
+  type BackupDatabase,
+  type BackupSource,
+  checkpoint,
+  encodingOf,
+  keyText,
+  PageFile,
+  type Task,
+} from "../../etcd-files/index.ts";
 import { allLeaves } from "../database/loose-pages.ts";
 import { validRecords } from "../database/slices.ts";
 import { ClusterLog } from "../log/cluster-log.ts";
-import { expectedRevision, type KeySpan, operationsOf, requestOf, spans } from "../../data-directory/requests.ts";
-import { WalReader } from "../../data-directory/wal-reader.ts";
 
 /** The values are kept in memory, because a running member reuses free pages. */
 const BYTES_MAX = 256 * 1024 * 1024;

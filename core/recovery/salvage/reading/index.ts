@@ -4,14 +4,19 @@ import { stat } from "node:fs/promises";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { plural } from "../../../base/text/numbers.ts";
 import { keyBytes } from "../../../etcd/mvcc/key-range.ts";
-import { BackupError, isSystemError } from "../../etcd-files/backup-error.ts";
-import type { MemberFiles } from "../../etcd-files/member-files.ts";
-import { type DataDirectories, openDataDirectories } from "../../data-directory/open.ts";
-import { openDatabase } from "../../etcd-files/database/index.ts";
-import { keyText } from "../../etcd-files/database/read-record.ts";
-import { type InputOptions, openInput } from "../../etcd-files/input/index.ts";
-import { TemporaryFiles } from "../../etcd-files/input/temporary-files.ts";
-import { type BackupSource, closeSource } from "../../etcd-files/source.ts";
+import {
+  BackupError,
+  type BackupSource,
+  closeSource,
+  type InputOptions,
+  isSystemError,
+  keyText,
+  type MemberFiles,
+  openDatabase,
+  openInput,
+  TemporaryFiles,
+} from "../../etcd-files/index.ts";
+import { type DataDirectories, openDataDirectories } from "../../data-directory/index.ts";
 import { recover, type Recovery } from "../recover.ts";
 import { endProblem, unappliedWrites } from "../report/missing.ts";
 

@@ -1,7 +1,7 @@
 /** Tests a snapshot that is assumed to be the restored one against the revisions that transactions expect. */
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
-import { expectedRevision } from "../../data-directory/requests.ts";
+import { expectedRevision } from "../../data-directory/index.ts";
 import type { Plan } from "../plans.ts";
 import type { Doubts } from "./doubts.ts";
 

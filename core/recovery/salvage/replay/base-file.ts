@@ -8,7 +8,7 @@ import { openBackend } from "../../../etcd/backend/open-backend.ts";
 import { scheduledCompactKey } from "../../../etcd/mvcc/compactor.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
 import { encodeRevision } from "../../../etcd/mvcc/revision.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import type { Candidate } from "../candidates.ts";
 import type { AuditedTree } from "../database/audit.ts";
 import { recordsOf } from "../database/slices.ts";

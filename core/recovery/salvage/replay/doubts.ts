@@ -5,7 +5,7 @@ import { EMPTY } from "../../../base/proto/wire.ts";
 import type { DoubtfulKey } from "../../../contract/diagnosis.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
 import type { MvccStore } from "../../../etcd/mvcc/store.ts";
-import { expectedRevision, type KeySpan, type Operations, spans } from "../../data-directory/requests.ts";
+import { expectedRevision, type KeySpan, type Operations, spans } from "../../data-directory/index.ts";
 import type { Plan } from "../plans.ts";
 import { overlaps, type Ranges, within } from "../ranges.ts";
 import { Guesses } from "./guesses.ts";

@@ -4,7 +4,7 @@ import { type Event, Event_EventType } from "../../../base/proto/gen/mvccpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { revisionOf } from "../database/tree.ts";
 import { changesData, type LogCut } from "../log/cuts.ts";
-import { canWrite, expectedRevision, requestOf } from "../../data-directory/requests.ts";
+import { canWrite, expectedRevision, requestOf } from "../../data-directory/index.ts";
 import { isPastCut, type Plan } from "../plans.ts";
 import type { Doubts } from "./doubts.ts";
 import type { StateMachine } from "./state-machine.ts";

@@ -1,6 +1,6 @@
 /** Brings a database's leases to the state at the start of a replay. */
 import { keyBytes } from "../../../etcd/mvcc/key-range.ts";
-import { requestOf } from "../../data-directory/requests.ts";
+import { requestOf } from "../../data-directory/index.ts";
 import type { Plan } from "../plans.ts";
 import type { StateMachine } from "./state-machine.ts";
 

@@ -3,7 +3,7 @@ import { type InternalRaftRequest, RequestHeader } from "../../../base/proto/gen
 import { type Event, Event_EventType } from "../../../base/proto/gen/mvccpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
-import { encodingOf } from "../../etcd-files/database/read-record.ts";
+import { encodingOf } from "../../etcd-files/index.ts";
 import { revisionOf } from "../database/tree.ts";
 import { changesData } from "../log/cuts.ts";
 import {
@@ -13,7 +13,7 @@ import {
   type Operations,
   operationsOf,
   requestOf,
-} from "../../data-directory/requests.ts";
+} from "../../data-directory/index.ts";
 import { isPastCut, type Plan } from "../plans.ts";
 import { AssumedBase } from "./assumed-base.ts";
 import type { Doubts } from "./doubts.ts";

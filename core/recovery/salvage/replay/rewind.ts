@@ -3,9 +3,9 @@
  * the database, so only the log can show what they were.
  */
 import { Lease } from "../../../base/proto/gen/leasepb.ts";
-import { changesAuth } from "../../data-directory/requests.ts";
+import { changesAuth } from "../../data-directory/index.ts";
 import { leaseKey } from "../../../etcd/lease/lease.ts";
-import type { Task } from "../../etcd-files/task.ts";
+import type { Task } from "../../etcd-files/index.ts";
 import { revisionOf } from "../database/tree.ts";
 import type { Plan } from "../plans.ts";
 import { evidenceFor, type Evidence } from "./buckets/evidence.ts";

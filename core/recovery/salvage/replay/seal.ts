@@ -2,9 +2,7 @@
 import { createHash } from "node:crypto";
 import { open } from "node:fs/promises";
 import { encodeMetaPage } from "../../../etcd/bbolt/meta.ts";
-import { PageFile } from "../../etcd-files/database/page-file.ts";
-import { encodePartialMark, type PartialMark } from "../../etcd-files/database/partial-mark.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, encodePartialMark, PageFile, type PartialMark, type Task } from "../../etcd-files/index.ts";
 
 const CHUNK_BYTES = 1024 * 1024;
 

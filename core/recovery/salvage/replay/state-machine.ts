@@ -19,7 +19,7 @@ import { Cluster } from "../../../etcd/membership/cluster.ts";
 import { MembershipError } from "../../../etcd/membership/membership-error.ts";
 import { applyV2Request } from "../../../etcd/membership/v2-request.ts";
 import { type MvccStore, openStore } from "../../../etcd/mvcc/store.ts";
-import { requestOf } from "../../data-directory/requests.ts";
+import { requestOf } from "../../data-directory/index.ts";
 
 /** etcd's minimum with the default election timeout. */
 export const LEASE_SECONDS_MIN = 2;

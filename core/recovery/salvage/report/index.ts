@@ -2,12 +2,8 @@
 import { plural } from "../../../base/text/numbers.ts";
 import type { DoubtfulKey, FixStep, SalvageReport } from "../../../contract/diagnosis.ts";
 import { keyBytes } from "../../../etcd/mvcc/key-range.ts";
-import { BUMP_FLAGS } from "../../findings/restore.ts";
-import { BackupError } from "../../etcd-files/backup-error.ts";
-import { openDatabase } from "../../etcd-files/database/index.ts";
-import { keyText } from "../../etcd-files/database/read-record.ts";
-import { ClusterKeys } from "../../etcd-files/cluster-keys.ts";
-import type { Task } from "../../etcd-files/task.ts";
+import { BUMP_FLAGS } from "../../findings/index.ts";
+import { BackupError, ClusterKeys, keyText, openDatabase, type Task } from "../../etcd-files/index.ts";
 import { historySources, type Inputs } from "../inputs.ts";
 import { markOf, uncertainRevisions } from "../partial.ts";
 import type { Recovery } from "../recover.ts";

@@ -1,9 +1,9 @@
 /** What the files show about writes after the last one that was salvaged. */
 import { plural } from "../../../base/text/numbers.ts";
 import { keyString } from "../../../etcd/mvcc/key-range.ts";
-import { checkpoint, type Task } from "../../etcd-files/task.ts";
+import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { revisionOf } from "../database/tree.ts";
-import { isWrite, operationsOf, requestOf } from "../../data-directory/requests.ts";
+import { isWrite, operationsOf, requestOf } from "../../data-directory/index.ts";
 import type { Member } from "../members.ts";
 import { complement, within } from "../ranges.ts";
 import type { Recovery } from "../recover.ts";

@@ -1,7 +1,7 @@
 /** What the report says about a snapshot of an earlier moment. */
 import { plural } from "../../../base/text/numbers.ts";
 import type { FixStep } from "../../../contract/diagnosis.ts";
-import { BUMP_FLAGS, firstWithBump, restoreTool, REVISION_BUMP } from "../../findings/restore.ts";
+import { BUMP_FLAGS, firstWithBump, restoreTool, REVISION_BUMP } from "../../findings/index.ts";
 import type { HistorySources } from "../inputs.ts";
 import type { RolledBack } from "../rollback/index.ts";
 import { argument } from "./lists.ts";

@@ -1,5 +1,5 @@
 /** Explains why the inputs cannot give a revision, and what would. */
-import { BackupError } from "../../etcd-files/backup-error.ts";
+import { BackupError } from "../../etcd-files/index.ts";
 import { revisionOf } from "../database/tree.ts";
 import type { History, Plan } from "../plans.ts";
 import { complement, FIRST_WRITE, only, type RevisionRange, union, within } from "../ranges.ts";

@@ -1,12 +1,9 @@
 /** Reads the current objects as an API server would. It never reads the history from before a restore. */
-import { isUnavailable } from "../../../findings/unavailable.ts";
-import { MIB } from "../../../findings/thresholds.ts";
+import { isUnavailable, MIB } from "../../../findings/index.ts";
 import { rulesFor } from "../../../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../../../kubernetes/server/storage/encryption.ts";
-import { isEncrypted } from "../../../etcd-files/database/read-record.ts";
-import type { StoredRecord } from "../../../etcd-files/database/record-index.ts";
+import { checkpoint, isEncrypted, type StoredRecord } from "../../../etcd-files/index.ts";
 import { decryptWith, encryptionOf, Keyring } from "../../objects/keyring.ts";
-import { checkpoint } from "../../../etcd-files/task.ts";
 import type { CheckContext } from "../context.ts";
 
 /** Node lacks secretbox, and ours is slow. Beyond this, only the inventory's samples are tried. */

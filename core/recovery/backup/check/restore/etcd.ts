@@ -1,8 +1,6 @@
 /** How etcd's own tool restores a backup. */
-import { firstWithBump, restoreTool, REVISION_BUMP } from "../../../findings/restore.ts";
-import type { Result } from "../../../findings/result.ts";
-import { proceduresFor } from "../../../procedures/index.ts";
-import { restoreCommand } from "../../../procedures/restore-command.ts";
+import { firstWithBump, restoreTool, type Result, REVISION_BUMP } from "../../../findings/index.ts";
+import { proceduresFor, restoreCommand } from "../../../procedures/index.ts";
 import { databaseArgument } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
 

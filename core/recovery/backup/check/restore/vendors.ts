@@ -2,12 +2,18 @@
 import { basename, resolve } from "node:path";
 import { quote } from "../../../../base/text/shell-quote.ts";
 import { DISTRIBUTION_NAMES, type Vendor } from "../../../../contract/rehearsal.ts";
-import { argument } from "../../../findings/format.ts";
-import type { Result } from "../../../findings/result.ts";
-import { clusterReset, type Program, restoreFlags } from "../../../procedures/platforms/k3s.ts";
-import { scriptPath } from "../../../procedures/platforms/openshift.ts";
-import { K0S, KOPS, RKE1 } from "../../../procedures/platforms/others.ts";
-import { bootstrapFrom, talosctl } from "../../../procedures/platforms/talos.ts";
+import { argument, type Result } from "../../../findings/index.ts";
+import {
+  bootstrapFrom,
+  clusterReset,
+  K0S,
+  KOPS,
+  type Program,
+  restoreFlags,
+  RKE1,
+  scriptPath,
+  talosctl,
+} from "../../../procedures/index.ts";
 import type { Backup } from "../../backup.ts";
 import { databaseArgument, repairedName } from "../commands.ts";
 import type { CheckContext } from "../context.ts";

@@ -1,8 +1,6 @@
 /** The rule on a backup's age. Copying a file resets its modification time, so the times in the data come first. */
 import type { BackupTime } from "../../../../contract/backup-series.ts";
-import { argument } from "../../../findings/format.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
-import { DAY_MS } from "../../../findings/thresholds.ts";
+import { argument, DAY_MS, notChecked, type Result } from "../../../findings/index.ts";
 import { humanDuration } from "../../../../kubernetes/schema/durations.ts";
 import { timeText } from "../../../../kubernetes/server/objects/kube-object.ts";
 import type { CheckContext } from "../context.ts";

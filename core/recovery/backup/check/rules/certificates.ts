@@ -1,11 +1,16 @@
 /** Rules on the expiry of certificates: those in the backup's objects, and those of --config. */
 import { formatCount } from "../../../../base/text/numbers.ts";
-import { controlPlaneExpiry, Expiries, summarize } from "../../../findings/expiry.ts";
-import { objectText } from "../../../findings/format.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
-import { DAY_MS } from "../../../findings/thresholds.ts";
+import {
+  controlPlaneExpiry,
+  DAY_MS,
+  Expiries,
+  notChecked,
+  objectText,
+  type Result,
+  summarize,
+} from "../../../findings/index.ts";
 import { at, isPlainObject, listAt, textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
-import { isEncrypted } from "../../../etcd-files/database/read-record.ts";
+import { isEncrypted } from "../../../etcd-files/index.ts";
 import type { ObjectEntry } from "../../objects/object-store.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
 import { renewalFix } from "../../../procedures/index.ts";

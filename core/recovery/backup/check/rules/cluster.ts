@@ -1,9 +1,8 @@
 /** Rules on what etcd stores about itself: alarms, members and authentication. */
 import { plural } from "../../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
-import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../../findings/thresholds.ts";
-import type { StoredMember } from "../../../etcd-files/database/metadata.ts";
-import { peerOf, sharesUrl } from "../../../configuration/values.ts";
+import { MEMBERS_MAX, MEMBERS_THRESHOLD, notChecked, type Result } from "../../../findings/index.ts";
+import type { StoredMember } from "../../../etcd-files/index.ts";
+import { peerOf, sharesUrl } from "../../../configuration/index.ts";
 import { noSpaceFix } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
 

@@ -1,8 +1,8 @@
 /** Rules on data that is missing from a valid database. */
 import { plural } from "../../../../base/text/numbers.ts";
 import { keyBytes } from "../../../../etcd/mvcc/key-range.ts";
-import { keyText } from "../../../etcd-files/database/read-record.ts";
-import type { Result } from "../../../findings/result.ts";
+import { keyText } from "../../../etcd-files/index.ts";
+import type { Result } from "../../../findings/index.ts";
 import type { CheckContext } from "../context.ts";
 
 /** With --etcd-servers-overrides, these are often stored in an etcd of their own. */

@@ -1,9 +1,7 @@
 /** The rule that objects can be decoded. An API server fails every list that includes one that cannot. */
 import { formatCount, plural } from "../../../../base/text/numbers.ts";
-import { argument, objectText } from "../../../findings/format.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
-import type { StoredRecord } from "../../../etcd-files/database/record-index.ts";
-import { checkpoint } from "../../../etcd-files/task.ts";
+import { argument, notChecked, objectText, type Result } from "../../../findings/index.ts";
+import { checkpoint, type StoredRecord } from "../../../etcd-files/index.ts";
 import type { CheckContext } from "../context.ts";
 
 interface Outcome {

@@ -1,6 +1,6 @@
 /** The rule that kube-apiserver starts with the encryption configuration, and reads every object with it. */
 import { formatCount, plural } from "../../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
+import { notChecked, type Result } from "../../../findings/index.ts";
 import { encryptionOf } from "../../objects/keyring.ts";
 import type { CheckContext } from "../context.ts";
 import { KMS_V1_GATED_SINCE } from "../encryption/kms.ts";

@@ -1,7 +1,6 @@
 /** Rules on encryption at rest: Secrets in plain text, and whether the K3s or RKE2 token fits. */
 import { formatCount, plural } from "../../../../base/text/numbers.ts";
-import { objectText } from "../../../findings/format.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
+import { notChecked, objectText, type Result } from "../../../findings/index.ts";
 import { ALREADY_COMPACTED, compactAndDefragment } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
 

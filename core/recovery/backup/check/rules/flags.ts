@@ -1,8 +1,7 @@
 /** Rules on the configuration of etcd and the API server: what was read, and flags that are unsafe. */
 import { plural } from "../../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
-import { GIB } from "../../../findings/thresholds.ts";
-import { isTrue, type Settings } from "../../../configuration/settings.ts";
+import { GIB, notChecked, type Result } from "../../../findings/index.ts";
+import { isTrue, type Settings } from "../../../configuration/index.ts";
 import type { CheckContext } from "../context.ts";
 
 const QUOTA_MAX = 8 * GIB;

@@ -1,10 +1,8 @@
 /** Rules on the size and number of values, against the limits that etcd and Kubernetes publish. */
 import { formatBytes, formatCount } from "../../../../base/text/numbers.ts";
-import { limitText, objectText } from "../../../findings/format.ts";
-import type { Result } from "../../../findings/result.ts";
-import { MIB } from "../../../findings/thresholds.ts";
+import { limitText, MIB, objectText, type Result } from "../../../findings/index.ts";
 import { sizeCommand } from "../commands.ts";
-import { smallestEtcdFlag } from "../../../configuration/settings.ts";
+import { smallestEtcdFlag } from "../../../configuration/index.ts";
 import type { CheckContext } from "../context.ts";
 
 const DEFAULT_REQUEST_BYTES = 1.5 * MIB;

@@ -1,7 +1,6 @@
 /** Rules on what a backup holds, what it does not hold, and how it is restored. */
 import { plural } from "../../../../base/text/numbers.ts";
-import { argument } from "../../../findings/format.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
+import { argument, notChecked, type Result } from "../../../findings/index.ts";
 import type { CheckContext } from "../context.ts";
 import { restoreWithEtcd } from "../restore/etcd.ts";
 import { VENDOR_RESTORES } from "../restore/vendors.ts";

@@ -1,7 +1,5 @@
 /** Rules on the database's size: the quota, free pages, and history that was not compacted. */
 import { formatBytes, plural } from "../../../../base/text/numbers.ts";
-import { limitText, percent } from "../../../findings/format.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
 import {
   BYTES_MIN,
   DEFAULT_QUOTA,
@@ -9,13 +7,17 @@ import {
   GIB,
   HOUR_MS,
   isFragmented,
+  limitText,
+  notChecked,
+  percent,
   QUOTA_ERROR,
   QUOTA_THRESHOLD,
   QUOTA_WARNING,
-} from "../../../findings/thresholds.ts";
+  type Result,
+} from "../../../findings/index.ts";
 import { humanDuration } from "../../../../kubernetes/schema/durations.ts";
 import { DEFRAGMENT, sizeCommand } from "../commands.ts";
-import { smallestEtcdFlag } from "../../../configuration/settings.ts";
+import { smallestEtcdFlag } from "../../../configuration/index.ts";
 import type { CheckContext } from "../context.ts";
 import { newestTime } from "../write-time.ts";
 

@@ -1,7 +1,7 @@
 /** The rule on keys of the v2 API, which neither a snapshot nor a restore includes. etcd 3.6 has removed that API. */
 import { plural } from "../../../../base/text/numbers.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
-import { isTrue } from "../../../configuration/settings.ts";
+import { notChecked, type Result } from "../../../findings/index.ts";
+import { isTrue } from "../../../configuration/index.ts";
 import type { CheckContext } from "../context.ts";
 import { readV2Keys } from "../v2-store.ts";
 

@@ -1,6 +1,5 @@
 /** The rule on etcd releases with known bugs. */
-import { endOfSupport, knownBugs } from "../../../findings/known-bugs.ts";
-import { notChecked, type Result } from "../../../findings/result.ts";
+import { endOfSupport, knownBugs, notChecked, type Result } from "../../../findings/index.ts";
 import type { CheckContext } from "../context.ts";
 
 export function version({ settings, backup }: CheckContext): Result {

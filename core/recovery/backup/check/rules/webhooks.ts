@@ -3,8 +3,7 @@
  * one of them and fails closed can reject the very pods that it needs.
  */
 import { plural } from "../../../../base/text/numbers.ts";
-import { argument } from "../../../findings/format.ts";
-import type { Result } from "../../../findings/result.ts";
+import { argument, type Result } from "../../../findings/index.ts";
 import { at, listAt, textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
 import { type LabelSelector, matchesLabels, selectorOf } from "../../../../kubernetes/server/objects/selectors.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";

@@ -1,10 +1,7 @@
 /** Reads a file of text as records, whether it is a plain log or a log viewer's export. */
 import { yieldIfDue } from "../../../../base/platform/time-slice.ts";
 import { plural } from "../../../../base/text/numbers.ts";
-import { type Chunks, PeekableChunks } from "../../../etcd-files/input/chunks.ts";
-import { HEAD_BYTES } from "../../../etcd-files/input/formats.ts";
-import type { TemporaryFiles } from "../../../etcd-files/input/temporary-files.ts";
-import type { Task } from "../../../etcd-files/task.ts";
+import { type Chunks, HEAD_BYTES, PeekableChunks, type Task, type TemporaryFiles } from "../../../etcd-files/index.ts";
 import { Chronology } from "./exports/chronology.ts";
 import { csvExport } from "./exports/csv.ts";
 import type { ExportFormat } from "./exports/format.ts";

@@ -1,9 +1,8 @@
 /** What the runbook believes about the cluster, as shell variables. */
 import { computeMemberId } from "../../../../etcd/membership/ids.ts";
 import type { ClusterProfile, MemberProfile } from "../../../../contract/rehearsal.ts";
-import { firstWithBump, restoreTool, REVISION_BUMP } from "../../../findings/restore.ts";
-import { ETCD_CONTAINER_LOG } from "../../../procedures/platforms/kubeadm.ts";
-import { journalOf } from "../../../procedures/platforms/systemd.ts";
+import { firstWithBump, restoreTool, REVISION_BUMP } from "../../../findings/index.ts";
+import { ETCD_CONTAINER_LOG, journalOf } from "../../../procedures/index.ts";
 import { backupName } from "../backup-file.ts";
 import { clusterToken, initialCluster, minorVersion } from "../etcd-tools.ts";
 import { HOST_DIRECTORY, localPath, quote } from "../shell.ts";

@@ -1,4 +1,4 @@
-import { K0S } from "../../../procedures/platforms/others.ts";
+import { K0S } from "../../../procedures/index.ts";
 import { code } from "../../../../base/text/markdown.ts";
 import { backupName } from "../../procedure/backup-file.ts";
 import { chain, HOST_DIRECTORY, localPath, moveAside, on, quote } from "../../procedure/shell.ts";

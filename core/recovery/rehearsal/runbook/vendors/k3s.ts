@@ -11,10 +11,10 @@ import {
   PRODUCTS,
   type Program,
   restoreFlags,
+  RKE1,
   startServer,
   stopServer,
-} from "../../../procedures/platforms/k3s.ts";
-import { RKE1 } from "../../../procedures/platforms/others.ts";
+} from "../../../procedures/index.ts";
 import {
   chain,
   continued,

@@ -1,5 +1,4 @@
-import { onLocalhost } from "../../../procedures/etcdctl.ts";
-import { KOPS } from "../../../procedures/platforms/others.ts";
+import { KOPS, onLocalhost } from "../../../procedures/index.ts";
 import { posix } from "node:path";
 import { code } from "../../../../base/text/markdown.ts";
 import { on } from "../../procedure/shell.ts";

@@ -1,16 +1,16 @@
 import { posix } from "node:path";
 import { plain } from "../../../../base/text/markdown.ts";
 import {
-  DATA_DIR,
-  DEFRAGMENT,
   DEFRAGMENT_ORDER,
   DEFRAGMENTING,
   FIRST_WITH_SCRIPTS,
   inContainer,
   onLocalMember,
+  OPENSHIFT_DATA_DIR,
+  OPENSHIFT_DEFRAGMENT,
   recoveryPage,
   scriptPath,
-} from "../../../procedures/platforms/openshift.ts";
+} from "../../../procedures/index.ts";
 import { chain, continued, localPath, on, quote } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, type Step, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";
@@ -73,7 +73,7 @@ function disable(title: string, why: string, hosts: readonly string[]): VendorSt
     actions: onEach(hosts, hasScript("disable-etcd"), script("disable-etcd")),
     verify: {
       expect: "No process has the database open.",
-      actions: onEach(hosts, isClosed(`${DATA_DIR}/member/snap/db`)),
+      actions: onEach(hosts, isClosed(`${OPENSHIFT_DATA_DIR}/member/snap/db`)),
     },
     backOut: {
       text: "Only before the next step: put back the manifest that the script moved.",
@@ -176,7 +176,7 @@ function freeSpace(hosts: readonly string[]): VendorStep[] {
     {
       title: "Defragment each member",
       why: DEFRAGMENT_ORDER,
-      actions: onEach(hosts, DEFRAGMENT),
+      actions: onEach(hosts, OPENSHIFT_DEFRAGMENT),
       verify: {
         expect: "Every `DB SIZE` is well below the quota.",
         actions: [on(ROLES.healthy, inContainer("etcdctl endpoint status -w table"))],

@@ -1,4 +1,4 @@
-import { RKE1 } from "../../../procedures/platforms/others.ts";
+import { RKE1 } from "../../../procedures/index.ts";
 import { posix } from "node:path";
 import { backupName } from "../../procedure/backup-file.ts";
 import { HOST_DIRECTORY, localPath, on, quote } from "../../procedure/shell.ts";

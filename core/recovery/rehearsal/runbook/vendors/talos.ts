@@ -1,5 +1,5 @@
 import { code } from "../../../../base/text/markdown.ts";
-import { bootstrapFrom, DATA_DIR, PAGES, RAISE_QUOTA, talosctl, WIPE } from "../../../procedures/platforms/talos.ts";
+import { bootstrapFrom, RAISE_QUOTA, TALOS_DATA_DIR, TALOS_PAGES, talosctl, WIPE } from "../../../procedures/index.ts";
 import { databasePath, unpack } from "../../procedure/backup-file.ts";
 import { chain, on, quote, WORKSTATION_DIRECTORY } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, WORKSTATION } from "../../procedure/step.ts";
@@ -29,7 +29,7 @@ const wipe = (guard: string): string =>
       "This node does not answer, or its type is not controlplane.",
     ),
     guard,
-    copyOut(NODE, DATA_DIR),
+    copyOut(NODE, TALOS_DATA_DIR),
     talosctl(NODE, WIPE),
   );
 const ERASES = `The block copies etcd's data to \`${WORKSTATION_DIRECTORY}\`, **erases the EPHEMERAL partition** with everything under \`/var\`, and reboots the node.`;
@@ -68,7 +68,7 @@ function copySurvivor(input: RunbookInput): VendorStep {
       on(
         WORKSTATION,
         isSet("SURVIVOR"),
-        copyOut('"$SURVIVOR"', `${DATA_DIR}/member/snap/db`),
+        copyOut('"$SURVIVOR"', `${TALOS_DATA_DIR}/member/snap/db`),
         `mkdir -p ${SURVIVOR}`,
         `ln -f "$copy/db" ${SURVIVOR}/db`,
       ),
@@ -140,7 +140,7 @@ export function talos(input: RunbookInput): VendorRunbook {
   );
   const all = quote(addresses.join(","));
   const note = `The control-plane nodes are ${addresses.map(code).join(", ")}.`;
-  const page = PAGES.recovery;
+  const page = TALOS_PAGES.recovery;
   const [database, survivor] = [databasePath(backup.file), `${SURVIVOR}/db`];
   return {
     needs: [
@@ -161,8 +161,8 @@ export function talos(input: RunbookInput): VendorRunbook {
         note,
         steps: [copySurvivor(input), ...recover(all, survivor, isSurvivor(survivor, input), false)],
       },
-      "replace-member": { page: PAGES.removeMember, note, steps: REPLACE },
-      nospace: { page: PAGES.maintenance, note, steps: freeSpace(all) },
+      "replace-member": { page: TALOS_PAGES.removeMember, note, steps: REPLACE },
+      nospace: { page: TALOS_PAGES.maintenance, note, steps: freeSpace(all) },
     },
   };
 }

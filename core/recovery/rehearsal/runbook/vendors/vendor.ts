@@ -1,5 +1,5 @@
 /** A vendor's procedures, after its documentation. No rehearsal runs them. */
-import { ETCD_GUIDE } from "../../../procedures/steps.ts";
+import { ETCD_GUIDE } from "../../../procedures/index.ts";
 import { databasePath, unpack } from "../../procedure/backup-file.ts";
 import { HOST_DIRECTORY, on, remotePath } from "../../procedure/shell.ts";
 import { type Action, NOTHING_TO_UNDO, type Step, WORKSTATION } from "../../procedure/step.ts";

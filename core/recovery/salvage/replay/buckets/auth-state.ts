@@ -11,10 +11,9 @@ import * as records from "../../../../etcd/auth/records.ts";
 import { NoTokens } from "../../../../etcd/auth/tokens.ts";
 import type { BucketName } from "../../../../etcd/backend/backend.ts";
 import { keyBytes, keyString } from "../../../../etcd/mvcc/key-range.ts";
-import type { BucketEntries } from "../../../etcd-files/database/metadata.ts";
-import { checkpoint, type Task } from "../../../etcd-files/task.ts";
+import { type BucketEntries, checkpoint, type Task } from "../../../etcd-files/index.ts";
 import type { LoggedChange } from "../../log/logged-changes.ts";
-import { changesAuth } from "../../../data-directory/requests.ts";
+import { changesAuth } from "../../../data-directory/index.ts";
 import { hashPassword } from "../state-machine.ts";
 
 export const AUTH_BUCKETS = ["auth", "authRoles", "authUsers"] as const;

@@ -1,8 +1,8 @@
 /** Verifies a database's users, roles and auth settings, and repairs them from the log or from another member. */
 import { ROOT_NAME } from "../../../../etcd/auth/auth-store.ts";
 import { saveEnabled } from "../../../../etcd/auth/records.ts";
-import type { Task } from "../../../etcd-files/task.ts";
-import { changesAuth, requestOf } from "../../../data-directory/requests.ts";
+import type { Task } from "../../../etcd-files/index.ts";
+import { changesAuth, requestOf } from "../../../data-directory/index.ts";
 import { grantsInvalidRange } from "../refusals.ts";
 import { firstContradicted } from "./auth-facts.ts";
 import { AUTH_BUCKETS, AuthState } from "./auth-state.ts";

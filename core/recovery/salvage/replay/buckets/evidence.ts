@@ -1,12 +1,11 @@
 /** What can verify the users, roles and leases of a plan's database: a part of the log, and other databases. */
 import { AlarmRequest_AlarmAction } from "../../../../base/proto/gen/etcdserverpb.ts";
 import type { BucketName } from "../../../../etcd/backend/backend.ts";
-import type { BucketEntries } from "../../../etcd-files/database/metadata.ts";
-import type { Task } from "../../../etcd-files/task.ts";
+import type { BucketEntries, Task } from "../../../etcd-files/index.ts";
 import type { Candidate } from "../../candidates.ts";
 import type { ClusterLog } from "../../log/cluster-log.ts";
 import { concernsBuckets, type LoggedChange, type LoggedChanges, loggedChanges } from "../../log/logged-changes.ts";
-import { requestOf } from "../../../data-directory/requests.ts";
+import { requestOf } from "../../../data-directory/index.ts";
 import type { Plan } from "../../plans.ts";
 
 export interface Change extends LoggedChange {

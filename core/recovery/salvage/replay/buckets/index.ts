@@ -1,7 +1,7 @@
 /** Verifies and repairs the users, roles and leases of a plan's database, before the replay depends on them. */
 import type { Backend } from "../../../../etcd/backend/backend.ts";
 import { keyBytes } from "../../../../etcd/mvcc/key-range.ts";
-import type { Task } from "../../../etcd-files/task.ts";
+import type { Task } from "../../../etcd-files/index.ts";
 import type { Plan } from "../../plans.ts";
 import { verifyAuth } from "./auth.ts";
 import { evidenceFor, type Verdict } from "./evidence.ts";

@@ -3,7 +3,7 @@ import { Lease } from "../../../../base/proto/gen/leasepb.ts";
 import { leaseKey } from "../../../../etcd/lease/lease.ts";
 import { LEASE_TTL_MAX } from "../../../../etcd/lease/lessor.ts";
 import { keyString } from "../../../../etcd/mvcc/key-range.ts";
-import { leaseIdOf } from "../../../data-directory/requests.ts";
+import { leaseIdOf } from "../../../data-directory/index.ts";
 import { LEASE_SECONDS_MIN } from "../state-machine.ts";
 import { commonIndex, type Copy, type Evidence, isConnected, majorityOf, type Verdict } from "./evidence.ts";
 

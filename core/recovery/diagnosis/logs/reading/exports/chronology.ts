@@ -4,7 +4,7 @@
  */
 import { createReadStream } from "node:fs";
 import { Readable } from "node:stream";
-import type { TemporaryFiles } from "../../../../etcd-files/input/temporary-files.ts";
+import type { TemporaryFiles } from "../../../../etcd-files/index.ts";
 import type { Entry } from "../entry.ts";
 import { ownTime, parseTime } from "../fields.ts";
 

@@ -1,0 +1,12 @@
+/** Describes the cluster that a backup comes from, for a rehearsal and its runbook. */
+export { OverrideError, parseOverrides } from "./overrides.ts";
+export {
+  addToTally,
+  type DeletedNamespace,
+  exportedObjects,
+  type KeyTally,
+  namespaceKeyTest,
+  readRehearsalSource,
+  type RehearsalSource,
+  type SourceOptions,
+} from "./rehearsal-source/index.ts";

@@ -1,0 +1,20 @@
+/** Reads the flags of etcd and the API server from units, manifests and configuration files. */
+export { type ConfigFiles, readConfigFiles } from "./files.ts";
+export { isTrue, pathOnHost, podSettings, type Settings, smallestEtcdFlag, type StartingUnit } from "./settings.ts";
+export {
+  absolutePath,
+  hostOf,
+  isHost,
+  isLoopback,
+  isMemberName,
+  isSamePeer,
+  isUnitName,
+  isUserName,
+  type Peer,
+  peerOf,
+  peersIn,
+  plainUrls,
+  printable,
+  sharesUrl,
+  urlsIn,
+} from "./values.ts";
