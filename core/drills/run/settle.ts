@@ -1,7 +1,7 @@
 /** Waits for checks to pass, for as long as something in the lab could still make them. */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
-import { type CpuSample, Deadline } from "./deadline.ts";
+import { CHECK, type CpuSample, Deadline } from "./deadline.ts";
 import { pause } from "./waiting.ts";
 
 /** Covers the gaps that no state shows, such as the one before the kubelet notices a changed manifest. */
@@ -76,6 +76,6 @@ class Patience {
   }
 
   private deadline(limitMs: number): Deadline {
-    return new Deadline(this.options.clock, limitMs, this.options.sampleCpu);
+    return new Deadline(this.options.clock, limitMs, CHECK, this.options.sampleCpu);
   }
 }

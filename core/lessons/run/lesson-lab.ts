@@ -3,6 +3,7 @@ import type { Clock } from "../../base/platform/clock.ts";
 import type { LessonStage } from "../../contract/lessons.ts";
 import type { LabState, MemberView } from "../../contract/state.ts";
 import { addressVariables } from "../../drills/format/variables.ts";
+import { Deadline, HANG } from "../../drills/run/deadline.ts";
 import { LabInspector } from "../../drills/run/lab-inspector.ts";
 import { Ledger } from "../../drills/records/ledger.ts";
 import { MemberHistory } from "../../drills/run/member-history.ts";
@@ -12,11 +13,10 @@ import { runScript } from "../../userland/script-runner.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
 import type { Lesson } from "../format/lesson.ts";
 import { raftVariables, substitute, type Values } from "../format/variables.ts";
-import { PatientClock } from "./patient-clock.ts";
 import { Situation } from "./situation.ts";
 import { Transcript } from "./transcript.ts";
 
-/** Both on the patient clock. */
+/** Both are longer on a busy computer. */
 const START_MS = 180_000;
 const SCRIPT_MS = 180_000;
 /** The reports of a member whose clock is behind never look new. */
@@ -42,7 +42,6 @@ export interface Inheritance {
 
 export class LessonLab {
   readonly inspector: LabInspector;
-  readonly patientClock: PatientClock;
   /** The stages of the setup that have begun. */
   stages: readonly LessonStage[] = [];
   onStage: () => void = () => undefined;
@@ -77,7 +76,6 @@ export class LessonLab {
     readonly transcript: Transcript,
     readonly clock: Clock,
   ) {
-    this.patientClock = new PatientClock(clock);
     const ledger = new Ledger();
     this.history = new MemberHistory(lab.hosts, clock);
     this.inspector = new LabInspector({
@@ -252,7 +250,7 @@ export class LessonLab {
     if (machine === undefined) throw new Error(`${name}: there is no host named ${this.substitute(host)}`);
     const terminal = new CapturingTerminal();
     const timeout = new AbortController();
-    const timer = this.patientClock.after(SCRIPT_MS, () => timeout.abort("SIGTERM"));
+    const timer = this.deadline(SCRIPT_MS).whenPassed(() => timeout.abort("SIGTERM"));
     try {
       const signal = AbortSignal.any([this.stop.signal, timeout.signal]);
       const options = { world, host: machine, terminal, inner: true };
@@ -263,6 +261,11 @@ export class LessonLab {
     } finally {
       timer.cancel();
     }
+  }
+
+  /** A time limit that only a hang should reach, even on a busy computer. */
+  deadline(limitMs: number): Deadline {
+    return new Deadline(this.clock, limitMs, HANG);
   }
 
   /** @throws once the lesson is over, which ends every loop that polls */
@@ -310,10 +313,9 @@ export class LessonLab {
     isReady: () => boolean | Promise<boolean>,
     explain: () => string = () => this.describeMembers(),
   ): Promise<void> {
-    const deadline = this.patientClock.monotonic() + START_MS;
+    const deadline = this.deadline(START_MS);
     while (!(await isReady())) {
-      if (this.patientClock.monotonic() > deadline)
-        throw new Error(`${what} did not become ready\n${explain()}`.trimEnd());
+      if (deadline.hasPassed()) throw new Error(`${what} did not become ready\n${explain()}`.trimEnd());
       await this.pause();
     }
   }

@@ -1,4 +1,5 @@
 /** Plays a step for the learner, at full speed, on the way back to a later one. */
+import type { Deadline } from "../../drills/run/deadline.ts";
 import type { LessonLab } from "./lesson-lab.ts";
 import type { StepRun } from "./step-run.ts";
 
@@ -14,17 +15,16 @@ const MANUAL_MS = 20_000;
  * @throws Error if the lab is not as the step describes
  */
 export async function replayStep(step: StepRun, lab: LessonLab, choice: number): Promise<boolean> {
-  let actedAt = Infinity;
-  let matchedAt = lab.patientClock.monotonic();
+  let sinceAction: Deadline | undefined;
+  let sinceMatch = lab.deadline(DIFFERENCE_MS);
   for (; step.view.phase !== "done"; await lab.pause(POLL_MS)) {
     const { phase, command, button, host, difference, prediction } = step.view;
-    const now = lab.patientClock.monotonic();
-    if (difference === "") matchedAt = now;
-    else if (now - matchedAt > DIFFERENCE_MS) throw new Error(difference);
-    if (now - actedAt > MANUAL_MS && (!lab.lesson.guarded || command + button === "")) return false;
+    if (difference === "") sinceMatch = lab.deadline(DIFFERENCE_MS);
+    else if (sinceMatch.hasPassed()) throw new Error(difference);
+    if (sinceAction?.hasPassed() && (!lab.lesson.guarded || command + button === "")) return false;
     step.predict(prediction?.choices[choice] === undefined ? 0 : choice);
-    if (phase !== "act" || actedAt <= now) continue;
-    actedAt = now;
+    if (phase !== "act" || sinceAction !== undefined) continue;
+    sinceAction = lab.deadline(MANUAL_MS);
     step.hurry();
     if (command === "") step.act();
     else await lab.type(host, `${command}\r`);

@@ -19,7 +19,7 @@ const PAUSE_MS = { least: 50, most: 1000 };
 /**
  * How long an obstacle must last before it is reported as a difference. A member's state can lag behind a command's
  * result, and what is merely awaited may take as long as a lease or an election. That, or the start of a program, takes
- * longer on a busy computer, so it is timed by the patient clock.
+ * longer on a busy computer, so its limit grows with the load.
  */
 const PATIENCE_MS = { certain: 1000, lagging: 3000, awaited: 25_000, unlimited: Infinity };
 const CTRL_C = "\x03";
@@ -306,16 +306,22 @@ export class StepRun {
 
   /** Resolves when there is no obstacle, and shows each one meanwhile. */
   private async poll(find: (waitedMs: number) => Promise<Obstacle | undefined>): Promise<void> {
-    const { clock, patientClock } = this.lab;
+    const { clock } = this.lab;
     const startedAt = clock.monotonic();
-    let current = { patience: LEARNERS_TURN.patience, since: startedAt };
+    let current = {
+      patience: LEARNERS_TURN.patience,
+      since: startedAt,
+      awaited: this.lab.deadline(PATIENCE_MS.awaited),
+    };
     for (;;) {
       const now = clock.monotonic();
       const found = await find(now - startedAt);
       const { patience, text: pending } = found ?? LEARNERS_TURN;
-      const time = patience === "awaited" ? patientClock.monotonic() : now;
-      if (patience !== current.patience) current = { patience, since: time };
-      const difference = time - current.since >= PATIENCE_MS[patience] ? pending : "";
+      if (patience !== current.patience)
+        current = { patience, since: now, awaited: this.lab.deadline(PATIENCE_MS.awaited) };
+      const hasLasted =
+        patience === "awaited" ? current.awaited.hasPassed() : now - current.since >= PATIENCE_MS[patience];
+      const difference = hasLasted ? pending : "";
       if (pending !== this.view.pending || difference !== this.view.difference) this.update({ pending, difference });
       if (found === undefined) return;
       const pauseMs = PAUSE_FACTOR * (clock.monotonic() - now);
