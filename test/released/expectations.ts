@@ -40,3 +40,9 @@ export function expectColumnsOf(set: StoredSet, example: string, actual: string)
   const expected = rows(`examples/${example}`);
   expect(rows(actual).map((row) => row.slice(0, expected[0]!.length))).toEqual(expected);
 }
+
+/** Further metrics are allowed, and values may differ. @param actual a metrics file in the set */
+export function expectMetricsOf(set: StoredSet, example: string, actual: string): void {
+  const series = (path: string): string[] => set.text(path).match(/^\w+\{.*\}/gm) ?? [];
+  expect(series(actual)).toEqual(expect.arrayContaining(series(`examples/${example}`)));
+}

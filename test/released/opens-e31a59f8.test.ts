@@ -10,15 +10,13 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vites
 import { readProgress } from "../../core/drills/progress.ts";
 import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { UiSettingsFile } from "../../core/lab/ui-server/ui-settings.ts";
-import type { Commands } from "../../core/contract/protocol.ts";
-import { readSegment } from "../../core/contract/recording-file.ts";
-import { readMember, unpack } from "../../core/contract/recording-pack.ts";
 import { Replay } from "../../core/contract/replay.ts";
 import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { REDUCED_MOTION, chromiumPath, launchChromium } from "../window/browser.ts";
 import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
 import { inLab } from "./in-lab.ts";
+import { keysAt, segmentsOf } from "./recording.ts";
 
 const archive = join(import.meta.dirname, "e31a59f8.tar.gz");
 const windowDirectory = join(import.meta.dirname, "../../dist/window");
@@ -194,21 +192,11 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
     const host = await openRecordingFile(stored("files/lab.qrec"));
     const { facts, segments } = host.recording;
     expect(facts.note).toBe("released at e31a59f8");
-    const asked = {
-      prefix: "",
-      after: "",
-      limit: 1000,
-      revision: 0,
-      at: facts.keys!.spans.at(-1)!.to,
-    } satisfies Commands["recording.keys.list"]["args"];
-    const { keys } = (await host.execute("recording.keys.list", asked)) as Commands["recording.keys.list"]["reply"];
-    const names = keys.map(({ key }) => Buffer.from(key, "base64").toString());
+    const names = await keysAt(host, facts.keys!.spans.at(-1)!.to);
     expect(names).toContain("/recorded/key");
     expect(names).not.toContain("/app/item/39");
-    const last = segments.at(-1)!;
-    const text = await unpack(readMember(host.recording.packedSegment(last.id), 0, "lab.qrec"), "lab.qrec");
-    const replay = new Replay(readSegment(text, "lab.qrec", 0));
-    replay.moveTo(last.to);
+    const replay = new Replay((await segmentsOf(host)).at(-1)!);
+    replay.moveTo(segments.at(-1)!.to);
     const terminal = replay.state.terminals.find((one) => one.host === "m1")!;
     expect(replay.terminals[terminal.id]).toContain("fault cut m1 m2; sleep 2; fault heal");
   });

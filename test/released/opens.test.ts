@@ -12,11 +12,11 @@ import { expiredCopy } from "../../core/base/tls/expired-copy.ts";
 import { openOwners } from "../../core/hosts/files/host-owners.ts";
 import { HostTree } from "../../core/hosts/files/host-tree.ts";
 import type { KeySpan } from "../../core/contract/key-change-log.ts";
-import type { Commands } from "../../core/contract/protocol.ts";
 import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { killedAt } from "../../core/lab/testing/killed-at.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { inLab } from "./in-lab.ts";
+import { keysAt } from "./recording.ts";
 
 const archive = join(import.meta.dirname, "2b63522.tar.gz");
 
@@ -160,23 +160,12 @@ describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 2
     const host = await openRecordingFile(stored("files/lab.qrec"));
     const { facts } = host.recording;
     expect(facts.note).toBe("released 0.1.0 at 2b63522");
-    const keysAt = async (at: number): Promise<string[]> => {
-      const asked = {
-        prefix: "",
-        after: "",
-        limit: 1000,
-        revision: 0,
-        at,
-      } satisfies Commands["recording.keys.list"]["args"];
-      const { keys } = (await host.execute("recording.keys.list", asked)) as Commands["recording.keys.list"]["reply"];
-      return keys
-        .map(({ key }) => Buffer.from(key, "base64").toString())
-        .filter((key) => key === "/recorded/key" || key === "/app/item/39");
-    };
+    const changedKeysAt = async (at: number): Promise<string[]> =>
+      (await keysAt(host, at)).filter((key) => key === "/recorded/key" || key === "/app/item/39");
     // Key capture began when a UI connected, some time after the recording started.
     const [{ from, to }] = facts.keys!.spans as [KeySpan];
-    expect(await keysAt(from)).toEqual(["/app/item/39"]);
-    expect(await keysAt(to)).toEqual(["/recorded/key"]);
+    expect(await changedKeysAt(from)).toEqual(["/app/item/39"]);
+    expect(await changedKeysAt(to)).toEqual(["/recorded/key"]);
   });
 
   it("drill progress", () => {
