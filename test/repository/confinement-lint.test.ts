@@ -1,8 +1,8 @@
 /** The linter keeps code that runs on a host from going around core/base/platform/confinement. */
 import { spawnSync } from "node:child_process";
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 
 const project = join(import.meta.dirname, "../..");
@@ -21,18 +21,64 @@ const BYPASSES = [
   'export const options = { socketPath: "/run/a" };',
 ];
 
+const THREAD = 'export { Worker } from "node:worker_threads";';
+const EXEC_FILE = 'export { execFile } from "node:child_process";';
+const SPAWN = 'export { spawn } from "node:child_process";';
+const STARTS = [
+  THREAD,
+  EXEC_FILE,
+  SPAWN,
+  'export * as threads from "worker_threads";',
+  'export const processes = await import("node:child_process");',
+  'export const processes = process.getBuiltinModule("child_process");',
+];
+
+type Source = readonly [path: string, text: string];
+
+/** Lints the sources with the project's settings. @returns the texts that the linter accepts */
+function accepted(sources: readonly Source[]): string[] {
+  const copy = mkdtempSync(join(tmpdir(), "quorum-lint-"));
+  onTestFinished(() => rmSync(copy, { recursive: true }));
+  copyFileSync(join(project, ".oxlintrc.json"), join(copy, ".oxlintrc.json"));
+  for (const [path, text] of sources) {
+    mkdirSync(dirname(join(copy, path)), { recursive: true });
+    writeFileSync(join(copy, path), text);
+  }
+  const oxlint = [join(project, "node_modules/oxlint/bin/oxlint"), "--format=unix", "core"];
+  const report = spawnSync(process.execPath, oxlint, { cwd: copy, encoding: "utf8" }).stdout.replaceAll("\\", "/");
+  return sources.filter(([path]) => !report.includes(`${path}:`)).map(([, text]) => text);
+}
+
+const filesIn = (directory: string, texts: readonly string[]): Source[] =>
+  texts.map((text, at) => [`core/${directory}/${at}.ts`, text]);
+
 it.each(["etcd", "kubernetes", "programs", "userland", "hosts"])(
   "the linter refuses each bypass in core/%s",
   (name) => {
-    const copy = mkdtempSync(join(tmpdir(), "quorum-lint-"));
-    onTestFinished(() => rmSync(copy, { recursive: true }));
-    copyFileSync(join(project, ".oxlintrc.json"), join(copy, ".oxlintrc.json"));
-    mkdirSync(join(copy, "core", name), { recursive: true });
     const allowed = 'export { readFileSync } from "../base/platform/permissions/fs.ts";';
-    for (const [at, text] of [...BYPASSES, allowed].entries())
-      writeFileSync(join(copy, "core", name, `${at}.ts`), text);
-    const oxlint = [join(project, "node_modules/oxlint/bin/oxlint"), "--format=unix", "core"];
-    const { stdout } = spawnSync(process.execPath, oxlint, { cwd: copy, encoding: "utf8" });
-    expect([...BYPASSES, allowed].filter((_, at) => !new RegExp(`[\\\\/]${at}\\.ts:`).test(stdout))).toEqual([allowed]);
+    expect(accepted(filesIn(name, [...BYPASSES, allowed]))).toEqual([allowed]);
   },
 );
+
+it.each([
+  "recovery/etcd-files",
+  "recovery/data-directory",
+  "recovery/salvage",
+  "recovery/history",
+  "recovery/procedures",
+  "recovery/backup",
+  "recovery/diagnosis",
+  "cli/backup",
+])("the linter refuses threads and child processes in core/%s", (name) => {
+  // After a move, the rule would cover nothing.
+  expect(existsSync(join(project, "core", name))).toBe(true);
+  const allowed = 'export { readFileSync } from "node:fs";';
+  expect(accepted(filesIn(name, [...STARTS, allowed]))).toEqual([allowed]);
+});
+
+it.each([
+  ["core/recovery/etcd-files/database/digest.ts", THREAD],
+  ["core/recovery/diagnosis/host/host.ts", EXEC_FILE],
+])("the linter allows %s only its own exception", (path, allowed) => {
+  expect([THREAD, EXEC_FILE, SPAWN].flatMap((text) => accepted([[path, text]]))).toEqual([allowed]);
+});
