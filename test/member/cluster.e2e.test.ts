@@ -77,11 +77,7 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
       "keepalived",
     );
     expect((await etcdctl([follower.clientUrl], "lease", "timetolive", lease, "--keys")).stdout).toContain("short");
-    for (let waited = 0; waited < 100; waited++) {
-      if ((await etcdctl([follower.clientUrl], "get", "short")).stdout === "") break;
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
-    expect((await etcdctl([follower.clientUrl], "get", "short")).stdout).toBe("");
+    await expect.poll(() => etcdctl([follower.clientUrl], "get", "short")).toMatchObject({ code: 0, stdout: "" });
     expect((await etcdctl([follower.clientUrl], "lease", "keep-alive", "--once", lease)).stderr).toContain(
       "requested lease not found",
     );
@@ -96,7 +92,6 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     );
     expect(await cluster.leader()).toBe(other);
     await other.stop("SIGTERM");
-    await other.said(/leadership transfer finished/, 1000).catch(() => undefined);
     expect(other.output).toContain("leadership transfer finished");
   });
 });

@@ -27,6 +27,9 @@ export interface MemberPlan {
 
 export class MemberProcess {
   private child: ChildProcess | undefined;
+  /** resolves when the current run has exited and all its output is read, which can be later */
+  private finished: Promise<unknown> = Promise.resolve();
+  private isFinished = true;
   /** its output from all runs */
   output = "";
   /** the offset in `output` at which the current run begins */
@@ -87,6 +90,10 @@ export class MemberProcess {
     };
     child.stdout!.on("data", take);
     child.stderr!.on("data", take);
+    this.isFinished = false;
+    // Node does not emit the child's own "close" after `hangUp`.
+    const ends = [once(child, "exit"), once(child.stdout!, "close"), once(child.stderr!, "close")];
+    this.finished = Promise.all(ends).then(() => (this.isFinished ||= this.child === child));
   }
 
   send(message: LabMessage): void {
@@ -145,7 +152,7 @@ export class MemberProcess {
 
   /** The result of an attempt that found nothing. @throws if the member has exited, so that waiting is pointless */
   private notYet(): false {
-    if (!this.running) throw new Error(`${this.plan.name} ended early:\n${this.output}`);
+    if (this.isFinished) throw new Error(`${this.plan.name} ended early:\n${this.output}`);
     return false;
   }
 
@@ -196,22 +203,19 @@ export class MemberProcess {
     return JSON.parse(text) as T;
   }
 
-  /** Stops it with a signal. @returns the exit code and signal */
+  /** Stops it with a signal, and reads the rest of its output. @returns the exit code and signal */
   async stop(signal: NodeJS.Signals = "SIGKILL"): Promise<{ code: number | null; signal: NodeJS.Signals | null }> {
     const child = this.child;
     if (child === undefined) return { code: null, signal: null };
-    if (this.running) {
-      const ended = once(child, "exit");
-      child.kill(signal);
-      await ended;
-    }
+    if (this.running) child.kill(signal);
+    await this.finished;
     return { code: child.exitCode, signal: child.signalCode };
   }
 
-  /** Waits until it exits on its own. */
+  /** Waits until it exits on its own, and reads the rest of its output. */
   async ended(): Promise<number | null> {
     const child = this.child!;
-    if (this.running) await once(child, "exit");
+    await this.finished;
     return child.exitCode;
   }
 }
