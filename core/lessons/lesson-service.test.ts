@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test } from "vitest";
 import type { Clock } from "../base/platform/clock.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { WindowBackend } from "../contract/backend.ts";
@@ -55,7 +55,8 @@ async function start(name: string): Promise<string> {
   return id;
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
+  mkdirSync(base, { recursive: true });
   const lab = {
     ...{ version: "0", clock, spawnMember: spawnNodeMember },
     ...{ etcdProgram: join(DIST, "bin", "etcd"), programs: withInstalledPrograms() },
@@ -81,7 +82,7 @@ beforeAll(async () => {
   window = manager.forWindow();
 });
 
-afterAll(async () => {
+afterEach(async () => {
   await manager.close();
   rmSync(base, { recursive: true, force: true });
 }, PATIENCE.timeout);
