@@ -1,22 +1,26 @@
 /** Sets up a control plane from downloaded binaries and systemd units, on renamed hosts. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { LEADS } from "../../core/contract/components.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () => {
   const hosts = new EmptyHosts();
   const { typed } = hosts;
-  beforeAll(() => hosts.start(2));
+  beforeAll(async () => {
+    await hosts.start(2);
+    expect(await typed(readFileSync(join(import.meta.dirname, "by-units.sh"), "utf8"))).toBe("");
+  });
+  // Some tests restart etcd, the API server or the lab.
+  beforeEach(() => expect.poll(() => typed("kubectl get --raw /readyz"), { timeout: 120_000 }).toBe("ok"));
   afterAll(() => hosts.close());
 
   it("schedules a pod on its worker, and keeps Secrets encrypted", async () => {
-    expect(await typed(readFileSync(join(import.meta.dirname, "by-units.sh"), "utf8"))).toBe("");
     await typed("kubectl create deployment web --image nginx; kubectl rollout status deployment web --timeout 120s");
-    expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName} {.items[*].status.phase}'")).toBe(
-      "worker-1 Running",
-    );
+    expect(
+      await typed("kubectl get pods -l app=web -o jsonpath='{.items[*].spec.nodeName} {.items[*].status.phase}'"),
+    ).toBe("worker-1 Running");
     expect(await typed("kubectl get lease -n kube-system kube-scheduler -o jsonpath='{.spec.holderIdentity}'")).toMatch(
       /^control-1_/,
     );
@@ -59,7 +63,9 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     );
     // the controllers, scheduler and kubelet reconnect
     expect(
-      await typed("kubectl scale deployment web --replicas 2; kubectl rollout status deployment web --timeout 120s"),
+      await typed(
+        "kubectl create deployment later --image nginx; kubectl rollout status deployment later --timeout 120s",
+      ),
     ).toMatch(/successfully rolled out\n$/);
     expect(await typed("curl -sS --cacert ca.crt https://control-1.lab.test:6443/readyz")).toMatch(
       /self-signed certificate[^]*\(status 60\)$/,
@@ -104,6 +110,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     await typed("fault power-off m2; fault heal");
     await expect.poll(() => typed("hostname", "m2")).toBe("worker-1\n");
     await hosts.openAfter(0);
+    onTestFinished(() => hosts.lab.start());
     expect(await typed("hostname -f")).toBe("control-1.lab.test\n");
     expect(await typed("systemctl cat kubelet | grep -c kubeadm", "m2")).toBe("0\n(status 1)");
   });

@@ -8,7 +8,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { isAbsolute, join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
@@ -73,6 +73,13 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       lab.start();
       expect(await lab.whenFounded(200_000)).toBe(true);
     }, 240_000);
+    // The mirror pods and the kubelet's endpoint appear after the API server answers, also after a power cycle.
+    beforeEach(async () => {
+      for (const pod of ["etcd-m1", "kube-apiserver-m1"])
+        await expect
+          .poll(() => printed(`kubectl -n kube-system logs ${pod} > /dev/null && echo served`), WAIT)
+          .toBe("served\n");
+    });
     afterAll(async () => {
       await lab.close("discard");
       rmSync(directory, { recursive: true, force: true });
@@ -107,14 +114,11 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it("shows the requested part of a log", async () => {
-      await expect.poll(() => run("logs", "etcd-m1", "--tail=1").catch(String), WAIT).toMatch(/^\{"level"/);
+      expect(await run("logs", "etcd-m1", "--tail=1")).toMatch(/^\{"level"/);
       expect((await run("logs", "kube-apiserver-m1", "--tail=2", "--timestamps")).trim().split("\n")).toEqual([
         expect.stringMatching(/^\d{4}-\S*Z \S/),
         expect.stringMatching(/^\d{4}-\S*Z \S/),
       ]);
-      await expect(run("logs", "etcd-m1", "--previous")).rejects.toThrow(
-        'Error from server (BadRequest): previous terminated container "etcd" in pod "etcd-m1" not found',
-      );
     });
 
     it("runs commands in a container, with their input and their exit codes", async () => {
@@ -241,6 +245,9 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     });
 
     it("has a kubeadm that lists the available upgrades, and restarts its pods after a power cycle", async () => {
+      await expect(run("logs", "etcd-m1", "--previous")).rejects.toThrow(
+        'Error from server (BadRequest): previous terminated container "etcd" in pod "etcd-m1" not found',
+      );
       expect(await printed("kubeadm upgrade plan v1.36.7")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
       expect(await printed("kubeadm init")).toMatch(/ERROR FileAvailable--etc-kubernetes-manifests-etcd.yaml/);
       await lab.faults.powerOff("m1");

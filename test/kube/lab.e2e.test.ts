@@ -5,10 +5,11 @@ import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
+import { scenario } from "../scenario.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");
@@ -80,6 +81,11 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       lab = await open();
       lab.start();
     }, 60_000);
+    beforeEach(async () => {
+      for (const { name } of lab.hosts)
+        await expect.poll(() => asked(name, "get", "--raw", "/readyz"), WAIT).toBe("ok");
+      await expect.poll(units, WAIT).toEqual(["active", "active", "active"]);
+    });
     afterAll(async () => {
       await lab?.close("discard");
       await new Promise((done) => (blocked === undefined ? done(undefined) : blocked.close(done)));
@@ -87,17 +93,10 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
     });
 
     it("starts an API server on every host, each with its node", async () => {
-      await expect.poll(units, WAIT).toEqual(["active", "active", "active"]);
+      expect(units()).toEqual(["active", "active", "active"]);
       await expect
         .poll(() => asked("m3", "get", "nodes", "--no-headers"), WAIT)
         .toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
-    });
-
-    it("an object written through one host's API server is served by another's", async () => {
-      await at("m1", "create", "configmap", "told", "--from-literal=a=1");
-      expect(await at("m2", "get", "configmap", "told", "-o", "jsonpath={.data.a}")).toBe("1");
-      await at("m2", "create", "deployment", "web", "--image=nginx", "--replicas=2");
-      expect(await at("m3", "rollout", "status", "deploy/web", "--timeout=100s")).toContain("successfully rolled out");
     });
 
     it("steps the components inside the API servers, and refuses to pause them", async () => {
@@ -143,38 +142,6 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       expect(lab.machine("m1").services.status("kube-apiserver").pid).toBe(row!.pid);
     });
 
-    it("an API server whose only member is down fails with the reason, and recovers with it", async () => {
-      await lab.machine("m1").services.stop("etcd");
-      await expect.poll(() => asked("m1", "get", "--raw", "/readyz"), WAIT).toMatch(/etcd failed|error|unavailable/i);
-      expect(units()).toEqual(["active", "active", "active"]);
-      expect(await at("m2", "get", "configmap", "told", "-o", "name")).toBe("configmap/told\n");
-      await lab.machine("m1").services.start("etcd");
-      await expect.poll(() => asked("m1", "get", "--raw", "/readyz"), WAIT).toBe("ok");
-      await expect
-        .poll(() => asked("m1", "annotate", "configmap", "told", "--overwrite", "back=yes"), WAIT)
-        .toContain("annotate");
-    });
-
-    it("an API server that knows all members survives the loss of its local one", async () => {
-      const { files, services } = lab.machine("m1");
-      const unit = files.real("/etc/systemd/system/kube-apiserver.service");
-      writeFileSync(
-        unit,
-        readFileSync(unit, "utf8").replace(
-          /--etcd-servers=\S+/,
-          "--etcd-servers=https://m1:2379,https://m2:2379,https://m3:2379",
-        ),
-      );
-      services.reload();
-      await services.restart("kube-apiserver");
-      await services.stop("etcd");
-      await expect
-        .poll(() => asked("m1", "create", "configmap", "without", "--from-literal=a=1"), WAIT)
-        .toMatch(/created|already exists/);
-      expect(await at("m2", "get", "configmap", "without", "-o", "name")).toBe("configmap/without\n");
-      await services.start("etcd");
-    });
-
     it("is paused and resumed by signals, and restarted by systemd after a kill", async () => {
       const host = lab.machine("m2");
       const { pid } = apiserverOf("m2")!;
@@ -188,36 +155,79 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       await expect.poll(() => asked("m2", "get", "ns", "default", "-o", "name"), WAIT).toBe("namespace/default\n");
     });
 
-    it("stops with the lab, and after a move its certificates and kubeconfigs name the new addresses", async () => {
-      for (const host of lab.hosts)
-        for (const row of host.processes()) if (/etcd|kube-apiserver/.test(row.command)) pids.add(row.pid);
-      const before = lab.machine("m1").address;
-      const journals = lab.hosts.map(({ name }) => join(directory, "lab", "journal", `${name}.jsonl`));
-      const handOvers = (): number =>
-        journals.flatMap((file) => readFileSync(file, "utf8").match(/leadership transfer starting/g) ?? []).length;
-      const [servers, handedOver] = [lab.hosts.map(({ name }) => apiserverOf(name)!.pid), handOvers()];
-      const closing = lab.close();
-      // nothing waits for a stopped process: API servers exit before the first member, and the leader does not transfer
-      // leadership
-      await expect
-        .poll(() => [...pids].some((pid) => !servers.includes(pid) && !lives(pid)), { ...WAIT, interval: 10 })
-        .toBe(true);
-      expect(servers.filter(lives)).toEqual([]);
-      await closing;
-      expect(handOvers()).toBe(handedOver);
-      expect(journals.some((file) => readFileSync(file, "utf8").includes("closing etcd server"))).toBe(true);
-      for (const pid of pids) expect(() => process.kill(pid, 0)).toThrow("ESRCH");
-      blocked = createServer();
-      await new Promise<void>((done) => blocked!.listen(2379, before, done));
-      lab = await open();
-      const { address } = lab.machine("m1");
-      expect(address).not.toBe(before);
-      expect(readFileSync(path("m1", "/etc/kubernetes/admin.conf"), "utf8")).toContain(`server: https://${address}:`);
-      expect(lab.machine("m1").services.text("kube-apiserver")).not.toContain(before);
-      lab.start();
-      await expect
-        .poll(() => asked("m1", "get", "configmap", "told", "without", "-o", "name"), WAIT)
-        .toBe("configmap/told\nconfigmap/without\n");
+    scenario("keeps its objects through the loss of a member, and through a move", 240_000, (step) => {
+      step("an object written through one host's API server is served by another's", async () => {
+        await at("m1", "create", "configmap", "told", "--from-literal=a=1");
+        expect(await at("m2", "get", "configmap", "told", "-o", "jsonpath={.data.a}")).toBe("1");
+        await at("m2", "create", "deployment", "web", "--image=nginx", "--replicas=2");
+        expect(await at("m3", "rollout", "status", "deploy/web", "--timeout=100s")).toContain(
+          "successfully rolled out",
+        );
+      });
+
+      step("an API server whose only member is down fails with the reason, and recovers with it", async () => {
+        await lab.machine("m1").services.stop("etcd");
+        await expect.poll(() => asked("m1", "get", "--raw", "/readyz"), WAIT).toMatch(/etcd failed|error|unavailable/i);
+        expect(units()).toEqual(["active", "active", "active"]);
+        expect(await at("m2", "get", "configmap", "told", "-o", "name")).toBe("configmap/told\n");
+        await lab.machine("m1").services.start("etcd");
+        await expect.poll(() => asked("m1", "get", "--raw", "/readyz"), WAIT).toBe("ok");
+        await expect
+          .poll(() => asked("m1", "annotate", "configmap", "told", "--overwrite", "back=yes"), WAIT)
+          .toContain("annotate");
+      });
+
+      step("an API server that knows all members survives the loss of its local one", async () => {
+        const { files, services } = lab.machine("m1");
+        const unit = files.real("/etc/systemd/system/kube-apiserver.service");
+        writeFileSync(
+          unit,
+          readFileSync(unit, "utf8").replace(
+            /--etcd-servers=\S+/,
+            "--etcd-servers=https://m1:2379,https://m2:2379,https://m3:2379",
+          ),
+        );
+        services.reload();
+        await services.restart("kube-apiserver");
+        await services.stop("etcd");
+        await expect
+          .poll(() => asked("m1", "create", "configmap", "without", "--from-literal=a=1"), WAIT)
+          .toMatch(/created|already exists/);
+        expect(await at("m2", "get", "configmap", "without", "-o", "name")).toBe("configmap/without\n");
+        await services.start("etcd");
+      });
+
+      step("stops with the lab, and after a move its certificates and kubeconfigs name the new addresses", async () => {
+        for (const host of lab.hosts)
+          for (const row of host.processes()) if (/etcd|kube-apiserver/.test(row.command)) pids.add(row.pid);
+        const before = lab.machine("m1").address;
+        const journals = lab.hosts.map(({ name }) => join(directory, "lab", "journal", `${name}.jsonl`));
+        const handOvers = (): number =>
+          journals.flatMap((file) => readFileSync(file, "utf8").match(/leadership transfer starting/g) ?? []).length;
+        const [servers, handedOver] = [lab.hosts.map(({ name }) => apiserverOf(name)!.pid), handOvers()];
+        const closing = lab.close();
+        // nothing waits for a stopped process: API servers exit before the first member, and the leader does not transfer
+        // leadership
+        await expect
+          .poll(() => [...pids].some((pid) => !servers.includes(pid) && !lives(pid)), { ...WAIT, interval: 10 })
+          .toBe(true);
+        expect(servers.filter(lives)).toEqual([]);
+        await closing;
+        expect(handOvers()).toBe(handedOver);
+        expect(journals.some((file) => readFileSync(file, "utf8").includes("closing etcd server"))).toBe(true);
+        for (const pid of pids) expect(() => process.kill(pid, 0)).toThrow("ESRCH");
+        blocked = createServer();
+        await new Promise<void>((done) => blocked!.listen(2379, before, done));
+        lab = await open();
+        const { address } = lab.machine("m1");
+        expect(address).not.toBe(before);
+        expect(readFileSync(path("m1", "/etc/kubernetes/admin.conf"), "utf8")).toContain(`server: https://${address}:`);
+        expect(lab.machine("m1").services.text("kube-apiserver")).not.toContain(before);
+        lab.start();
+        await expect
+          .poll(() => asked("m1", "get", "configmap", "told", "without", "-o", "name"), WAIT)
+          .toBe("configmap/told\nconfigmap/without\n");
+      });
     });
   },
 );

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { ApiServer } from "./api-server.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
@@ -60,6 +60,7 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
         "resources: [web.json]\nnamePrefix: site-\nconfigMapGenerator: [{name: settings, literals: [colour=blue]}]\n",
       );
       write("site.yaml", await tool("kustomize", "build", "site"));
+      onTestFinished(async () => void (await run("delete", "-f", join(directory, "site.yaml"))));
       expect(await run("apply", "-f", join(directory, "site.yaml"))).toMatch(
         /^configmap\/site-settings-\w{10} created\n/,
       );
@@ -68,6 +69,7 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
 
     it("k9s shows a pod that is created while it runs", async () => {
       write(".config/k9s/config.yaml", "k9s:\n  skipLatestRevCheck: true\n  refreshRate: 2\n");
+      await run("run", "aaaaaaaa", "--image=nginx");
       // k9s needs a terminal, which `script` provides
       const k9s = spawn(
         "script",
@@ -78,7 +80,7 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
       let screen = "";
       k9s.stdout.setEncoding("utf8").on("data", (part: string) => (screen += part));
       try {
-        await expect.poll(() => screen, { timeout: 60_000 }).toContain("site-web-");
+        await expect.poll(() => screen, { timeout: 60_000 }).toContain("aaaaaaaa");
         await run("run", "zzzzzzzz", "--image=nginx");
         await expect.poll(() => screen, { timeout: 60_000 }).toContain("zzzzzzzz");
       } finally {

@@ -7,6 +7,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { scenario } from "../scenario.ts";
 import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { ALIKE, type Line, masked, ours, theirs } from "./etcdctl-lines.ts";
@@ -76,26 +77,31 @@ describe.skipIf(!hasRealEtcd)(`etcdctl prints what real etcdctl prints (${WHERE_
     rmSync(directory, { recursive: true, force: true });
   });
 
-  for (const [title, lines] of Object.entries(ALIKE)) {
-    it(`against a real member: ${title}`, { timeout: 180_000 }, async () => {
-      for (const line of lines)
-        expect({ line, ...masked(await ours(real[1]!.url, line)) }).toEqual({
-          line,
-          ...masked(await theirs(real[0]!.url, line)),
-        });
-    });
-    it(`against our member: ${title}`, { timeout: 180_000 }, async () => {
-      const settle = (outcome: ProgramOutcome): ProgramOutcome => ({
-        ...masked(outcome),
-        stdout: masked(outcome).stdout.replaceAll(/\bm[12]\b/g, "NAME"),
+  scenario("against a real member", 180_000, (step) => {
+    for (const [title, lines] of Object.entries(ALIKE))
+      step(title, async () => {
+        for (const line of lines)
+          expect({ line, ...masked(await ours(real[1]!.url, line)) }).toEqual({
+            line,
+            ...masked(await theirs(real[0]!.url, line)),
+          });
       });
-      for (const line of lines)
-        expect({ line, ...settle(await ours(members[1]!.clientUrl, line)) }).toEqual({
-          line,
-          ...settle(await theirs(members[0]!.clientUrl, line)),
+  });
+
+  scenario("against our member", 180_000, (step) => {
+    for (const [title, lines] of Object.entries(ALIKE))
+      step(title, async () => {
+        const settle = (outcome: ProgramOutcome): ProgramOutcome => ({
+          ...masked(outcome),
+          stdout: masked(outcome).stdout.replaceAll(/\bm[12]\b/g, "NAME"),
         });
-    });
-  }
+        for (const line of lines)
+          expect({ line, ...settle(await ours(members[1]!.clientUrl, line)) }).toEqual({
+            line,
+            ...settle(await theirs(members[0]!.clientUrl, line)),
+          });
+      });
+  });
 
   it.each(NEWER)("matches 3.6: %o", async (line, code, stdout, stderr) => {
     const outcome = masked(await ours(members[0]!.clientUrl, line));

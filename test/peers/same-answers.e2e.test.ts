@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Etcd3, type IOptions } from "etcd3";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { scenario } from "../scenario.ts";
 import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
@@ -278,10 +279,12 @@ describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_
     });
   }
 
-  for (const [title, lines] of Object.entries(V3))
-    it(`etcdctl: ${title}`, { timeout: 180_000 }, async () => {
-      for (const each of lines) await both("3", each);
-    });
+  scenario("etcdctl with API 3", 180_000, (step) => {
+    for (const [title, lines] of Object.entries(V3))
+      step(title, async () => {
+        for (const each of lines) await both("3", each);
+      });
+  });
 
   it("etcdctl: status and hash report the same fields, and a snapshot is complete", { timeout: 180_000 }, async () => {
     for (const side of sides) {

@@ -10,6 +10,7 @@ import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { type ProgramOutcome, runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 import { outcomeOf } from "../harness/run.ts";
+import { scenario } from "../../scenario.ts";
 
 const release = newestOf("3.7");
 
@@ -70,26 +71,26 @@ describe.skipIf(!isBuilt(release))(
     });
     afterAll(() => Promise.all(clusters.map((cluster) => cluster.end())));
 
-    it.each(Object.entries({ ...ALIKE, "features added after 3.4": OF_TODAY }))(
-      "same output against a member of the same implementation: %s",
-      async (title, lines) => {
-        const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
-        for (const line of lines) {
-          const [mine, reference] = await Promise.all([
-            ours(ourUrl!, line, release.version),
-            theirs(realUrl!, line, release.etcdctl),
-          ]);
-          expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(reference) });
-        }
-        // two of the five leases expire after a second, and each expiry appends an entry: only then are the logs
-        // equally long
-        if (title === "leases")
-          for (const url of [realUrl!, ourUrl!])
-            await expect
-              .poll(async () => (await ours(url, "lease list")).stdout, { timeout: 20_000 })
-              .toMatch(/^found 3 leases/);
-      },
-    );
+    scenario("same output against a member of the same implementation", 180_000, (step) => {
+      for (const [title, lines] of Object.entries({ ...ALIKE, "features added after 3.4": OF_TODAY }))
+        step(title, async () => {
+          const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
+          for (const line of lines) {
+            const [mine, reference] = await Promise.all([
+              ours(ourUrl!, line, release.version),
+              theirs(realUrl!, line, release.etcdctl),
+            ]);
+            expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(reference) });
+          }
+          // two of the five leases expire after a second, and each expiry appends an entry: only then are the logs
+          // equally long
+          if (title === "leases")
+            for (const url of [realUrl!, ourUrl!])
+              await expect
+                .poll(async () => (await ours(url, "lease list")).stdout, { timeout: 20_000 })
+                .toMatch(/^found 3 leases/);
+        });
+    });
 
     it.each([
       ["etcdctl", etcdctl, release.etcdctl, ["options", "get --bogus", "help bogus", "bogus", "lease", "completion"]],
