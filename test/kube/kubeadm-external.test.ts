@@ -14,13 +14,15 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
     typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, "m5");
   const nodes = (): Promise<string> => kubectl("get nodes --no-headers | awk '{print $1, $2, $3}'");
 
-  beforeAll(() => hosts.start(7), 60_000);
-  afterAll(() => hosts.close(), 60_000);
-
-  it("has three members, and three control-plane nodes without local etcd", async () => {
+  beforeAll(async () => {
+    await hosts.start(7);
     expect(await typed(readFileSync(join(import.meta.dirname, "documented-external.sh"), "utf8"))).toMatch(
       /node\/m6 condition met\n$/,
     );
+  }, 360_000);
+  afterAll(() => hosts.close(), 60_000);
+
+  it("has three members, and three control-plane nodes without local etcd", async () => {
     expect(await nodes()).toBe("m4 Ready control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
     expect(await kubectl(`get nodes -o jsonpath='{.items[*].metadata.labels.topology\\.kubernetes\\.io/zone}'`)).toBe(
       "a b",

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Packages } from "../../core/userland/packages.ts";
 import { PagesLab } from "../shell/pages.ts";
+import { scenario } from "../scenario.ts";
 import { isBuilt } from "./empty-hosts.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };
@@ -238,46 +239,53 @@ END`);
     ).toBe("0\n");
   });
 
-  it("keeps etcd's data when reset skips the phase that removes the member", async () => {
-    expect(await typed("kubeadm reset -f --skip-phases remove-etcd-member &> /dev/null; ls /var/lib/etcd", "m3")).toBe(
-      "member\n",
-    );
-    expect(await typed("kubeadm join phase etcd-join --control-plane", "m3")).toContain(
-      "File /etc/kubernetes/admin.conf does not exists.",
-    );
-  });
+  scenario("a reset and a join go wrong in one way after another", 300_000, (step) => {
+    step("keeps etcd's data when reset skips the phase that removes the member", async () => {
+      expect(
+        await typed("kubeadm reset -f --skip-phases remove-etcd-member &> /dev/null; ls /var/lib/etcd", "m3"),
+      ).toBe("member\n");
+      expect(await typed("kubeadm join phase etcd-join --control-plane", "m3")).toContain(
+        "File /etc/kubernetes/admin.conf does not exists.",
+      );
+    });
 
-  it("refuses a join as a Ready Node, and then refuses the next join because of the files that remain", async () => {
-    await typed("kubectl wait --for=condition=Ready node/m1 --timeout=120s");
-    const join = (await typed("kubeadm token create --print-join-command")).trim();
-    expect(await typed(`${join} --node-name m1`, "m3")).toContain('a Node with name "m1" and status "Ready" already');
-    expect(await typed(join, "m3")).toMatch(
-      /\/bootstrap-kubelet.conf already exists\n[^]*\nerror: error execution phase preflight: preflight checks failed\n/,
+    step(
+      "refuses a join as a Ready Node, and then refuses the next join because of the files that remain",
+      async () => {
+        await typed("kubectl wait --for=condition=Ready node/m1 --timeout=120s");
+        const join = (await typed("kubeadm token create --print-join-command")).trim();
+        expect(await typed(`${join} --node-name m1`, "m3")).toContain(
+          'a Node with name "m1" and status "Ready" already',
+        );
+        expect(await typed(join, "m3")).toMatch(
+          /\/bootstrap-kubelet.conf already exists\n[^]*\nerror: error execution phase preflight: preflight checks failed\n/,
+        );
+      },
     );
-  });
 
-  it("passes the etcd check of join although that member is down, unlike kubeadm 1.32", async () => {
-    const others = "preflight,control-plane-prepare,kubelet-start,control-plane-join,wait-control-plane";
-    const check = `$(kubeadm token create --print-join-command) --control-plane --dry-run --skip-phases ${others}`;
-    expect(await typed(check)).toMatch(/\[check-etcd\] Checking[^]*This node has joined/);
-    new Packages(hosts.lab.machine("m1")).change("kubeadm", { release: "v1.32.4" });
-    expect(await typed(check)).toMatch(/^error execution phase check-etcd: etcd cluster is not healthy/m);
-  });
+    step("passes the etcd check of join although that member is down, unlike kubeadm 1.32", async () => {
+      const others = "preflight,control-plane-prepare,kubelet-start,control-plane-join,wait-control-plane";
+      const check = `$(kubeadm token create --print-join-command) --control-plane --dry-run --skip-phases ${others}`;
+      expect(await typed(check)).toMatch(/\[check-etcd\] Checking[^]*This node has joined/);
+      new Packages(hosts.lab.machine("m1")).change("kubeadm", { release: "v1.32.4" });
+      expect(await typed(check)).toMatch(/^error execution phase check-etcd: etcd cluster is not healthy/m);
+    });
 
-  it("leaves the etcd member listed if reset finds no manifest of the API server, or no Node", async () => {
-    const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
-    const reset = "kubeadm reset phase remove-etcd-member";
-    // The stopped kubelet keeps the API server running, and does not register the Node again.
-    expect(await typed(`systemctl stop kubelet; mv ${manifest} .; ${reset}`, "m2")).toMatch(
-      /re-upload it.\n\[reset\] Deleted contents of the etcd data directory: \/var\/lib\/etcd\n$/,
-    );
-    expect(await typed(`mv kube-apiserver.yaml ${manifest}; kubectl delete node m2; ${reset}`, "m2")).toContain(
-      'from cluster: failed to get node registration: failed to get corresponding node: nodes "m2" not found\n',
-    );
-    expect(
-      await typed(
-        "P=/etc/kubernetes/pki/etcd; etcdctl --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key member list",
-      ),
-    ).toContain(", m2, ");
+    step("leaves the etcd member listed if reset finds no manifest of the API server, or no Node", async () => {
+      const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+      const reset = "kubeadm reset phase remove-etcd-member";
+      // The stopped kubelet keeps the API server running, and does not register the Node again.
+      expect(await typed(`systemctl stop kubelet; mv ${manifest} .; ${reset}`, "m2")).toMatch(
+        /re-upload it.\n\[reset\] Deleted contents of the etcd data directory: \/var\/lib\/etcd\n$/,
+      );
+      expect(await typed(`mv kube-apiserver.yaml ${manifest}; kubectl delete node m2; ${reset}`, "m2")).toContain(
+        'from cluster: failed to get node registration: failed to get corresponding node: nodes "m2" not found\n',
+      );
+      expect(
+        await typed(
+          "P=/etc/kubernetes/pki/etcd; etcdctl --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key member list",
+        ),
+      ).toContain(", m2, ");
+    });
   });
 });

@@ -14,6 +14,7 @@ import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 import { run } from "../peers/harness/run.ts";
+import { scenario } from "../scenario.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
 const customType = join(import.meta.dirname, "custom-type.yaml");
@@ -139,72 +140,74 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       rmSync(directory, { recursive: true, force: true });
     });
 
-    it("stores objects in our members, and survives the loss of one", async () => {
-      await open(program, "systemd", ["m3"]);
-      // as the controller manager does for every namespace
-      await at("m1", "create", "namespace", "shop");
-      await at("m1", "-n", "shop", "create", "serviceaccount", "default");
-      await at("m1", "apply", "-f", customType);
-      await at("m1", "wait", "--for=condition=established", "crd/crontabs.stable.example.com", "--timeout=60s");
-      expect(await at("m1", "apply", "-f", allTypes)).toContain("deployment.apps/web created");
-      expect(await at("m2", "-n", "shop", "get", "configmap", "settings", "-o", "jsonpath={.data.colour}")).toBe(
-        "blue",
-      );
-      await at("m1", "-n", "shop", "patch", "configmap", "settings", "-p", '{"data":{"colour":"green"}}');
-      await lab!.machine("m3").services.stop("etcd");
-      await at("m2", "-n", "shop", "scale", "deploy/web", "--replicas=3");
-      expect(await at("m1", "-n", "shop", "get", "deploy", "web", "-o", "jsonpath={.spec.replicas}")).toBe("3");
-      await lab!.machine("m3").services.start("etcd");
-    });
+    scenario("shares its stored objects with our API server", 600_000, (step) => {
+      step("stores objects in our members, and survives the loss of one", async () => {
+        await open(program, "systemd", ["m3"]);
+        // as the controller manager does for every namespace
+        await at("m1", "create", "namespace", "shop");
+        await at("m1", "-n", "shop", "create", "serviceaccount", "default");
+        await at("m1", "apply", "-f", customType);
+        await at("m1", "wait", "--for=condition=established", "crd/crontabs.stable.example.com", "--timeout=60s");
+        expect(await at("m1", "apply", "-f", allTypes)).toContain("deployment.apps/web created");
+        expect(await at("m2", "-n", "shop", "get", "configmap", "settings", "-o", "jsonpath={.data.colour}")).toBe(
+          "blue",
+        );
+        await at("m1", "-n", "shop", "patch", "configmap", "settings", "-p", '{"data":{"colour":"green"}}');
+        await lab!.machine("m3").services.stop("etcd");
+        await at("m2", "-n", "shop", "scale", "deploy/web", "--replicas=3");
+        expect(await at("m1", "-n", "shop", "get", "deploy", "web", "-o", "jsonpath={.spec.replicas}")).toBe("3");
+        await lab!.machine("m3").services.start("etcd");
+      });
 
-    it("our API server reads the objects that it stored", async () => {
-      const before = await everything();
-      await open();
-      const kinds = compare(before, await everything());
-      expect([...kinds]).toEqual(
-        expect.arrayContaining([
-          "ConfigMap",
-          "Secret",
-          "Role",
-          "RoleBinding",
-          "ClusterRole",
-          "Service",
-          "CustomResourceDefinition",
-          "Ingress",
-          "NetworkPolicy",
-        ]),
-      );
-    });
+      step("our API server reads the objects that it stored", async () => {
+        const before = await everything();
+        await open();
+        const kinds = compare(before, await everything());
+        expect([...kinds]).toEqual(
+          expect.arrayContaining([
+            "ConfigMap",
+            "Secret",
+            "Role",
+            "RoleBinding",
+            "ClusterRole",
+            "Service",
+            "CustomResourceDefinition",
+            "Ingress",
+            "NetworkPolicy",
+          ]),
+        );
+      });
 
-    it("reads the objects that our API server stored", async () => {
-      const file = join(directory, "second.yaml");
-      writeFileSync(file, readFileSync(allTypes, "utf8").replaceAll("shop", "market").replaceAll("disk-", "plate-"));
-      // the controllers resume once the previous leader's lease has expired
-      await expect
-        .poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT)
-        .toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
-      await at("m1", "apply", "-f", file);
-      for (const what of ["deploy/web", "sts/db", "ds/agent"])
-        await at("m1", "-n", "market", "rollout", "status", what, "--timeout=120s");
-      const before = await everything();
-      await open(program, "systemd", ["m2", "m3"]);
-      const kinds = compare(before, await everything());
-      expect([...kinds]).toEqual(
-        expect.arrayContaining([
-          "ConfigMap",
-          "Secret",
-          "Deployment",
-          "ReplicaSet",
-          "StatefulSet",
-          "DaemonSet",
-          "Pod",
-          "Service",
-          "Job",
-          "CronJob",
-          "EndpointSlice",
-          "Ingress",
-        ]),
-      );
+      step("reads the objects that our API server stored", async () => {
+        const file = join(directory, "second.yaml");
+        writeFileSync(file, readFileSync(allTypes, "utf8").replaceAll("shop", "market").replaceAll("disk-", "plate-"));
+        // the controllers resume once the previous leader's lease has expired
+        await expect
+          .poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT)
+          .toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
+        await at("m1", "apply", "-f", file);
+        for (const what of ["deploy/web", "sts/db", "ds/agent"])
+          await at("m1", "-n", "market", "rollout", "status", what, "--timeout=120s");
+        const before = await everything();
+        await open(program, "systemd", ["m2", "m3"]);
+        const kinds = compare(before, await everything());
+        expect([...kinds]).toEqual(
+          expect.arrayContaining([
+            "ConfigMap",
+            "Secret",
+            "Deployment",
+            "ReplicaSet",
+            "StatefulSet",
+            "DaemonSet",
+            "Pod",
+            "Service",
+            "Job",
+            "CronJob",
+            "EndpointSlice",
+            "Ingress",
+          ]),
+        );
+      });
     });
 
     it("works on kubeadm's hosts: etcd is on 127.0.0.1, and it authorizes their kubelets", async () => {

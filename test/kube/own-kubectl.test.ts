@@ -6,6 +6,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sorted } from "../../core/programs/kubectl/objects/json.ts";
+import { scenario } from "../scenario.ts";
 import { ApiServer, type KubectlResult, withoutTimes } from "./api-server.ts";
 import { NEEDS_OUR_MINOR, NO_KUBECTL, OUR_MINOR, realKubectls } from "./real-kubectl.ts";
 
@@ -83,18 +84,21 @@ describe.skipIf(kubectl === undefined)(`our own kubectl does what the real one d
     expect(await own.own(argv, added)).toMatchObject({ stdout: expect.stringMatching(added), stderr: "" });
   });
 
-  let before: readonly string[][] = [[], []];
-  it.each(lines)("%s", async (line) => {
-    const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
-    const after = await Promise.all(servers.map(left));
-    // compare only what this line changed, so that one failure does not fail all later lines
-    const [wanted, changed] = after.map((objects, side) => [
-      ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
-      ...objects.filter((one) => !before[side]!.includes(one)),
-    ]);
-    before = after;
-    expect([steady(own, ours), ours.code, ...changed!].join("\n")).toBe(
-      [steady(real, theirs), theirs.code, ...wanted!].join("\n"),
-    );
+  scenario("for a script of commands", 180_000, (step) => {
+    let before: readonly string[][] = [[], []];
+    for (const line of lines)
+      step(line, async () => {
+        const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
+        const after = await Promise.all(servers.map(left));
+        // compare only what this line changed, so that one failure does not fail all later lines
+        const [wanted, changed] = after.map((objects, side) => [
+          ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
+          ...objects.filter((one) => !before[side]!.includes(one)),
+        ]);
+        before = after;
+        expect
+          .soft([steady(own, ours), ours.code, ...changed!].join("\n"), line)
+          .toBe([steady(real, theirs), theirs.code, ...wanted!].join("\n"));
+      });
   });
 });

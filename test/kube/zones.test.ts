@@ -54,6 +54,7 @@ describe.skipIf(!isBuilt)("an API server in a zone (npm run build)", { timeout: 
     lab.start();
     await typed(`sed -i 's|--etcd-servers=[^ ]*|--etcd-servers=http://m1:2379|' /etc/systemd/system/kube-apiserver.service
       systemctl daemon-reload; systemctl start kube-apiserver`);
+    await expect.poll(() => typed("kubectl get --raw /readyz"), WAIT).toBe("ok");
   }, 120_000);
   afterAll(async () => {
     await lab.close("discard");

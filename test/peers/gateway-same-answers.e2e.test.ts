@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
+import { scenario } from "../scenario.ts";
 import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
@@ -185,14 +186,16 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHER
     expect({ said: output, ...(ours as object) }).toEqual({ said: output, ...(theirs as object) });
   }
 
-  for (const [title, requests] of Object.entries({
-    "keys and transactions": KEYS,
-    leases: LEASES,
-    "members, maintenance, users, locks and elections": REST,
-  }))
-    it(title, { timeout: 180_000 }, async () => {
-      for (const request of requests) await both(request);
-    });
+  scenario("a script of requests", 180_000, (step) => {
+    for (const [title, requests] of Object.entries({
+      "keys and transactions": KEYS,
+      leases: LEASES,
+      "members, maintenance, users, locks and elections": REST,
+    }))
+      step(title, async () => {
+        for (const request of requests) await both(request);
+      });
+  });
 
   it("the 3.3 path prefix, and invalid paths", async () => {
     await both(["kv/range", { key: b("a") }], "/v3beta/");

@@ -3,6 +3,7 @@ import { request as httpRequest } from "node:http";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type ClientService, serveClients } from "../../core/etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../core/etcd/rpc/testing/memory-server.ts";
+import { scenario } from "../scenario.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
 
 /** "METHOD /path?query [form]"; the form is sent as x-www-form-urlencoded */
@@ -229,16 +230,18 @@ describe.skipIf(!hasRealEtcd)(`v2 responses match real etcd 3.4's (${WHERE_FROM}
     await real.stop();
   });
 
-  for (const [title, lines] of Object.entries(SCRIPT))
-    it(title, async () => {
-      const firstOf = async (base: string): Promise<number> =>
-        Number((await ask(base, "GET /keys/")).headers["x-etcd-index"]);
-      const [realFirst, ourFirst] = [await firstOf(real.url), await firstOf(ours)];
-      for (const line of lines) {
-        const expected = comparable(await ask(real.url, line), realFirst);
-        expect({ line, answer: comparable(await ask(ours, line), ourFirst) }).toEqual({ line, answer: expected });
-      }
-    });
+  scenario("a script of requests", 180_000, (step) => {
+    for (const [title, lines] of Object.entries(SCRIPT))
+      step(title, async () => {
+        const firstOf = async (base: string): Promise<number> =>
+          Number((await ask(base, "GET /keys/")).headers["x-etcd-index"]);
+        const [realFirst, ourFirst] = [await firstOf(real.url), await firstOf(ours)];
+        for (const line of lines) {
+          const expected = comparable(await ask(real.url, line), realFirst);
+          expect({ line, answer: comparable(await ask(ours, line), ourFirst) }).toEqual({ line, answer: expected });
+        }
+      });
+  });
 
   it("watchers receive the same events, past and live", async () => {
     for (const base of [real.url, ours]) {

@@ -6,6 +6,7 @@ import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Step, withRealOutput } from "../guides/transcript.ts";
+import { scenario } from "../scenario.ts";
 import { OpenLab, LONG_WAIT } from "./open-lab.ts";
 import { skipReason, Laptop, systems } from "./systems.ts";
 
@@ -79,129 +80,134 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
     await expect(page).toMatchFileSnapshot(GUIDE);
   });
 
-  it("accepts the commands of older guides for keys and a backup", async () => {
-    await lab.until("etcdctl put /color blue", "OK");
-    expect(await play("Keys")).toMatch(/^value1$[^]*^value1$[^]*^\/color$/m);
-    expect(await play("Backup")).toMatch(/Snapshot saved at snapshot\.db[^]*^[0-9a-f]+, \d+, \d+, /m);
-  });
+  scenario("keeps its data through faults, a restore and moved files", 180_000, (step) => {
+    step("accepts the commands of older guides for keys and a backup", async () => {
+      await lab.until("etcdctl put /color blue", "OK");
+      expect(await play("Keys")).toMatch(/^value1$[^]*^value1$[^]*^\/color$/m);
+      expect(await play("Backup")).toMatch(/Snapshot saved at snapshot\.db[^]*^[0-9a-f]+, \d+, \d+, /m);
+    });
 
-  it("restarts a leader that was killed with its files open", async () => {
-    const host = await lab.leader();
-    await lab.ask("member.kill", { host });
-    await lab.becomes(host, "killed");
-    expect(await lab.leader()).not.toBe(host);
-    await lab.ask("member.start", { host });
-    await lab.until(`etcdctl --endpoints ${host}:2379 get /color`, "blue");
-  });
+    step("restarts a leader that was killed with its files open", async () => {
+      const host = await lab.leader();
+      await lab.ask("member.kill", { host });
+      await lab.becomes(host, "killed");
+      expect(await lab.leader()).not.toBe(host);
+      await lab.ask("member.start", { host });
+      await lab.until(`etcdctl --endpoints ${host}:2379 get /color`, "blue");
+    });
 
-  it("restores the cluster with the commands of older guides", async () => {
-    await allServe();
-    await lab.until("etcdctl put /color red", "OK");
-    expect(await play("Restore")).toMatch(/(started[^]*){3}/);
-    await allServe();
-    await lab.until("etcdctl get /color", "blue");
-  });
+    step("restores the cluster with the commands of older guides", async () => {
+      await allServe();
+      await lab.until("etcdctl put /color red", "OK");
+      expect(await play("Restore")).toMatch(/(started[^]*){3}/);
+      await allServe();
+      await lab.until("etcdctl get /color", "blue");
+    });
 
-  it("holds messages in step mode, and partitions the cluster", async () => {
-    await lab.type("step on; step timer m1");
-    await lab.until("step list", "m1 to m2");
-    await lab.type("step off; fault isolate m3");
-    await lab.until("curl -s m3:2379/metrics | grep ^etcd_server_has_leader", " 0");
-    await lab.until("etcdctl put /split yes", "OK");
-    expect(await lab.type("etcdctl --endpoints m3:2379 get /split --consistency=s")).toBe("");
-    await lab.type("fault heal");
-    await lab.until("etcdctl --endpoints m3:2379 get /split --consistency=s", "yes");
-  });
+    step("holds messages in step mode, and partitions the cluster", async () => {
+      await lab.type("step on; step timer m1");
+      await lab.until("step list", "m1 to m2");
+      await lab.type("step off; fault isolate m3");
+      await lab.until("curl -s m3:2379/metrics | grep ^etcd_server_has_leader", " 0");
+      await lab.until("etcdctl put /split yes", "OK");
+      expect(await lab.type("etcdctl --endpoints m3:2379 get /split --consistency=s")).toBe("");
+      await lab.type("fault heal");
+      await lab.until("etcdctl --endpoints m3:2379 get /split --consistency=s", "yes");
+    });
 
-  it("shows the files on disk with host paths", async () => {
-    const saved = async () =>
-      (await lab.ask("snapshots.list", {})).snapshots.find(({ path }) => path === "/root/snapshot.db")?.state;
-    await expect.poll(saved, { ...LONG_WAIT, interval: 300 }).toBe("sound");
-    expect((await lab.ask("disk.files", { host: "m1" })).files.map(({ name }) => name)).toContain("member/snap/db");
-    expect(await lab.type("journalctl -u etcd | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
-  });
-
-  it("pauses a member, or reports why it cannot", async () => {
-    if (platform === "win32") {
-      expect(lab.members.get("m2")!.impossible?.paused).toBe("Windows has no signal that stops a process");
-      await expect(lab.ask("member.pause", { host: "m2" })).rejects.toThrow("Windows has no signal");
-      expect(await lab.type("kill -STOP $(pgrep etcd); pkill -STOP etcd")).toMatch(
-        /(Operation not supported\n[^]*){2}/,
+    step("shows the files on disk with host paths", async () => {
+      const saved = async () =>
+        (await lab.ask("snapshots.list", {})).snapshots.find(({ path }) => path === "/root/snapshot.db")?.state;
+      await expect.poll(saved, { ...LONG_WAIT, interval: 300 }).toBe("sound");
+      expect((await lab.ask("disk.files", { host: "m1" })).files.map(({ name }) => name)).toContain("member/snap/db");
+      expect(await lab.type("journalctl -u etcd | grep 'opened backend db'")).toContain(
+        '"/var/lib/etcd/member/snap/db"',
       );
-    } else {
-      await lab.ask("member.pause", { host: "m2" });
-      await lab.becomes("m2", "paused");
-      await lab.ask("member.resume", { host: "m2" });
-    }
-    await allServe();
+    });
+
+    step("pauses a member, or reports why it cannot", async () => {
+      if (platform === "win32") {
+        expect(lab.members.get("m2")!.impossible?.paused).toBe("Windows has no signal that stops a process");
+        await expect(lab.ask("member.pause", { host: "m2" })).rejects.toThrow("Windows has no signal");
+        expect(await lab.type("kill -STOP $(pgrep etcd); pkill -STOP etcd")).toMatch(
+          /(Operation not supported\n[^]*){2}/,
+        );
+      } else {
+        await lab.ask("member.pause", { host: "m2" });
+        await lab.becomes("m2", "paused");
+        await lab.ask("member.resume", { host: "m2" });
+      }
+      await allServe();
+    });
+
+    step("replaces and moves files that a member has open, and stops the member gracefully", async () => {
+      expect(await lab.type("etcdctl defrag; ls /var/lib/etcd/member/snap | grep db")).toMatch(
+        /^Finished defragmenting.*\ndb\n$/,
+      );
+      expect(
+        await lab.type("mv /var/lib/etcd /var/lib/moved; ls /var/lib/moved; mv /var/lib/moved /var/lib/etcd"),
+      ).toBe("member\n");
+      const ends = async (): Promise<number> =>
+        Number(await lab.type("journalctl -u etcd | grep -c 'received signal; shutting down'"));
+      const before = await ends();
+      await lab.type("systemctl stop etcd");
+      await lab.becomes("m1", "stopped");
+      expect(await ends()).toBe(before + 1);
+    });
+
+    step("recovers a database that was moved aside when its member crashed", async () => {
+      const database = join(lab.directory, "hosts/m1/var/lib/etcd/member/snap/db");
+      renameSync(database, `${database}.replaced`);
+      expect(await lab.type("systemctl start etcd; etcdctl get /color --consistency=s")).toContain("blue");
+    });
   });
 
-  it("replaces and moves files that a member has open, and stops the member gracefully", async () => {
-    expect(await lab.type("etcdctl defrag; ls /var/lib/etcd/member/snap | grep db")).toMatch(
-      /^Finished defragmenting.*\ndb\n$/,
-    );
-    expect(await lab.type("mv /var/lib/etcd /var/lib/moved; ls /var/lib/moved; mv /var/lib/moved /var/lib/etcd")).toBe(
-      "member\n",
-    );
-    const ends = async (): Promise<number> =>
-      Number(await lab.type("journalctl -u etcd | grep -c 'received signal; shutting down'"));
-    const before = await ends();
-    await lab.type("systemctl stop etcd");
-    await lab.becomes("m1", "stopped");
-    expect(await ends()).toBe(before + 1);
-  });
-
-  it("recovers a database that was moved aside when its member crashed", async () => {
-    const database = join(lab.directory, "hosts/m1/var/lib/etcd/member/snap/db");
-    renameSync(database, `${database}.replaced`);
-    expect(await lab.type("systemctl start etcd; etcdctl get /color --consistency=s")).toContain("blue");
-  });
-
-  it.each([
-    [
-      "links",
-      "mkdir d; echo a > d/f; ln -s /root/d l; ln -s f d/g; cat l/g; readlink l; find d -type l; [ -L l ] && echo l/*",
-      "a\n/root/d\nd/g\nl/f l/g\n",
-    ],
-    [
-      "file names with colons, and reserved device names",
-      'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
-      "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
-    ],
-    [
-      "names with backslashes",
-      String.raw`f='..\..\..\x'; echo in > $f; sed -i.bak s/in/IN/ $f; cat $f $f.bak; rm "$f"*`,
-      "IN\nin\n",
-    ],
-    [
-      "such links and names in archives",
-      "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g",
-      "n/12:00.db\nnul\nf\n",
-    ],
-    [
-      "copies between hosts",
-      "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul",
-      "z.\nnul\n",
-    ],
-    ["links that grep follows or skips", "ln -s ../n d/to; grep -rl nul d; grep -Rl nul d; rm d/to", "d/to/nul\n"],
-    [
-      "copies with a new mtime, unless times are preserved",
-      "mkdir c; touch -d 2020-01-01 old; cp old c/1; scp -q old m1:c/2; rsync old c/3; cp -p old c/4; scp -qp old m1:c/5; find c -mtime +1 | sort",
-      "c/4\nc/5\n",
-    ],
-    [
-      "Linux error messages for the wrong file type",
-      "{ unlink d; rmdir old; truncate -s 0 d; } 2>&1 | sed 's/.*: //'",
-      "Is a directory\nNot a directory\nIs a directory\n",
-    ],
-    ["scripts", "echo 'echo ran' > s; chmod +x s; ./s", "ran\n"],
-    [
-      "units that are enabled or masked",
-      "systemctl mask cron &> /dev/null; systemctl is-enabled etcd; systemctl is-enabled cron",
-      "enabled\nmasked\n",
-    ],
-  ])("has %s", async (_, line, says) => {
-    expect(await lab.type(line)).toBe(says);
+  scenario("has the files and links of Linux", 180_000, (step) => {
+    const cases: readonly (readonly [name: string, line: string, prints: string])[] = [
+      [
+        "links",
+        "mkdir d; echo a > d/f; ln -s /root/d l; ln -s f d/g; cat l/g; readlink l; find d -type l; [ -L l ] && echo l/*",
+        "a\n/root/d\nd/g\nl/f l/g\n",
+      ],
+      [
+        "file names with colons, and reserved device names",
+        'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
+        "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
+      ],
+      [
+        "names with backslashes",
+        String.raw`f='..\..\..\x'; echo in > $f; sed -i.bak s/in/IN/ $f; cat $f $f.bak; rm "$f"*`,
+        "IN\nin\n",
+      ],
+      [
+        "such links and names in archives",
+        "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g",
+        "n/12:00.db\nnul\nf\n",
+      ],
+      [
+        "copies between hosts",
+        "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul",
+        "z.\nnul\n",
+      ],
+      ["links that grep follows or skips", "ln -s ../n d/to; grep -rl nul d; grep -Rl nul d; rm d/to", "d/to/nul\n"],
+      [
+        "copies with a new mtime, unless times are preserved",
+        "mkdir c; touch -d 2020-01-01 old; cp old c/1; scp -q old m1:c/2; rsync old c/3; cp -p old c/4; scp -qp old m1:c/5; find c -mtime +1 | sort",
+        "c/4\nc/5\n",
+      ],
+      [
+        "Linux error messages for the wrong file type",
+        "{ unlink d; rmdir old; truncate -s 0 d; } 2>&1 | sed 's/.*: //'",
+        "Is a directory\nNot a directory\nIs a directory\n",
+      ],
+      ["scripts", "echo 'echo ran' > s; chmod +x s; ./s", "ran\n"],
+      [
+        "units that are enabled or masked",
+        "systemctl mask cron &> /dev/null; systemctl is-enabled etcd; systemctl is-enabled cron",
+        "enabled\nmasked\n",
+      ],
+    ];
+    for (const [name, line, prints] of cases) step(name, async () => expect(await lab.type(line)).toBe(prints));
   });
 
   it("saves, opens, copies and deletes another lab, with its links and names", async () => {
@@ -236,6 +242,7 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
   });
 
   it("opens after a crash, even if another process has the PID in its lock file", async () => {
+    await lab.until("etcdctl put /color blue", "OK");
     await lab.kill();
     const lock = join(lab.directory, "lab.lock");
     writeFileSync(lock, readFileSync(lock, "utf8").replace(/^\d+/, String(process.pid)));

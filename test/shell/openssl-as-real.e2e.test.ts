@@ -12,6 +12,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { plainAddressBook } from "../../core/base/platform/address-book.ts";
 import { hasOpenssl, needsOpenssl } from "../../core/base/tls/testing/test-ca.ts";
 import { openssl } from "../../core/userland/tools/openssl/index.ts";
+import { scenario } from "../scenario.ts";
 
 interface Said {
   readonly out: string;
@@ -308,40 +309,43 @@ describe.skipIf(!hasOpenssl)(`openssl of a host and the real one (${needsOpenssl
     }
   });
 
-  it.each(LINES.map((line) => (typeof line === "string" ? ([line, ""] as const) : line)))("%s", async (line, input) => {
-    const [mine, theirs] = [await ours(directories.ours, line, input), real(directories.real, line, input)];
-    expect({ out: steady(mine.out), err: steady(mine.err), code: mine.code }).toEqual({
-      out: steady(theirs.out),
-      err: steady(theirs.err),
-      code: theirs.code,
+  scenario("run a script in which each line uses the files of earlier lines", 180_000, (step) => {
+    for (const [line, input] of LINES.map((one) => (typeof one === "string" ? ([one, ""] as const) : one)))
+      step(line, async () => {
+        const [mine, theirs] = [await ours(directories.ours, line, input), real(directories.real, line, input)];
+        expect({ out: steady(mine.out), err: steady(mine.err), code: mine.code }).toEqual({
+          out: steady(theirs.out),
+          err: steady(theirs.err),
+          code: theirs.code,
+        });
+      });
+
+    step("leave the same files with the same modes", () => {
+      expect(filesOf(directories.ours)).toEqual(filesOf(directories.real));
     });
-  });
 
-  it("leave the same files with the same modes", () => {
-    expect(filesOf(directories.ours)).toEqual(filesOf(directories.real));
-  });
-
-  it("read each other's files", async () => {
-    const checks = [
-      "verify -CAfile ca.crt m1.crt full.crt copied.crt",
-      "verify -CAfile ca.crt -untrusted sub.crt -purpose sslserver below.crt",
-      "req -in m1.csr -noout -verify",
-      ...["rsa", "old", "ec", "ec8", "rsa8", "ed", "sub", "open"].map((name) => `pkey -in ${name}.key -noout -check`),
-      "rsa -in locked.key -passin pass:secret -noout -check",
-      "dgst -sha256 -verify ec.pub -signature signature steady.cnf",
-    ];
-    for (const line of checks) {
-      expect(real(directories.ours, line), line).toMatchObject({ code: 0 });
-      expect(await ours(directories.real, line), line).toMatchObject({ code: 0 });
-    }
-    const sum = "dgst -sha256 -hex ca.der";
-    expect(await ours(directories.real, sum)).toEqual(real(directories.real, sum));
-    // Both also print them identically.
-    cpSync(directories.real, join(root, "copy"), { recursive: true });
-    for (const name of readdirSync(directories.real).filter((file) => /^(?!damaged).*\.(crt|csr)$/.test(file))) {
-      const line = `${name.endsWith(".csr") ? "req" : "x509"} -in ${name} -text`;
-      expect((await ours(join(root, "copy"), line)).out, line).toBe(real(directories.real, line).out);
-    }
+    step("read each other's files", async () => {
+      const checks = [
+        "verify -CAfile ca.crt m1.crt full.crt copied.crt",
+        "verify -CAfile ca.crt -untrusted sub.crt -purpose sslserver below.crt",
+        "req -in m1.csr -noout -verify",
+        ...["rsa", "old", "ec", "ec8", "rsa8", "ed", "sub", "open"].map((name) => `pkey -in ${name}.key -noout -check`),
+        "rsa -in locked.key -passin pass:secret -noout -check",
+        "dgst -sha256 -verify ec.pub -signature signature steady.cnf",
+      ];
+      for (const line of checks) {
+        expect(real(directories.ours, line), line).toMatchObject({ code: 0 });
+        expect(await ours(directories.real, line), line).toMatchObject({ code: 0 });
+      }
+      const sum = "dgst -sha256 -hex ca.der";
+      expect(await ours(directories.real, sum)).toEqual(real(directories.real, sum));
+      // Both also print them identically.
+      cpSync(directories.real, join(root, "copy"), { recursive: true });
+      for (const name of readdirSync(directories.real).filter((file) => /^(?!damaged).*\.(crt|csr)$/.test(file))) {
+        const line = `${name.endsWith(".csr") ? "req" : "x509"} -in ${name} -text`;
+        expect((await ours(join(root, "copy"), line)).out, line).toBe(real(directories.real, line).out);
+      }
+    });
   });
 });
 

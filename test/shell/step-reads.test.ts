@@ -10,6 +10,7 @@ import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import { scenario } from "../scenario.ts";
 import { missing, needs } from "./quorum-lab.ts";
 
 const PATIENT = { timeout: 60_000 };
@@ -60,33 +61,35 @@ describe.skipIf(missing.length > 0)(`reads in step mode${needs}`, { timeout: 120
   });
   const heldForReads = (): string[] => held().filter((type) => /Heartbeat|ReadIndex/.test(type));
 
-  it("the lab adds no message when it renews a watch that a member without a leader has canceled", async () => {
-    lab.faults.ticks(watched()!, 0);
-    await expect.poll(watched, PATIENT).toBeUndefined();
-    // Long enough for its first attempt.
-    await sleep(700);
-    expect(heldForReads()).toEqual([]);
-  });
+  scenario("only a client's read causes messages, which are then delivered", 120_000, (step) => {
+    step("the lab adds no message when it renews a watch that a member without a leader has canceled", async () => {
+      lab.faults.ticks(watched()!, 0);
+      await expect.poll(watched, PATIENT).toBeUndefined();
+      // Long enough for its first attempt.
+      await sleep(700);
+      expect(heldForReads()).toEqual([]);
+    });
 
-  it("the Keys view reads without a message", async () => {
-    const reply = await lab.execute("keys.get", { key: btoa("a"), revision: 0 });
-    expect(reply).toMatchObject({ found: { value: btoa("1") } });
-    expect(heldForReads()).toEqual([]);
-  });
+    step("the Keys view reads without a message", async () => {
+      const reply = await lab.execute("keys.get", { key: btoa("a"), revision: 0 });
+      expect(reply).toMatchObject({ found: { value: btoa("1") } });
+      expect(heldForReads()).toEqual([]);
+    });
 
-  it("a read that times out leaves one heartbeat for each follower", async () => {
-    expect(await run(leader(), "etcdctl get a --command-timeout=1200ms")).toBe(1);
-    await expect.poll(heldForReads, PATIENT).toEqual(["MsgHeartbeat", "MsgHeartbeat"]);
-  });
+    step("a read that times out leaves one heartbeat for each follower", async () => {
+      expect(await run(leader(), "etcdctl get a --command-timeout=1200ms")).toBe(1);
+      await expect.poll(heldForReads, PATIENT).toEqual(["MsgHeartbeat", "MsgHeartbeat"]);
+    });
 
-  it("Deliver all skips a message that is gone, which is an error for `step go`", async () => {
-    const ids = (): string[] => lab.world.steps.letters().map(({ id }) => id);
-    const letters = ids();
-    await run("m1", `step drop ${letters[0]!}`);
-    await expect.poll(ids, PATIENT).not.toContain(letters[0]);
-    expect(await run("m1", `step go ${letters[0]!}`)).toBe(1);
-    await lab.execute("step.settle", { letters, fate: "delivered" });
-    await expect.poll(() => ids().filter((id) => letters.includes(id)), PATIENT).toEqual([]);
+    step("Deliver all skips a message that is gone, which is an error for `step go`", async () => {
+      const ids = (): string[] => lab.world.steps.letters().map(({ id }) => id);
+      const letters = ids();
+      await run("m1", `step drop ${letters[0]!}`);
+      await expect.poll(ids, PATIENT).not.toContain(letters[0]);
+      expect(await run("m1", `step go ${letters[0]!}`)).toBe(1);
+      await lab.execute("step.settle", { letters, fate: "delivered" });
+      await expect.poll(() => ids().filter((id) => letters.includes(id)), PATIENT).toEqual([]);
+    });
   });
 
   it("Heal ends step mode outside a lesson", async () => {
