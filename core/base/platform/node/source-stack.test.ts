@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it } from "vitest";
 
 type Tools = {
   readonly bundleScript: (name: string, entry: object) => Promise<{ readonly text: string; readonly map: string }>;
@@ -13,7 +13,7 @@ const tool = (name: string): Promise<Tools> =>
   import(pathToFileURL(join(import.meta.dirname, "../../../../tools", name)).href) as Promise<Tools>;
 
 let directory: string;
-beforeAll(async () => {
+beforeEach(async () => {
   directory = mkdtempSync(join(tmpdir(), "quorum-stack-"));
   const contents = `import { nameSources, describeUnexpected } from "./core/base/platform/node/source-stack.ts";
 nameSources();
@@ -33,7 +33,7 @@ if (process.argv[2] === "uncaught") broken();
   writeFileSync(join(directory, "lib/p.js.map"), map);
   writeFileSync(join(directory, "bin/p"), (await tool("launcher.mjs")).launcherText("p"));
 });
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
+afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const run = (...args: string[]): { readonly stdout: string; readonly stderr: string } =>
   spawnSync(process.execPath, [join(directory, "bin/p"), ...args], { encoding: "utf8" });

@@ -127,12 +127,7 @@ it.each(["-F", "-f --retry", "--follow=name --retry"])(
   "tail %s waits for a file that does not exist yet",
   async (flags) => {
     const writer = "(until [ -s said ]; do sleep 0.05; done; echo here > later) &";
-    const { out } = await runLines(
-      world,
-      "cd /root/w; rm -f later said",
-      writer,
-      `tail ${flags} --pid=$! later 2> said`,
-    );
+    const { out } = await runLines(world, "cd $(mktemp -d)", writer, `tail ${flags} --pid=$! later 2> said`);
     expect(out).toContain("here\n");
   },
 );
@@ -140,9 +135,10 @@ it.each(["-F", "-f --retry", "--follow=name --retry"])(
 it("tail -f prints appended data, also through filters", async () => {
   const { out } = await runLines(
     world,
-    "cd /root/w; echo one > log",
-    "(sleep 0.3; echo two >> log; echo three >> log) &",
-    "timeout 1.5 tail -f log | grep t",
+    "cd $(mktemp -d); echo one > log; touch seen",
+    "sees() { until grep -q $1 seen; do sleep 0.05; done; }",
+    "(sees one; echo two >> log; echo none >> log; echo three >> log; sees three) &",
+    "tail -f --pid=$! log | grep -v none | tee seen",
   );
-  expect(out).toBe("two\nthree\n");
+  expect(out).toBe("one\ntwo\nthree\n");
 });
