@@ -13,6 +13,7 @@ import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import { outputOf } from "../captured-output.ts";
 
 const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 
@@ -61,7 +62,7 @@ describe.skipIf(!existsSync(etcdProgram))(
     async function shell(lab: Lab, host: string, script: string): Promise<string> {
       const terminal = new CapturingTerminal();
       await runScript(script, { world: lab.world, host: lab.machine(host), terminal }, new AbortController().signal);
-      return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
+      return outputOf(terminal);
     }
 
     const b64 = (text: string): string => Buffer.from(text).toString("base64");

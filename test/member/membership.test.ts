@@ -40,7 +40,10 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
       promoted = await etcdctl([first!.clientUrl], "member", "promote", id);
     }
     expect(promoted.stdout).toContain("promoted in cluster");
-    expect((await etcdctl([learner.clientUrl], "get", "before")).stdout).toBe("before\nlearner\n");
+    // The learner applies its promotion after the member that answered.
+    await expect
+      .poll(() => etcdctl([learner.clientUrl], "get", "before"))
+      .toMatchObject({ stdout: "before\nlearner\n" });
     // the quorum is now two, so the first member cannot write alone
     await learner.stop("SIGKILL");
     expect((await etcdctl([first!.clientUrl], "--command-timeout=2s", "put", "alone", "1")).code).not.toBe(0);

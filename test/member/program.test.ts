@@ -28,7 +28,7 @@ describe("the etcd program", () => {
       let [stdout, stderr] = ["", ""];
       child.stdout.on("data", (chunk: Buffer) => (stdout += chunk.toString()));
       child.stderr.on("data", (chunk: Buffer) => (stderr += chunk.toString()));
-      child.on("exit", (code) => resolve({ code: code ?? -1, stdout, stderr }));
+      child.on("close", (code) => resolve({ code: code ?? -1, stdout, stderr }));
     });
   };
 

@@ -138,7 +138,7 @@ describe.skipIf(!havePeers)(`data files with users (${needsPeers})`, () => {
     await expect
       .poll(() => ask(late, ...alice, "get", "a/129", "--print-value-only"), { timeout: 90_000, interval: 200 })
       .toBe("129");
-    expect(late.lastOutput).toContain("applied snapshot");
+    await expect.poll(() => late.lastOutput).toContain("applied snapshot");
     expect(await ask(late, ...root, "user", "list")).toBe("alice\ncn\nroot");
   });
 });

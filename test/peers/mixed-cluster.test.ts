@@ -140,7 +140,7 @@ describeWithEach("mixed clusters with etcd", ["3.7.1"], ({ minor, etcd: theirs }
     await writer.stop();
     expect(await missingFrom(follower!.clientUrl, writer.acknowledged)).toEqual([]);
     expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
-    expect(follower!.output).toMatch(/applied snapshot/);
+    await follower!.said(/applied snapshot/);
     // it also restarts from the received snapshot
     await follower!.stop("SIGKILL");
     await follower!.start(cluster.initialCluster, "new", extra);

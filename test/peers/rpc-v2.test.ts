@@ -1,6 +1,6 @@
 /** Compares the v2 API with real etcd 3.4's: responses must match byte for byte, except for indexes, IDs and times. */
 import { request as httpRequest } from "node:http";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type ClientService, serveClients } from "../../core/etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../core/etcd/rpc/testing/memory-server.ts";
 import { scenario } from "../scenario.ts";
@@ -157,7 +157,7 @@ interface Answer {
   readonly body: string;
 }
 
-function ask(base: string, line: string): Promise<Answer> {
+function ask(base: string, line: string, onHeaders?: () => void): Promise<Answer> {
   const [method = "", path = "", form] = line.split(" ");
   return new Promise((resolve, reject) => {
     const headers =
@@ -165,6 +165,7 @@ function ask(base: string, line: string): Promise<Answer> {
         ? {}
         : { "content-type": "application/x-www-form-urlencoded", "content-length": Buffer.byteLength(form) };
     const outgoing = httpRequest(`${base}/v2${path}`, { method, headers }, (incoming) => {
+      onHeaders?.();
       const chunks: Buffer[] = [];
       incoming.on("data", (chunk: Buffer) => chunks.push(chunk));
       incoming.on("error", reject);
@@ -253,9 +254,11 @@ describe.skipIf(!hasRealEtcd)(`v2 responses match real etcd 3.4's (${WHERE_FROM}
         status: 200,
         text: expect.stringMatching(/^{"action":"set","node":{"key":"\/w\/a","value":"2","modifiedIndex":2/),
       });
-      const live = ask(base, "GET /keys/w?wait=true&recursive=true");
-      const below = ask(base, "GET /keys/w/a?wait=true");
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      // A server sends the headers once it has registered the watcher.
+      const registered = vi.fn();
+      const live = ask(base, "GET /keys/w?wait=true&recursive=true", registered);
+      const below = ask(base, "GET /keys/w/a?wait=true", registered);
+      await expect.poll(() => registered).toHaveBeenCalledTimes(2);
       await ask(base, "PUT /keys/w/_h2 value=1");
       await ask(base, "DELETE /keys/w?recursive=true");
       const removal =

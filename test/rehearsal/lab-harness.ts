@@ -9,6 +9,7 @@ import { DIST } from "../../core/lab/testing/test-library.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import { outputOf } from "../captured-output.ts";
 
 export const SLOW = { timeout: 180_000, interval: 100 };
 
@@ -67,7 +68,7 @@ export async function run(lab: Lab, host: string, script: string): Promise<strin
   const terminal = new CapturingTerminal();
   const options = { world: lab.world, host: lab.machine(host), terminal };
   const code = await runScript(script, options, new AbortController().signal);
-  const output = terminal.stdout.toString() + terminal.stderr.toString();
+  const output = outputOf(terminal);
   expect(code, `${script}\n${output}`).toBe(0);
   return output;
 }

@@ -6,6 +6,7 @@ import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
+import { outputOf } from "../captured-output.ts";
 
 const LEADER_MS = 60_000;
 
@@ -26,7 +27,7 @@ export async function inLab(directory: string, script: string): Promise<string> 
     expect(await lab.waitForLeader(LEADER_MS)).toBe(true);
     const terminal = new CapturingTerminal();
     await runScript(script, { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
-    return terminal.stdout.toString() + terminal.stderr.toString();
+    return outputOf(terminal);
   } finally {
     await lab.close();
   }

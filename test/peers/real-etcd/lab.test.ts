@@ -10,6 +10,7 @@ import { labPrograms } from "../../../core/userland/programs.ts";
 import { runScript } from "../../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../../core/userland/terminal.ts";
 import { ourEtcd } from "../harness/programs.ts";
+import { outputOf } from "../../captured-output.ts";
 import { isBuilt, needsRelease, newestOf, type Release } from "./releases.ts";
 
 const WAIT = { timeout: 60_000, interval: 100 };
@@ -41,7 +42,7 @@ async function open(releases: readonly Release[], shape: Partial<LabShape> = {},
   async function sh(script: string, host = "m1"): Promise<string> {
     const terminal = new CapturingTerminal();
     await runScript(script, { world: lab.world, host: lab.machine(host), terminal }, new AbortController().signal);
-    return terminal.stdout.toString() + terminal.stderr.toString();
+    return outputOf(terminal);
   }
   /** Waits until that many members run and report the same leader, which is one of them. */
   async function leader(members: number) {

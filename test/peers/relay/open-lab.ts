@@ -12,6 +12,7 @@ import { runScript } from "../../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../../core/userland/terminal.ts";
 import { ourEtcd } from "../harness/programs.ts";
 import type { Release } from "../real-etcd/releases.ts";
+import { outputOf } from "../../captured-output.ts";
 import { PeerRelay } from "./peer-relay.ts";
 
 export interface RelayedLabOptions {
@@ -59,7 +60,7 @@ export async function openRelayedLab({ etcd, shape: given, beforeStart }: Relaye
     async sh(script, host = "m1") {
       const terminal = new CapturingTerminal();
       await runScript(script, { world: lab.world, host: lab.machine(host), terminal }, new AbortController().signal);
-      return terminal.stdout.toString() + terminal.stderr.toString();
+      return outputOf(terminal);
     },
     async leader(hosts) {
       for (const end = performance.now() + ELECTION_MS; performance.now() < end; await setTimeout(100)) {
