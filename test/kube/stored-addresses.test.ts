@@ -9,7 +9,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, vi } from "vitest";
 import { REGISTER_FILE } from "../../core/base/platform/node/address-register.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { selfSigned } from "../../core/base/tls/self-signed.ts";
@@ -23,6 +23,7 @@ import { LabCatalog } from "../../core/lab/library/catalog.ts";
 import { ApiServer } from "./api-server.ts";
 import { ownProgram } from "./servers.ts";
 import { addHostRoot } from "../../core/base/platform/confinement/roots.ts";
+import { scenario } from "../scenario.ts";
 
 /** In a lab 127.0.0.1 means the host itself, so the mock would not be reached there even without a guard. */
 const MOCK = "127.0.0.2";
@@ -121,112 +122,126 @@ describe.skipIf(process.platform !== "linux")(
       rmSync(base, { recursive: true, force: true });
     });
 
-    it("an API server outside a lab calls its webhooks", async () => {
-      const node = { apiVersion: "v1", kind: "Node", metadata: { name: "worker" } };
-      const status = {
-        addresses: [{ type: "InternalIP", address: MOCK }],
-        daemonEndpoints: { kubeletEndpoint: { Port: port } },
-      };
-      const pod = {
-        apiVersion: "v1",
-        kind: "Pod",
-        metadata: { name: "web" },
-        spec: { nodeName: "worker", containers: [{ name: "c", image: "nginx" }] },
-      };
-      const items = [
-        { ...node, status },
-        { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } },
-        pod,
-        webhook("Validating", "strict", "resourcequotas", "Fail"),
-        webhook("Mutating", "lenient", "secrets", "Ignore"),
-      ];
-      writeFileSync(join(production.directory, "all.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-      expect(await production.own(["create", "-f", "all.json"])).toMatchObject({ code: 0 });
-      await expect
-        .poll(async () => (await production.own(TRY.split(" ").slice(1))).stderr, WAIT)
-        .toContain("called /strict");
-      production.etcdctl("snapshot", "save", lab.machine("m1").files.real("/root/production.db"));
-    });
-
-    it("a webhook that is registered in a lab is called", async () => {
-      writeFileSync(
-        lab.machine("m1").files.real("/root/own.json"),
-        JSON.stringify(webhook("Validating", "own", "resourcequotas", "Fail")),
-      );
-      await shell("kubectl create -f /root/own.json");
-      await says(TRY, "called /own");
-    });
-
-    it("a registered webhook is also called in a clone of a lab from a release without an address register", async () => {
-      await lab.close("keep");
-      rmSync(join(catalog.directoryOf(id), REGISTER_FILE));
-      await open(await catalog.clone(id, "older"));
-      await says(TRY, "called /own");
-    });
-
-    it("the webhooks of a restored snapshot are refused with the reason, though the lab had one at the same address", async () => {
-      await shell(
-        `etcdutl snapshot restore /root/production.db --data-dir /var/lib/restored; ${runOn("/var/lib/restored")}`,
-      );
-      await says("etcdctl get /registry/minions/worker --keys-only", "/registry/minions/worker");
-      connections = 0;
-      await shell("systemctl start kube-apiserver");
-      await says(
-        TRY,
-        `failed calling webhook "strict.example.com": Quorum Lab does not connect to https://${MOCK}:${port}/strict: ${REASON}`,
-      );
-      await says(
-        "kubectl create secret generic s --dry-run=server",
-        `Warning: webhook "lenient.example.com" was skipped: Quorum Lab does not connect`,
-      );
-      expect(connections).toBe(0);
-    });
-
-    it("restored nodes are not contacted for logs, exec or proxy", async () => {
-      for (const line of ["logs web", "exec web -- ls", "get --raw /api/v1/nodes/worker/proxy/healthz"])
-        expect(await shell(`kubectl ${line}`)).toContain(REASON);
-      expect(connections).toBe(0);
-    });
-
-    it("changing the restored objects does not allow their addresses", async () => {
-      const again =
-        "kubectl get validatingwebhookconfiguration strict -o yaml | sed s,/strict,/other, | kubectl replace -f -";
-      expect(await shell(`${again}; kubectl label node worker a=b`)).toMatch(/replaced\n.*labeled/);
-      await says(TRY, `/other: ${REASON}`);
-      expect(await shell("kubectl get --raw /api/v1/nodes/worker/proxy/healthz")).toContain(REASON);
-      expect(connections).toBe(0);
-    });
-
-    it("saving and reopening the lab does not allow the restored addresses", async () => {
-      await lab.close("keep");
-      await open((await catalog.import((await catalog.save(id)).path, "imported")).id);
-      await says(TRY, REASON);
-      expect(connections).toBe(0);
-    });
-
-    it("the peers in a copied data directory are not dialled, nor is an advertised client URL, until `member update` enters the address", async () => {
-      const url = `https://${MOCK}:${port}`;
-      const peer = /Member +(\w+) added/.exec(
-        production.etcdctl("member", "add", "two", "--learner", "--peer-urls", url).toString(),
-      )![1]!;
-      await production.stopServers();
-      const directory = readdirSync(production.directory).find((name) => name.startsWith("data-"))!;
-      cpSync(join(production.directory, directory), lab.machine("m1").files.real("/var/lib/copied"), {
-        recursive: true,
+    scenario("a lab calls only the addresses that were entered in it", 240_000, (step) => {
+      step("an API server outside a lab calls its webhooks", async () => {
+        const node = { apiVersion: "v1", kind: "Node", metadata: { name: "worker" } };
+        const status = {
+          addresses: [{ type: "InternalIP", address: MOCK }],
+          daemonEndpoints: { kubeletEndpoint: { Port: port } },
+        };
+        const pod = {
+          apiVersion: "v1",
+          kind: "Pod",
+          metadata: { name: "web" },
+          spec: { nodeName: "worker", containers: [{ name: "c", image: "nginx" }] },
+        };
+        const items = [
+          { ...node, status },
+          { apiVersion: "v1", kind: "ServiceAccount", metadata: { name: "default" } },
+          pod,
+          webhook("Validating", "strict", "resourcequotas", "Fail"),
+          webhook("Mutating", "lenient", "secrets", "Ignore"),
+        ];
+        writeFileSync(
+          join(production.directory, "all.json"),
+          JSON.stringify({ apiVersion: "v1", kind: "List", items }),
+        );
+        expect(await production.own(["create", "-f", "all.json"])).toMatchObject({ code: 0 });
+        await expect
+          .poll(async () => (await production.own(TRY.split(" ").slice(1))).stderr, WAIT)
+          .toContain("called /strict");
+        production.etcdctl("snapshot", "save", lab.machine("m1").files.real("/root/production.db"));
       });
-      connections = 0;
-      await shell(
-        `sed -i 's|^advertise-client-urls:.*|advertise-client-urls: ${url}|' /etc/etcd/etcd.conf.yml; ${runOn("/var/lib/copied")}`,
+
+      step("a webhook that is registered in a lab is called", async () => {
+        writeFileSync(
+          lab.machine("m1").files.real("/root/own.json"),
+          JSON.stringify(webhook("Validating", "own", "resourcequotas", "Fail")),
+        );
+        await shell("kubectl create -f /root/own.json");
+        await says(TRY, "called /own");
+      });
+
+      step(
+        "a registered webhook is also called in a clone of a lab from a release without an address register",
+        async () => {
+          await lab.close("keep");
+          rmSync(join(catalog.directoryOf(id), REGISTER_FILE));
+          await open(await catalog.clone(id, "older"));
+          await says(TRY, "called /own");
+        },
       );
-      await says("journalctl -u etcd | grep 'not connecting to peer'", `${url}: ${REASON}`);
-      await says(
-        "etcdctl endpoint health --cluster",
-        `${url} is unhealthy: failed to commit proposal: Quorum Lab does not connect`,
+
+      step(
+        "the webhooks of a restored snapshot are refused with the reason, though the lab had one at the same address",
+        async () => {
+          await shell(
+            `etcdutl snapshot restore /root/production.db --data-dir /var/lib/restored; ${runOn("/var/lib/restored")}`,
+          );
+          await says("etcdctl get /registry/minions/worker --keys-only", "/registry/minions/worker");
+          connections = 0;
+          await shell("systemctl start kube-apiserver");
+          await says(
+            TRY,
+            `failed calling webhook "strict.example.com": Quorum Lab does not connect to https://${MOCK}:${port}/strict: ${REASON}`,
+          );
+          await says(
+            "kubectl create secret generic s --dry-run=server",
+            `Warning: webhook "lenient.example.com" was skipped: Quorum Lab does not connect`,
+          );
+          expect(connections).toBe(0);
+        },
       );
-      expect(await shell("etcdctl endpoint status --cluster")).toContain(REASON);
-      expect(connections).toBe(0);
-      await shell(`etcdctl member update ${peer} --peer-urls ${url}`);
-      await expect.poll(() => connections, WAIT).toBeGreaterThan(0);
+
+      step("restored nodes are not contacted for logs, exec or proxy", async () => {
+        for (const line of ["logs web", "exec web -- ls", "get --raw /api/v1/nodes/worker/proxy/healthz"])
+          expect(await shell(`kubectl ${line}`)).toContain(REASON);
+        expect(connections).toBe(0);
+      });
+
+      step("changing the restored objects does not allow their addresses", async () => {
+        const again =
+          "kubectl get validatingwebhookconfiguration strict -o yaml | sed s,/strict,/other, | kubectl replace -f -";
+        expect(await shell(`${again}; kubectl label node worker a=b`)).toMatch(/replaced\n.*labeled/);
+        await says(TRY, `/other: ${REASON}`);
+        expect(await shell("kubectl get --raw /api/v1/nodes/worker/proxy/healthz")).toContain(REASON);
+        expect(connections).toBe(0);
+      });
+
+      step("saving and reopening the lab does not allow the restored addresses", async () => {
+        await lab.close("keep");
+        await open((await catalog.import((await catalog.save(id)).path, "imported")).id);
+        await says(TRY, REASON);
+        expect(connections).toBe(0);
+      });
+
+      step(
+        "the peers in a copied data directory are not dialled, nor is an advertised client URL, until `member update` enters the address",
+        async () => {
+          const url = `https://${MOCK}:${port}`;
+          const peer = /Member +(\w+) added/.exec(
+            production.etcdctl("member", "add", "two", "--learner", "--peer-urls", url).toString(),
+          )![1]!;
+          await production.stopServers();
+          const directory = readdirSync(production.directory).find((name) => name.startsWith("data-"))!;
+          cpSync(join(production.directory, directory), lab.machine("m1").files.real("/var/lib/copied"), {
+            recursive: true,
+          });
+          connections = 0;
+          await shell(
+            `sed -i 's|^advertise-client-urls:.*|advertise-client-urls: ${url}|' /etc/etcd/etcd.conf.yml; ${runOn("/var/lib/copied")}`,
+          );
+          await says("journalctl -u etcd | grep 'not connecting to peer'", `${url}: ${REASON}`);
+          await says(
+            "etcdctl endpoint health --cluster",
+            `${url} is unhealthy: failed to commit proposal: Quorum Lab does not connect`,
+          );
+          expect(await shell("etcdctl endpoint status --cluster")).toContain(REASON);
+          expect(connections).toBe(0);
+          await shell(`etcdctl member update ${peer} --peer-urls ${url}`);
+          await expect.poll(() => connections, WAIT).toBeGreaterThan(0);
+        },
+      );
     });
   },
 );

@@ -1,7 +1,6 @@
 /** Causes each failure of "What does this survive?", and checks its prediction with etcdctl and kubectl. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { LAB_TEMPLATES, PLAIN_SHAPE } from "../../core/contract/labs.ts";
-import type { SurvivalRow } from "../../core/contract/survival.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { outcomesOf, predictedOutcomes, readSurvival } from "./survival-table.ts";
@@ -29,11 +28,13 @@ for (const { id, shape } of LAB_TEMPLATES.filter((template) => template.shape.zo
     const { typed } = hosts;
     const names = [...new Set(shape.zones), ...shape.zones!.map((_, at) => `m${at + 1}`)];
     const expected = Object.fromEntries(names.map((name) => [name, FATAL[id]!.includes(name) ? NO_QUORUM : SURVIVES]));
-    let rows: readonly SurvivalRow[] = [];
 
     beforeAll(async () => {
       await hosts.start(shape);
       expect(await hosts.lab.whenFounded(300_000)).toBe(true);
+      await vi.waitFor(async () => expect(await typed(`${ETCDCTL} put /kept value`)).toBe("OK\n"), WAIT);
+      for (const { name } of hosts.lab.hosts)
+        await vi.waitFor(async () => expect(await typed(`${ETCDCTL} get /kept`, name)).toBe("/kept\nvalue\n"), WAIT);
     }, 360_000);
     afterAll(() => hosts.close(), 60_000);
 
@@ -62,16 +63,13 @@ for (const { id, shape } of LAB_TEMPLATES.filter((template) => template.shape.zo
 
     it("has a prediction for each zone and each host", async () => {
       await expect.poll(() => predictedOutcomes(hosts.lab), WAIT).toEqual(expected);
-      ({ rows } = (await readSurvival(hosts.lab)).table);
-      await expect.poll(() => typed(`${ETCDCTL} put /kept value`), WAIT).toBe("OK\n");
-      for (const { name } of hosts.lab.hosts)
-        await expect.poll(() => typed(`${ETCDCTL} get /kept`, name), WAIT).toBe("/kept\nvalue\n");
     });
 
     it.each(names)("behaves as predicted without %s", async (name) => {
       const { lab } = hosts;
       await lab.execute("fault.heal", {});
       await expect.poll(() => predictedOutcomes(lab), WAIT).toEqual(expected);
+      const { rows } = (await readSurvival(lab)).table;
       const { kind, hosts: lost } = rows.find((row) => row.name === name)!;
       await (kind === "zone"
         ? lab.execute("zone.powerOff", { zone: name })

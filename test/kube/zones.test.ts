@@ -2,13 +2,14 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { PLAIN_SHAPE } from "../../core/contract/labs.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import { outputOf } from "../captured-output.ts";
 import { isBuilt } from "./empty-hosts.ts";
 
 const WAIT = { timeout: 90_000, interval: 300 };
@@ -31,7 +32,7 @@ describe.skipIf(!isBuilt)("an API server in a zone (npm run build)", { timeout: 
   async function typed(script: string, host = "m2"): Promise<string> {
     const terminal = new CapturingTerminal();
     await runScript(script, { world: lab.world, host: lab.machine(host), terminal }, new AbortController().signal);
-    return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
+    return outputOf(terminal);
   }
   const write = (): Promise<string> =>
     typed("kubectl --request-timeout=2s annotate --overwrite namespace default at=$RANDOM");
@@ -54,7 +55,7 @@ describe.skipIf(!isBuilt)("an API server in a zone (npm run build)", { timeout: 
     lab.start();
     await typed(`sed -i 's|--etcd-servers=[^ ]*|--etcd-servers=http://m1:2379|' /etc/systemd/system/kube-apiserver.service
       systemctl daemon-reload; systemctl start kube-apiserver`);
-    await expect.poll(() => typed("kubectl get --raw /readyz"), WAIT).toBe("ok");
+    await vi.waitUntil(async () => (await typed("kubectl get --raw /readyz")) === "ok", WAIT);
   }, 120_000);
   afterAll(async () => {
     await lab.close("discard");

@@ -6,7 +6,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { scenario } from "../scenario.ts";
 import { MemberProcess } from "./harness/member-process.ts";
@@ -147,12 +147,13 @@ function settled(value: unknown, name = ""): unknown {
 }
 
 describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHERE_FROM})`, () => {
-  const directory = mkdtempSync(join(tmpdir(), "gateway-"));
+  let directory: string;
   let real: RealEtcd;
   let member: MemberProcess;
   let urls: readonly [theirs: string, ours: string];
 
-  beforeAll(async () => {
+  beforeEach(async () => {
+    directory = mkdtempSync(join(tmpdir(), "gateway-"));
     const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
     member = new MemberProcess({ name: "m1", directory, clientPort, peerPort });
     real = await startRealEtcd();
@@ -160,7 +161,7 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHER
     await member.ready();
     urls = [real.url, member.clientUrl];
   });
-  afterAll(async () => {
+  afterEach(async () => {
     await member.stop();
     await real.stop();
     rmSync(directory, { recursive: true, force: true });
@@ -198,6 +199,7 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHER
   });
 
   it("the 3.3 path prefix, and invalid paths", async () => {
+    await both(["kv/put", { key: b("a"), value: b("1") }]);
     await both(["kv/range", { key: b("a") }], "/v3beta/");
     for (const path of ["", "nosuch"]) await both([path, "", "GET"], "/");
   });
@@ -205,7 +207,9 @@ describe.skipIf(!hasRealEtcd)(`the JSON gateway compared with etcd 3.4's (${WHER
   it("a watch reports creation, history and cancellation, one result per line", { timeout: 180_000 }, async () => {
     const watch = async (url: string): Promise<unknown[]> => {
       const put = (value: string): Promise<unknown> => ask(url, ["kv/put", { key: b("w"), value: b(value) }]);
+      await put("0");
       await put("1");
+      await ask(url, ["kv/compaction", { revision: 3 }]);
       const stop = new AbortController();
       const requests = [
         { create_request: { key: b("w"), start_revision: "0", prev_kv: true } },

@@ -7,7 +7,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Etcd3, type IOptions } from "etcd3";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { scenario } from "../scenario.ts";
 import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
@@ -244,12 +244,13 @@ function comparable({ code, stdout, stderr }: Outcome, firstIndex: number): Outc
 }
 
 describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_FROM})`, () => {
-  const directory = mkdtempSync(join(tmpdir(), "same-answers-"));
+  let directory: string;
   let real: RealEtcd;
   let member: MemberProcess;
   let sides: readonly [theirs: Side, ours: Side];
 
-  beforeAll(async () => {
+  beforeEach(async () => {
+    directory = mkdtempSync(join(tmpdir(), "same-answers-"));
     const [clientPort, peerPort] = (await freePorts(2)) as [number, number];
     member = new MemberProcess({ name: "m1", directory, clientPort, peerPort });
     real = await startRealEtcd(["--enable-v2"]);
@@ -260,7 +261,7 @@ describe.skipIf(!hasRealEtcd)(`the same script gets the same responses (${WHERE_
       { url: member.clientUrl, leases: new Map() },
     ];
   });
-  afterAll(async () => {
+  afterEach(async () => {
     await member.stop();
     await real.stop();
     rmSync(directory, { recursive: true, force: true });

@@ -1,5 +1,6 @@
 /** Real-world usage, reduced from public bug reports and guides. Cases that need no lab are in corpus/field.sh. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { scenario } from "../scenario.ts";
 import { PagesLab } from "./pages.ts";
 import { missing, needs } from "./quorum-lab.ts";
 
@@ -45,54 +46,59 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     await says("systemd-run --wait -u s bash /tmp/s; journalctl -u s -o cat", "2\nbye m1");
   });
 
-  it("a unit fails to start if its user does not exist", async () => {
-    await says("etcdctl snapshot save /tmp/s.db", "Snapshot saved");
-    await says(
-      unit("User=etcd", `ExecStart=${ETCD}`) + START,
-      /start 1\n.*user credentials[^]*217\/USER[^]*Failed to start etcd.service/,
-    );
-  });
+  scenario("etcd is moved from root to its own user", 180_000, (step) => {
+    step("a unit fails to start if its user does not exist", async () => {
+      await says("etcdctl put a host=x; etcdctl snapshot save /tmp/s.db", "Snapshot saved");
+      await says(
+        unit("User=etcd", `ExecStart=${ETCD}`) + START,
+        /start 1\n.*user credentials[^]*217\/USER[^]*Failed to start etcd.service/,
+      );
+    });
 
-  it("User=etcd fails on data that root restored, until etcd owns all of it", async () => {
-    await out("useradd -r etcd; rm -rf /var/lib/etcd; etcdutl snapshot restore /tmp/s.db --data-dir /var/lib/etcd");
-    await says(START, /start 1\n.*"failed to list data directory".*"open \/var\/lib\/etcd: permission denied"/);
-    await says(
-      `chown etcd: /var/lib/etcd; ${START}`,
-      "cannot access member directory: open /var/lib/etcd/member/.touch: permission denied",
-    );
-    await says(
-      `chown -R etcd: /var/lib/etcd; chmod 600 /etc/etcd/*.yml; ${START}`,
-      "open /etc/etcd/etcd.conf.yml: permission denied",
-    );
-    await says(`chmod 644 /etc/etcd/*.yml; ${START}`, "start 0");
-    expect(await out("ps -ef | awk '/[e]tcd / {print $1}'")).toBe("etcd");
-  });
+    step("User=etcd fails on data that root restored, until etcd owns all of it", async () => {
+      await out("useradd -r etcd; rm -rf /var/lib/etcd; etcdutl snapshot restore /tmp/s.db --data-dir /var/lib/etcd");
+      await says(START, /start 1\n.*"failed to list data directory".*"open \/var\/lib\/etcd: permission denied"/);
+      await says(
+        `chown etcd: /var/lib/etcd; ${START}`,
+        "cannot access member directory: open /var/lib/etcd/member/.touch: permission denied",
+      );
+      await says(
+        `chown -R etcd: /var/lib/etcd; chmod 600 /etc/etcd/*.yml; ${START}`,
+        "open /etc/etcd/etcd.conf.yml: permission denied",
+      );
+      await says(`chmod 644 /etc/etcd/*.yml; ${START}`, "start 0");
+      expect(await out("ps -ef | awk '/[e]tcd / {print $1}'")).toBe("etcd");
+    });
 
-  it("files are owned by the user that created them", async () => {
-    await says("etcdctl defrag", "Finished");
-    expect(await out("find /var/lib/etcd ! -user etcd")).toBe("");
-    await says("sudo -u etcd etcdutl snapshot restore /tmp/s.db --data-dir /tmp/r", / \/tmp\/s.db: permission denied/);
-    await says("sudo -u etcd etcdctl snapshot save /opt/s.db", "open /opt/s.db.part: permission denied");
-    expect(
-      await out("systemctl stop etcd; etcdutl defrag --data-dir /var/lib/etcd; find /var/lib/etcd ! -user etcd"),
-    ).toBe("/var/lib/etcd/member/snap/db");
-  });
+    step("files are owned by the user that created them", async () => {
+      await says("etcdctl defrag", "Finished");
+      expect(await out("find /var/lib/etcd ! -user etcd")).toBe("");
+      await says(
+        "sudo -u etcd etcdutl snapshot restore /tmp/s.db --data-dir /tmp/r",
+        / \/tmp\/s.db: permission denied/,
+      );
+      await says("sudo -u etcd etcdctl snapshot save /opt/s.db", "open /opt/s.db.part: permission denied");
+      expect(
+        await out("systemctl stop etcd; etcdutl defrag --data-dir /var/lib/etcd; find /var/lib/etcd ! -user etcd"),
+      ).toBe("/var/lib/etcd/member/snap/db");
+    });
 
-  it("a unit that runs etcd through bash -c is active when etcd is ready, and fails when etcd fails", async () => {
-    await says(
-      unit('ExecStart=/bin/bash -c "GOMAXPROCS=2 /usr/bin/etcd --no-such-flag"') + START,
-      /start 1\n[^]*Failed to start etcd.service.*\nJob for etcd/,
-    );
-    const given = ["User=etcd", "ExecStartPre=+/bin/chown -R etcd /var/lib/etcd", "LogsDirectory=etcd"];
-    await out(`${unit(...given, `ExecStart=/bin/bash -c "${ETCD} 2> /var/log/etcd/log"`)}systemctl start etcd`);
-    await soon("systemctl is-active etcd; ps -C etcd -o user=; etcdctl get a", /^active\netcd\na\nhost=x/);
-  });
+    step("a unit that runs etcd through bash -c is active when etcd is ready, and fails when etcd fails", async () => {
+      await says(
+        unit('ExecStart=/bin/bash -c "GOMAXPROCS=2 /usr/bin/etcd --no-such-flag"') + START,
+        /start 1\n[^]*Failed to start etcd.service.*\nJob for etcd/,
+      );
+      const given = ["User=etcd", "ExecStartPre=+/bin/chown -R etcd /var/lib/etcd", "LogsDirectory=etcd"];
+      await out(`${unit(...given, `ExecStart=/bin/bash -c "${ETCD} 2> /var/log/etcd/log"`)}systemctl start etcd`);
+      await soon("systemctl is-active etcd; ps -C etcd -o user=; etcdctl get a", /^active\netcd\na\nhost=x/);
+    });
 
-  it("SIGSTOP to a job pauses its etcd", async () => {
-    await out(`systemctl stop etcd; ${ETCD} 2> /dev/null &`);
-    await soon("etcdctl get a", "host=x");
-    expect(await out("kill -STOP %+; ps -o stat= -p $(pgrep -x etcd)")).toBe("T");
-    await says("kill -CONT %+; etcdctl get a; kill %+; wait", "host=x");
+    step("SIGSTOP to a job pauses its etcd", async () => {
+      await out(`systemctl stop etcd; ${ETCD} 2> /dev/null &`);
+      await soon("etcdctl get a", "host=x");
+      expect(await out("kill -STOP %+; ps -o stat= -p $(pgrep -x etcd)")).toBe("T");
+      await says("kill -CONT %+; etcdctl get a; kill %+; wait", "host=x");
+    });
   });
 
   it("members that all listen on 0.0.0.0 get their own connections", async () => {

@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import type { Change, Commands } from "../../core/contract/protocol.ts";
 import { causesOf } from "../../core/contract/causes.ts";
 import { reduce } from "../../core/contract/reduce.ts";
@@ -58,6 +58,13 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
   const run = <K extends keyof Commands>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>
     lab.execute(name, args) as Promise<Commands[K]["reply"]>;
   const base64 = (text: string): string => Buffer.from(text).toString("base64");
+
+  // Many tests pick the leader or a follower, which the lab shows only once their reports have arrived.
+  beforeEach(async () => {
+    const follows = ({ process, raft }: MemberView): boolean =>
+      process === "running" && raft !== null && raft.lead === leader()?.id;
+    await expect.poll(() => state.members.map(follows), WAIT).toEqual([true, true, true]);
+  });
 
   it("shows three members, one leader, its progress, and messages that arrived", async () => {
     await expect.poll(() => leader()?.raft?.progress.length, WAIT).toBeGreaterThanOrEqual(2);
@@ -233,6 +240,10 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     const old = leader()!;
     await run("fault.disk", { host: old.host, kind: "slow-fsync", amount: 1 });
     await run("member.stop", { host: old.host });
+    onTestFinished(async () => {
+      await run("fault.heal", {});
+      await lab.machine(old.host).startMember();
+    });
     const elected = (): TimelineEvent | undefined =>
       state.timeline.findLast(({ what, term }) => what === "leader-elected" && term > old.raft!.term);
     const why = (): string[] =>

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, vi } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import type { MemberView } from "../../core/contract/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
@@ -90,10 +90,10 @@ describe.skipIf(missing.length > 0)(`reads in step mode${needs}`, { timeout: 120
       await lab.execute("step.settle", { letters, fate: "delivered" });
       await expect.poll(() => ids().filter((id) => letters.includes(id)), PATIENT).toEqual([]);
     });
-  });
 
-  it("Heal ends step mode outside a lesson", async () => {
-    await lab.execute("fault.heal", {});
-    expect(lab.faults.list()).toEqual([]);
+    step("Heal ends step mode outside a lesson", async () => {
+      await lab.execute("fault.heal", {});
+      expect(lab.faults.list()).toEqual([]);
+    });
   });
 });
