@@ -66,6 +66,7 @@ it.each([
   "recovery/salvage",
   "recovery/history",
   "recovery/procedures",
+  "recovery/configuration",
   "recovery/backup",
   "recovery/diagnosis",
   "cli/backup",

@@ -55,6 +55,7 @@ it("has every function that the commands of a host import", () => {
     "recovery/salvage",
     "recovery/history",
     "recovery/procedures",
+    "recovery/configuration",
     "recovery/backup",
     "recovery/diagnosis",
     "cli/backup",
