@@ -1,4 +1,5 @@
 /** Made-up states of Kubernetes labs, for the picture of the control plane. */
+import { LEADS } from "../../core/contract/components.ts";
 import { type Connection, type Endpoint, type LeaseView, NO_CONTROL_PLANE } from "../../core/contract/control-plane.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { RecordedLab } from "./recorded-lab.ts";
@@ -15,8 +16,15 @@ const LETTERS: Readonly<Record<string, Endpoint["name"]>> = {
 /** "m1s" is the scheduler on m1. Any other letter than those above is a client. */
 export const at = (code: string): Endpoint => ({ host: code.slice(0, 2), name: LETTERS[code.slice(2)] ?? "client" });
 
-/** @param hosts the letters of each host's programs, such as "cskae cskae cskae kl k" */
-export function controlPlaneState(hosts: string, now: number): LabState {
+/**
+ * @param hosts the letters of each host's programs, such as "cskae cskae cskae kl k"
+ * @param etcd supplies the members and the faults, with one member for each host
+ */
+export function controlPlaneState(
+  hosts: string,
+  now: number,
+  etcd = new RecordedLab({ members: hosts.split(" ").length, live: false, now: () => now }),
+): LabState {
   const programs = hosts.split(" ").flatMap((letters, n) => letters.split("").map((one) => at(`m${n + 1}${one}`)));
   const all = (wanted: Endpoint["name"]): Endpoint[] => programs.filter(({ name }) => name === wanted);
   const targetsOf = ({ host, name }: Endpoint): Endpoint[] => {
@@ -45,7 +53,9 @@ export function controlPlaneState(hosts: string, now: number): LabState {
     ),
     ...all("kubelet").map((one) => lease("kube-node-lease", one.host, one, 40_000)),
   ];
-  const { state } = new RecordedLab({ members: hosts.split(" ").length, live: false, now: () => now });
+  const leads = (program: Endpoint): boolean =>
+    leases.some(({ name, holderAt }) => name === program.name && holderAt === program);
+  const { state } = etcd;
   return {
     ...state,
     members: state.members.map((member) =>
@@ -53,7 +63,7 @@ export function controlPlaneState(hosts: string, now: number): LabState {
         ? member
         : { ...member, spare: true, id: "", clusterId: "", process: "stopped", raft: null },
     ),
-    services: programs.map(({ host, name }) => ({ host, name, active: "active", detail: "" })),
+    services: programs.map((program) => ({ ...program, active: "active", detail: leads(program) ? LEADS : "" })),
     controlPlane: { ...NO_CONTROL_PLANE, connections, leases },
   };
 }

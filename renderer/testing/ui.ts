@@ -1,0 +1,137 @@
+/** Mounts the whole UI in happy-dom, connected to a fake backend. Time stands still until a test advances it. */
+/// <reference lib="dom" />
+/// <reference lib="dom.iterable" />
+import { readFileSync } from "node:fs";
+import { basename } from "node:path";
+import { onTestFinished, vi } from "vitest";
+import type { LabBackend } from "../../core/contract/backend.ts";
+import type { BackendConnection, BackendFrame } from "../../core/contract/protocol.ts";
+import { WindowSession } from "../../core/lab/ui-server/window-session.ts";
+import type * as Stores from "../state/app.ts";
+import type { View } from "../views/index.ts";
+import { NOW } from "./lab-states.ts";
+import { nameOf, textOf } from "./reading.ts";
+
+/** happy-dom has no layout, so every element has the size of a view in a window of 1280 by 800. */
+const SIZE = { clientWidth: 904, clientHeight: 468 };
+const FRAME_MS = 16;
+const CONTROLS = "button, summary, [role=option], [role=row], [role=treeitem]";
+
+export class Ui {
+  readonly #stores: typeof Stores;
+
+  /** Opens a window that shows only this view and the status bar. It is closed when the test ends. */
+  static async open(view: View, backend: LabBackend): Promise<Ui> {
+    const restore = prepareWindow(view);
+    const { connection, connect, session } = connectionTo(backend);
+    vi.stubGlobal("quorumLab", connection);
+    // The stores are created when their modules load, and must hold nothing of an earlier test.
+    vi.resetModules();
+    const { mount, unmount } = await import("svelte");
+    const { default: App } = await import("../App.svelte");
+    const app = mount(App, { target: document.body });
+    onTestFinished(async () => {
+      await unmount(app);
+      session.close();
+      restore();
+    });
+    const ui = new Ui(await import("../state/app.ts"));
+    connect();
+    await ui.advance();
+    return ui;
+  }
+
+  private constructor(stores: typeof Stores) {
+    this.#stores = stores;
+  }
+
+  /** Lets time pass, and then waits until the UI has loaded and drawn all that it can. */
+  async advance(ms = FRAME_MS): Promise<void> {
+    await vi.advanceTimersByTimeAsync(ms);
+    for (let before; before !== document.body.innerHTML;) {
+      before = document.body.innerHTML;
+      await vi.dynamicImportSettled();
+      await vi.advanceTimersByTimeAsync(0);
+    }
+  }
+
+  /** Opens a recording file, or moves in the one that is open. @param ms since the recording's start */
+  async showRecording(path: string, ms: number): Promise<void> {
+    const { rewind } = this.#stores;
+    if (rewind.facts?.file !== basename(path)) await rewind.open(new File([readFileSync(path)], basename(path)));
+    if (rewind.facts === null) throw new Error(`${path} was not opened. The window shows: ${this.text()}`);
+    await rewind.seek(rewind.from + ms);
+    await this.advance();
+  }
+
+  /** The text of the element with this `data-testid`, or of the whole window. */
+  text(testId?: string): string {
+    return textOf(testId === undefined ? document.body : this.element(testId));
+  }
+
+  /** The accessible names of all elements that match a CSS selector. */
+  names(selector: string): string[] {
+    return [...document.querySelectorAll(selector)].map(nameOf);
+  }
+
+  /** @throws Error if no element has this `data-testid` */
+  element(testId: string): HTMLElement {
+    const found = document.querySelector<HTMLElement>(`[data-testid="${testId}"]`);
+    if (found === null) throw new Error(`there is no "${testId}". The window shows: ${this.text()}`);
+    return found;
+  }
+
+  /** Clicks the first control with this accessible name. @throws Error if there is none */
+  async click(name: string | RegExp): Promise<void> {
+    const matches = (one: string): boolean => (typeof name === "string" ? one === name : name.test(one));
+    const control = [...document.querySelectorAll<HTMLElement>(CONTROLS)].find((one) => matches(nameOf(one)));
+    if (control === undefined) throw new Error(`no control is named ${name}: ${this.names(CONTROLS).join(" | ")}`);
+    control.click();
+    await this.advance();
+  }
+}
+
+/** @returns a function that undoes it, because test files share a process */
+function prepareWindow(view: View): () => void {
+  vi.useFakeTimers({ now: NOW });
+  history.replaceState(null, "", `/?view=${view}`);
+  // With reduced motion, messages and requests are drawn without the Web Animations API, which happy-dom lacks.
+  localStorage.setItem("quorum-lab.window", JSON.stringify({ moving: false }));
+  // The UI is never idle, so it compiles no view that the test does not open.
+  vi.stubGlobal("requestIdleCallback", () => 0);
+  const sizes = (["clientWidth", "clientHeight"] as const).map((name) =>
+    vi.spyOn(HTMLElement.prototype, name, "get").mockReturnValue(SIZE[name]),
+  );
+  return () => {
+    for (const size of sizes) size.mockRestore();
+    vi.unstubAllGlobals();
+    vi.useRealTimers();
+    localStorage.clear();
+    sessionStorage.clear();
+  };
+}
+
+/** The product's own session is in between, so a command with invalid arguments is refused. */
+function connectionTo(backend: LabBackend): { connection: BackendConnection; connect(): void; session: WindowSession } {
+  const frameListeners: ((frame: BackendFrame) => void)[] = [];
+  const connectionListeners: Parameters<BackendConnection["onConnection"]>[0][] = [];
+  const copy = <T>(frame: T): T => JSON.parse(JSON.stringify(frame)) as T;
+  const session = new WindowSession(backend, (frame) => {
+    const sent = copy(frame);
+    // As over a socket, a frame never arrives inside the call that caused it.
+    queueMicrotask(() => frameListeners.forEach((listener) => listener(sent)));
+  });
+  return {
+    session,
+    connection: {
+      send: (frame) => void session.receive(copy(frame)),
+      onFrame: (listener) => void frameListeners.push(listener),
+      onConnection: (listener) => void connectionListeners.push(listener),
+      resync: () => session.resync(),
+    },
+    connect() {
+      for (const listener of connectionListeners) listener(true, "");
+      session.start();
+    },
+  };
+}

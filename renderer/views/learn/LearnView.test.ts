@@ -1,0 +1,23 @@
+// @vitest-environment happy-dom
+/** The Learn view. */
+import { expect, test } from "vitest";
+import type { LessonSummary } from "../../../core/contract/lessons.ts";
+import { etcdLab } from "../../testing/lab-states.ts";
+import { StoredLab } from "../../testing/stored-lab.ts";
+import { Ui } from "../../testing/ui.ts";
+
+const lesson = (number: number, name: string, title: string, completed: boolean): LessonSummary => ({
+  ...{ number, name, title, completed },
+  ...{ part: "Raft", question: "", minutes: 7, drill: "", steps: 6, place: 0, problem: "" },
+});
+
+test("counts the completed lessons of a track, and offers the next one", async () => {
+  const lessons = [lesson(1, "replication", "Replication", true), lesson(2, "elections", "Elections", false)];
+  const lab = new StoredLab(etcdLab().state, {
+    "lessons.list": () => ({ lessons }),
+    "drills.list": () => ({ drills: [], learner: "Ada" }),
+  });
+  const ui = await Ui.open("learn", lab);
+  expect(ui.text()).toContain("Understand Raft and etcd, and run a cluster. 1 of 2 lessons");
+  expect(ui.text("learn-next")).toContain("Elections");
+});
