@@ -12,13 +12,11 @@ import { CommandError } from "../../core/contract/backend.ts";
 import type { LessonStepView } from "../../core/contract/lessons.ts";
 import { downMembersOf } from "../../renderer/derive/down-members.ts";
 import { leaveToNightly } from "../nightly.ts";
-import { inShard } from "../shard.ts";
 import { claimsOf } from "./claims.ts";
-import { Learner, library } from "./learner.ts";
+import { Learner } from "./learner.ts";
+import { allLessons, library, selectedLessons } from "./selection.ts";
 
-const all = library.readAll().lessons.map(({ name }) => name);
-const wanted = process.env["LESSONS"] ?? "restore";
-const names = inShard(wanted === "all" ? all : wanted.split(","));
+const names = selectedLessons("restore");
 const seeds = (process.env["CARELESS_SEEDS"] ?? "1").split(",").map(Number);
 
 const MISTAKES = ["read", "write", "repeat", "kill", "heal"] as const;
@@ -85,7 +83,7 @@ class Mistakes {
   }
 }
 
-test.each(all)("%s is guarded, names its parts, and has a check of every step's claims", async (name) => {
+test.each(allLessons())("%s is guarded, names its parts, and has a check of every step's claims", async (name) => {
   const { guarded, steps } = library.read(name);
   const checked = Object.keys(await claimsOf(name));
   expect(guarded).toBe(true);
@@ -96,7 +94,7 @@ test.each(all)("%s is guarded, names its parts, and has a check of every step's 
   expect(steps.map(({ title }) => title)).toEqual(expect.arrayContaining(checked));
 });
 
-if (wanted !== "all") leaveToNightly("careless", "plays the other lessons");
+if (process.env["LESSONS"] !== "all") leaveToNightly("careless", "plays the other lessons");
 
 test.each(names.flatMap((name) => seeds.map((seed) => [name, seed] as const)))(
   "plays %s, seed %i",

@@ -13,13 +13,12 @@ import type { LabState } from "../../core/contract/state.ts";
 import { isLessonCommand } from "../../core/contract/training.ts";
 import { type Lab, LabCatalog, type LabOptions, spawnNodeMember } from "../../core/lab/index.ts";
 import { LessonService } from "../../core/lessons/lesson-service.ts";
-import { LessonLibrary } from "../../core/lessons/library.ts";
+import type { LessonLibrary } from "../../core/lessons/library.ts";
 import { withInstalledPrograms, withOwnKubectl } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import type { Evidence } from "./claims.ts";
-
-export const library = new LessonLibrary(resolve("resources/lessons"));
+import { library } from "./selection.ts";
 
 /** Replaces the built-in etcd. `attach` is called with the first lab, and with the lab of each reset. */
 type Members = Partial<Pick<LabOptions, "spawnMember" | "realEtcd"> & { attach(lab: Lab): void }>;

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hasRealCluster, needsRealCluster } from "../backup/real-cluster.ts";
-import { library } from "./learner.ts";
+import { library } from "./selection.ts";
 import { LessonCluster } from "./real-cluster/cluster.ts";
 import { gapsOf, realLessonOf, realScript } from "./real-cluster/real-lesson.ts";
 import { Replay } from "./real-cluster/replay.ts";

@@ -7,7 +7,8 @@ import { leaveToNightly } from "../nightly.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
 import { PeerRelay } from "../peers/relay/peer-relay.ts";
 import { claimsOf } from "./claims.ts";
-import { Learner, library } from "./learner.ts";
+import { Learner } from "./learner.ts";
+import { library } from "./selection.ts";
 
 const NAME = "placement";
 const lesson = library.read(NAME);

@@ -3,8 +3,10 @@ import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import type { LessonQuestion } from "../../core/contract/lessons.ts";
+import { readProgress } from "../../core/drills/progress.ts";
 import type { Lesson, Step } from "../../core/lessons/format/lesson.ts";
 import { violations } from "./axe.ts";
+import type { ProgramWindow } from "./program-window.ts";
 
 /** More than the lesson pane has controls and links. */
 const TABS_MAX = 40;
@@ -29,17 +31,13 @@ export class LessonPlayer {
     this.pane = page.locator(`[data-lesson="${lesson.name}"]`);
   }
 
-  /** Starts the lesson from the last page of the one before it, or else from the command palette. */
+  /** Starts the lesson from the command palette. */
   async start(): Promise<void> {
     const { page, lesson } = this;
     await page
       .getByTestId(/^(lab-menu|learn-start)$/)
       .first()
       .waitFor();
-    if (await page.getByTestId("lesson-following").getByText(lesson.title).isVisible()) {
-      await this.tabTo("lesson-following");
-      return page.keyboard.press("Enter");
-    }
     await page.keyboard.press("F1");
     await page.getByTestId("palette").getByRole("combobox").fill(lesson.title);
     await page
@@ -85,6 +83,11 @@ export class LessonPlayer {
   /** Waits until the pane shows this page in this phase. */
   reach(index: number, phase: string): Promise<void> {
     return this.waitFor(this.at(index, phase));
+  }
+
+  /** Waits until the lesson's lab is set up. */
+  reachFirstStep(): Promise<void> {
+    return this.waitFor(this.pane.getByRole("heading", { name: this.lesson.steps[0]!.title }));
   }
 
   /** Presses a button that switches to another lab, and waits for the new page. */
@@ -206,4 +209,17 @@ export class LessonPlayer {
       await this.page.screenshot({ path: join(this.shots, file), animations: "disabled" });
     }
   }
+}
+
+/** Plays a lesson from its start to its last page, and checks the learner's record. @param shots as for the player */
+export async function playAndCheckRecord(window: ProgramWindow, lesson: Lesson, shots?: string): Promise<LessonPlayer> {
+  const player = new LessonPlayer(window.page, lesson, shots);
+  await player.start();
+  await player.play();
+  const { lessons } = readProgress(join(window.base, "data/quorum-lab/drills.json"), "");
+  expect(lessons?.at(-1)).toMatchObject({
+    lesson: lesson.name,
+    questions: lesson.questions.map(({ id }, number) => ({ id, correct: number > 0 })),
+  });
+  return player;
 }

@@ -134,11 +134,22 @@ export class ProgramWindow {
   }
 
   /** Call before a test to take a screenshot if it fails. */
-  pictureOnFailure({ task }: TestContext): void {
-    onTestFailed(async () => {
-      mkdirSync(screens, { recursive: true });
-      await this.page.screenshot({ path: join(screens, `failed-${task.name.slice(0, 30).replace(/\W+/g, "-")}.png`) });
-    });
+  pictureOnFailure(context: TestContext): void {
+    onTestFailed(() => this.picture(context));
+  }
+
+  /** Closes a window that served one test, after a screenshot if the test failed. */
+  async closeAfter(context: TestContext): Promise<void> {
+    try {
+      if (context.task.result?.state === "fail") await this.picture(context);
+    } finally {
+      await this.close();
+    }
+  }
+
+  private async picture({ task }: TestContext): Promise<void> {
+    mkdirSync(screens, { recursive: true });
+    await this.page.screenshot({ path: join(screens, `failed-${task.name.slice(0, 30).replace(/\W+/g, "-")}.png`) });
   }
 
   async close(): Promise<void> {

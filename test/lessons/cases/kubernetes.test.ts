@@ -1,6 +1,7 @@
 /** The Kubernetes lessons notice what the engine does not: a stopped API server, or a manifest that was moved. */
 import { expect, test } from "vitest";
-import { Learner, library } from "../learner.ts";
+import { Learner } from "../learner.ts";
+import { library } from "../selection.ts";
 
 const SLOW = { timeout: 600_000 };
 
