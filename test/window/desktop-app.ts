@@ -32,6 +32,7 @@ export const electronPath = hasDisplay && built && mayRun ? runtime() : undefine
 export const ELECTRON_REQUIREMENTS =
   "needs the runtime of the electron package, which `npm start` fetches, a display, `npm run build`, and for root user namespaces";
 
+export const PATIENCE_MS = 60_000;
 export const PACKAGING_LIMIT_MS = 300_000;
 
 /** Packages the app into `directory` with electron-builder, as for a release. @returns its executable */
@@ -113,6 +114,18 @@ export async function openDesktopApp(
   });
   await helpToAttach(port, launch);
   return launch;
+}
+
+/** Waits until the window's status bar says that all members are serving. */
+export async function serving(page: Page, members: number): Promise<Page> {
+  page.setDefaultTimeout(PATIENCE_MS);
+  // Animations take half of a page's CPU time.
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page
+    .getByTestId("sentence")
+    .getByText(`${members} of ${members} ${members === 1 ? "member" : "members"} serving.`)
+    .waitFor();
+  return page;
 }
 
 export interface PackedApp {

@@ -27,11 +27,12 @@ import {
   PACKAGING_LIMIT_MS,
   packed,
   type PackedApp,
+  PATIENCE_MS,
+  serving,
   userEnvironment,
   ELECTRON_REQUIREMENTS,
 } from "./desktop-app.ts";
 
-const PATIENCE_MS = 60_000;
 /** Starts a GPU process that hangs unless it renders in software. */
 const HANGING_GPU = '#!/bin/sh\ncase "$*" in *--use-gl=disabled*) exec "$@" ;; esac\nexec sleep 120\n';
 
@@ -48,16 +49,6 @@ describe.skipIf(electronPath === undefined)(
     }, PACKAGING_LIMIT_MS + PATIENCE_MS);
     afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
-    async function serving(page: Page, members: number): Promise<Page> {
-      page.setDefaultTimeout(PATIENCE_MS);
-      // Animations take half of a page's CPU time.
-      await page.emulateMedia({ reducedMotion: "reduce" });
-      await page
-        .getByTestId("sentence")
-        .getByText(`${members} of ${members} ${members === 1 ? "member" : "members"} serving.`)
-        .waitFor();
-      return page;
-    }
     async function opened(home: string, members: number): Promise<{ app: ElectronApplication; page: Page }> {
       mkdirSync(join(directory, home), { recursive: true });
       const app = await openDesktopApp(electronPath!, [`--members=${members}`], join(directory, home));
@@ -87,52 +78,6 @@ describe.skipIf(electronPath === undefined)(
         )![1],
       );
     };
-
-    test("opens with context isolation, shows a cluster, shares the browser's settings, and has a Help menu", async () => {
-      const settings = join(directory, "copy/data/quorum-lab/window.json");
-      mkdirSync(dirname(settings), { recursive: true });
-      writeFileSync(settings, JSON.stringify({ version: 1, theme: "dark", view: "log" }));
-      const { app, page } = await opened("copy", 3);
-      try {
-        expect(await page.evaluate("[typeof require, typeof process, typeof window.quorumLab].join()")).toBe(
-          "undefined,undefined,object",
-        );
-        expect(await page.evaluate("window.open('https://example.org') === null")).toBe(true);
-        const preferences = await app.evaluate(({ BrowserWindow }) => {
-          const contents = BrowserWindow.getAllWindows()[0]?.webContents as unknown as {
-            getLastWebPreferences(): Record<string, unknown>;
-          };
-          const { contextIsolation, sandbox, nodeIntegration } = contents.getLastWebPreferences();
-          return { contextIsolation, sandbox, nodeIntegration };
-        });
-        expect(preferences).toEqual({ contextIsolation: true, sandbox: true, nodeIntegration: false });
-
-        await page.getByTestId("log").waitFor();
-        await expect.poll(() => page.locator("html").getAttribute("data-theme")).toBe("dark");
-        await page.getByTestId("view-keys").click();
-        await expect
-          .poll((): unknown => JSON.parse(readFileSync(settings, "utf8")))
-          .toMatchObject({ version: 1, theme: "dark", view: "keys" });
-
-        const caches = join(await app.evaluate(({ app }) => app.getPath("userData")), "Program Cache");
-        await expect
-          .poll(() => readdirSync(caches), { timeout: PATIENCE_MS })
-          .toContainEqual(expect.stringMatching(/^etcd-\w+\.cache$/));
-
-        const choose = (id: string): Promise<unknown> =>
-          app.evaluate<unknown, string>(
-            ({ Menu }, item) => Menu.getApplicationMenu()?.getMenuItemById(item)?.click(),
-            id,
-          );
-        await choose("glossary");
-        await page.getByTestId("glossary-quorum").waitFor();
-        await choose("shortcuts");
-        await page.getByRole("dialog").locator("kbd").first().waitFor();
-        expect(await page.getByRole("dialog").count()).toBe(1);
-      } finally {
-        await app.close();
-      }
-    });
 
     test("falls back to software rendering if the GPU never draws, in a window that fits the screen", async () => {
       const home = join(directory, "no-gpu");
