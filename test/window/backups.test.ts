@@ -1,4 +1,4 @@
-/** The Your cluster view with the built program and the snapshots of a real cluster. The tests share one window. */
+/** The Your cluster view with the built program and the snapshots of a real cluster. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Locator, Page } from "playwright-core";
@@ -36,7 +36,20 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       files.close();
       await window?.close();
     }, 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    // The tests share the window. Each begins in the Overview, with no open file and no dialog.
+    beforeEach(async (context) => {
+      window.pictureOnFailure(context);
+      if (await page.getByRole("dialog").isVisible()) await page.keyboard.press("Escape");
+      await part("view-backups").click();
+      await openFiles().or(part("backup-choose")).first().waitFor();
+      const closers = openFiles().getByRole("button", { name: /^Close / });
+      for (let left = await closers.count(); left > 0; left--) {
+        await closers.first().click();
+        await closers.nth(left - 1).waitFor({ state: "detached" });
+      }
+      await part("view-cluster").click();
+      await part("cluster").waitFor();
+    });
 
     const part = (id: string): Locator => page.getByTestId(id);
     const shows = (id: string, words: string | RegExp): Promise<void> =>
@@ -56,6 +69,11 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       const before = await openFiles().count();
       await window.drop(path);
       await openFiles().nth(before).and(page.locator(".current")).waitFor();
+    }
+
+    async function openFixture(name: "plain" | "later"): Promise<void> {
+      await open(join(FIXTURES, `${name}.db.gz`));
+      await shows("backup-badges", "will restore");
     }
 
     async function close(name: string): Promise<void> {
@@ -100,8 +118,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("a gzipped snapshot that is dropped on another view is opened and checked", async () => {
-      await open(join(FIXTURES, "plain.db.gz"));
-      await shows("backup-badges", "will restore");
+      await openFixture("plain");
       await shows("backups", "snapshot in gzip");
       expect(await part("finding-digest").isVisible()).toBe(false);
       await part("backup-passed").locator("summary").click();
@@ -110,6 +127,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("the deleted namespace is found and exported, with its Secret only on request", async () => {
+      await openFixture("plain");
       await part("backup-deleted").click();
       await find("namespaces legacy", "legacy");
       await shows("backup-object", /^Deleted at revision/);
@@ -130,8 +148,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("the values of a Secret are masked until they are shown, and are masked again afterward", async () => {
+      await openFixture("plain");
       const value = base64("made-up-shop");
-      await choose("All");
       await find("shop db-password", "db-password");
       await shows("backup-yaml", "kind: Secret");
       expect(await page.content()).not.toMatch(new RegExp(`${value}|made-up-shop`));
@@ -145,6 +163,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("by keyboard: from a cell of the treemap to its last object, and to an export of a selection", async () => {
+      await openFixture("plain");
       await choose("Size");
       const cells = part("backup-treemap").getByRole("button");
       await cells.first().focus();
@@ -179,6 +198,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("objects are exported across namespaces, by label, with what they own, and as a Helm release", async () => {
+      await openFixture("plain");
       const dialog = page.getByRole("dialog");
       await choose("Objects");
       await part("backup-export").click();
@@ -205,6 +225,11 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("a second file shows what a restore would lose, also after a reload", async () => {
+      await openFixture("plain");
+      // Nothing of this choice of the namespace staging may reach the browser's storage.
+      await choose("Size");
+      await part("backup-treemap").getByRole("button").nth(1).press("Enter");
+      await shows("backup-matches", /^1,8\d\d objects$/);
       await choose("Compare");
       await window.drop(join(FIXTURES, "later.db.gz"));
       await shows("backup-loss", /^Restoring plain\.db\.gz would lose \d+ added objects?, revert/);
@@ -230,7 +255,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("an object's history has its earlier values, and what each revision changed", async () => {
-      await page.getByRole("button", { name: "later.db.gz", exact: true }).click();
+      await openFixture("later");
       await find("payments settings", "settings");
       await shows("backup-yaml", 'mode: "off"');
       expect(await part("backup-yaml").innerText()).not.toContain("managedFields:");
@@ -250,6 +275,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("an address with a backup's ID shows that backup", async () => {
+      await openFixture("plain");
+      await openFixture("later");
       const stored = await page.evaluate<string>(`sessionStorage.getItem("quorum-lab.backups" + location.hash)`);
       await page.getByRole("button", { name: "plain.db.gz", exact: true }).click();
       await part("view-cluster").click();
@@ -267,15 +294,14 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     test("a window that is opened without a backup starts with the cluster", async () => {
       const address = new URL(page.url());
       address.searchParams.delete("backup");
-      await part("view-cluster").click();
       await part("view-backups").click();
       await page.goto("about:blank");
       await page.goto(address.href);
       await part("cluster").waitFor();
-      await part("view-backups").click();
     });
 
     test("an encrypted Secret is read once the configuration is supplied, also as UTF-16", async () => {
+      await part("view-backups").click();
       await pick("backup-choose", join(FIXTURES, "encrypted.db.gz"));
       await shows("backup-verdict", "key1");
       await find("shop db-password", "db-password");
@@ -294,6 +320,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("an unsupported file is explained, and a truncated one will not restore", async () => {
+      await part("view-backups").click();
       await open(files.file("age-encryption.org/v1\n-> X25519 abc\n", "nightly.age"));
       await shows("backup-not-opened", "Could not open nightly.age");
       await shows("backup-not-opened", /encrypted with age/);

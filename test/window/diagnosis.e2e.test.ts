@@ -1,12 +1,9 @@
-/**
- * The diagnosis in the Your cluster view, with the built program and the files of real etcd. The tests share one
- * window.
- */
+/** The diagnosis in the Your cluster view, with the built program and the files of real etcd. */
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
@@ -26,15 +23,14 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt || realVersion ===
     beforeAll(async () => {
       files = new TestBackups();
       await powerLoss(files.directory, 1);
+    }, 300_000);
+    afterAll(() => files.close());
+    beforeEach(async () => {
       window = await ProgramWindow.open(PATIENCE.timeout);
       ({ page } = window);
       await page.getByTestId("terminal").waitFor();
-    }, 300_000);
-    afterAll(async () => {
-      await window?.close();
-      files.close();
-    }, 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    });
+    afterEach((context) => window?.closeAfter(context), 60_000);
 
     const path = (name: string): string => join(files.directory, name);
     const card = (name: string): Locator => page.getByRole("group", { name, exact: true });
@@ -134,6 +130,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt || realVersion ===
     test("a pasted log leads to its cause, and to the drill that practices the fix", async () => {
       const markup = "<b id=injected>";
       const log = readFileSync(path("m1.log"), "utf8").replaceAll("doesn't exist", `doesn't exist ${markup}`);
+      await page.getByTestId("view-backups").click();
+      await page.getByTestId("backup-choose").waitFor();
       await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(log)})`);
       await page.keyboard.press("ControlOrMeta+V");
       await card("Evidence").getByText(markup).first().waitFor();

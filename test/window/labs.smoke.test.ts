@@ -5,7 +5,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { serveEndlessArchive } from "../../core/lab/testing/endless-archive.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
@@ -18,12 +18,11 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     let window: ProgramWindow;
     let page: Page;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       window = await ProgramWindow.open(60_000);
       ({ page } = window);
     }, 120_000);
-    afterAll(() => window?.close(), 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    afterEach((context) => window?.closeAfter(context), 60_000);
 
     const violations = (): Promise<string[]> => violationsInThemes(page);
     const row = (name: string) => page.getByTestId("labs-list").getByRole("option").filter({ hasText: name });
@@ -39,7 +38,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByRole("menuitem", { name: item }).click();
     }
 
-    test("creates a lab from a template and switches to it, while the first keeps running", async () => {
+    async function createFromTemplateAndSwitch(): Promise<void> {
       await led(1);
       await shown("lab");
       await fromMenu("New lab...");
@@ -65,9 +64,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.reload();
       await shown("With certificates");
       await page.getByTestId("key-list").getByText("only/").first().waitFor();
-    });
+    }
 
-    test("the first lab has none of the other's data, and both are running", async () => {
+    /** The first lab has none of the other's data, and both are running. */
+    async function switchBackAndList(): Promise<void> {
       await fromMenu("Switch to lab");
       await page.getByTestId("lab-go").click();
       await shown("lab");
@@ -79,9 +79,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await row("With certificates").getByText("etcd 3.6").waitFor();
       await row("lab").getByText("this window").waitFor();
       expect(await violations()).toEqual([]);
-    });
+    }
 
-    test("by keyboard: clones a running lab, and deletes the clone by typing its name", async () => {
+    async function cloneAndDeleteByKeyboard(): Promise<void> {
       await page.getByTestId("labs-list").focus();
       await page.keyboard.press("End");
       await page.getByTestId("labs-clone").focus();
@@ -109,9 +109,16 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(readdirSync(join(window.base, "labs"))).toEqual(["with-certificates"]);
       await page.keyboard.press("Escape");
       await page.getByTestId("labs").waitFor({ state: "detached" });
+    }
+
+    test("a second lab is created, runs beside the first, and is cloned; the clone is deleted by typing its name", async () => {
+      await createFromTemplateAndSwitch();
+      await switchBackAndList();
+      await cloneAndDeleteByKeyboard();
     });
 
     test("opening a saved lab shows its progress, and cancelling it leaves nothing behind", async () => {
+      await led(1);
       const path = join(window.base, "big.qlab");
       const served = serveEndlessArchive(path);
       await fromMenu("All labs...");

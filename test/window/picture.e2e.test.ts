@@ -22,9 +22,17 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       });
       ({ page } = window);
       await page.getByTestId("welcome-close").click();
+      // It is the first view of a Kubernetes lab.
+      await page.getByTestId("control-plane").waitFor();
     }, 240_000);
     afterAll(() => window?.close(), 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    // The tests share the lab, whose start is costly. Each begins on the picture of a working control plane.
+    beforeEach(async (context) => {
+      window.pictureOnFailure(context);
+      await page.getByRole("radio", { name: "Control plane", exact: true }).click();
+      for (const name of ["controller manager on m1, leader", "scheduler on m1, leader", "kubelet on m1, running"])
+        await box(name).waitFor();
+    }, 240_000);
 
     const box = (name: string): Locator => page.getByRole("button", { name, exact: true });
     const focused = (id: string): Promise<void> => page.locator(`[data-testid="${id}"]:focus`).waitFor();
@@ -37,9 +45,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await press("Enter");
     };
 
-    test("is the first view, with the observed connections and Leases; E shows etcd's ring", async () => {
-      await box("controller manager on m1, leader").waitFor();
-      await box("scheduler on m1, leader").waitFor();
+    test("has the observed connections and Leases; E shows etcd's ring", async () => {
       await page
         .getByTestId("lease-kube-scheduler")
         .filter({ hasText: /held by\s*m1\s*\d+ s/ })
