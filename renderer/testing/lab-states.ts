@@ -6,7 +6,7 @@ import { RecordedLab } from "./recorded-lab.ts";
 export const NOW = Date.UTC(2026, 0, 15, 12);
 
 /**
- * A copy of control-plane.qrec in test/released/ecb14fef.tar.gz: 27 seconds of three kubeadm hosts in two zones, with a
+ * A copy of control-plane.qrec in the stored set of ecb14fef: 27 seconds of three kubeadm hosts in two zones, with a
  * rollout, a step of the controllers, and the isolation of dc2.
  */
 export const TWO_SITES = join(import.meta.dirname, "two-sites.qrec");
