@@ -5,7 +5,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { examCode } from "../../core/contract/exam-code.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
@@ -61,7 +61,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     let window: ProgramWindow;
     let page: Page;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       window = await ProgramWindow.open(180_000, (base) => {
         for (const [name, files] of Object.entries(DRILLS)) {
           mkdirSync(join(base, "drills", name), { recursive: true });
@@ -70,9 +70,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         return ["--drills", join(base, "drills")];
       });
       ({ page } = window);
+      await page.getByTestId("view-drills").click();
+      await page.getByTestId("drills-list").waitFor();
     }, 120_000);
-    afterAll(() => window?.close(), 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    afterEach((context) => window?.closeAfter(context), 60_000);
 
     const violations = (): Promise<string[]> => violationsInThemes(page);
     const focused = (id: string): Promise<void> =>
@@ -127,9 +128,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await focused("terminal-input-m1");
     }
 
-    test("on systemd: takes a hint, sees the check pass live, and exports a debrief with RPO and RTO", async () => {
-      await page.getByTestId("view-drills").click();
-      await page.getByTestId("drills-list").waitFor();
+    /** Takes a hint, sees the check pass live, and exports a debrief with RPO and RTO. */
+    async function pass(): Promise<void> {
       expect(await violations()).toEqual([]);
       await begin("one-key", "7");
       const pane = page.getByTestId("drill-pane");
@@ -193,6 +193,39 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("drill-leave-ask").getByText("Your score is kept.").waitFor();
       await window.reloading(() => page.getByTestId("drill-leave-go").click());
       await page.getByTestId("drill-one-key").getByText("95 points").waitFor();
+    }
+
+    /** Revealing the cause costs a hint, and giving up shows the solution and counts as an attempt. */
+    async function giveUp(): Promise<void> {
+      await begin("one-key", "8");
+      await page.getByTestId("view-learn").click();
+      await page.getByTestId("learn-start").click();
+      await page.getByText("a drill is still open").first().waitFor();
+      await page.getByRole("button", { name: "Start drill: One scale" }).click();
+      await page.getByText('The drill "One key" is still open.').first().waitFor();
+      await toPane("drill");
+      await tabTo("drill-reveal");
+      await press("Enter");
+      await page.getByTestId("drill-cause").getByText("Nobody had done it.").waitFor();
+      await tabTo("drill-give-up");
+      await press("Enter");
+      await tabTo("drill-leave-go");
+      await press("Enter");
+      const debrief = page.getByTestId("debrief");
+      await debrief.getByText("You gave up.").waitFor();
+      expect(await page.getByTestId("debrief-failed").innerText()).toMatch(/^Failed: \w/);
+      await debrief.getByText("1 hint: minus 5 points").waitFor();
+      await page.getByTestId("debrief-solution").getByText("Write the key.").waitFor();
+      expect(await violations()).toEqual([]);
+      await page.getByTestId("drill-leave").click();
+      await window.reloading(() => page.getByTestId("drill-leave-go").click());
+      await page.getByTestId("drill-one-key").click();
+      await page.getByText("2 attempts").waitFor();
+    }
+
+    test("on systemd: a drill is passed with a hint, and given up in a second attempt", async () => {
+      await pass();
+      await giveUp();
     });
 
     test("on kubeadm: traces kubectl scale through the control plane, and passes the drill", async () => {
@@ -265,33 +298,6 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("drill-leave").click();
       await window.reloading(() => page.getByTestId("drill-leave-go").click());
       await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();
-    });
-
-    test("revealing the cause costs a hint, and giving up shows the solution and counts as an attempt", async () => {
-      await begin("one-key", "8");
-      await page.getByTestId("view-learn").click();
-      await page.getByTestId("learn-start").click();
-      await page.getByText("a drill is still open").first().waitFor();
-      await page.getByRole("button", { name: "Start drill: One scale" }).click();
-      await page.getByText('The drill "One key" is still open.').first().waitFor();
-      await toPane("drill");
-      await tabTo("drill-reveal");
-      await press("Enter");
-      await page.getByTestId("drill-cause").getByText("Nobody had done it.").waitFor();
-      await tabTo("drill-give-up");
-      await press("Enter");
-      await tabTo("drill-leave-go");
-      await press("Enter");
-      const debrief = page.getByTestId("debrief");
-      await debrief.getByText("You gave up.").waitFor();
-      expect(await page.getByTestId("debrief-failed").innerText()).toMatch(/^Failed: \w/);
-      await debrief.getByText("1 hint: minus 5 points").waitFor();
-      await page.getByTestId("debrief-solution").getByText("Write the key.").waitFor();
-      expect(await violations()).toEqual([]);
-      await page.getByTestId("drill-leave").click();
-      await window.reloading(() => page.getByTestId("drill-leave-go").click());
-      await page.getByTestId("drill-one-key").click();
-      await page.getByText("2 attempts").waitFor();
     });
 
     test("an exam from a code: a flagged task is resumed as it was left, and each task has a debrief", async () => {

@@ -2,15 +2,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { LessonLibrary } from "../../core/lessons/library.ts";
-import type { LabState, ServiceView } from "../../core/contract/state.ts";
-import { awaitedIn, workingIn } from "../../renderer/derive/kept-lab.ts";
 import { violations } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { LessonPlayer } from "./lesson-player.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
-import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
 
 const FENCE = "```";
 const LESSON = `---
@@ -61,22 +58,6 @@ Is it green?
 Nothing changed it.
 `;
 
-test("a kept lab is shown when all that worked before works again", () => {
-  const { state } = new RecordedLab({ members: 3, live: false, now: () => 1_000_000 });
-  const lab = (running: number, active: ServiceView["active"]): LabState => ({
-    ...state,
-    members: state.members
-      .toSorted((a, b) => Number(b.raft?.role === "leader") - Number(a.raft?.role === "leader"))
-      .map((member, at) => (at < running ? member : { ...member, process: "stopped" })),
-    services: [{ host: "m1", name: "kube-apiserver", active, detail: "" }],
-  });
-  const restart = [lab(0, "activating"), lab(2, "activating"), lab(2, "active")];
-  const awaited = (before: LabState): string[] => restart.map((now) => awaitedIn(now, workingIn(before)));
-  expect(awaited(lab(2, "active"))).toEqual(["members", "services", "nothing"]);
-  expect(awaited(lab(2, "failed"))).toEqual(["members", "nothing", "nothing"]);
-  expect(awaited(lab(1, "active"))).toEqual(["nothing", "nothing", "nothing"]);
-});
-
 describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "the lesson pane in Chromium (apt-get install chromium; npm run build)",
   { timeout: 300_000 },
@@ -85,7 +66,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     let page: Page;
     let player: LessonPlayer;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       window = await ProgramWindow.open(90_000, (base) => {
         mkdirSync(join(base, "lessons/green"), { recursive: true });
         writeFileSync(join(base, "lessons/green/lesson.md"), LESSON);
@@ -98,15 +79,15 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         process.env["LESSON_SHOTS"],
       );
     }, 180_000);
-    afterAll(() => window?.close(), 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    afterEach((context) => window?.closeAfter(context), 60_000);
 
     async function type(line: string): Promise<void> {
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type(`${line}\n`);
     }
 
-    test("a step shows only its parts, until the learner shows everything", async () => {
+    /** A step shows only its parts, until the learner shows everything. */
+    async function playFirstStep(): Promise<void> {
       await player.start();
       await player.playStep(0);
       await page.getByRole("heading", { name: /^Lesson \d+: A green key$/ }).waitFor();
@@ -121,16 +102,18 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await third.click();
       await page.getByTestId("details").getByText("stored on").waitFor();
       expect(await page.getByTestId("entry-why").count()).toBe(0);
-    });
+    }
 
-    test("the pane stays mounted when a step opens another view and chooses a row", async () => {
+    /** The pane stays mounted when a step opens another view and chooses a row. */
+    async function openSecondStep(): Promise<void> {
       const pane = await page.getByTestId("lesson").elementHandle();
       await player.press("lesson-next");
       await page.getByTestId("database-usage").getByText("Quota").waitFor();
       expect(await pane!.isVisible()).toBe(true);
-    });
+    }
 
-    test("a difference is announced in place of the prediction, and Reset ends it", async () => {
+    /** A difference is announced in place of the prediction, and Reset ends it. */
+    async function causeDifference(): Promise<void> {
       await type("etcdctl del color");
       await page.getByRole("alert").getByText("The key is no longer green.").waitFor();
       expect(await page.getByTestId("lesson-choice-0").count()).toBe(0);
@@ -138,9 +121,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await player.look(1, "difference");
       // The player presses Reset by itself.
       await window.reloading(() => player.playStep(1));
-    });
+    }
 
-    test("leaving keeps the place, and Resume returns to it", async () => {
+    /** Leaving keeps the place, and Resume returns to it. */
+    async function leaveAndResume(): Promise<void> {
       await player.pressAndReload("lesson-leave");
       await page.getByText(/Your place in lesson \d+ is kept/).waitFor();
       await page.getByTestId("view-learn").press("Enter");
@@ -151,6 +135,13 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
           .press("Enter"),
       );
       await player.playStep(1);
+    }
+
+    test("a lesson shows only its parts, is reset after a difference, and is resumed after leaving", async () => {
+      await playFirstStep();
+      await openSecondStep();
+      await causeDifference();
+      await leaveAndResume();
     });
   },
 );

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { LessonLibrary } from "../../core/lessons/library.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
@@ -23,12 +23,12 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     let window: ProgramWindow;
     let page: Page;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       window = await ProgramWindow.open(PATIENCE.timeout);
       ({ page } = window);
+      await shows("sentence", "1 of 1 member serving.");
     }, 120_000);
-    afterAll(() => window?.close(), 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    afterEach((context) => window?.closeAfter(context), 60_000);
 
     const click = (id: string): Promise<void> => page.getByTestId(id).click();
     const shows = (id: string, words: string | RegExp): Promise<void> =>
@@ -63,8 +63,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(library()).toEqual([]);
     }
 
-    test("the welcome page has five options and does not take the focus; the terminal's suggested commands work", async () => {
-      await shows("sentence", "1 of 1 member serving.");
+    /** The welcome page has five options and does not take the focus; the terminal's suggested commands work. */
+    async function writeKey(): Promise<void> {
       await shows("terminal", "Try etcdctl put hello world, etcdctl member list or help.");
       await expect
         .poll(() => page.getByTestId("welcome").locator("li b").allInnerTexts())
@@ -80,9 +80,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await click("terminal-tab-m1");
       await type("etcdctl put hello world && etcdctl member list");
       await shows("terminal", "started, m1");
-    });
+    }
 
-    test("a lesson accepts the learner's own command, survives a reload and a rewind, and can be restarted and left", async () => {
+    /** A lesson accepts the learner's own command, survives a reload and a rewind, and can be restarted and left. */
+    async function takeLesson(): Promise<void> {
       const player = new LessonPlayer(page, lessons.read("replication"));
       await page.keyboard.press("F1");
       await page.keyboard.type("welcome page\n");
@@ -168,28 +169,37 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await player.press("lesson-leave");
       await backHome();
       await page.getByTestId("cluster").waitFor();
-    });
+    }
 
-    test("the welcome page leads to the Learn page", async () => {
-      await click("welcome-learn");
-      await page.getByRole("region", { name: "Learn", exact: true }).waitFor();
-      await click("view-cluster");
-    });
-
-    test("the last option opens Your cluster, and the welcome page returns with the lab's views", async () => {
+    /** The last option opens Your cluster, and the welcome page returns with the lab's views. */
+    async function openYourCluster(): Promise<void> {
       await click("offer-backups");
       await focused("backup-choose");
       await page.getByTestId("welcome").waitFor({ state: "detached" });
       await click("view-cluster");
       await page.getByTestId("welcome").waitFor();
       expect(library()).toEqual([]);
-    });
+    }
 
-    test("the user's own lab is unchanged", async () => {
+    /** The user's own lab is unchanged. */
+    async function readKey(): Promise<void> {
       await click("terminal-tab-m1");
       await type("clear; etcdctl get hello -w fields | grep -e Value -e '\"Revision'");
       await shows("terminal", '"Revision" : 2');
       await shows("terminal", '"Value" : "world"');
+    }
+
+    test("a visitor writes a key, takes a lesson and opens Your cluster, and their own lab is unchanged", async () => {
+      await writeKey();
+      await takeLesson();
+      await openYourCluster();
+      await readKey();
+    });
+
+    test("the welcome page leads to the Learn page", async () => {
+      await click("welcome-learn");
+      await page.getByRole("region", { name: "Learn", exact: true }).waitFor();
+      await click("view-cluster");
     });
 
     test("closing the welcome page is remembered, and the menu reopens it", async () => {

@@ -1,25 +1,24 @@
 /** Zones in the UI, with real members: creating a lab with zones, and the faults of a whole zone. */
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { violations } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "zones in Chromium (apt-get install chromium; npm run build)",
-  { timeout: 120_000 },
+  { timeout: 300_000 },
   () => {
     let window: ProgramWindow;
     let page: Page;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       window = await ProgramWindow.open(60_000);
       ({ page } = window);
       await page.setViewportSize({ width: 1280, height: 800 });
       await page.getByTestId("welcome-close").click();
     }, 120_000);
-    afterAll(() => window?.close(), 60_000);
-    beforeEach((context) => window.pictureOnFailure(context));
+    afterEach((context) => window?.closeAfter(context), 60_000);
 
     const press = async (...keys: string[]): Promise<void> => {
       for (const key of keys) await page.keyboard.press(key);
@@ -44,7 +43,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       return rows.getByRole("button", { name: "Undo" });
     }
 
-    test("the zones of a new lab follow its hosts, and are checked as they are typed", async () => {
+    /** The zones of a new lab follow its hosts, and are checked as they are typed. */
+    async function createLab(): Promise<void> {
       await page.getByTestId("lab-menu").click();
       await page.getByRole("menuitem", { name: "New lab..." }).click();
       await page.getByTestId("lab-name").fill("Sites");
@@ -70,9 +70,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await serving(3);
       await page.getByTestId("view-cluster").click();
       await page.getByRole("group", { name: "m1 and m3 in zone dc1" }).waitFor();
-    });
+    }
 
-    test("a zone is isolated from its label, and only the zone can be reconnected", async () => {
+    /** A zone is isolated from its label, and only the zone can be reconnected. */
+    async function isolateZone(): Promise<void> {
       await page.getByRole("button", { name: "Actions for zone dc2" }).focus();
       await press("Enter");
       await page.getByRole("menu", { name: "zone dc2" }).waitFor();
@@ -87,9 +88,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await undo.click();
       await noFaults();
       await serving(3);
-    });
+    }
 
-    test("the latency between two zones is drawn once, and 0 removes it", async () => {
+    /** The latency between two zones is drawn once, and 0 removes it. */
+    async function addLatency(): Promise<void> {
       await palette("latency from zone dc1");
       await page.getByTestId("fault-amount").fill("-1");
       await page.getByText("Enter a whole number from 0 to 5,000").waitFor();
@@ -104,9 +106,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("fault-amount").fill("0");
       await press("Enter");
       await noFaults();
-    });
+    }
 
-    test("a zone is powered off in the rows, and a single host can come back first", async () => {
+    /** A zone is powered off in the rows, and a single host can come back first. */
+    async function powerOffZone(): Promise<void> {
       await page.getByRole("radio", { name: "Rows" }).click();
       await page.getByTestId("power-zone-dc1").click();
       await onlyFault("zone dc1 is powered off");
@@ -121,12 +124,21 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("break-power-zone-dc1").click();
       await noFaults();
       await serving(3);
-    });
+    }
 
-    test("the past has zones too, without their actions", async () => {
+    /** The past has zones too, without their actions. */
+    async function rewind(): Promise<void> {
       await page.getByTestId("rewind").click();
       await zone("dc1").locator("[data-testid=power-zone-dc1]:disabled").waitFor();
       expect(await page.getByTestId("isolate-zone-dc2").getAttribute("title")).toContain("while rewound");
+    }
+
+    test("a lab is created with zones, and each fault of a whole zone is injected and undone", async () => {
+      await createLab();
+      await isolateZone();
+      await addLatency();
+      await powerOffZone();
+      await rewind();
     });
   },
 );
