@@ -1,4 +1,4 @@
-# The stages of .ci/nightly: the tests that are too long for each commit.
+# The stages of .ci/nightly: the tests that are too long for the gate.
 # SHARD=K/N selects the Kth of N shards. CI_SEED selects the seeds.
 # shellcheck shell=bash
 

@@ -56,8 +56,7 @@ export function makeCliArchive(output, fast) {
   mkdirSync(output, { recursive: true });
   const root = realpathSync(mkdtempSync(join(output, ".cli-")));
   try {
-    // process.execPath can name a wrapper script, as it does in CI.
-    const libraries = copyNode(realpathSync("/proc/self/exe"), join(root, "node"));
+    const libraries = copyNode(process.execPath, join(root, "node"));
     const needs = `Linux on ${architecture.name} with ${libraries}`;
     cpSync(dist, join(root, "dist"), { recursive: true, filter: (path) => FROM_DIST.test(relative(dist, path)) });
     for (const name of ["LICENSE", "NOTICE", "examples"])

@@ -25,8 +25,6 @@ const RUNTIME = [
 const NAME_SERVICES = ["/var/run/nscd", "/run/systemd/resolve", "/run/systemd/userdb"];
 /** Node looks for these in every parent directory of the build: the optional addons of `ws`. */
 const MODULE_LOOKUP = /\/node_modules\/(?:bufferutil|utf-8-validate)\/package\.json$/;
-/** In CI, `process.execPath` is a script that starts the real program. */
-const NODE = [process.execPath, ...(canTrace ? [realpathSync("/proc/self/exe")] : [])];
 /** Node has no file locks, so a member runs one of these on an open file. */
 const LOCK_PROGRAMS = ["flock", "perl"];
 
@@ -81,7 +79,7 @@ export const isIn = (path: string, directory: string): boolean =>
 /** @returns the lines of the trace that touch something other than `directory` and the runtime */
 export function outsideOf(directory: string, accesses: readonly Access[]): string[] {
   const isAllowed = ({ call, path, line }: Access): boolean => {
-    if (call.startsWith("exec")) return NODE.includes(path) || LOCK_PROGRAMS.includes(basename(path));
+    if (call.startsWith("exec")) return path === process.execPath || LOCK_PROGRAMS.includes(basename(path));
     if (isIn(path, directory) || path === "/dev/null") return true;
     if (call === "connect") return NAME_SERVICES.some((one) => isIn(path, one));
     const onlyReads = call.startsWith("open") && !/O_WRONLY|O_RDWR|O_CREAT|O_TRUNC/.test(line);
