@@ -1,7 +1,8 @@
 /** One project for each suite of test/runner/suites.ts. A suite starts when the suite before it has ended. */
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
-import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
+import { svelte } from "@sveltejs/vite-plugin-svelte";
+import { defineConfig, type TestProjectInlineConfiguration, type ViteUserConfig } from "vitest/config";
 import { type Suite, suiteOf, testFiles } from "./runner/suites.ts";
 import Summary from "./runner/summary.ts";
 
@@ -21,6 +22,7 @@ const WORKERS: Readonly<Record<Suite, Workers>> = {
   static: { maxWorkers: cores + 1, isolate: false },
   // Loading the modules costs as much as many of these tests. No file may leave state behind.
   fast: { maxWorkers: cores + 1, isolate: false },
+  renderer: { maxWorkers: cores, isolate: false },
   // These files run clusters in real time. In the gate, each gets a core.
   smoke: { maxWorkers: cores, isolate: true },
   e2e: { maxWorkers: cores, isolate: true },
@@ -28,8 +30,15 @@ const WORKERS: Readonly<Record<Suite, Workers>> = {
   system: { maxWorkers: Math.floor(cores * 1.5), isolate: true },
 };
 
+const COMPONENTS: ViteUserConfig = {
+  plugins: [svelte({ configFile: false, compilerOptions: { runes: true, dev: false, hmr: false } })],
+  // Svelte can mount a component only in its build for browsers.
+  resolve: { conditions: ["browser"] },
+};
+
 const projects = Object.entries(WORKERS).map(([name, workers], groupOrder): TestProjectInlineConfiguration => ({
   extends: true,
+  ...(name === "renderer" ? COMPONENTS : {}),
   test: { name, include: files.filter((file) => suiteOf(file) === name), sequence: { groupOrder }, ...workers },
 }));
 

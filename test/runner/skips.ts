@@ -12,11 +12,6 @@ const ALLOWED = [
     title: /^not applicable: /,
     reason: "it names upstream fixes that have nothing to test here",
   },
-  {
-    file: "test/window/lessons.test.ts",
-    title: /the lab of the last lesson can be kept$/,
-    reason: "it runs in the shard that has the last lesson",
-  },
 ];
 
 const nightly = readFileSync(new URL("../../.ci/nightly", import.meta.url), "utf8");

@@ -26,6 +26,7 @@ describe("the suites", () => {
     ["core/etcd/raft/log.test.ts", "fast"],
     ["core/lab/killed.system.test.ts", "system"],
     ["test/static/ui.test.ts", "static"],
+    ["renderer/views/log/LogView.test.ts", "renderer"],
     ["test/raft/paper.test.ts", "fast"],
     ["test/kube/kubectl.test.ts", "system"],
     ["test/kube/lab.e2e.test.ts", "e2e"],

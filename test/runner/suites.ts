@@ -2,8 +2,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 
-/** In the order in which they run. `npm test` runs the first three, and `.ci/run` adds `e2e`. */
-export type Suite = "static" | "fast" | "smoke" | "e2e" | "system";
+/** In the order in which they run. `npm test` runs the first four, and `.ci/run` adds `e2e`. */
+export type Suite = "static" | "fast" | "renderer" | "smoke" | "e2e" | "system";
 
 const NAMED_SUITE = /\.(fast|smoke|e2e|system)\.test\.ts$/;
 const FAST_DIRECTORY = /^test\/(linearizability|raft|repository|runner)\//;
@@ -15,6 +15,7 @@ export function suiteOf(file: string): Suite {
   const named = NAMED_SUITE.exec(file)?.[1];
   if (named !== undefined) return named as Suite;
   if (file.startsWith("test/static/")) return "static";
+  if (file.startsWith("renderer/")) return "renderer";
   return !file.startsWith("test/") || FAST_DIRECTORY.test(file) ? "fast" : "system";
 }
 
