@@ -3,7 +3,7 @@
 # shellcheck shell=bash
 
 # Each day has seeds of its own. No stage uses more than 10,000.
-: "${CI_SEED:=$(($(date +%s) / 86400 * 10000))}"
+: "${CI_SEED:=$(($(date +%s) / 86400))0000}"
 export CI_SEED
 
 # seed_range FIRST COUNT: sets `from` and `count` to this shard's share of the COUNT seeds from FIRST.
