@@ -1,5 +1,5 @@
 /**
- * Conformance test of core/etcd/raft: replays the data-driven test files of etcd's Raft library, one test per case, and
+ * Conformance test of core/etcd/raft: replays the data-driven test files of etcd's Raft library, one test per file, and
  * compares the output byte for byte. The files come from the Go module cache, which `npm run real-etcd` fills, or from
  * the directory that QUORUM_RAFT_TESTDATA names.
  */
@@ -48,16 +48,15 @@ for (const { name, module, files, cases, player } of DIRECTORIES) {
     });
 
     for (const steps of parsed) {
-      // The cases of a file share state, so they run in order, one test each.
-      const played = player();
-      for (const step of steps) {
-        test(`${step.file}:${step.line} ${step.directive}`, () => {
+      // The cases of a file share state, so they are one test.
+      test(steps[0]!.file, () => {
+        const played = player();
+        for (const step of steps) {
           const printed = played.run(step);
           const actual = printed === "" || printed.endsWith("\n") ? printed : `${printed}\n`;
-          if (actual === step.expected) return;
           expect(actual, `${step.file}:${step.line}: ${step.directive}`).toBe(step.expected);
-        });
-      }
+        }
+      });
     }
   });
 }
