@@ -155,6 +155,7 @@ describe.skipIf(!hasRealCluster || !isBuilt(ETCD))(
           ([, revision]) => Number(revision) >= afternoon.good.revision,
         );
         expect(extract, stdout).toBeDefined();
+        await makeMistakes(cluster);
         expect(await contents("app", name)).not.toEqual([afternoon.good.contents[`app/${name}`]]);
         await undo(extract![0]);
         expect(await contents("app", name)).toEqual([afternoon.good.contents[`app/${name}`]]);

@@ -5,7 +5,7 @@ import { existsSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { KUBERNETES_VERSION } from "../../core/base/platform/kubernetes-versions.ts";
 import { Packages } from "../../core/userland/packages.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
@@ -121,11 +121,12 @@ const STEPS: readonly Step[] = [
 ];
 
 describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { timeout: 600_000 }, () => {
-  const hosts = new EmptyHosts();
+  let hosts: EmptyHosts;
   const typed = (script: string, host = "m1"): Promise<string> =>
     hosts.typed(`export KUBECONFIG=/etc/kubernetes/admin.conf; { ${script}\n} 2>&1; true`, host);
 
-  beforeAll(async () => {
+  beforeEach(async () => {
+    hosts = new EmptyHosts();
     await hosts.start(2);
     const { address } = hosts.lab.machine("m1");
     const write = (host: string, name: string, text: string): void =>
@@ -139,7 +140,7 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
     write("m2", "kubeadm-config.yaml", JOIN_CONFIG);
     await typed("mkdir patches; echo 'metadata: {labels: {patched: here}}' > patches/corednsdeployment.yaml");
   });
-  afterAll(() => hosts.close());
+  afterEach(() => hosts.close());
 
   it("a dry run writes nothing outside its own directory, by flag or by configuration", async () => {
     expect(

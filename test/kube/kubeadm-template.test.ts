@@ -7,18 +7,22 @@ import { isBuilt } from "./empty-hosts.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };
 
-describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { timeout: 300_000 }, () => {
-  let hosts: PagesLab;
-  const typed = async (lines: string, host = "m1"): Promise<string> => {
-    const { out, err } = await hosts.run(host, lines);
-    return out + err;
-  };
+let hosts: PagesLab;
+const typed = async (lines: string, host = "m1"): Promise<string> => {
+  const { out, err } = await hosts.run(host, lines);
+  return out + err;
+};
 
+function withLab(): void {
   beforeAll(async () => {
     hosts = await PagesLab.open({ flavour: "kubeadm", tls: true, kubernetes: true, voters: 3 });
     expect(await hosts.lab.whenFounded(240_000)).toBe(true);
   }, 300_000);
   afterAll(() => hosts.close());
+}
+
+describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { timeout: 300_000 }, () => {
+  withLab();
 
   it("has kubeadm's identities, and super-admin.conf only where init ran", async () => {
     expect(await typed("kubectl auth whoami")).toMatch(/Groups +\[kubeadm:cluster-admins system:authenticated\]/);
@@ -238,6 +242,10 @@ END`);
       await typed(`sed -i.good s/:6443/:6444/ ${admin}; ${phase} > /dev/null; echo $?; mv ${admin}.good ${admin}`),
     ).toBe("0\n");
   });
+});
+
+describe.skipIf(!isBuilt)("a lab of the template kubeadm that loses its nodes (npm run build)", () => {
+  withLab();
 
   scenario("a reset and a join go wrong in one way after another", 300_000, (step) => {
     step("keeps etcd's data when reset skips the phase that removes the member", async () => {

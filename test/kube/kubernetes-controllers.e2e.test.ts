@@ -7,6 +7,7 @@
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { scenario } from "../scenario.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
 import { BUDGETS, COUNTED, GET_BUDGETS } from "./budgets.ts";
@@ -103,35 +104,56 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
         .toBe(`${ours.join("|")}|`);
     });
 
-    it("create and schedule the pods of every workload type", async () => {
-      const placed = async (): Promise<string[]> =>
-        [
-          ...new Set(
-            (
-              await inShop(
-                "pods",
-                "-o",
-                "jsonpath={range .items[*]}{.metadata.ownerReferences[0].kind}/{.spec.nodeName} {end}",
+    scenario("run the workloads of a namespace, from their creation to its deletion", 180_000, (step) => {
+      step("create and schedule the pods of every workload type", async () => {
+        const placed = async (): Promise<string[]> =>
+          [
+            ...new Set(
+              (
+                await inShop(
+                  "pods",
+                  "-o",
+                  "jsonpath={range .items[*]}{.metadata.ownerReferences[0].kind}/{.spec.nodeName} {end}",
+                )
               )
-            )
-              .trim()
-              .split(" "),
-          ),
-        ].sort();
-      await expect
-        .poll(placed, WAIT)
-        .toEqual(["/n1", "DaemonSet/n1", "Job/n1", "ReplicaSet/n1", "ReplicationController/n1", "StatefulSet/n1"]);
-      await expect.poll(() => inShop("pvc", "data-db-0", "-o", "jsonpath={.status.phase}"), WAIT).toBe("Bound");
-      await expect.poll(() => inShop("deploy", "web", "-o", "jsonpath={.status.updatedReplicas}"), WAIT).toBe("2");
-    });
+                .trim()
+                .split(" "),
+            ),
+          ].sort();
+        await expect
+          .poll(placed, WAIT)
+          .toEqual(["/n1", "DaemonSet/n1", "Job/n1", "ReplicaSet/n1", "ReplicationController/n1", "StatefulSet/n1"]);
+        await expect.poll(() => inShop("pvc", "data-db-0", "-o", "jsonpath={.status.phase}"), WAIT).toBe("Bound");
+        await expect.poll(() => inShop("deploy", "web", "-o", "jsonpath={.status.updatedReplicas}"), WAIT).toBe("2");
+      });
 
-    it("populate a namespace, and publish a service's endpoints", async () => {
-      await expect
-        .poll(() => inShop("serviceaccount,configmap", "-o", "name"), WAIT)
-        .toMatch(/serviceaccount\/default\n[^]*configmap\/kube-root-ca.crt\n/);
-      await expect
-        .poll(() => inShop("endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "name"), WAIT)
-        .toMatch(/^endpointslice\S*\/web-\w{5}\n$/);
+      step("populate a namespace, and publish a service's endpoints", async () => {
+        await expect
+          .poll(() => inShop("serviceaccount,configmap", "-o", "name"), WAIT)
+          .toMatch(/serviceaccount\/default\n[^]*configmap\/kube-root-ca.crt\n/);
+        await expect
+          .poll(() => inShop("endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "name"), WAIT)
+          .toMatch(/^endpointslice\S*\/web-\w{5}\n$/);
+      });
+
+      step("garbage-collect dependents, and the contents of a deleted namespace", async () => {
+        const force = ["--force", "--grace-period=0"]; // no kubelet runs to confirm that the pods have terminated
+        await run("-n", "shop", "delete", "deploy", "web");
+        await expect.poll(() => inShop("rs", "-o", "name"), WAIT).toBe("replicaset.apps/lone\n");
+        await run("delete", "namespace", "shop", "--wait=false");
+        await expect
+          .poll(async () => {
+            await run("-n", "shop", "delete", "pods", "--all", ...force);
+            return run("get", "namespaces", "-o", "name");
+          }, WAIT)
+          .not.toContain("shop");
+        expect(
+          etcdctl("get", "/registry/", "--prefix", "--keys-only")
+            .toString()
+            .split("\n")
+            .filter((key) => key.includes("/shop/")),
+        ).toEqual([]);
+      });
     });
 
     it("count disruption budgets as ours do", async () => {
@@ -148,25 +170,6 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
         return run(...GET_BUDGETS);
       };
       await expect.poll(counted, WAIT).toBe(COUNTED);
-    });
-
-    it("garbage-collect dependents, and the contents of a deleted namespace", async () => {
-      const force = ["--force", "--grace-period=0"]; // no kubelet runs to confirm that the pods have terminated
-      await run("-n", "shop", "delete", "deploy", "web");
-      await expect.poll(() => inShop("rs", "-o", "name"), WAIT).toBe("replicaset.apps/lone\n");
-      await run("delete", "namespace", "shop", "--wait=false");
-      await expect
-        .poll(async () => {
-          await run("-n", "shop", "delete", "pods", "--all", ...force);
-          return run("get", "namespaces", "-o", "name");
-        }, WAIT)
-        .not.toContain("shop");
-      expect(
-        etcdctl("get", "/registry/", "--prefix", "--keys-only")
-          .toString()
-          .split("\n")
-          .filter((key) => key.includes("/shop/")),
-      ).toEqual([]);
     });
   },
 );

@@ -11,6 +11,7 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
+import { scenario } from "../scenario.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { type Answer, BothApiServers } from "./both-servers.ts";
 import { describeRequestStages } from "./request-stages.ts";
@@ -174,57 +175,141 @@ describe.skipIf(program === undefined)(
 
     if (SLIP_STEP > 1) leaveToNightly("api-mutations", "the other nine tenths of the mutations");
 
-    it("invalid mutations of objects are rejected alike, and valid objects are created alike", async () => {
-      for (const object of objects) {
-        expect.soft(await slipsTakenDifferently(object)).toEqual([]);
-        expect(await differences([creationRequest(object)])).toEqual([]);
-        expect.soft(await slipsChangedDifferently(object)).toEqual([]);
-        // check that it exists, because two rejections would also match
-        const path = `${collectionPathOf(object)}/${object.metadata.name}`;
-        expect((await servers.both({ method: "GET", path })).map(({ status }) => `${status} ${path}`)).toEqual([
-          `200 ${path}`,
-          `200 ${path}`,
-        ]);
-        if (object.kind === "CustomResourceDefinition")
+    scenario("one history of requests gets the same responses", 300_000, (step) => {
+      step("invalid mutations of objects are rejected alike, and valid objects are created alike", async () => {
+        for (const object of objects) {
+          expect.soft(await slipsTakenDifferently(object)).toEqual([]);
+          expect(await differences([creationRequest(object)])).toEqual([]);
+          expect.soft(await slipsChangedDifferently(object)).toEqual([]);
+          // check that it exists, because two rejections would also match
+          const path = `${collectionPathOf(object)}/${object.metadata.name}`;
+          expect((await servers.both({ method: "GET", path })).map(({ status }) => `${status} ${path}`)).toEqual([
+            `200 ${path}`,
+            `200 ${path}`,
+          ]);
+          if (object.kind === "CustomResourceDefinition")
+            await expect
+              .poll(
+                () =>
+                  servers
+                    .both({ method: "GET", path: "/apis/stable.example.com/v1/crontabs" })
+                    .then((answers) => answers.map(({ status }) => status)),
+                {
+                  timeout: 30_000,
+                },
+              )
+              .toEqual([200, 200]);
+          // as the controller manager does for every namespace
+          if (object.kind === "Namespace")
+            expect(
+              await differences([
+                {
+                  method: "POST",
+                  path: "/api/v1/namespaces/shop/serviceaccounts",
+                  body: { metadata: { name: "default" } },
+                },
+              ]),
+            ).toEqual([]);
+        }
+      });
+
+      step("each object is read, updated and rejected alike", async () => {
+        for (const object of objects)
+          expect.soft(await differences(commonRequests(object)), `${object.kind} ${object.metadata.name}`).toEqual([]);
+      });
+
+      step("--etcd-servers-overrides moves the same resources, and its etcd is reported alike", async () => {
+        const moved = ["cronjobs", "events", "jobs"];
+        expect(await servers.keptAside()).toEqual([moved, moved]);
+        const names = (await servers.both({ method: "GET", path: "/api/v1/componentstatuses" })).map(({ body }) =>
+          (body as { items: Manifest[] }).items.map(({ metadata }) => metadata.name).sort(),
+        );
+        expect(names[1]).toEqual(names[0]);
+      });
+
+      step("watches start with the same events", async () => {
+        expect(await differences(WATCHES)).toEqual([]);
+      });
+
+      step("malformed requests get the same errors", async () => {
+        expect(await differences(REFUSALS)).toEqual([]);
+      });
+
+      step("evictions check their budgets alike", async () => {
+        expect(await differences(EVICTIONS)).toEqual([]);
+      });
+
+      step("admission sets defaults and rejects alike", async () => {
+        expect.soft(await differences(ADMISSION_SETUP)).toEqual([]);
+        await expect
+          .poll(async () => (await servers.both(ADMISSION_READY)).map(({ status }) => status), { timeout: 30_000 })
+          .toEqual([200, 200]);
+        expect(await differences(ADMISSION)).toEqual([]);
+      });
+
+      step("ports and addresses are allocated alike, and immutable fields stay immutable", async () => {
+        expect.soft(await differences(CHANGES_SETUP)).toEqual([]);
+        expect(await differences(CHANGES)).toEqual([]);
+      });
+
+      step("the lowest ports are reserved for explicit requests", async () => {
+        // if drawn from the whole range, some of these ports would be among its lowest 62 in all but 1 of 10,000 runs
+        const ports = Array.from({ length: 300 }, (_, at) => ({ name: `p${at}`, port: at + 1 }));
+        const path = "/api/v1/namespaces/default/services";
+        const answers = await servers.both({
+          method: "POST",
+          path,
+          body: { metadata: { name: "many" }, spec: { type: "NodePort", ports } },
+        });
+        await servers.both({ method: "DELETE", path: `${path}/many` });
+        for (const { body } of answers) {
+          const given = (body as { spec: { ports: { nodePort: number }[] } }).spec.ports.map(
+            ({ nodePort }) => nodePort,
+          );
+          expect(new Set(given).size).toBe(300);
+          expect(Math.min(...given)).toBeGreaterThanOrEqual(30062);
+        }
+      });
+
+      step("deprecated and suspicious values get the same warnings", async () => {
+        expect.soft(await differences(WARNINGS_SETUP)).toEqual([]);
+        expect(await differences(WARNINGS)).toEqual([]);
+      });
+
+      step("a finalizer without a path is accepted for the same kinds", async () => {
+        for (const object of objects) {
+          const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
+          const [own, ours] = (
+            await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })
+          ).map(verdict);
+          expect.soft(`${object.kind} ${ours}`).toBe(`${object.kind} ${own}`);
+        }
+      });
+
+      step("validation rules and the effects of updates are the same", async () => {
+        expect(await differences(RULES)).toEqual([]);
+      });
+
+      step("recent fields, rules and warnings are handled alike", async () => {
+        expect(await differences(RECENT)).toEqual([]);
+      });
+
+      step("fields that two managers apply are shared alike", async () => {
+        expect(await differences(SHARING)).toEqual([]);
+      });
+
+      step("production objects are created, given their status and listed alike", async () => {
+        for (const object of objectsOf("described.yaml")) {
+          // admission sees earlier objects, such as a PriorityClass, after a short delay
+          const trial: ApiRequest = { ...creationRequest(object), path: `${collectionPathOf(object)}?dryRun=All` };
           await expect
-            .poll(
-              () =>
-                servers
-                  .both({ method: "GET", path: "/apis/stable.example.com/v1/crontabs" })
-                  .then((answers) => answers.map(({ status }) => status)),
-              {
-                timeout: 30_000,
-              },
-            )
-            .toEqual([200, 200]);
-        // as the controller manager does for every namespace
-        if (object.kind === "Namespace")
-          expect(
-            await differences([
-              {
-                method: "POST",
-                path: "/api/v1/namespaces/shop/serviceaccounts",
-                body: { metadata: { name: "default" } },
-              },
-            ]),
-          ).toEqual([]);
-      }
-    });
-
-    it.each(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object] as const))(
-      "%s is read, updated and rejected alike",
-      async (_, object) => {
-        expect(await differences(commonRequests(object))).toEqual([]);
-      },
-    );
-
-    it("--etcd-servers-overrides moves the same resources, and its etcd is reported alike", async () => {
-      const moved = ["cronjobs", "events", "jobs"];
-      expect(await servers.keptAside()).toEqual([moved, moved]);
-      const names = (await servers.both({ method: "GET", path: "/api/v1/componentstatuses" })).map(({ body }) =>
-        (body as { items: Manifest[] }).items.map(({ metadata }) => metadata.name).sort(),
-      );
-      expect(names[1]).toEqual(names[0]);
+            .poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 })
+            .toMatchObject({ kind: object.kind });
+          expect.soft(await slipsTakenDifferently(object)).toEqual([]);
+          expect.soft(await differences(withStatus(object))).toEqual([]);
+          expect.soft(await slipsChangedDifferently(object)).toEqual([]);
+        }
+      });
     });
 
     it("/version has the same fields, and the same versions except for the patch level", async () => {
@@ -244,63 +329,6 @@ describe.skipIf(program === undefined)(
       expect([...ours].filter((grant) => !isGranted(grant) && !grant.startsWith("system:controller:"))).toEqual([]);
     });
 
-    it("watches start with the same events", async () => {
-      expect(await differences(WATCHES)).toEqual([]);
-    });
-
-    it("malformed requests get the same errors", async () => {
-      expect(await differences(REFUSALS)).toEqual([]);
-    });
-
-    it("evictions check their budgets alike", async () => {
-      expect(await differences(EVICTIONS)).toEqual([]);
-    });
-
-    it("admission sets defaults and rejects alike", async () => {
-      expect.soft(await differences(ADMISSION_SETUP)).toEqual([]);
-      await expect
-        .poll(async () => (await servers.both(ADMISSION_READY)).map(({ status }) => status), { timeout: 30_000 })
-        .toEqual([200, 200]);
-      expect(await differences(ADMISSION)).toEqual([]);
-    });
-
-    it("ports and addresses are allocated alike, and immutable fields stay immutable", async () => {
-      expect.soft(await differences(CHANGES_SETUP)).toEqual([]);
-      expect(await differences(CHANGES)).toEqual([]);
-    });
-
-    it("the lowest ports are reserved for explicit requests", async () => {
-      // if drawn from the whole range, some of these ports would be among its lowest 62 in all but 1 of 10,000 runs
-      const ports = Array.from({ length: 300 }, (_, at) => ({ name: `p${at}`, port: at + 1 }));
-      const path = "/api/v1/namespaces/default/services";
-      const answers = await servers.both({
-        method: "POST",
-        path,
-        body: { metadata: { name: "many" }, spec: { type: "NodePort", ports } },
-      });
-      await servers.both({ method: "DELETE", path: `${path}/many` });
-      for (const { body } of answers) {
-        const given = (body as { spec: { ports: { nodePort: number }[] } }).spec.ports.map(({ nodePort }) => nodePort);
-        expect(new Set(given).size).toBe(300);
-        expect(Math.min(...given)).toBeGreaterThanOrEqual(30062);
-      }
-    });
-
-    it("deprecated and suspicious values get the same warnings", async () => {
-      expect.soft(await differences(WARNINGS_SETUP)).toEqual([]);
-      expect(await differences(WARNINGS)).toEqual([]);
-    });
-
-    it("a finalizer without a path is accepted for the same kinds", async () => {
-      for (const object of objects) {
-        const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
-        const [own, ours] = (
-          await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })
-        ).map(verdict);
-        expect.soft(`${object.kind} ${ours}`).toBe(`${object.kind} ${own}`);
-      }
-    });
-
     it("JSON is indented for the same user agents", async () => {
       const shape = (text: string): string => `${text.slice(0, 4).replace(/".*/s, "")}...${text.slice(-1)}`;
       for (const path of [
@@ -315,31 +343,6 @@ describe.skipIf(program === undefined)(
           const [own, ours] = (await servers.texts(path, program)).map(shape);
           expect.soft(ours, `${program} ${path}`).toBe(own);
         }
-    });
-
-    it("validation rules and the effects of updates are the same", async () => {
-      expect(await differences(RULES)).toEqual([]);
-    });
-
-    it("recent fields, rules and warnings are handled alike", async () => {
-      expect(await differences(RECENT)).toEqual([]);
-    });
-
-    it("fields that two managers apply are shared alike", async () => {
-      expect(await differences(SHARING)).toEqual([]);
-    });
-
-    it("production objects are created, given their status and listed alike", async () => {
-      for (const object of objectsOf("described.yaml")) {
-        // admission sees earlier objects, such as a PriorityClass, after a short delay
-        const trial: ApiRequest = { ...creationRequest(object), path: `${collectionPathOf(object)}?dryRun=All` };
-        await expect
-          .poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 })
-          .toMatchObject({ kind: object.kind });
-        expect.soft(await slipsTakenDifferently(object)).toEqual([]);
-        expect.soft(await differences(withStatus(object))).toEqual([]);
-        expect.soft(await slipsChangedDifferently(object)).toEqual([]);
-      }
     });
 
     describeRequestStages(servers);

@@ -106,7 +106,9 @@ describe.skipIf(!existsSync(etcdProgram))(
       writeFileSync(config, `${readFileSync(config, "utf8")}cors: http://page.example:8080\n`);
       await lab.execute("member.restart", { host: "m1" });
       await expect
-        .poll(() => put("by-page", { Origin: "http://page.example:8080" }).catch(() => [0]), { timeout: 60_000 })
+        .poll(() => put("by-allowed-page", { Origin: "http://page.example:8080" }).catch(() => [0]), {
+          timeout: 60_000,
+        })
         .toEqual([200, expect.anything()]);
       expect((await put("by-other", { Origin: "http://other.example:8080" }))[0]).toBe(403);
     });

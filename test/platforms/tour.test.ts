@@ -4,7 +4,7 @@
  */
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type Step, withRealOutput } from "../guides/transcript.ts";
 import { scenario } from "../scenario.ts";
 import { OpenLab, LONG_WAIT } from "./open-lab.ts";
@@ -31,14 +31,14 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
     return output;
   };
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     laptop = new Laptop(platform);
     await laptop.run("quorum-lab", "lab", "create", "tour");
     lab = new OpenLab(laptop, "tour");
     await lab.connect();
     await allServe();
   });
-  afterAll(async () => {
+  afterEach(async () => {
     await lab?.kill();
     laptop.remove();
   });

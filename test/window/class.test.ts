@@ -7,7 +7,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test, type TestContext } from "vitest";
+import { afterAll, beforeAll, describe, expect, type TestContext } from "vitest";
+import { scenario } from "../scenario.ts";
 import { quorumLabOrThrow } from "../shell/quorum-lab.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
@@ -157,90 +158,94 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       writeFileSync(at(file), await window.saved(() => window.page.keyboard.press("Enter")));
     }
 
-    test("a learner opens the file from the command line, passes everything, and hands in twice", async (context) => {
-      const window = await open(context, "--open", at("intro.qclass"));
-      const { page } = window;
-      await page.getByTestId("class-lesson-votes").getByText("Counting votes").waitFor();
-      await takeLesson(page, 0);
-      expect(await page.getByLabel("Your name").inputValue()).toBe("");
-      await handIn(window, "Zoë", "first.json");
-      await solveDrill(page, "true", /^Passed: 100 points$/);
-      await expect.poll(() => page.getByLabel("Your name").inputValue()).toBe("Zoë");
-      writeFileSync(at("second.json"), await window.saved(() => press(page.getByTestId("class-export"))));
-      // A drill that is over does not keep the learner from the next lesson.
-      await press(page.getByRole("button", { name: "Start Counting votes" }));
-      await page.locator("[data-lesson=votes]").waitFor();
-    });
+    scenario("two learners hand in their results to the teacher", 400_000, (step) => {
+      step("a learner opens the file from the command line, passes everything, and hands in twice", async (context) => {
+        const window = await open(context, "--open", at("intro.qclass"));
+        const { page } = window;
+        await page.getByTestId("class-lesson-votes").getByText("Counting votes").waitFor();
+        await takeLesson(page, 0);
+        expect(await page.getByLabel("Your name").inputValue()).toBe("");
+        await handIn(window, "Zoë", "first.json");
+        await solveDrill(page, "true", /^Passed: 100 points$/);
+        await expect.poll(() => page.getByLabel("Your name").inputValue()).toBe("Zoë");
+        writeFileSync(at("second.json"), await window.saved(() => press(page.getByTestId("class-export"))));
+        // A drill that is over does not keep the learner from the next lesson.
+        await press(page.getByRole("button", { name: "Start Counting votes" }));
+        await page.locator("[data-lesson=votes]").waitFor();
+      });
 
-    test("a learner of the same name drops the file, and fails a question and a check", async (context) => {
-      const window = await open(context);
-      const { page } = window;
-      await page.getByTestId("welcome").waitFor();
-      await window.drop(at("intro.qclass"));
-      await page.getByText('Added the class "My class".').waitFor();
-      await takeLesson(page, 1, 0);
-      await solveDrill(page, "etcdctl del --prefix /shop/", /^Not passed: 0 points$/);
-      await handIn(window, "Zoë", "other.json");
-      await look(page, "learner");
-    });
+      step("a learner of the same name drops the file, and fails a question and a check", async (context) => {
+        const window = await open(context);
+        const { page } = window;
+        await page.getByTestId("welcome").waitFor();
+        await window.drop(at("intro.qclass"));
+        await page.getByText('Added the class "My class".').waitFor();
+        await takeLesson(page, 1, 0);
+        await solveDrill(page, "etcdctl del --prefix /shop/", /^Not passed: 0 points$/);
+        await handIn(window, "Zoë", "other.json");
+        await look(page, "learner");
+      });
 
-    test("the teacher sees who passed what and what failed most, and exports it", async (context) => {
-      const window = await open(context);
-      const { page } = window;
-      await showClassTab(page);
-      await look(page, "empty");
-      writeFileSync(at("cut.qclass"), readFileSync(at("intro.qclass")).subarray(0, -20));
-      const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page.getByTestId("class-open"))]);
-      await chooser.setFiles([at("cut.qclass"), at("intro.qclass")]);
-      await page.getByText(/^Could not open cut\.qclass: .*corrupt/).waitFor();
-      await page.getByTestId("class-lesson-votes").getByText("Counting votes").waitFor();
+      step("the teacher sees who passed what and what failed most, and exports it", async (context) => {
+        const window = await open(context);
+        const { page } = window;
+        await showClassTab(page);
+        await look(page, "empty");
+        writeFileSync(at("cut.qclass"), readFileSync(at("intro.qclass")).subarray(0, -20));
+        const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(page.getByTestId("class-open"))]);
+        await chooser.setFiles([at("cut.qclass"), at("intro.qclass")]);
+        await page.getByText(/^Could not open cut\.qclass: .*corrupt/).waitFor();
+        await page.getByTestId("class-lesson-votes").getByText("Counting votes").waitFor();
 
-      writeFileSync(at("other.json"), Buffer.from(`\uFEFF${readFileSync(at("other.json"), "utf8")}`, "utf16le"));
-      writeFileSync(at("essay.pdf"), "%PDF-1.7");
-      const old = at("drills.json");
-      const released = resolve("test/released/e31a59f8.tar.gz");
-      writeFileSync(old, execFileSync("tar", ["-xzOf", released, "released-e31a59f8/data/quorum-lab/drills.json"]));
-      await window.drop(at("first.json"), at("essay.pdf"), at("other.json"), at("second.json"), old);
-      await page.getByTestId("class-skipped").getByText("essay.pdf is not a drill record").waitFor();
-      const rows = async (id: string): Promise<string[]> =>
-        (await page.getByTestId(id).locator("tbody tr").allInnerTexts()).map((row) => row.replace(/\s+/g, " ").trim());
-      await expect.poll(() => rows("class-results")).toHaveLength(3);
-      const results = await rows("class-results");
-      expect(results).toContainEqual(expect.stringMatching(/^Zoë \(\w{4}\) Completed: 1 of 1 .*Passed: 100/));
-      expect(results).toContainEqual(expect.stringMatching(/^Zoë \(\w{4}\) Completed: 0 of 1 .*Not passed: 0/));
-      const numbered = await page
-        .getByTestId("class-lesson-votes")
-        .getByText(/^Lesson \d+$/)
-        .innerText();
-      expect(await rows("class-failures")).toEqual([
-        `${QUESTION} ${numbered}: Counting votes 1 of 2 1`,
-        `${CHECK} Drill: Correct a setting 1 of 2 1`,
-      ]);
-      await look(page, "overview");
-      const csv = await window.saved(() => press(page.getByTestId("overview-csv")));
-      const lines = csv.split("\n").filter((line) => line.startsWith("Zoë"));
-      expect(
-        lines.map((line) => line.split(",").filter((_, column) => [2, 3, 4, 11, 12, 13].includes(column))).sort(),
-      ).toEqual([
-        ["1", "no", "0", "intro-drill", "", CHECK],
-        ["1", "yes", "", "votes", "0 of 1", QUESTION],
-        ["1", "yes", "", "votes", "1 of 1", ""],
-        ["1", "yes", "100", "intro-drill", "", ""],
-      ]);
+        writeFileSync(at("other.json"), Buffer.from(`\uFEFF${readFileSync(at("other.json"), "utf8")}`, "utf16le"));
+        writeFileSync(at("essay.pdf"), "%PDF-1.7");
+        const old = at("drills.json");
+        const released = resolve("test/released/e31a59f8.tar.gz");
+        writeFileSync(old, execFileSync("tar", ["-xzOf", released, "released-e31a59f8/data/quorum-lab/drills.json"]));
+        await window.drop(at("first.json"), at("essay.pdf"), at("other.json"), at("second.json"), old);
+        await page.getByTestId("class-skipped").getByText("essay.pdf is not a drill record").waitFor();
+        const rows = async (id: string): Promise<string[]> =>
+          (await page.getByTestId(id).locator("tbody tr").allInnerTexts()).map((row) =>
+            row.replace(/\s+/g, " ").trim(),
+          );
+        await expect.poll(() => rows("class-results")).toHaveLength(3);
+        const results = await rows("class-results");
+        expect(results).toContainEqual(expect.stringMatching(/^Zoë \(\w{4}\) Completed: 1 of 1 .*Passed: 100/));
+        expect(results).toContainEqual(expect.stringMatching(/^Zoë \(\w{4}\) Completed: 0 of 1 .*Not passed: 0/));
+        const numbered = await page
+          .getByTestId("class-lesson-votes")
+          .getByText(/^Lesson \d+$/)
+          .innerText();
+        expect(await rows("class-failures")).toEqual([
+          `${QUESTION} ${numbered}: Counting votes 1 of 2 1`,
+          `${CHECK} Drill: Correct a setting 1 of 2 1`,
+        ]);
+        await look(page, "overview");
+        const csv = await window.saved(() => press(page.getByTestId("overview-csv")));
+        const lines = csv.split("\n").filter((line) => line.startsWith("Zoë"));
+        expect(
+          lines.map((line) => line.split(",").filter((_, column) => [2, 3, 4, 11, 12, 13].includes(column))).sort(),
+        ).toEqual([
+          ["1", "no", "0", "intro-drill", "", CHECK],
+          ["1", "yes", "", "votes", "0 of 1", QUESTION],
+          ["1", "yes", "", "votes", "1 of 1", ""],
+          ["1", "yes", "100", "intro-drill", "", ""],
+        ]);
 
-      const code = await page.locator("[data-testid^=class-exam-] .mono").innerText();
-      await press(page.getByRole("button", { name: `Start... ${code}` }));
-      await expect.poll(() => page.getByRole("dialog").getByRole("textbox").inputValue()).toBe(code);
-      await page.keyboard.press("Escape");
-      await reloading(page, () => press(page.getByRole("button", { name: "Import and start prepared" })));
-      await page.getByTestId("lab-menu").filter({ hasText: "prepared" }).waitFor();
-      await showClassTab(page);
-      await expect.poll(() => rows("class-results")).toEqual(results);
-      await press(page.getByTestId("class-remove"));
-      await look(page, "remove");
-      await press(page.getByTestId("class-remove-go"));
-      await page.getByText("A class is one file from your teacher").waitFor();
-      await page.getByTestId("class-open").and(page.locator(":focus")).waitFor();
+        const code = await page.locator("[data-testid^=class-exam-] .mono").innerText();
+        await press(page.getByRole("button", { name: `Start... ${code}` }));
+        await expect.poll(() => page.getByRole("dialog").getByRole("textbox").inputValue()).toBe(code);
+        await page.keyboard.press("Escape");
+        await reloading(page, () => press(page.getByRole("button", { name: "Import and start prepared" })));
+        await page.getByTestId("lab-menu").filter({ hasText: "prepared" }).waitFor();
+        await showClassTab(page);
+        await expect.poll(() => rows("class-results")).toEqual(results);
+        await press(page.getByTestId("class-remove"));
+        await look(page, "remove");
+        await press(page.getByTestId("class-remove-go"));
+        await page.getByText("A class is one file from your teacher").waitFor();
+        await page.getByTestId("class-open").and(page.locator(":focus")).waitFor();
+      });
     });
   },
 );

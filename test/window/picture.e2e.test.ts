@@ -1,7 +1,7 @@
 /** The picture of the control plane in a live kubeadm lab with one host, operated with the keyboard. */
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { quorumLabSync } from "../shell/quorum-lab.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
@@ -14,7 +14,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     let window: ProgramWindow;
     let page: Page;
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       window = await ProgramWindow.open(180_000, (base) => {
         const shape = ["--template", "kubeadm", "--members", "1"];
         expect(quorumLabSync(["lab", "create", "kube", ...shape, "--labs", join(base, "labs")]).status).toBe(0);
@@ -24,15 +24,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("welcome-close").click();
       // It is the first view of a Kubernetes lab.
       await page.getByTestId("control-plane").waitFor();
-    }, 240_000);
-    afterAll(() => window?.close(), 60_000);
-    // The tests share the lab, whose start is costly. Each begins on the picture of a working control plane.
-    beforeEach(async (context) => {
-      window.pictureOnFailure(context);
-      await page.getByRole("radio", { name: "Control plane", exact: true }).click();
       for (const name of ["controller manager on m1, leader", "scheduler on m1, leader", "kubelet on m1, running"])
         await box(name).waitFor();
     }, 240_000);
+    afterEach((context) => window?.closeAfter(context), 60_000);
 
     const box = (name: string): Locator => page.getByRole("button", { name, exact: true });
     const focused = (id: string): Promise<void> => page.locator(`[data-testid="${id}"]:focus`).waitFor();
@@ -67,6 +62,12 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     });
 
     test("step mode holds an event, and shows who woke, what it compared and what it wrote", async () => {
+      // A new leader lists the objects before it watches them, and step mode holds only the events of a watch.
+      await page.getByTestId("terminal-input-m1").focus();
+      await page.keyboard.type(
+        "kubectl -n kube-system wait deploy/coredns --for=jsonpath={.status.observedGeneration}=1 --timeout=3m\n",
+      );
+      await page.locator(".xterm-rows").getByText("condition met").waitFor();
       await palette("step mode for controllers");
       await page.getByTestId("watch-queue").waitFor();
       await page.getByTestId("terminal-input-m1").focus();
