@@ -33,14 +33,14 @@ async function createObjects(server: RealApiServer): Promise<void> {
   await server.create("/apis/example.com/v1/widgets", "a", { apiVersion: "example.com/v1", kind: "Widget" });
 }
 
-describe.skipIf(!hasRealCluster)(`a real API server (${needsRealCluster})`, { timeout: 400_000 }, () => {
-  let member: RealMember;
-  let server: RealApiServer;
-  let snapshot: string;
-  let report: Checked;
-  /** the path of every resource that has objects */
-  let lists: string[];
+let member: RealMember;
+let server: RealApiServer;
+let snapshot: string;
+let report: Checked;
+/** the path of every resource that has objects */
+let lists: string[];
 
+function withServer(): void {
   beforeAll(async () => {
     member = await RealMember.create(REAL_VERSIONS.at(-1)!);
     server = new RealApiServer(member);
@@ -62,73 +62,90 @@ describe.skipIf(!hasRealCluster)(`a real API server (${needsRealCluster})`, { ti
     await server?.close();
     await member?.close();
   });
+}
 
-  it("plaintext-secrets: the commands encrypt a Secret, and then remove it from the file", async () => {
-    await member.sh(commandOf(report, "plaintext-secrets"));
-    const rewritten = await member.check();
-    expect(rewritten.rules["plaintext-secrets"]?.evidence).toEqual(["only in the history: default/older"]);
-    await member.sh(commandOf(rewritten, "plaintext-secrets"));
-    const clean = await member.snapshot();
-    expect((await member.checks.check(clean)).rules["plaintext-secrets"]?.status).toBe("passed");
-    expect(await member.sh(`grep -l czNjcmV0 '${snapshot}' '${clean}'`)).toBe(`${snapshot}\n`);
-  });
+describe.skipIf(!hasRealCluster)(
+  `the printed commands on a real API server (${needsRealCluster})`,
+  { timeout: 400_000 },
+  () => {
+    withServer();
 
-  it("decoding: the command makes the list readable again", async () => {
-    await member.process.puts([["/registry/podtemplates/default/it's", "{"]]);
-    expect(await server.read(["/api/v1/podtemplates"])).toBe("cannot read");
-    await member.sh(commandOf(await member.check(), "decoding"));
-    expect(await server.read(["/api/v1/podtemplates"])).toBe("reads");
-  });
-
-  it.each(["validating", "mutating"])("webhooks: the command removes a %s webhook that blocks pods", async (kind) => {
-    // The Service does not exist, so nothing is called.
-    const webhook = {
-      name: "a.example.com",
-      clientConfig: { service: { namespace: "default", name: "missing" } },
-      rules: [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }],
-      sideEffects: "None",
-      admissionReviewVersions: ["v1"],
-    };
-    await server.create(`/apis/admissionregistration.k8s.io/v1/${kind}webhookconfigurations`, "a", {
-      webhooks: [webhook],
+    it("plaintext-secrets: the commands encrypt a Secret, and then remove it from the file", async () => {
+      await member.sh(commandOf(report, "plaintext-secrets"));
+      const rewritten = await member.check();
+      expect(rewritten.rules["plaintext-secrets"]?.evidence).toEqual(["only in the history: default/older"]);
+      await member.sh(commandOf(rewritten, "plaintext-secrets"));
+      const clean = await member.snapshot();
+      expect((await member.checks.check(clean)).rules["plaintext-secrets"]?.status).toBe("passed");
+      expect(await member.sh(`grep -l czNjcmV0 '${snapshot}' '${clean}'`)).toBe(`${snapshot}\n`);
     });
-    const pod = { metadata: { name: "a" }, spec: { containers: [{ name: "a", image: "a" }] } };
-    const status = async (): Promise<number> => (await server.send(`${DEFAULT}/pods?dryRun=All`, pod)).status;
-    await expect.poll(status, PATIENCE).toBe(500);
-    await member.sh(commandOf(await member.check(), "webhooks"));
-    await expect.poll(status, PATIENCE).toBe(201);
-  });
 
-  it("accepts the example of a CronJob with strict field validation, and refuses a misspelled field", async () => {
-    const text = readFileSync("examples/etcd-backup-check.cronjob.yaml", "utf8");
-    const path = "/apis/batch/v1/namespaces/kube-system/cronjobs?dryRun=All&fieldValidation=Strict";
-    await expect.poll(() => server.send(path, parse(text)), PATIENCE).toMatchObject({ status: 201 });
-    expect(await server.send(path, parse(text.replace("readOnly:", "readonly:")))).toMatchObject({
-      status: 400,
-      body: expect.stringContaining("unknown field") as string,
+    it("decoding: the command makes the list readable again", async () => {
+      await member.process.puts([["/registry/podtemplates/default/it's", "{"]]);
+      expect(await server.read(["/api/v1/podtemplates"])).toBe("cannot read");
+      await member.sh(commandOf(await member.check(), "decoding"));
+      expect(await server.read(["/api/v1/podtemplates"])).toBe("reads");
     });
-  });
 
-  async function predicted(encryptionConfig: string): Promise<Outcome> {
-    try {
-      const { findings, verdict, rules } = await member.checks.check(snapshot, { encryptionConfig });
-      const passes = findings.every(({ status }) => status !== "error");
-      expect(rules["encryption-keys"]?.status).toBe(passes ? "passed" : "error");
-      return passes ? "reads" : verdict.includes("the API server refuses") ? "refuses" : "cannot read";
-    } catch (error) {
-      if (error instanceof BackupError && error.code === "invalid") return "refuses";
-      throw error;
+    it.each(["validating", "mutating"])("webhooks: the command removes a %s webhook that blocks pods", async (kind) => {
+      // The Service does not exist, so nothing is called.
+      const webhook = {
+        name: "a.example.com",
+        clientConfig: { service: { namespace: "default", name: "missing" } },
+        rules: [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }],
+        sideEffects: "None",
+        admissionReviewVersions: ["v1"],
+      };
+      await server.create(`/apis/admissionregistration.k8s.io/v1/${kind}webhookconfigurations`, "a", {
+        webhooks: [webhook],
+      });
+      const pod = { metadata: { name: "a" }, spec: { containers: [{ name: "a", image: "a" }] } };
+      const status = async (): Promise<number> => (await server.send(`${DEFAULT}/pods?dryRun=All`, pod)).status;
+      await expect.poll(status, PATIENCE).toBe(500);
+      await member.sh(commandOf(await member.check(), "webhooks"));
+      await expect.poll(status, PATIENCE).toBe(201);
+    });
+
+    it("accepts the example of a CronJob with strict field validation, and refuses a misspelled field", async () => {
+      const text = readFileSync("examples/etcd-backup-check.cronjob.yaml", "utf8");
+      const path = "/apis/batch/v1/namespaces/kube-system/cronjobs?dryRun=All&fieldValidation=Strict";
+      await expect.poll(() => server.send(path, parse(text)), PATIENCE).toMatchObject({ status: 201 });
+      expect(await server.send(path, parse(text.replace("readOnly:", "readonly:")))).toMatchObject({
+        status: 400,
+        body: expect.stringContaining("unknown field") as string,
+      });
+    });
+  },
+);
+
+describe.skipIf(!hasRealCluster)(
+  `encryption configurations on a real API server (${needsRealCluster})`,
+  { timeout: 400_000 },
+  () => {
+    withServer();
+
+    async function predicted(encryptionConfig: string): Promise<Outcome> {
+      try {
+        const { findings, verdict, rules } = await member.checks.check(snapshot, { encryptionConfig });
+        const passes = findings.every(({ status }) => status !== "error");
+        expect(rules["encryption-keys"]?.status).toBe(passes ? "passed" : "error");
+        return passes ? "reads" : verdict.includes("the API server refuses") ? "refuses" : "cannot read";
+      } catch (error) {
+        if (error instanceof BackupError && error.code === "invalid") return "refuses";
+        throw error;
+      }
     }
-  }
 
-  if (!STARTS_ALL) leaveToNightly("verdicts", 'kube-apiserver agrees on the rows whose title does not start with "!"');
+    if (!STARTS_ALL)
+      leaveToNightly("verdicts", 'kube-apiserver agrees on the rows whose title does not start with "!"');
 
-  it.each(ROWS)("%s: %s", async (outcome, title, config) => {
-    expect.soft(await predicted(config), "backup check").toBe(outcome);
-    if (!STARTS_ALL && !title.startsWith("!")) return;
-    await server.stop();
-    // The last server has written with its own keys.
-    if (outcome !== "refuses") await member.restore(report);
-    expect(await server.start(config, lists), "kube-apiserver").toBe(outcome);
-  });
-});
+    it.each(ROWS)("%s: %s", async (outcome, title, config) => {
+      expect.soft(await predicted(config), "backup check").toBe(outcome);
+      if (!STARTS_ALL && !title.startsWith("!")) return;
+      await server.stop();
+      // The last server has written with its own keys.
+      if (outcome !== "refuses") await member.restore(report);
+      expect(await server.start(config, lists), "kube-apiserver").toBe(outcome);
+    });
+  },
+);

@@ -121,12 +121,11 @@ const STEPS: readonly Step[] = [
 ];
 
 describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { timeout: 600_000 }, () => {
-  let hosts: EmptyHosts;
+  const hosts = new EmptyHosts();
   const typed = (script: string, host = "m1"): Promise<string> =>
     hosts.typed(`export KUBECONFIG=/etc/kubernetes/admin.conf; { ${script}\n} 2>&1; true`, host);
 
   beforeEach(async () => {
-    hosts = new EmptyHosts();
     await hosts.start(2);
     const { address } = hosts.lab.machine("m1");
     const write = (host: string, name: string, text: string): void =>

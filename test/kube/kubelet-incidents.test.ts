@@ -1,5 +1,5 @@
 /** Replays kubelet and certificate incidents on a control-plane node and a worker that kubeadm has set up. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 const WAIT = { timeout: 90_000, interval: 200 };
@@ -24,13 +24,14 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
       $b set-credentials u --token $(kubeadm token create); $b set-context c --cluster c --user u; $b use-context c
       scp bootstrap.conf m2:/etc/kubernetes/bootstrap-kubelet.conf`);
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     await hosts.start(2);
     expect(await run('kubeadm init > /dev/null && ssh m2 "$(kubeadm token create --print-join-command)"')).toContain(
       "This node has joined the cluster",
     );
+    await vi.waitFor(async () => expect(await run("kubectl get nodes -o name")).toBe("node/m1\nnode/m2\n"), WAIT);
   }, 240_000);
-  afterAll(() => hosts.close(), 60_000);
+  afterEach(() => hosts.close(), 60_000);
 
   it("a node has its Ready condition from the moment it registers, so kubectl never shows it as Unknown", async () => {
     const version = await run(

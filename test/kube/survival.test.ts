@@ -1,5 +1,5 @@
 /** Causes each failure of "What does this survive?", and checks its prediction with etcdctl and kubectl. */
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { LAB_TEMPLATES, PLAIN_SHAPE } from "../../core/contract/labs.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
@@ -36,6 +36,7 @@ for (const { id, shape } of LAB_TEMPLATES.filter((template) => template.shape.zo
       for (const { name } of hosts.lab.hosts)
         await vi.waitFor(async () => expect(await typed(`${ETCDCTL} get /kept`, name)).toBe("/kept\nvalue\n"), WAIT);
     }, 360_000);
+    afterEach(() => hosts.lab.execute("fault.heal", {}));
     afterAll(() => hosts.close(), 60_000);
 
     async function expectService(host: string, value: string): Promise<void> {
@@ -67,7 +68,6 @@ for (const { id, shape } of LAB_TEMPLATES.filter((template) => template.shape.zo
 
     it.each(names)("behaves as predicted without %s", async (name) => {
       const { lab } = hosts;
-      await lab.execute("fault.heal", {});
       await expect.poll(() => predictedOutcomes(lab), WAIT).toEqual(expected);
       const { rows } = (await readSurvival(lab)).table;
       const { kind, hosts: lost } = rows.find((row) => row.name === name)!;
@@ -89,11 +89,11 @@ describe.skipIf(!isBuilt)("a member and a learner, without Kubernetes (npm run b
   const status = async (field: string): Promise<number> =>
     Number(await typed(`etcdctl endpoint status -w json | jq '.[0].Status.${field}'`));
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     await hosts.start({ ...PLAIN_SHAPE, voters: 1, learners: 1, spare: 1 });
     expect(await hosts.lab.whenFounded(200_000)).toBe(true);
   }, 240_000);
-  afterAll(() => hosts.close(), 60_000);
+  afterEach(() => hosts.close(), 60_000);
 
   it("probes with a write that goes through Raft, and leaves no key or revision", async () => {
     await expect.poll(observed, WAIT).toBe("continues continues");

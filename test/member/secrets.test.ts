@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, w
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { connect } from "../../core/etcd/client/index.ts";
 import { dialerOf } from "../../core/hosts/host-access.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
@@ -35,7 +35,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
   /** the values that must not leak, by description */
   const secrets = new Map<string, string>();
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     base = mkdtempSync(join(tmpdir(), "quorum-secrets-"));
     catalog = new LabCatalog({
       directory: join(base, "deep", "labs"),
@@ -112,7 +112,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
     expect(await recorded()).toContain(seen);
     leave();
   }, 180_000);
-  afterAll(async () => {
+  afterEach(async () => {
     await lab.close("discard");
     rmSync(base, { recursive: true, force: true });
   });

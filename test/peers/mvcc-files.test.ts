@@ -5,7 +5,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { openBackend } from "../../core/etcd/backend/open-backend.ts";
 import type { Backend } from "../../core/etcd/backend/backend.ts";
 import { Lessor } from "../../core/etcd/lease/lessor.ts";
@@ -112,7 +112,7 @@ describe.skipIf(!hasEtcd())(
       return { backend, lessor, store: await openStore({ backend, clock: nodeClock, leases: lessor }) };
     };
 
-    beforeAll(async () => {
+    beforeEach(async () => {
       root = await mkdtemp(join(tmpdir(), "mvcc-files-"));
       plans = await planMembers(1);
       etcd = await start();
@@ -125,7 +125,7 @@ describe.skipIf(!hasEtcd())(
       await etcd.stop();
     }, 120_000);
 
-    afterAll(async () => {
+    afterEach(async () => {
       await etcd.stop("SIGKILL");
       await rm(root, { recursive: true, force: true });
     });

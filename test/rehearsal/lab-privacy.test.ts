@@ -53,13 +53,15 @@ afterAll(() => files.close());
 
 it("remembers the real etcd of a lab that is kept", SLOW, async () => {
   const release = { directory: at("etcd"), hosts: [], version: "3.6.17" };
-  await (await openLab(at("second"), { shape: plan.shape })).close();
-  const id = catalog.adopt(at("second"), "Production", [release]);
+  for (const directory of ["second", "third"]) await (await openLab(at(directory), { shape: plan.shape })).close();
+  const namesake = catalog.adopt(at("second"), "Staging");
+  const id = catalog.adopt(at("third"), "Staging", [release]);
   expect((await catalog.list(() => false)).find((lab) => lab.id === id)).toMatchObject({
-    name: "Production (2)",
+    name: "Staging (2)",
     realEtcd: [release],
   });
-  await catalog.delete(id, "Production (2)");
+  await catalog.delete(id, "Staging (2)");
+  await catalog.delete(namesake, "Staging");
 });
 
 it("warns on the command line, writes owner-only files, and keeps the marker in copies", SLOW, async () => {

@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
 import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { UiSettingsFile } from "../../core/lab/ui-server/ui-settings.ts";
@@ -58,7 +58,7 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
   const imported = async (name: string): Promise<string> =>
     catalog.directoryOf((await catalog.import(stored(`files/${name}.qlab`), `${name} again`)).id);
 
-  beforeAll(() => {
+  beforeEach(() => {
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
@@ -69,7 +69,7 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
       now: () => Date.now(),
     });
   });
-  afterAll(() => rmSync(base, { recursive: true, force: true }));
+  afterEach(() => rmSync(base, { recursive: true, force: true }));
 
   it("the default lab: keys, history, lease, users, files, owners, cron, journal, its link, and faults with their undo", async () => {
     const checks: readonly (readonly [line: string, ...says: unknown[]])[] = [

@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { cpSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
 import { expiredCopy } from "../../core/base/tls/expired-copy.ts";
 import { openOwners } from "../../core/hosts/files/host-owners.ts";
@@ -25,7 +25,7 @@ describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 2
   let catalog: LabCatalog;
   const stored = (path: string): string => join(base, path);
 
-  beforeAll(() => {
+  beforeEach(() => {
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
@@ -36,7 +36,7 @@ describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 2
       now: () => Date.now(),
     });
   });
-  afterAll(() => rmSync(base, { recursive: true, force: true }));
+  afterEach(() => rmSync(base, { recursive: true, force: true }));
 
   it("a crash during the migration of file owners loses nothing, and the next start completes it", async () => {
     const contents = (root: string): string[][] =>

@@ -1,5 +1,5 @@
 /** Real-world usage, reduced from public bug reports and guides. Cases that need no lab are in corpus/field.sh. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { scenario } from "../scenario.ts";
 import { PagesLab } from "./pages.ts";
 import { missing, needs } from "./quorum-lab.ts";
@@ -12,8 +12,8 @@ const soon = (lines: string, expected: string | RegExp): Promise<void> =>
 
 function inLab(name: string, shape: Parameters<typeof PagesLab.open>[0], tests: () => void): void {
   describe.skipIf(missing.length > 0)(name + needs, () => {
-    beforeAll(async () => void (hosts = await PagesLab.open(shape)));
-    afterAll(() => hosts.close());
+    beforeEach(async () => void (hosts = await PagesLab.open(shape)));
+    afterEach(() => hosts.close());
     tests();
   });
 }
@@ -121,6 +121,8 @@ inLab("on a kubeadm host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
     );
     await says(`etcdctl() { command etcdctl ${files} "$@"; }\netcdctl member list`, "started, m1");
   });
+
+  beforeEach(() => soon("kubectl -n kube-system get pod etcd-m1", "Running"));
 
   it("etcd prints its version in its pod", () =>
     soon("kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3\.6/));

@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
@@ -205,15 +205,22 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     });
 
     it("exports metrics for requests and watch responses", async () => {
+      const counts = (): Promise<number[]> =>
+        Promise.all(
+          [
+            'success="true",type="DeleteRange"',
+            'success="true",type="ReadonlyTxn"',
+            'success="false",type="Range"',
+          ].map(
+            // A counter appears with its first request.
+            async (labels) => (await metric(`etcd_server_request_duration_seconds_count{${labels}}`)) || 0,
+          ),
+        );
+      const before = await counts();
       await client.deleteRange({ key: Buffer.from("none") });
       await client.txn({});
       await expect(client.range({ key, revision: 1000 })).rejects.toThrow("future revision");
-      for (const labels of [
-        'success="true",type="DeleteRange"',
-        'success="true",type="ReadonlyTxn"',
-        'success="false",type="Range"',
-      ])
-        expect(await metric(`etcd_server_request_duration_seconds_count{${labels}}`), labels).toBe(1);
+      expect(await counts()).toEqual(before.map((count) => count + 1));
       const stream = client.watch();
       await stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key }) }));
       await stream.responses[Symbol.asyncIterator]().next();
@@ -246,6 +253,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
     it("etcdctl --auth-jwt-token authenticates calls and streams, and overrides --user", async () => {
       for (const line of ["user add root:r", "user grant-role root root", "auth enable"])
         expect((await ctl(line)).code).toBe(0);
+      onTestFinished(async () => expect((await ctl("auth disable --user root:r")).code).toBe(0));
       const { token } = await client.call(pb.AuthService.Authenticate, { name: "root", password: "r" });
       for (const line of ["get a", "get a --stream", "get a --user=nobody"])
         expect((await ctl(`${line} --auth-jwt-token=${token}`)).stdout).toBe("a\n1\n");
