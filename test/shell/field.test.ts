@@ -113,6 +113,8 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
 });
 
 inLab("on a kubeadm host", { voters: 1, flavour: "kubeadm", tls: true, kubernetes: true }, () => {
+  beforeEach(() => soon("kubectl -n kube-system get pod etcd-m1", "Running"));
+
   it("certificate flags from an alias or a function are not duplicated", async () => {
     const files = "--cacert=$P/ca.crt --cert=$P/server.crt --key=$P/server.key";
     await says(
@@ -121,8 +123,6 @@ inLab("on a kubeadm host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
     );
     await says(`etcdctl() { command etcdctl ${files} "$@"; }\netcdctl member list`, "started, m1");
   });
-
-  beforeEach(() => soon("kubectl -n kube-system get pod etcd-m1", "Running"));
 
   it("etcd prints its version in its pod", () =>
     soon("kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3\.6/));
