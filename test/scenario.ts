@@ -13,7 +13,9 @@ export async function performSteps(steps: readonly Step[], stepMs: number): Prom
     try {
       await Promise.race([perform(), timeout]);
     } catch (cause) {
-      throw new Error(`the step "${name}" failed`, { cause });
+      throw new Error(`the step "${name}" failed: ${cause instanceof Error ? cause.message : String(cause)}`, {
+        cause,
+      });
     } finally {
       clearTimeout(timer);
     }
@@ -24,10 +26,12 @@ export async function performSteps(steps: readonly Step[], stepMs: number): Prom
 export function scenario(
   title: string,
   stepMs: number,
-  define: (step: (...step: Step<[TestContext]>) => void) => void,
+  define: (step: (...step: Step<[TestContext]>) => void) => unknown,
 ): void {
   const steps: Step<[TestContext]>[] = [];
-  define((...step) => steps.push(step));
+  // A step that is added after an `await` would never run.
+  if (define((...step) => steps.push(step)) instanceof Promise)
+    throw new Error(`the scenario "${title}" must list its steps without waiting: only a step may be async`);
   if (steps.length === 0) throw new Error(`the scenario "${title}" has no steps`);
   it(title, { timeout: steps.length * stepMs }, (context) =>
     performSteps(

@@ -1,1 +1,2 @@
 export function systemTestsOf(path: string): string[];
+export function modulesOf(path: string): string[];

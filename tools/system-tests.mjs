@@ -56,3 +56,10 @@ export function systemTestsOf(path) {
     .filter(([directory]) => isWithin(path, directory) || isWithin(directory, path))
     .flatMap(([, tests]) => tests.map((test) => `test/${test}`));
 }
+
+/** The unit tests of a whole module can cover any of its files. @param {string} path @returns {string[]} filters */
+export function modulesOf(path) {
+  return Object.keys(SYSTEM_TESTS)
+    .filter((directory) => isWithin(path, directory))
+    .map((directory) => `${directory}/`);
+}

@@ -3,7 +3,7 @@
  * - `npm test`: the static checks, the fast tests and the smoke tests.
  * - `npm test -- PATH`: one file or directory. Options, such as `-u` or `--project=e2e`, go to Vitest.
  * - `npm run test:all`: every test file.
- * - `npm run test:all -- PATH`: the tests in a source directory, and the system tests that belong to it.
+ * - `npm run test:all -- PATH`: the tests of that source's module, and the system tests that belong to it.
  * With `--list`, each of these prints the files and runs nothing.
  */
 import { spawn } from "node:child_process";
@@ -11,7 +11,7 @@ import { once } from "node:events";
 import { chmodSync, existsSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { project } from "./freshness.mjs";
-import { systemTestsOf } from "./system-tests.mjs";
+import { modulesOf, systemTestsOf } from "./system-tests.mjs";
 
 /**
  * Tests run much code a few times and create short-lived objects. A larger young generation saves a tenth of their
@@ -60,13 +60,26 @@ async function node(...args) {
   if (code !== 0) process.exit(code ?? 1);
 }
 
-/** Shells complete a directory as `./core/lab/`, or with backslashes. @param {string} arg @returns {string} */
-const toProjectPath = (arg) => relative(project, resolve(project, arg)).replaceAll("\\", "/");
+/**
+ * npm runs this script in the project's directory, and a path may be relative to where the user is. Shells complete a
+ * directory as `./core/lab/`, or with backslashes.
+ * @param {string} arg @returns {string | undefined} the path relative to the project, if it exists
+ */
+function toProjectPath(arg) {
+  const path = [process.env.INIT_CWD ?? project, project].map((from) => resolve(from, arg)).find(existsSync);
+  return path === undefined ? undefined : relative(project, path).replaceAll("\\", "/") || ".";
+}
 
 const given = process.argv.slice(2);
 const isAll = given[0] === "all";
-const args = given.slice(isAll ? 1 : 0).filter((arg) => arg !== "--list");
-const paths = args.filter((arg) => !arg.startsWith("-") && existsSync(resolve(project, arg))).map(toProjectPath);
+const args = given
+  .slice(isAll ? 1 : 0)
+  .filter((arg) => arg !== "--list")
+  .map((arg, at, all) => (arg.startsWith("-") || all[at - 1] === "-t" ? arg : (toProjectPath(arg) ?? arg)));
+const paths = args.filter((arg) => existsSync(join(project, arg)));
+// npm takes the options before "--" as its own.
+const taken = ["list", "changed", "project"].find((option) => process.env[`npm_config_${option}`] !== undefined);
+if (taken !== undefined) refuse(`put -- before the options, as in: npm test -- --${taken}`);
 // Vitest would ignore a mistyped path beside a correct path.
 const missing = args.find((arg) => /^[\w.]+\//.test(arg) && !existsSync(join(project, arg)));
 if (missing !== undefined) refuse(`no such file or directory: ${missing}`);
@@ -76,7 +89,7 @@ if (!existsSync(VITEST)) refuse("Vitest is not installed: run npm ci");
 
 const isDefault = !isAll && args.every((arg) => /^-(?!-project)/.test(arg));
 if (isDefault) args.push(...DEFAULT_SUITES.map((suite) => `--project=${suite}`));
-if (isAll) args.unshift(...paths.flatMap(systemTestsOf));
+if (isAll) args.unshift(...paths.flatMap(modulesOf), ...paths.flatMap(systemTestsOf));
 args.push("--config=test/vitest.config.ts");
 
 if (given.includes("--list")) await node(VITEST, "list", "--filesOnly", ...args);

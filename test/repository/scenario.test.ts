@@ -20,10 +20,21 @@ it.each([
     ],
     1,
   );
-  await expect(performed).rejects.toMatchObject({ message: `the step "${name}" failed`, cause: { message } });
+  await expect(performed).rejects.toMatchObject({
+    message: `the step "${name}" failed: ${message}`,
+    cause: { message },
+  });
   expect(later).not.toHaveBeenCalled();
 });
 
 it("a scenario without steps is refused, because it would assert nothing", () => {
   expect(() => scenario("empty", 180_000, () => undefined)).toThrow('the scenario "empty" has no steps');
+});
+
+it("a scenario that waits between its steps is refused, because the later steps would never run", () => {
+  const define = async (step: (name: string, perform: () => void) => void): Promise<void> => {
+    step("first", () => undefined);
+    await setImmediate();
+  };
+  expect(() => scenario("late", 180_000, define)).toThrow("must list its steps without waiting");
 });

@@ -10,9 +10,14 @@ const project = join(import.meta.dirname, "../..");
 const files = testFiles(project);
 
 /** @returns the files that `npm test -- ARGS` would run */
-function listed(...args: string[]): string[] {
+const listed = (...args: string[]): string[] => listedWith({}, ...args);
+
+/** @param npm the variables that npm sets */
+function listedWith(npm: NodeJS.ProcessEnv, ...args: string[]): string[] {
   const output = execFileSync(process.execPath, ["tools/test.mjs", ...args, "--list"], {
     cwd: project,
+    env: { ...process.env, INIT_CWD: project, ...npm },
+    stdio: "pipe",
     encoding: "utf8",
   });
   return output
@@ -33,6 +38,14 @@ describe("the suites", () => {
     ["test/new-directory/a.test.ts", "system"],
   ])("put %s into %s", (file, suite) => expect(suiteOf(file)).toBe(suite));
 
+  it("have no file with a misspelled suite in its name, which would run elsewhere", () => {
+    expect(files.filter((file) => /\.(?!(fast|smoke|e2e|system)\.)[a-z]\w*\.test\.ts$/.test(file))).toEqual([]);
+  });
+
+  it("refuse an option that npm took as its own, instead of running other tests", () => {
+    expect(() => listedWith({ npm_config_list: "true" }, "all")).toThrow("put -- before the options");
+  });
+
   it("give npm run test:all every file once", () => {
     expect(listed("all")).toEqual(files.toSorted());
   });
@@ -50,6 +63,12 @@ describe("the system tests of a source directory", () => {
     expect(selected).toContain("test/backup/history.test.ts");
     expect(selected).toContain("core/recovery/history/history.test.ts");
     expect(selected.filter((file) => file.startsWith("test/kube/"))).toEqual([]);
+  });
+
+  it("are selected by one source file too, and from a subdirectory", () => {
+    const selected = listedWith({ INIT_CWD: join(project, "core/recovery") }, "all", "history/wal/read.ts");
+    expect(selected).toContain("test/backup/history.test.ts");
+    expect(selected).toContain("core/recovery/history/history.test.ts");
   });
 
   it("are those of the directory for a file, and none for a name that only starts alike", () => {

@@ -40,6 +40,17 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await press("Enter");
     };
 
+    /** Other events can come first, and the list renders only the rows in view. */
+    async function selectHeldEvent(text: RegExp): Promise<void> {
+      const list = page.getByTestId("held-events");
+      await list.getByRole("option").first().waitFor();
+      const next = async (): Promise<string> => {
+        await list.press("ArrowDown");
+        return list.getByRole("option", { selected: true }).innerText();
+      };
+      await expect.poll(next, { timeout: 180_000 }).toMatch(text);
+    }
+
     test("has the observed connections and Leases; E shows etcd's ring", async () => {
       await page
         .getByTestId("lease-kube-scheduler")
@@ -76,11 +87,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         .getByTestId("latest-traffic")
         .getByText(/create deployments web, from clients to API server on m1/)
         .waitFor({ state: "attached" });
-      await page
-        .getByRole("option", { name: /ADDED Deployment/ })
-        .filter({ hasText: "web" })
-        .first()
-        .click();
+      await selectHeldEvent(/^ADDED\s+Deployment\s+web\b/);
       await press("Enter");
       const reaction = page.getByTestId("reconciliation");
       await reaction.getByRole("heading", { name: "deployment-controller woke for Deployment web" }).first().waitFor();
@@ -93,11 +100,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         .first()
         .waitFor();
       await page.getByTestId("woke").waitFor();
-      await page
-        .getByRole("option", { name: /ADDED ReplicaSet/ })
-        .filter({ hasText: "web-" })
-        .first()
-        .waitFor();
+      await selectHeldEvent(/^ADDED\s+ReplicaSet\s+web-/);
       expect(await violationsInThemes(page)).toEqual([]);
       await page.getByTestId("deliver-next").press("Enter");
       await reaction.getByText("ADDED Deployment web reached").waitFor({ state: "detached" });
