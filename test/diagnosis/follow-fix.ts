@@ -9,11 +9,18 @@ import { ourEtcd } from "../peers/harness/programs.ts";
 import { type RunResult, runUntilExit } from "../peers/harness/run.ts";
 import { FLAGS } from "./real-members.ts";
 
+async function nextSecond(): Promise<void> {
+  const next = (Math.floor(Date.now() / 1000) + 1) * 1000;
+  while (Date.now() < next) await sleep(next - Date.now());
+}
+
 export async function inBash(cluster: ClusterProcesses, command: string): Promise<RunResult> {
   const PATH = [dirname(String(cluster.members[0]!.plan.real)), process.env["PATH"], dirname(await ourEtcd())].join(
     ":",
   );
   const options = { cwd: cluster.directory, env: { ...process.env, PATH } };
+  // etcd derives a new member's ID from its peer URLs and the current second, and refuses an ID that was removed.
+  if (command.includes(" member add ")) await nextSecond();
   for (let tries = 0; ; tries++) {
     const result = await runUntilExit("bash", ["-c", command], options);
     // The fix says to repeat the first. The others come from an election on a busy computer.
