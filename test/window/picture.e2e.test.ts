@@ -75,10 +75,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     test("step mode holds an event, and shows who woke, what it compared and what it wrote", async () => {
       // A new leader lists the objects before it watches them, and step mode holds only the events of a watch.
       await page.getByTestId("terminal-input-m1").focus();
-      await page.keyboard.type(
-        "kubectl -n kube-system wait deploy/coredns --for=jsonpath={.status.observedGeneration}=1 --timeout=3m\n",
-      );
-      await page.locator(".xterm-rows").getByText("condition met").waitFor();
+      await page.keyboard.type("until kubectl -n kube-system rollout status deploy/coredns; do sleep 1; done\n");
+      await page.locator(".xterm-rows").getByText("successfully rolled out").waitFor();
       await palette("step mode for controllers");
       await page.getByTestId("watch-queue").waitFor();
       await page.getByTestId("terminal-input-m1").focus();
