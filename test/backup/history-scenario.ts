@@ -221,6 +221,7 @@ export async function liveThroughAfternoon(cluster: WatchedCluster, random: Rand
     await apply(cluster, [], object("ConfigMap", "app", "later", { data: { keep: "me" } }));
 
     await cluster.compacted(await cluster.truth.settle());
+    await cluster.eraseCompactedValues();
     await cluster.firstWalFilePurged();
     const dataDir = await cluster.copyDataDirectory("copy");
     expect([...background.outcomes]).toEqual(expect.arrayContaining(["POST 409", "PATCH 200", "DELETE 200"]));

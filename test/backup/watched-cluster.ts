@@ -6,6 +6,7 @@ import { Agent, request } from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { vi } from "vitest";
+import { MaintenanceService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { ifUnchanged, putOp } from "../../core/recovery/salvage/testing/directories.ts";
 import { run } from "../peers/harness/run.ts";
@@ -60,6 +61,13 @@ export class WatchedCluster extends RealCluster {
         (error: unknown) => String(error).includes("has been compacted"),
       );
     await vi.waitUntil(isCompacted, PATIENCE);
+  }
+
+  /** A compacted value can stay in a free page by chance, and the history would then know it. */
+  async eraseCompactedValues(): Promise<void> {
+    // etcd reports a compaction before it has deleted the records. The next compaction is seconds later.
+    await this.compacted(await this.truth.settle());
+    await this.client!.call(MaintenanceService.Defragment, {});
   }
 
   /** Copies the data directory while etcd runs. @returns the copy's path */
