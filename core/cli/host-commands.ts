@@ -13,6 +13,7 @@ const ON_HOSTS: ReadonlySet<string> = new Set([
   "backup extract",
   "backup diff",
   "backup history",
+  "backup undo",
 ]);
 
 /** @throws UsageError */
@@ -20,6 +21,6 @@ export function requireAvailableHere(args: Arguments): void {
   const name = "input" in args ? args.input.command.name : args.command;
   if (rootIn(process.env) !== undefined && !ON_HOSTS.has(name))
     throw new UsageError(
-      "a lab's host has only diagnose, salvage, and backup check, get, extract, diff and history; run other commands outside the lab",
+      "a lab's host has only diagnose, salvage, and backup check, get, extract, diff, history and undo; run other commands outside the lab",
     );
 }

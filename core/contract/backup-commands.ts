@@ -3,6 +3,7 @@
  * changes, so nothing is recorded. The view polls `backups.list` while work is in progress.
  */
 import type { TimelineOverview, TimelineRow, TimelineSearch } from "./backup-timeline.ts";
+import type { UndoPlan } from "./backup-undo.ts";
 import type {
   BackupChange,
   BackupObjectName,
@@ -133,6 +134,11 @@ export interface BackupCommands extends DiagnosisCommands {
   };
   /** A unified diff of one change, with secret values masked. */
   "backups.diffChange": { args: { id: string; key: string; revision: number }; reply: { diff: string } };
+  /** Plans the undo of one row. `force` has the IDs of choices. Only `script` has the values of Secrets. */
+  "backups.undo": {
+    args: { id: string; revision: number; force: readonly string[] };
+    reply: { plan: UndoPlan; script: string };
+  };
   /** Takes the values that a data directory lacks from another open backup, until that is closed. null: from none. */
   "backups.useOlder": { args: { id: string; older: string | null }; reply: null };
   /** Includes uninstalled releases that are still in the history. */

@@ -83,6 +83,7 @@ export const backupChecks: { readonly [K in keyof BackupCommands]: (args: unknow
     ...page,
   }),
   "backups.diffChange": record<Args<"backups.diffChange">>({ id, key, revision }),
+  "backups.undo": record<Args<"backups.undo">>({ id, revision, force: list(key, SELECTED_KEYS_MAX) }),
   "backups.useOlder": record<Args<"backups.useOlder">>({ id, older: orNull(id) }),
   "backups.extract": record<Args<"backups.extract">>({
     id,

@@ -2,6 +2,7 @@
 import { plural } from "../../core/base/text/numbers.ts";
 import type { HistoryChange, HistoryPoint, HistoryReach } from "../../core/contract/backup-history.ts";
 import type { TimelineBar, TimelineOverview, TimelineSpan } from "../../core/contract/backup-timeline.ts";
+import type { UndoChoice } from "../../core/contract/backup-undo.ts";
 import { localTime, timeText } from "../../core/contract/inferred-time.ts";
 import { count } from "../derive/format.ts";
 import { list } from "./wording.ts";
@@ -95,12 +96,32 @@ export const historyText = {
   noMatches: "No changes match",
   showAll: "Show all changes",
   select: "Select a change",
-  selectHint: "Its diff appears here, with the values of Secrets masked. You can then export the state before it.",
+  selectHint: "Its diff appears here, with the values of Secrets masked. You can then undo it.",
   detail: {
     label: "Change",
     what: (change: HistoryChange) => `${VERBS[change.change]} at ${pointText(change)}.`,
     manager: (name: string) => `Field manager: ${name} (a program, not a person).`,
+    undo: "Undo this change...",
     export: "Export as before this...",
     noVisibleChange: "No visible changes from the previous value.",
+  },
+  undo: {
+    title: (revision: number) => `Undo the change at revision ${count(revision)}`,
+    running: "Planning the undo",
+    plan: "Plan",
+    choices: "Your decision is needed",
+    choose: ({ kind }: UndoChoice) =>
+      kind === "creation" ? "Delete it" : kind === "immutable" ? "Delete it, and create it again" : "Undo this too",
+    values: { before: "Before the change", after: "After the change", now: "Now" },
+    absent: "(absent)",
+    nothing: (isDecided: boolean) =>
+      isDecided ? "In this copy, nothing is left to undo." : "Unless you choose something above, nothing is undone.",
+    leftAlone: (n: number) => `Left alone (${count(n)})`,
+    andMore: (n: number) => `and ${count(n)} more`,
+    commands: { dryRun: "Try it", apply: "Apply it", takeBack: "Take it back" },
+    hint: "Nothing changes until you run the script. Each step fails if its object has changed since the copy.",
+    saved: (file: string) =>
+      `Saved ${file}. It can have the values of Secrets, so keep it private and delete it afterward.`,
+    save: "Save script",
   },
 } as const;

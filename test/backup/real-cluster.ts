@@ -80,7 +80,7 @@ export class RealCluster {
     return [`--etcd-servers=${this.member.clientUrl}`, `--encryption-provider-config=${this.encryptionConfig}`];
   }
 
-  protected leaderElectionFlags(): string[] {
+  protected controllerFlags(): string[] {
     return ["--leader-elect=false"];
   }
 
@@ -120,7 +120,7 @@ export class RealCluster {
     ]);
     await vi.waitFor(() => this.kubectl(["get", "--raw", "/readyz"]), PATIENCE);
     this.startComponent("kube-controller-manager", [
-      ...this.leaderElectionFlags(),
+      ...this.controllerFlags(),
       "--service-account-private-key-file=server.key",
       "--root-ca-file=ca.crt",
       "--controllers=*,-node-lifecycle-controller",

@@ -107,7 +107,7 @@ export class WatchedCluster extends RealCluster {
   }
 
   /** It renews its Lease every two seconds, as always, but does not give up on a busy machine. */
-  protected override leaderElectionFlags(): string[] {
+  protected override controllerFlags(): string[] {
     return ["--leader-elect-lease-duration=10m", "--leader-elect-renew-deadline=9m"];
   }
 

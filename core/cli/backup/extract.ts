@@ -9,6 +9,7 @@ import {
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport, ExtractSelection } from "../../contract/backups.ts";
 import { isUnavailable, nameOf } from "../../recovery/findings/index.ts";
+import { writesOf } from "../../recovery/history/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { isPrefix, mayBePrefixes, printKeyScript } from "./extract-keys.ts";
@@ -34,6 +35,7 @@ export const extract: BackupCommand = {
       secrets: !call.flag("no-secrets"),
       owned: call.flag("include-owned"),
       revision,
+      describe: revision === undefined ? undefined : await writesOf(backup, call.task),
       file: saved,
     };
     const report = await extractObjects(backup, selection, options);

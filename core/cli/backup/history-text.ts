@@ -1,9 +1,9 @@
 /** Prints the report of `quorum-lab backup history`. */
-import { type Backup, DEFAULT_FILE, DEFAULT_SCRIPT } from "../../recovery/backup/index.ts";
+import { type Backup, DEFAULT_FILE, DEFAULT_SCRIPT, DEFINITIONS } from "../../recovery/backup/index.ts";
 import { diffChange, type HistoryFilter, isDeletion, timeText, zoneAt } from "../../recovery/history/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import { quote } from "../../base/text/shell-quote.ts";
+import { visibleWord } from "../../base/text/shell-quote.ts";
 import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../contract/backup-history.ts";
 import { checkpoint, isUnknown } from "../../recovery/etcd-files/index.ts";
 import { argument, nameOf } from "../../recovery/findings/index.ts";
@@ -123,30 +123,37 @@ async function printVersions(
     const subject = `${nameOf(change)}${namespace && ` in ${namespace}`}`;
     const title = `=== Revision ${revision}${time === null ? "" : `, ${timeText(time)}`}: ${change.change} ${subject}`;
     const diff = plainDiff(diffChange(backup, key, revision));
-    const before = backup.objects.entry(key, revision - 1);
-    const canUndo = diff !== "" && before?.deletedAt === 0 && !isUnknown(before.record) && !terminating.has(key);
-    const command = canUndo ? extractCommand(call, backup, change, view) : undefined;
+    const advice = diff === "" || terminating.has(key) ? [] : adviceOn(call, backup, change, view);
     if (change.change === "deleting") terminating.add(key);
     else if (change.change === "deleted") terminating.delete(key);
-    const undo = command === undefined ? "" : lines(["To export the state before this change, run:", `  ${command}`]);
     await call.print(
-      `${lines([`${title}${manager && `, by ${manager}`}`])}${diff || "# The content is the same.\n"}${undo}\n`,
+      `${lines([`${title}${manager && `, by ${manager}`}`])}${diff || "# The content is the same.\n"}${lines(advice)}\n`,
     );
   }
 }
 
-/** @returns undefined for the API server's own keys, which `extract` does not export */
-function extractCommand(
-  call: BackupCall,
-  backup: Backup,
-  change: HistoryChange,
-  view: HistoryView,
-): string | undefined {
-  const { key, resource, revision } = change;
-  if (resource === "" && backup.summary.prefixes.some((prefix) => key.startsWith(`${prefix}/`))) return undefined;
-  const words = resource === "namespaces" && isDeletion(change) ? ["-n", change.name] : objectWords(change);
-  const command = commandOf(call, "extract", view, ["--revision", String(revision - 1), ...words]);
-  return `${command} > ${resource === "" ? DEFAULT_SCRIPT : DEFAULT_FILE}`;
+/** @returns nothing if the earlier value is unknown, and for the API server's own keys */
+function adviceOn(call: BackupCall, backup: Backup, change: HistoryChange, view: HistoryView): string[] {
+  const { key, resource, name, revision } = change;
+  if (resource === "" && backup.summary.prefixes.some((prefix) => key.startsWith(`${prefix}/`))) return [];
+  const undo = commandOf(call, "undo", view, ["--change", String(revision)]);
+  if (change.change === "created") return [`To plan its deletion, run: ${undo} --delete-created`];
+  const before = backup.objects.entry(key, revision - 1);
+  if (before?.deletedAt !== 0 || isUnknown(before.record)) return [];
+  const contents =
+    resource === "namespaces"
+      ? ["-n", name]
+      : resource === DEFINITIONS
+        ? ["-A", ...(name.startsWith("-") ? ["--"] : []), name]
+        : undefined;
+  const words = (isDeletion(change) ? contents : undefined) ?? objectWords(change);
+  const extract = commandOf(call, "extract", view, ["--revision", String(revision - 1), ...words]);
+  return [
+    "To undo only this change, run:",
+    `  ${undo}`,
+    "To export the whole state before it, without any later change, run:",
+    `  ${extract} > ${resource === "" ? DEFAULT_SCRIPT : DEFAULT_FILE}`,
+  ];
 }
 
 function objectWords({ resource, namespace, name }: HistoryChange): string[] {
@@ -163,10 +170,13 @@ function commandOf(
 ): string {
   const inherited = ["encryption-config", "token-file", "prefix"].map((option) => [option, call.text(option)]);
   const options = [["older-snapshot", olderSnapshot], ...inherited].flatMap(([option, value]) =>
-    value === undefined ? [] : [`--${option}`, argument(value)],
+    value === undefined ? [] : [`--${option}`, pathWord(value)],
   );
-  return ["quorum-lab backup", name, argument(path), ...options, ...words.map(quote)].join(" ");
+  return ["quorum-lab backup", name, pathWord(path), ...options, ...words.map(visibleWord)].join(" ");
 }
+
+const pathWord = (path: string): string =>
+  plainLine(path) === path ? argument(path) : visibleWord(path.replace(/^-/, "./-"));
 
 function nothingFound(backup: Backup, { after, until, targets = [], namespace }: HistoryFilter): string {
   const period = (after ?? until) === undefined ? "in this history" : "in this period";
@@ -194,7 +204,8 @@ function footerOf(call: BackupCall, { entries, counted }: HistoryReport, view: H
   const example = entries.findLast(({ change }) => change !== "created") ?? entries.at(-1)!;
   return [
     ...footer,
-    "To see each version of an object, and how to get it back, name the object. For example:",
+    "To see each version of an object, name the object. To plan the undo of a row, give its revision. For example:",
     `  ${commandOf(call, "history", view, objectWords(example))}`,
+    `  ${commandOf(call, "undo", view, ["--change", String(example.revision)])}`,
   ];
 }

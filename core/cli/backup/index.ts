@@ -11,6 +11,7 @@ const COMMANDS = new Map<string, () => Promise<BackupCommand>>([
   ["size", async () => (await import("./size.ts")).size],
   ["get", async () => (await import("./get.ts")).get],
   ["history", async () => (await import("./history.ts")).history],
+  ["undo", async () => (await import("./undo.ts")).undo],
   ["extract", async () => (await import("./extract.ts")).extract],
   ["diff", async () => (await import("./diff.ts")).diff],
   ["serve", async () => (await import("./serve.ts")).serve],

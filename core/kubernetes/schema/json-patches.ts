@@ -55,6 +55,14 @@ function find(document: unknown, path: readonly string[], operation: string, poi
   return at;
 }
 
+/** The library that Kubernetes uses takes an absent field of an existing object for null. */
+function tested(document: unknown, pointer: string): unknown {
+  const path = steps(pointer);
+  const holder = find(document, path.slice(0, -1), "test", pointer);
+  const isAbsent = path.length > 0 && isPlainObject(holder) && !Object.hasOwn(holder, path.at(-1)!);
+  return isAbsent ? null : find(document, path, "test", pointer);
+}
+
 type Change = "add" | "replace" | "remove";
 
 function change(document: unknown, kind: Change, pointer: unknown, value: unknown, operation: string): unknown {
@@ -89,7 +97,7 @@ export function jsonPatch(original: unknown, operations: readonly unknown[]): un
     } else if (op === "remove") {
       document = change(document, op, path, undefined, op);
     } else if (op === "test") {
-      if (!isDeepStrictEqual(find(document, steps(path), op, pointer) ?? null, value ?? null)) {
+      if (!isDeepStrictEqual(tested(document, pointer) ?? null, value ?? null)) {
         throw new PatchError(`testing value ${pointer} failed: test failed`, 422);
       }
     } else if (op === "copy") {

@@ -77,7 +77,11 @@ function submittedOwners(object: KubeObject): Owner[] | undefined {
     entry["fieldsType"] === "FieldsV1" &&
     Boolean(entry["apiVersion"]);
   if (!Array.isArray(managedFields) || managedFields.length === 0 || !managedFields.every(isValid)) return undefined;
-  const owners = ownersOf(object);
+  // A later entry replaces an earlier entry of the same manager.
+  const owners = ownersOf(object).filter(
+    ({ entry: { manager = "", operation = "", subresource = "", apiVersion = "" } }, at) =>
+      managedFields.slice(at + 1).every((later) => !isThe(later, manager, operation, subresource, apiVersion)),
+  );
   return owners.every(({ set }) => [...set.paths].flatMap(stepsOf).every(isValidStep)) ? owners : undefined;
 }
 

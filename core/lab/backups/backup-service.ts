@@ -60,6 +60,7 @@ export class BackupService {
     "backups.object": (args) => this.read([args.id], "backups.object", args),
     "backups.timeline": (args) => this.read([args.id], "backups.timeline", args),
     "backups.changes": (args) => this.read([args.id], "backups.changes", args),
+    "backups.undo": (args) => this.read([args.id], "backups.undo", args),
     "backups.diffChange": (args) => this.read([args.id], "backups.diffChange", args),
     "backups.useOlder": (args) => this.useOlder(args),
     "backups.helmReleases": (args) => this.read([args.id], "backups.helmReleases", args),

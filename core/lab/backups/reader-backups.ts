@@ -8,7 +8,7 @@ import {
   helmReleases,
   type ObjectStore,
 } from "../../recovery/backup/index.ts";
-import { diffChange } from "../../recovery/history/index.ts";
+import { diffChange, undoChanges } from "../../recovery/history/index.ts";
 import { readRehearsalSource } from "../../recovery/cluster-profile/index.ts";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
@@ -71,6 +71,11 @@ export class ReaderBackups {
       // Closing an older snapshot shortens the history, and a change from before it would look like a creation.
       backup.checkRevision(revision - 1);
       return { diff: diffChange(backup, key, revision) };
+    },
+    "backups.undo": async ({ id, revision, force }, task) => {
+      const { backup } = this.find(id).unchanged().contents;
+      const { plan, script } = await undoChanges(backup, { revisions: [revision] }, { ...task, force });
+      return { plan: { ...plan, warnings: [...(await backup.warnings()), ...plan.warnings] }, script };
     },
     "backups.useOlder": async ({ id, older }, task) => {
       if (older === null) this.find(id).forgetOlder();

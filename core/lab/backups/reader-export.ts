@@ -8,6 +8,7 @@ import {
   gapsAt,
   type KeySelection,
 } from "../../recovery/backup/index.ts";
+import { writesOf } from "../../recovery/history/index.ts";
 import type { BackupExport } from "../../contract/backup-commands.ts";
 import type { BackupObjectName, ExtractSelection } from "../../contract/backups.ts";
 import { REPLY_BYTES_MAX } from "./reader-protocol.ts";
@@ -26,7 +27,12 @@ export async function exportOf(
   try {
     if ("prefixes" in selection || ("keys" in selection && arePlain(backup, selection.keys)))
       return await scriptOf(backup, selection, options);
-    const { yaml, ...report } = await extractObjects(backup, selection, { ...options, bytesMax: REPLY_BYTES_MAX });
+    const describe = options.revision === undefined ? undefined : await writesOf(backup, options);
+    const { yaml, ...report } = await extractObjects(backup, selection, {
+      ...options,
+      describe,
+      bytesMax: REPLY_BYTES_MAX,
+    });
     return { ...report, format: "yaml", text: yaml, notes: [...(await warningsOf(backup, options)), ...report.notes] };
   } catch (error) {
     throw error instanceof BackupError && error.code === "too-large" ? tooLarge("backups.extract") : error;

@@ -11,6 +11,7 @@ const ALTERNATIVES: Partial<Record<ReaderCommand, readonly [subject: string, sub
   "backups.diff": ["comparison", "backup diff OLD NEW"],
   "backups.changes": ["history", "backup history PATH"],
   "backups.diffChange": ["change", "backup history PATH TYPE NAME"],
+  "backups.undo": ["plan", "backup undo PATH --change REVISION"],
   "backups.rehearsalSource": ["rehearsal", "backup rehearse FILE"],
   "backups.diffObject": ["comparison", "backup diff OLD NEW"],
   diagnose: ["diagnosis", "diagnose PATH..."],

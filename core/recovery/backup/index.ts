@@ -39,6 +39,15 @@ export { inNamespace, someOf, spansNamespaces } from "./extract/notes.ts";
 export { DEFAULT_SCRIPT, extractKeys, streamKeys } from "./key-script/index.ts";
 export type { KeySelection } from "./key-script/select.ts";
 
+// `backup undo`, for which the history module selects the changes.
+export { lastState } from "./extract/deletion.ts";
+export { changedApplyRecords } from "./undo/appliers.ts";
+export { planUndo, type Undo } from "./undo/index.ts";
+export type { DescribeWrite } from "./fields/writes.ts";
+export type { SelectedChange, UndoRequest } from "./undo/request.ts";
+export { SCRIPT_START } from "./undo/script-header.ts";
+export { subjectOf } from "./undo/draft.ts";
+
 // `backup size`, `backup diff` and `backup serve`.
 export { measureSize } from "./size/index.ts";
 export type { Revisions } from "./diff/compare.ts";

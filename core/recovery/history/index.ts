@@ -5,6 +5,11 @@ import type { ExtendHistory } from "../backup/index.ts";
 export { isDeletion } from "./changes/cascades.ts";
 export { diffChange, type HistoryFilter, listHistory } from "./changes/list.ts";
 export { ChangeTimeline } from "./changes/timeline.ts";
+export { writesOf } from "./changes/writers.ts";
+
+// Undoing it.
+export type { UndoSelection } from "./changes/undo-selection.ts";
+export { undoChanges } from "./undo.ts";
 
 // When it changed.
 export { firstRevision, momentOf, outsideHistory, revisionAt } from "./times/moment.ts";

@@ -94,23 +94,27 @@ Exits with 1 if a NAME is not found, or if an object cannot be printed as YAML o
   ],
 };
 
+const CHANGE_FILTER: Options = {
+  namespace: namespace("only this namespace (default: all)"),
+  "all-namespaces": { short: "A", help: "all namespaces, which is the default" },
+  selector: { short: "l", value: "SELECTOR", help: "only objects with these labels, before or after the change" },
+  "field-selector": { value: "SELECTOR", help: "only objects with these field values" },
+  since: {
+    value: "TIME",
+    help: 'from this time or revision: 14:05, "2026-03-01 14:05:30", RFC 3339, 30m for 30 minutes ago, or 812',
+  },
+  until: { value: "TIME", help: "up to this time or revision" },
+};
+
 const history: CommandDefinition = {
   name: "backup history",
   synopsis: "PATH [OLDER_SNAPSHOT] [TYPE [NAME]]",
   summary: "List what changed, and when",
   description: `PATH is best a copy of a member's data directory, whose WAL has the writes that etcd has compacted. OLDER_SNAPSHOT adds the values from before the WAL begins. TYPE is as for get.
-With a NAME, it shows each version as a diff, and the command that exports the version before it. The values of Secrets are masked.`,
+With a NAME, it shows each version as a diff, and the command that undoes that change. The values of Secrets are masked.`,
   operands: { min: 1, max: Infinity, expected: "a PATH", complete: ["files"] },
   options: {
-    namespace: namespace("only this namespace (default: all)"),
-    "all-namespaces": { short: "A", help: "all namespaces, which is the default" },
-    selector: { short: "l", value: "SELECTOR", help: "only objects with these labels, before or after the change" },
-    "field-selector": { value: "SELECTOR", help: "only objects with these field values" },
-    since: {
-      value: "TIME",
-      help: 'from this time or revision: 14:05, "2026-03-01 14:05:30", RFC 3339, 30m for 30 minutes ago, or 812',
-    },
-    until: { value: "TIME", help: "up to this time or revision" },
+    ...CHANGE_FILTER,
     all: { help: "also list leases, events and status updates" },
     expand: { help: "also list the changes that followed from an entry, such as the deletions in a namespace" },
     diff: { help: "show the diff of every change" },
@@ -118,6 +122,35 @@ With a NAME, it shows each version as a diff, and the command that exports the v
     ...COMMON,
   },
   examples: ["backup history snapshot.db -n shop", "backup history snapshot.db configmaps --diff"],
+};
+
+const undo: CommandDefinition = {
+  name: "backup undo",
+  synopsis: "PATH [OLDER_SNAPSHOT] [TYPE [NAME]]",
+  summary: "Plan the undo of a change, and keep later changes",
+  description: `It prints a plan, and writes a script for kubectl or etcdctl. It changes no cluster. The plan reverts only the fields that the change touched, and creates deleted objects again. Each step of the script fails if its object has changed since the copy. The operands and filters are those of history.
+Exits with 1 if an object is missing from the plan because it cannot be decrypted or decoded, or because no input has its earlier value.`,
+  operands: { min: 1, max: Infinity, expected: "a PATH", complete: ["files"] },
+  options: {
+    change: {
+      value: "REVISION",
+      multiple: true,
+      help: "the revision in a row of history, or a range such as 260..270; repeat it for more rows",
+    },
+    ...CHANGE_FILTER,
+    force: {
+      value: "ID",
+      multiple: true,
+      help: "also do what the plan lists under this ID, such as reverting a conflict",
+    },
+    "delete-created": {
+      help: "delete the objects that the changes created, unless that can destroy data or later work",
+    },
+    output: { ...file("the script (default: undo-REVISION.sh)"), short: "o" },
+    "older-snapshot": olderSnapshot,
+    ...COMMON,
+  },
+  examples: ["backup undo snapshot.db --change 2880", "backup undo snapshot.db --change 2870..2890 -n legacy"],
 };
 
 const extract: CommandDefinition = {
@@ -232,5 +265,5 @@ export const backup: CommandGroup = {
   summary: "Check, read and compare etcd backups, and rehearse a recovery",
   description:
     "FILE is an etcd snapshot, a copy of member/snap/db or a data directory, also inside gzip, zstd, zip or tar. It is never changed.",
-  commands: [check, size, get, history, extract, diff, serve, rehearse],
+  commands: [check, size, get, history, undo, extract, diff, serve, rehearse],
 };

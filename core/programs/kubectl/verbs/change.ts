@@ -6,13 +6,13 @@ import { isReason, KubectlError, StatusError, throwAll, withSource } from "../fa
 import { isPlainObject, type Json, numberAt, textAt, withAt } from "../objects/json.ts";
 import { eachOfFiles, selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
-import type { Session } from "../session.ts";
 import { deletedText, untilGone } from "./delete.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded, saved } from "./last-applied.ts";
 import { change, create, patch, patched, type PatchKind, validationOf, writeQuery } from "./write.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { parseObjectYaml } from "../../../kubernetes/server/objects/yaml-object.ts";
+import { sendRaw } from "./raw.ts";
 
 const scale: KubectlCommand = {
   name: "scale",
@@ -123,16 +123,6 @@ const patchVerb: KubectlCommand = {
   },
 };
 
-/** Sends a file unchanged, to reach a subresource such as a namespace's /finalize. */
-async function replaceRaw(session: Session): Promise<undefined> {
-  const { flags, client } = session;
-  const [file, ...more] = flags.strings("filename");
-  if (file === undefined || more.length > 0) throw new KubectlError("--raw can only use a single local file or stdin");
-  const raw = file === "-" ? Buffer.from(await session.readStdin()) : session.read(file);
-  session.io.stdout.write(await client.text("PUT", flags.string("raw"), { raw }));
-  return undefined;
-}
-
 const replace: KubectlCommand = {
   name: "replace",
   use: "-f FILENAME",
@@ -150,7 +140,7 @@ const replace: KubectlCommand = {
   ],
   run: (session) => {
     const { flags, client } = session;
-    if (flags.string("raw") !== "") return replaceRaw(session);
+    if (flags.string("raw") !== "") return sendRaw(session, "PUT");
     const [force, grace] = [flags.bool("force"), flags.int("grace-period")];
     if (force && dryRunOf(session) !== "none") throw new KubectlError("--dry-run can not be used when --force is set");
     if (!force && grace >= 0) throw new KubectlError("--grace-period must have --force specified");

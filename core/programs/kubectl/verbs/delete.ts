@@ -9,6 +9,7 @@ import { selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
+import { sendRaw } from "./raw.ts";
 import { writeQuery } from "./write.ts";
 
 const LOOK_MS = 200;
@@ -47,6 +48,7 @@ export function deletedText(
 
 async function run(session: Session): Promise<undefined> {
   const { flags, client } = session;
+  if (flags.string("raw") !== "") return sendRaw(session, "DELETE");
   const force = flags.bool("force");
   let grace = flags.bool("now") ? 1 : flags.int("grace-period");
   if (force && grace < 0) grace = 0;
@@ -120,6 +122,7 @@ export const remove: KubectlCommand = {
     flag.bool("ignore-not-found", "treat a missing object as success"),
     flag.bool("now", "use a grace period of one second"),
     flag.string("output", "name", { shorthand: "o" }),
+    flag.string("raw", "a raw URI to DELETE, with the file as the body"),
     flag.duration("timeout", "0s", "how long to wait; 0 means no timeout"),
     flag.bool("wait", "wait until the object is deleted", { default: "true" }),
   ],

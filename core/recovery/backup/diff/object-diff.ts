@@ -36,12 +36,17 @@ function yamlDiff(resource: string, old: Side | undefined, next: Side | undefine
   );
   if (problems.some((problem) => problem !== "")) return problems.join("");
   const [before, after] = readings.map((reading) => reading?.object);
-  if (resource === "secrets" && [before, after].some((object) => object !== undefined && !isMaskable(object)))
-    return "# The value is not a valid Secret, and is not shown.\n";
   const undecoded = [...new Set(readings.flatMap((one) => (one?.object === undefined ? [] : one.undecoded)))];
   const caveat =
     undecoded.length === 0 ? "" : `# Not compared, because they cannot be decoded: ${undecoded.join(", ")}\n`;
-  return caveat + unifiedDiff(maskedYaml(before, after, "before"), maskedYaml(after, before, "after"));
+  return caveat + diffOfObjects(resource, before, after);
+}
+
+/** A unified diff of two versions' YAML, with the values of a Secret masked. */
+export function diffOfObjects(resource: string, before: KubeObject | undefined, after: KubeObject | undefined): string {
+  if (resource === "secrets" && [before, after].some((object) => object !== undefined && !isMaskable(object)))
+    return "# The value is not a valid Secret, and is not shown.\n";
+  return unifiedDiff(maskedYaml(before, after, "before"), maskedYaml(after, before, "after"));
 }
 
 /** As `kubectl diff` masks a Secret: a value that differs is "*** (before)" and "*** (after)". */

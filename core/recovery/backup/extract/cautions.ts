@@ -14,9 +14,6 @@ import { type Notes, type Topic } from "./notes.ts";
 /** The API server's limit for all annotations of an object. */
 const ANNOTATION_BYTES_MAX = 256 * 1024;
 
-export const NEW_DEFINITIONS: Topic = (list) =>
-  `The commands apply the CustomResourceDefinitions first (${list}), because kubectl reports "no matches for kind" ` +
-  `if the cluster lacks one. If the cluster has a newer definition, remove this one from the file first.`;
 const DEFAULT_ACCOUNT: Topic = () =>
   "The cluster creates the default ServiceAccount too. If kubectl reports that it already exists, apply again.";
 export const TOO_LARGE: Topic = (list) =>

@@ -14,7 +14,6 @@ const METADATA = [
   "deletionTimestamp",
   "deletionGracePeriodSeconds",
   "managedFields",
-  "ownerReferences",
   "selfLink",
 ];
 const ANNOTATIONS = [
@@ -53,6 +52,26 @@ const FINALIZERS = new Set<unknown>([
 const JOB_LABELS = ["controller-uid", "job-name"].flatMap((name) => [name, `batch.kubernetes.io/${name}`]);
 const TEMPLATES = ["spec.template", "spec.jobTemplate", "spec.jobTemplate.spec.template"];
 
+/** What the cluster assigns after an object's creation. It is immutable, or removing it would do harm. */
+const ASSIGNED = new Map<string, readonly (readonly [holder: string, ...fields: string[]])[]>([
+  ["services", [["spec", "clusterIP", "clusterIPs", "healthCheckNodePort"]]],
+  ["persistentvolumes", [["spec", "claimRef", "persistentVolumeReclaimPolicy"]]],
+  [
+    "persistentvolumeclaims",
+    [
+      ["spec", "volumeName", "storageClassName"],
+      [
+        "metadata.annotations",
+        "volume.kubernetes.io/storage-provisioner",
+        "volume.beta.kubernetes.io/storage-provisioner",
+      ],
+    ],
+  ],
+  ["nodes", [["spec", "podCIDR", "podCIDRs", "providerID"]]],
+  // Its lists have what admission injected, and nothing can be removed from them.
+  ["pods", [["", "spec"]]],
+]);
+
 const NEW_TOKENS: Topic = (list) =>
   `The cluster issues new tokens for these service account Secrets, so their users need the new ones: ${list}.`;
 
@@ -70,15 +89,32 @@ const BY_RESOURCE = new Map<string, (object: KubeObject, notes: Notes) => void>(
 /** Changes the object. */
 export function clean(resource: string, object: KubeObject, notes: Notes): void {
   BY_RESOURCE.get(resource)?.(object, notes);
+  removeBookkeeping(object);
+  remove(object.metadata, ["ownerReferences"]);
+  for (const path of TEMPLATES) {
+    const template = at(object, `${path}.metadata`);
+    if (at(template, "creationTimestamp") === null) remove(template, ["creationTimestamp"]);
+  }
+}
+
+/** Changes the object and its metadata, and nothing deeper in its other fields. */
+export function removeBookkeeping(object: KubeObject): void {
   const { metadata } = object;
   remove(object, ["status"]);
   remove(metadata, METADATA);
   removeFrom(metadata, "annotations", ANNOTATIONS);
   filter(metadata, "finalizers", (finalizer) => !FINALIZERS.has(finalizer));
-  for (const path of TEMPLATES) {
-    const template = at(object, `${path}.metadata`);
-    if (at(template, "creationTimestamp") === null) remove(template, ["creationTimestamp"]);
-  }
+}
+
+/** Changes the object. Removing a finalizer would skip the cleanup that its controller has taken on since. */
+export function withoutAssigned(resource: string, object: KubeObject): KubeObject {
+  remove(object.metadata, ["finalizers"]);
+  for (const [holder, ...fields] of ASSIGNED.get(resource) ?? [])
+    remove(holder === "" ? object : at(object, holder), fields);
+  // A null in place of this map would also remove the annotations that were not compared.
+  object.metadata.annotations ??= {};
+  object.metadata.labels ??= {};
+  return object;
 }
 
 function cleanPod({ spec }: KubeObject): void {

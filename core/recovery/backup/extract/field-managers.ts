@@ -29,12 +29,19 @@ export function fieldManagersCommand(file: string): string {
   return `sed -n 's/^${MARKER}//p' ${file} | xargs -r -L 1 kubectl patch --type=merge`;
 }
 
-/** Call it before the object is cleaned. @returns a line of arguments for xargs, or "" */
-export function fieldManagersComment(entry: BackupObjectName, { metadata }: KubeObject, notes: Notes): string {
+/** @returns undefined if no later apply depends on them */
+export function managersToRestore({ metadata }: KubeObject): readonly unknown[] | undefined {
   const managedFields = listAt(metadata, "managedFields").filter((one) => at(one, "subresource") !== "status");
   // Helm 3 does not apply on the server, but Helm 4 takes over its fields when a release changes to that.
   const isOfRelease = metadata.annotations?.["meta.helm.sh/release-name"] !== undefined;
-  if (!managedFields.some((one) => isOfRelease || at(one, "operation") === "Apply")) return "";
+  return managedFields.some((one) => isOfRelease || at(one, "operation") === "Apply") ? managedFields : undefined;
+}
+
+/** Call it before the object is cleaned. @returns a line of arguments for xargs, or "" */
+export function fieldManagersComment(entry: BackupObjectName, object: KubeObject, notes: Notes): string {
+  const { metadata } = object;
+  const managedFields = managersToRestore(object);
+  if (managedFields === undefined) return "";
   const annotations = metadata.annotations?.[LAST_APPLIED] === undefined && { annotations: { [LAST_APPLIED]: null } };
   const patch = commentJson({ metadata: { ...annotations, managedFields } });
   const namespace = entry.namespace === "" ? [] : [`--namespace=${entry.namespace}`];

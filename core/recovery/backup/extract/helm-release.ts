@@ -1,4 +1,5 @@
 /** Selects a Helm release: its history, and the objects of its manifest as they were before it was uninstalled. */
+import { visibleWord } from "../../../base/text/shell-quote.ts";
 import { isUnavailable, nameOf } from "../../findings/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
@@ -36,13 +37,7 @@ export async function selectRelease(
   const history = recordsOf(timeline, release, revision).filter(({ deletedAt }) => deletedAt === 0);
   if (history.length === 0) throw timeline.notFound(`the Helm release "${release.name}"`, namespace);
   noteHistory(timeline, history[0]!, revision, notes);
-  const find = (object: unknown): ObjectEntry | undefined =>
-    timeline.lookup.findByKind(
-      object,
-      textAt(object, "metadata.namespace") || namespace,
-      textAt(object, "metadata.name"),
-      revision,
-    );
+  const find = (object: unknown): ObjectEntry | undefined => findRendered(timeline, object, namespace, revision);
   const entries: ObjectEntry[] = [...history];
   for (const { objects, hooks, hasDefinitions } of currentContents(timeline, history)) {
     if (hasDefinitions) notes.add(CHART_DEFINITIONS);
@@ -56,6 +51,37 @@ export async function selectRelease(
     for (const entry of hooks.map(find)) if (entry?.deletedAt === 0 && !runsOnce(entry)) entries.push(entry);
   }
   return { namespace, candidates: entries.map((entry) => ({ entry, revision, named: !runsOnce(entry) })) };
+}
+
+/**
+ * Notes it if the release has been upgraded since the exported moment.
+ * @param records all of the release, at the newest revision @returns the objects of its newest version
+ */
+export function laterRelease(timeline: Timeline, records: readonly HelmRecord[], notes: Notes): ObjectEntry[] {
+  const { objects, summary } = timeline.backup;
+  const existing = records.filter(({ deletedAt }) => deletedAt === 0);
+  const exported = records.findLast(({ key }) => objects.entry(key, timeline.revision)?.deletedAt === 0);
+  const newest = existing.at(-1);
+  if (exported === undefined || newest === undefined || newest.version <= exported.version) return [];
+  const { release, namespace, version } = exported;
+  const command = ["helm", "rollback", release, String(version), "-n", namespace].map(visibleWord).join(" ");
+  notes.add(
+    `The release has had version ${newest.version} since, which Helm would still take for the current version after ` +
+      `you apply this file. ${existing.includes(exported) ? `Use Helm instead, which also deletes the added objects: ${command}` : `Helm no longer has version ${version}.`}`,
+  );
+  const contents = readRelease(objects, newest);
+  if (isUnavailable(contents)) return [];
+  return contents.objects.flatMap((object) => findRendered(timeline, object, namespace, summary.revision) ?? []);
+}
+
+function findRendered(
+  { lookup }: Timeline,
+  object: unknown,
+  namespace: string,
+  revision: number,
+): ObjectEntry | undefined {
+  const scope = textAt(object, "metadata.namespace") || namespace;
+  return lookup.findByKind(object, scope, textAt(object, "metadata.name"), revision);
 }
 
 function findRelease(timeline: Timeline, { namespace, name }: ReleaseName): ReleaseName {

@@ -4,11 +4,14 @@ import type { ExtractReport, ExtractSelection } from "../../../contract/backups.
 import { nameOf } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
+import type { DescribeWrite } from "../fields/writes.ts";
+import { DEFINITIONS } from "../objects/resources.ts";
 import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { DEFAULT_FILE } from "./commands.ts";
 import { type LastState, lastState, revisionBefore } from "./deletion.ts";
 import { dependentsOf } from "./dependents.ts";
 import { outsideUninstalls, recordsAmong } from "./helm-records.ts";
+import { LaterChanges } from "./later-changes.ts";
 import { DATA_RESOURCES, leftOutByName, LeftOutRules } from "./left-out.ts";
 import { Manifest } from "./manifest.ts";
 import { checklist, inNamespace, Notes, someOf, type Topic } from "./notes.ts";
@@ -34,6 +37,8 @@ export interface ExtractOptions extends Task {
   readonly file?: string | undefined;
   /** Read the backup as if it had been taken at this revision. */
   readonly revision?: number | undefined;
+  /** gives the later changes their times and managers */
+  readonly describe?: DescribeWrite | undefined;
   /** a lower limit on the length of the YAML */
   readonly bytesMax?: number;
 }
@@ -66,12 +71,15 @@ class Extraction {
   async run(selection: ExtractSelection): Promise<ExtractReport> {
     const { timeline, manifest, notes, options } = this;
     const selected = await new Selector(timeline, notes, options).select(selection);
-    const isService = ({ entry }: Candidate): number => Number(entry.resource === "services");
-    const candidates = (await this.withDependents(selected.candidates)).toSorted((a, b) => isService(a) - isService(b));
+    // What is selected must come before an object adds it as a dependency.
+    const rank = ({ entry: { resource } }: Candidate): number =>
+      resource === "namespaces" ? -2 : resource === DEFINITIONS ? -1 : Number(resource === "services");
+    const candidates = (await this.withDependents(selected.candidates)).toSorted((a, b) => rank(a) - rank(b));
     for (const [index, candidate] of candidates.entries()) {
       await checkpoint(options, "decoding", index, candidates.length);
       this.consider(candidate);
     }
+    if (timeline.isPast) await this.noteReverted();
     await this.noteDeleted(
       selected.deleted.filter(({ entry }) => !manifest.has(entry.key)),
       "keys" in selection ? "" : selection.namespace,
@@ -141,8 +149,19 @@ class Extraction {
     }
     // A Namespace that still exists is exported only on request, because applying it would reset its labels.
     const namespace = this.timeline.namespace(entry.namespace);
-    if (namespace !== undefined && namespace.began > 0) manifest.add(namespace);
+    if (namespace !== undefined && namespace.began > 0) manifest.addDependency(namespace);
     manifest.add(state, reading);
+  }
+
+  private async noteReverted(): Promise<void> {
+    const { options } = this;
+    const later = new LaterChanges(this.timeline, this.notes, options.describe);
+    const { overwritten } = this.manifest;
+    for (const [index, entry] of overwritten.entries()) {
+      await checkpoint(options, "comparing", index, overwritten.length);
+      later.add(entry);
+    }
+    later.note();
   }
 
   private noteMissingReleases(candidates: readonly Candidate[], deleted: readonly Candidate[]): void {

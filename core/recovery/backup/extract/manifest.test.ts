@@ -115,7 +115,11 @@ describe("the comments that the commands read", () => {
     const forged = "#field-managers x\n#end-of-definitions\u2028#field-managers y\n\n";
     const fields = { "#field-managers z": forged, [forged]: 1, z: "#field-managers x\n\n" };
     const { yaml, object } = await extract([put("Widget", "app/w", { ...managed(forged), ...fields })]);
-    expect(yaml.match(/^#.*/gm)).toEqual([expect.stringMatching(/^[ -~]+ -- widgets.example.com\/w$/)]);
+    expect(yaml.match(/^#.*/gm)).toEqual([
+      expect.stringMatching(/^#last-applied \/namespaces\/app\//),
+      expect.stringMatching(/^#last-applied app\/widgets/),
+      expect.stringMatching(/^[ -~]+ -- widgets.example.com\/w$/),
+    ]);
     expect(object("w")["z"]).toBe(fields.z);
   });
 
@@ -126,7 +130,7 @@ describe("the comments that the commands read", () => {
     const { commands, text } = await extract([put("Widget", `app/${name}`, managed("x".repeat(bytes)))], APP, {
       file: "-my file",
     });
-    expect(commands).toEqual(["kubectl apply -f './-my file'"]);
+    expect(commands).toEqual(["kubectl apply -f './-my file'", expect.stringContaining("#last-applied")]);
     expect(text).toContain("do not fit on a command line");
   });
 });

@@ -6,21 +6,23 @@ import { type KubeObject, yamlText } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { BackupError } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
+import { readToApply } from "../fields/versions.ts";
 import type { ObjectEntry, Reading } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { addressesIn, noteLoadBalancer, settleAddresses } from "./addresses.ts";
-import { isTooLargeToAnnotate, NEW_DEFINITIONS, noteCautions, noteReleases, TOO_LARGE } from "./cautions.ts";
+import { isTooLargeToAnnotate, noteCautions, noteReleases, TOO_LARGE } from "./cautions.ts";
 import { clean } from "./clean.ts";
 import { assemble, type ExportedDocument } from "./commands.ts";
 import { isStillTerminating, type LastState, revisionBefore } from "./deletion.ts";
 import { whereEarlierIs } from "./earlier.ts";
 import { fieldManagersComment } from "./field-managers.ts";
+import { lastAppliedComment } from "./last-applied.ts";
 import { type Notes, someOf, spansNamespaces, type Topic } from "./notes.ts";
 import { byApplyOrder } from "./order.ts";
 import { References } from "./references.ts";
 import type { Timeline } from "./timeline.ts";
 import { undoComment } from "./undo.ts";
-import { mayBeReleased, NO_VOLUME, prepareVolume, reserveVolume } from "./volumes.ts";
+import { claimOf, isReassigned, mayBeReleased, NO_VOLUME, prepareVolume, reserveVolume } from "./volumes.ts";
 
 /** The YAML is one string, and V8's longest has 512 MiB. */
 const YAML_BYTES_MAX = 400_000_000;
@@ -31,6 +33,11 @@ const COMPACTED: Topic = (list) =>
 const TERMINATING: Topic = (list) =>
   `Still Terminating in the backup: ${list}. Apply the file only after they are gone from the cluster. ` +
   `Removing a finalizer to get there also deletes the objects that they own.`;
+const ONLY_IF_MISSING: Topic = (list) =>
+  `The commands create these only if the cluster lacks them, and change none that exists: ${list}.`;
+const ONLY_WHILE_OWN: Topic = (list) =>
+  `The commands change these only if they still belong to the same claim, and remove none of their fields: ${list}.`;
+const REASSIGNED = "bound to another claim by now";
 const NO_DEFINITION: Topic = (list) =>
   `The backup has no CustomResourceDefinition for ${list}. The cluster must already serve these resources.`;
 
@@ -57,15 +64,8 @@ export class Manifest {
     return this.documents.has(key);
   }
 
-  /** Without a conversion, a custom object is valid only against the schema of the version in which it is stored. */
-  read({ resource, record }: ObjectEntry): Reading {
-    const { objects } = this.backup;
-    const type = objects.resource(resource);
-    const stored = type?.origin === "custom" ? objects.readStored(record).object?.apiVersion : undefined;
-    const reading = objects.read(
-      record,
-      type?.apiVersions.find((served) => served === stored),
-    );
+  read({ record }: ObjectEntry): Reading {
+    const reading = readToApply(this.backup.objects, record);
     if (reading.object === undefined || reading.undecoded.length === 0) return reading;
     // Applying only its metadata would replace the object with an empty one.
     const hasContent = Object.keys(reading.object).some((field) => !["apiVersion", "kind", "metadata"].includes(field));
@@ -83,7 +83,7 @@ export class Manifest {
    * an earlier object contains it.
    * @throws BackupError if it all gets too large
    */
-  add(state: LastState, reading = this.read(state.entry)): void {
+  add(state: LastState, reading = this.read(state.entry), isNamed = true): void {
     const { entry } = state;
     if (this.documents.has(entry.key)) return;
     if (reading.object === undefined) {
@@ -91,25 +91,41 @@ export class Manifest {
       return this.leaveOut(entry, reading.problem);
     }
     const { object } = reading;
+    const isVolume = entry.resource === "persistentvolumes";
+    if (isVolume && isReassigned(this.backup, entry, object)) return this.leaveOut(entry, REASSIGNED);
     const undecoded = reading.undecoded.filter((field) => !/^status\b/.test(field));
     const notes = this.notes.within(entry.namespace);
     this.leftOut.delete(entry.key);
     this.noteDeletion(state, notes);
     if (undecoded.length > 0)
       notes.add(`${nameOf(entry)} lacks fields that could not be decoded: ${someOf(undecoded)}.`);
-    if (entry.resource === "persistentvolumes") prepareVolume(state, object, notes);
+    if (isVolume) prepareVolume(state, object, notes);
     const isBuiltIn = this.backup.objects.resource(entry.resource)?.origin === "built-in";
     noteCautions(entry, object, isBuiltIn, notes);
     noteLoadBalancer(nameOf(entry), object, notes);
     if (entry.resource === "services") settleAddresses(object, this.addresses, notes);
-    this.addDocument(entry, object, notes);
-    if (!isBuiltIn) this.addDefinition(entry.resource);
+    this.addDocument(entry, object, isNamed, notes);
+    if (!isBuiltIn) this.addDefinition(entry.resource, object.apiVersion);
     if (entry.resource === "persistentvolumeclaims") this.addVolume(object, notes);
+  }
+
+  /** Adds a cluster-scoped object that the commands create only if the cluster lacks it. */
+  addDependency(state: LastState, reading = this.read(state.entry)): void {
+    this.add(state, reading, false);
+  }
+
+  /** The objects that the commands overwrite if the cluster has them. */
+  get overwritten(): ObjectEntry[] {
+    return [...this.documents.values()].flatMap((one) =>
+      one.isDependency && one.onlyWhileOf === undefined ? [] : one.entry,
+    );
   }
 
   /** @param file where the YAML will be saved */
   report(file: string): ExtractReport {
-    const documents = [...this.documents.values()].sort((a, b) => byApplyOrder(a.entry, b.entry));
+    const documents = [...this.documents.values()].sort(
+      (a, b) => +b.isDependency - +a.isDependency || byApplyOrder(a.entry, b.entry),
+    );
     const entries = documents.map(({ entry }) => entry);
     this.references.note(entries, this.notes);
     noteReleases(this.backup, entries, this.notes);
@@ -128,22 +144,28 @@ export class Manifest {
     };
   }
 
-  private addDocument(entry: ObjectEntry, object: KubeObject, notes: Notes): void {
-    const comment = fieldManagersComment(entry, object, notes);
+  private addDocument(entry: ObjectEntry, object: KubeObject, isNamed: boolean, notes: Notes): void {
+    // Even a selected volume may have been bound to another claim since the backup, so kubectl must not apply it.
+    const onlyWhileOf = isNamed && entry.resource === "persistentvolumes" ? claimOf(object) : undefined;
+    const isDependency = !isNamed || onlyWhileOf !== undefined;
+    if (isDependency) notes.about(isNamed ? ONLY_WHILE_OWN : ONLY_IF_MISSING, nameOf(entry));
+    const comment = isDependency ? "" : fieldManagersComment(entry, object, notes);
+    const applied = isDependency ? "" : lastAppliedComment(entry, object, notes);
     clean(entry.resource, object, notes);
-    const undo = this.timeline.isPast ? undoComment(this.backup.objects, entry, object, notes) : "";
-    const yaml = yamlText(object) + undo + comment;
+    const undo = this.timeline.isPast && !isDependency ? undoComment(this.backup.objects, entry, object, notes) : "";
+    const yaml = yamlText(object) + undo + applied + comment;
     if ((this.bytes += yaml.length) > this.bytesMax)
       throw new BackupError(
         "too-large",
         `the YAML exceeds ${formatBytes(this.bytesMax)}: export fewer objects at once`,
       );
-    const isTooLarge = isTooLargeToAnnotate(object);
+    const isTooLarge = !isDependency && isTooLargeToAnnotate(object);
     if (isTooLarge) notes.about(TOO_LARGE, nameOf(entry));
     this.references.collect(entry, object);
     for (const address of addressesIn(object)) this.addresses.add(address);
-    const needs = { isTooLarge, hasFieldManagers: comment !== "", mayBeReleased: mayBeReleased(entry, object) };
-    this.documents.set(entry.key, { entry, yaml, hasUndo: undo !== "", ...needs });
+    const comments = { hasUndo: undo !== "", hasLastApplied: applied !== "", hasFieldManagers: comment !== "" };
+    const releasedFrom = mayBeReleased(entry, object) ? claimOf(object) : undefined;
+    this.documents.set(entry.key, { entry, yaml, isDependency, isTooLarge, onlyWhileOf, releasedFrom, ...comments });
   }
 
   private noteDeletion(state: LastState, notes: Notes): void {
@@ -162,23 +184,28 @@ export class Manifest {
     );
   }
 
-  private addDefinition(resource: string): void {
+  private addDefinition(resource: string, apiVersion: string): void {
     if (this.defined.has(resource)) return;
     this.defined.add(resource);
-    const definition = this.timeline.definition(resource);
-    this.notes.about(definition === undefined ? NO_DEFINITION : NEW_DEFINITIONS, resource);
-    if (definition !== undefined) this.add(definition);
+    const then = this.timeline.definition(resource);
+    if (then === undefined) return this.notes.about(NO_DEFINITION, resource);
+    // Somebody may apply the whole file. An earlier definition would then remove newer fields from all its objects.
+    const newest = this.timeline.newest(then);
+    const isServed = this.backup.objects.resource(resource)!.apiVersions.includes(apiVersion);
+    this.addDependency(newest.began === 0 && isServed ? newest : then);
   }
 
   private addVolume(claim: KubeObject, notes: Notes): void {
     const name = textAt(claim, "spec.volumeName");
     if (name === "") return;
-    // In its newest state, so that applying it does not undo a later change, such as to the reclaim policy Retain.
-    const volume = this.timeline.clusterScoped("persistentvolumes", name);
-    if (volume !== undefined) {
+    // In its newest state, which shows whose volume it is by now.
+    const then = this.timeline.clusterScoped("persistentvolumes", name);
+    if (then !== undefined) {
+      const volume = this.timeline.newest(then);
       const reading = this.read(volume.entry);
-      if (reading.object === undefined || reserveVolume(reading.object, claim)) return this.add(volume, reading);
-      if (!this.documents.has(volume.entry.key)) this.leaveOut(volume.entry, "bound to another claim by now");
+      if (reading.object === undefined || reserveVolume(reading.object, claim))
+        return this.addDependency(volume, reading);
+      if (!this.documents.has(volume.entry.key)) this.leaveOut(volume.entry, REASSIGNED);
     }
     notes.about(NO_VOLUME, `${claim.metadata.name} (volume ${name})`);
   }

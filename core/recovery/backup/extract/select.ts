@@ -7,7 +7,7 @@ import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { beforeRecreation, type LastState } from "./deletion.ts";
 import { helmRecords } from "./helm-records.ts";
-import { selectRelease } from "./helm-release.ts";
+import { laterRelease, selectRelease } from "./helm-release.ts";
 import { labelFilter } from "./label-filter.ts";
 import type { Notes, Topic } from "./notes.ts";
 import type { Candidate, Timeline } from "./timeline.ts";
@@ -61,8 +61,11 @@ export class Selector {
     const release = await selectRelease(this.timeline, { namespace, name }, this.notes, this.task);
     for (const candidate of release.candidates) this.candidates.set(candidate.entry.key, candidate);
     this.namespaces.push(release.namespace);
-    const records = this.timeline.isPast ? helmRecords(this.objects) : [];
-    await this.addLater(records.filter((one) => one.namespace === release.namespace && one.release === name));
+    if (!this.timeline.isPast) return;
+    const records = helmRecords(this.objects).filter(
+      (one) => one.namespace === release.namespace && one.release === name,
+    );
+    await this.addLater([...records, ...laterRelease(this.timeline, records, this.notes)]);
   }
 
   private async addObjects(selection: ObjectSelection): Promise<void> {

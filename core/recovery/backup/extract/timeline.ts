@@ -33,7 +33,7 @@ export class Timeline {
     return this.revision < this.backup.summary.revision;
   }
 
-  /** Its newest state before any deletion; undefined if the backup does not have it. */
+  /** Its last state before any deletion; undefined if the backup does not have it. */
   clusterScoped(resource: string, name: string): LastState | undefined {
     const id = `${resource}/${name}`;
     if (!this.states.has(id)) {
@@ -41,6 +41,11 @@ export class Timeline {
       this.states.set(id, entry && lastState(this.backup, entry.key, this.revision));
     }
     return this.states.get(id);
+  }
+
+  /** The same object's last state at the end of the history. */
+  newest({ entry }: LastState): LastState {
+    return lastState(this.backup, entry.key, this.backup.summary.revision)!;
   }
 
   namespace(name: string): LastState | undefined {

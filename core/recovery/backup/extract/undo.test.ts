@@ -9,6 +9,8 @@ const files = new TestBackups();
 afterAll(() => files.close());
 const extract = extractor(files);
 
+const APPLY = ["kubectl apply -f export.yaml", expect.stringContaining("#last-applied")];
+
 /** Exports the first of two writes. */
 async function undo(then: Write, now: Write) {
   const report = await extract([then, now], { keys: [String(then[0])] }, { revision: 5 });
@@ -27,7 +29,7 @@ describe("the patch", () => {
     );
     expect(target).toBe("app/secrets/a/");
     expect(patch).toEqual({ metadata: { labels: { bad: null } }, data: { changed: "Z29vZA==", constructor: null } });
-    expect(commands).toEqual([expect.stringContaining("kubectl patch"), "kubectl apply -f export.yaml"]);
+    expect(commands).toEqual([expect.stringContaining("#undo"), ...APPLY]);
     expect(commands.join()).not.toContain("Z29vZA==");
     expect(text).toContain("which kubectl apply alone would keep: secrets/a");
   });
@@ -47,12 +49,11 @@ describe("the patch", () => {
     ["an owner", "Widget", "app/a", ownedBy("apps/v1", "Deployment", "web")],
     ["a cluster IP", "Service", "app/a", { spec: { value: "v", clusterIP: "10.96.0.9", clusterIPs: ["10.96.0.9"] } }],
     ["a claim's volume", "PersistentVolumeClaim", "app/a", { spec: { value: "v", volumeName: "pv" } }],
-    ["a volume's claim", "PersistentVolume", "a", { spec: { value: "v", claimRef: { name: "data" } } }],
     ["a Pod's tolerations", "Pod", "app/a", { spec: { value: "v", tolerations: [{ operator: "Exists" }] } }],
   ])("is not written for %s", async (_, kind, path, now) => {
     const fields = { spec: { value: "v" } };
     const { patch, commands } = await undo(put(kind, path, fields), put(kind, path, { ...fields, ...now }));
-    expect([patch, commands]).toEqual([undefined, ["kubectl apply -f export.yaml"]]);
+    expect([patch, commands]).toEqual([undefined, APPLY]);
   });
 
   it("is not written for an object that was deleted", async () => {

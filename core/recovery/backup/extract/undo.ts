@@ -6,33 +6,13 @@
  */
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
-import { at, isPlainObject, type JsonMap, sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
+import { isPlainObject, type JsonMap, sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
-import { clean, remove } from "./clean.ts";
-import { commentJson, fitsInComment } from "./comment.ts";
+import { clean, withoutAssigned } from "./clean.ts";
+import { commentTarget, OBJECT_IN_LOOP, patchComment, patchLoop } from "./comment.ts";
 import { Notes, type Topic } from "./notes.ts";
 
 const MARKER = "#undo ";
-
-/** What the cluster assigns after an object's creation. It is immutable, or removing it would do harm. */
-const ASSIGNED = new Map<string, readonly (readonly [holder: string, ...fields: string[]])[]>([
-  ["services", [["spec", "clusterIP", "clusterIPs", "healthCheckNodePort"]]],
-  ["persistentvolumes", [["spec", "claimRef", "persistentVolumeReclaimPolicy"]]],
-  [
-    "persistentvolumeclaims",
-    [
-      ["spec", "volumeName", "storageClassName"],
-      [
-        "metadata.annotations",
-        "volume.kubernetes.io/storage-provisioner",
-        "volume.beta.kubernetes.io/storage-provisioner",
-      ],
-    ],
-  ],
-  ["nodes", [["spec", "podCIDR", "podCIDRs", "providerID"]]],
-  // Its lists have what admission injected, and nothing can be removed from them.
-  ["pods", [["", "spec"]]],
-]);
 
 const UNDONE: Topic = (list) =>
   `These have gained fields or list items since, which kubectl apply alone would keep: ${list}. ` +
@@ -41,17 +21,9 @@ const NOT_UNDONE: Topic = (list) =>
   `These have changed since, and could not be compared with their newest state: ${list}. ` +
   `kubectl apply may keep what was added to them, so check them afterward.`;
 
-/**
- * It skips objects that the cluster lacks. printf is built into the shell, so no value is in a process's arguments.
- * @param file a shell word
- */
+/** It skips objects that the cluster lacks. @param file a shell word */
 export function undoCommand(file: string): string {
-  const object = '-n "$ns" "$type/$name"';
-  return (
-    `sed -n 's/^${MARKER}//p' ${file} | while IFS=/ read -r ns type name patch; do ` +
-    `[ -z "$(kubectl get --ignore-not-found -o name ${object})" ] || ` +
-    `printf %s "$patch" | kubectl patch --type=merge --patch-file /dev/stdin ${object}; done`
-  );
+  return patchLoop(MARKER, file, `[ -z "$(kubectl get --ignore-not-found -o name ${OBJECT_IN_LOOP})" ] || `);
 }
 
 /** @param cleaned the document's object @returns a line for `undoCommand`, or "" if applying is enough */
@@ -59,16 +31,12 @@ export function undoComment(objects: ObjectStore, entry: ObjectEntry, cleaned: K
   const newest = objects.entry(entry.key);
   if (newest?.deletedAt !== 0 || newest.record.revision === entry.record.revision) return "";
   const reading = objects.read(newest.record, cleaned.apiVersion);
-  const [version, group] = cleaned.apiVersion.split("/").reverse();
-  // A patch is valid only for the version of the API in which it was computed.
-  const type = group === undefined ? entry.resource : `${entry.resource.split(".")[0]}.${version}.${group}`;
-  const words = [entry.namespace, type, entry.name];
+  const target = commentTarget(entry, cleaned.apiVersion);
   if (
     reading.object === undefined ||
     reading.object.apiVersion !== cleaned.apiVersion ||
     reading.undecoded.some((field) => !/^status\b/.test(field)) ||
-    type.startsWith("-") ||
-    !words.every((word) => fitsInComment(word) && !word.includes("/"))
+    target === undefined
   ) {
     notes.about(NOT_UNDONE, nameOf(entry));
     return "";
@@ -78,18 +46,7 @@ export function undoComment(objects: ObjectStore, entry: ObjectEntry, cleaned: K
   const { patch, removes } = mergePatch(now!, then!);
   if (!removes) return "";
   notes.about(UNDONE, nameOf(entry));
-  return `${MARKER}${[...words, commentJson(patch)].join("/")}\n`;
-}
-
-/** Changes the object. Removing a finalizer would skip the cleanup that its controller has taken on since. */
-function withoutAssigned(resource: string, object: KubeObject): KubeObject {
-  remove(object.metadata, ["finalizers"]);
-  for (const [holder, ...fields] of ASSIGNED.get(resource) ?? [])
-    remove(holder === "" ? object : at(object, holder), fields);
-  // A null in place of this map would also remove the annotations that were not compared.
-  object.metadata.annotations ??= {};
-  object.metadata.labels ??= {};
-  return object;
+  return patchComment(MARKER, target, patch);
 }
 
 /** RFC 7396. `removes`: it deletes a field or replaces a list, whose items kubectl apply might only merge. */

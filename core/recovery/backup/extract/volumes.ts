@@ -1,6 +1,7 @@
 /** Prepares a PersistentVolume for its restored claim, and says what became of its data. */
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { isPlainObject, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import type { LastState } from "./deletion.ts";
 import type { Notes, Topic } from "./notes.ts";
@@ -33,6 +34,16 @@ export function reserveVolume(volume: KubeObject, claim: KubeObject): boolean {
   if (!isPlainObject(spec)) return true;
   spec["claimRef"] ??= { apiVersion: "v1", kind: "PersistentVolumeClaim", namespace, name };
   return textAt(spec, "claimRef.namespace") === namespace && textAt(spec, "claimRef.name") === name;
+}
+
+/** NAMESPACE/NAME, or "/" */
+export const claimOf = (volume: KubeObject): string =>
+  `${textAt(volume, "spec.claimRef.namespace")}/${textAt(volume, "spec.claimRef.name")}`;
+
+/** Whether the volume belongs to another claim at the end of the history than in this state. */
+export function isReassigned({ objects }: Backup, { key }: ObjectEntry, volume: KubeObject): boolean {
+  const { object } = objects.readStored(objects.entry(key)!.record);
+  return object !== undefined && claimOf(object) !== "/" && claimOf(object) !== claimOf(volume);
 }
 
 export function mayBeReleased({ resource, deletedAt }: ObjectEntry, object: KubeObject): boolean {

@@ -93,17 +93,24 @@ export async function extractKeys(
   return { script, ...report };
 }
 
-/** @returns the end of the sentence "<key> is ..." */
-function reasonToOmit(
-  { objects, database }: Backup,
-  { key, record }: ObjectEntry,
-  isNamed: boolean,
-  secrets: boolean,
-): string | undefined {
+/** @returns the end of the sentence "<key> is ...", if no script may write that key */
+export function whyNotWritable({ objects, database }: Backup, key: string): string | undefined {
   const { prefixes, otherPrefixes } = objects.layout;
   if ([...prefixes, ...otherPrefixes].some((prefix) => key.startsWith(`${prefix}/`)))
     return "stored by Kubernetes, which must write it itself; export objects by type and name";
   if (key.includes("\\x") && !database.escapedKeys.has(key)) return "a binary key from a damaged part of the file";
+  return undefined;
+}
+
+/** @returns the end of the sentence "<key> is ..." */
+function reasonToOmit(
+  backup: Backup,
+  { key, record }: ObjectEntry,
+  isNamed: boolean,
+  secrets: boolean,
+): string | undefined {
+  const problem = whyNotWritable(backup, key);
+  if (problem !== undefined) return problem;
   if (!secrets && isConfidentialKey(key)) return "named like a secret, and secrets were not included";
   if (record.leased && !isNamed)
     return "attached to a lease, as locks and registrations are, and would never expire; name the whole key to export it anyway";

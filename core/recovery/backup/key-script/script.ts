@@ -32,7 +32,7 @@ stop() {
 }
 `;
   let done = 0;
-  for (const batch of batches(puts)) {
+  for (const batch of batches(puts, ({ key, value }) => key.length + value.length)) {
     const lines = batch.map(({ key, value }) => `put -- ${literal(key)} ${literal(value)}\n`);
     // The empty lines end the comparisons, the requests, and the requests for a failed comparison.
     yield `\netcdctl "$@" txn >/dev/null <<'END' || stop ${done}\n\n${lines.join("")}\n\nEND\n`;
@@ -41,11 +41,12 @@ stop() {
   yield `\necho "Put ${keys}."\n`;
 }
 
-function* batches(puts: Iterable<Put>): Generator<readonly Put[]> {
-  let batch: Put[] = [];
+/** As many as fit in one transaction. */
+export function* batches<T>(puts: Iterable<T>, bytesOf: (put: T) => number): Generator<readonly T[]> {
+  let batch: T[] = [];
   let total = 0;
   for (const put of puts) {
-    const bytes = put.key.length + put.value.length;
+    const bytes = bytesOf(put);
     if (batch.length === BATCH_KEYS_MAX || (batch.length > 0 && total + bytes > BATCH_BYTES_MAX)) {
       yield batch;
       [batch, total] = [[], 0];
@@ -57,7 +58,7 @@ function* batches(puts: Iterable<Put>): Generator<readonly Put[]> {
 }
 
 /** Only printable ASCII, which no terminal, editor or locale changes. */
-function literal(bytes: Buffer): string {
+export function literal(bytes: Buffer): string {
   const escape = (byte: string): string =>
     ESCAPES.get(byte) ?? `\\x${byte.charCodeAt(0).toString(16).padStart(2, "0")}`;
   return `"${bytes.toString("latin1").replace(/[^ -~]|["\\]/g, escape)}"`;

@@ -1,4 +1,4 @@
-<!-- One change: when it was written and by which program, its diff, and the export of the state before it. -->
+<!-- One change: when it was written and by which program, its diff, its undo, and the export of the state before it. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { TimelineRow } from "../../../../core/contract/backup-timeline.ts";
@@ -14,10 +14,11 @@
   interface Props {
     readonly id: string;
     readonly row: TimelineRow;
+    readonly onundo: () => void;
     readonly onexport: () => void;
     readonly onkeys: () => void;
   }
-  const { id, row, onexport, onkeys }: Props = $props();
+  const { id, row, onundo, onexport, onkeys }: Props = $props();
   const t = historyText.detail;
   const query = new Query<string>();
 
@@ -35,8 +36,9 @@
         <p>{t.what(row)}</p>
         {#if row.manager !== ""}<p>{t.manager(row.manager)}</p>{/if}
       </div>
+      <button class="btn main" aria-haspopup="dialog" disabled={!lab.online} onclick={onundo}>{t.undo}</button>
       {#if row.change !== "created"}
-        <button class="btn main" aria-haspopup="dialog" disabled={!lab.online} onclick={onexport}>
+        <button class="btn" aria-haspopup="dialog" disabled={!lab.online} onclick={onexport}>
           <Icon name="save" size={14} />{t.export}
         </button>
       {/if}

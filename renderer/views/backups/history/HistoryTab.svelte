@@ -18,12 +18,14 @@
   import { ALL_CHANGES } from "./history.svelte.ts";
   import OlderSnapshot from "./OlderSnapshot.svelte";
   import Reach from "./Reach.svelte";
+  import UndoDialog from "./UndoDialog.svelte";
 
   const { backup, inspection, onkeys }: { backup: OpenBackup; inspection: Inspection; onkeys: () => void } = $props();
   const { id, history, isKubernetes, hasWal } = $derived(inspection);
   const { result, search, selected, opened } = $derived(history);
   const groups = $derived(backupsText.groups(inspection.contents));
   const isNarrowed = $derived(search.text !== "" || (search.namespace ?? search.span ?? selected) !== null);
+  let exporting = $state.raw<TimelineRow | null>(null);
   let undoing = $state.raw<TimelineRow | null>(null);
 
   $effect(() => {
@@ -98,14 +100,26 @@
           </div>
         {/snippet}
         {#snippet detail()}
-          {#if opened !== null}<ChangeDetail {id} row={opened.row} {onkeys} onexport={() => (undoing = opened.row)} />
+          {#if opened !== null}<ChangeDetail
+              {id}
+              row={opened.row}
+              {onkeys}
+              onundo={() => (undoing = opened.row)}
+              onexport={() => (exporting = opened.row)}
+            />
           {:else if rows.total > 0}<Empty title={t.select} hint={t.selectHint} />{/if}
         {/snippet}
       </ListAndDetail>
     </div>
   </div>
 {/if}
-{#if undoing !== null}<ExportDialog {backup} {inspection} before={undoing} onclose={() => (undoing = null)} />{/if}
+{#if exporting !== null}<ExportDialog
+    {backup}
+    {inspection}
+    before={exporting}
+    onclose={() => (exporting = null)}
+  />{/if}
+{#if undoing !== null}<UndoDialog {id} revision={undoing.revision} onclose={() => (undoing = null)} />{/if}
 
 <style>
   .tab,

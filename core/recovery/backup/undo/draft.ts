@@ -1,0 +1,86 @@
+/** Collects the parts of a plan, and knows what the user has chosen. */
+import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { UndoChoice, UndoPlan, UndoStep } from "../../../contract/backup-undo.ts";
+import { BackupError } from "../../etcd-files/index.ts";
+import { nameOf } from "../../findings/index.ts";
+import type { Backup } from "../backup.ts";
+import { Lookup } from "../extract/lookup.ts";
+import { inNamespace, Notes, someOf } from "../extract/notes.ts";
+import { writeText } from "../fields/writes.ts";
+import type { UndoRequest } from "./request.ts";
+
+type Offer = Pick<UndoChoice, "kind" | "field" | "reason" | "values">;
+
+const nameOnly = ({ key, resource, namespace, name }: BackupObjectName): BackupObjectName => ({
+  key,
+  resource,
+  namespace,
+  name,
+});
+
+/** "configmaps/settings in shop" */
+export const subjectOf = (name: BackupObjectName): string => inNamespace(nameOf(name), name.namespace);
+
+export class Draft {
+  readonly notes = new Notes();
+  readonly warnings = new Set<string>();
+  readonly lookup: Lookup;
+  private readonly choices = new Map<string, UndoChoice>();
+  private readonly leftAlone: UndoPlan["leftAlone"][number][] = [];
+  private readonly unreadable: UndoPlan["leftAlone"][number][] = [];
+  private readonly unused: Set<string>;
+
+  constructor(
+    readonly backup: Backup,
+    readonly request: UndoRequest,
+  ) {
+    this.lookup = new Lookup(backup.objects);
+    this.unused = new Set(request.force);
+  }
+
+  /** A later offer replaces an earlier offer for the same field. @returns whether the user has chosen it */
+  offer(name: BackupObjectName, offer: Offer): boolean {
+    const { force = [], deleteCreated } = this.request;
+    const objectId = `${name.namespace && `${name.namespace}/`}${nameOf(name)}`;
+    const id = offer.field === "" ? objectId : `${objectId}:${offer.field}`;
+    // Whatever destroys something must be chosen by its own ID.
+    const given = force.filter((one) => one === id || (offer.kind === "conflict" && one === `${objectId}:*`));
+    for (const one of given) this.unused.delete(one);
+    const chosen = given.length > 0 || (offer.kind === "creation" && deleteCreated === true);
+    this.choices.set(id, { ...nameOnly(name), id, ...offer, chosen });
+    return chosen;
+  }
+
+  /** @param reason continues the sentence "<object> is ..." */
+  leaveAlone(name: BackupObjectName, reason: string): void {
+    this.leftAlone.push({ ...nameOnly(name), reason });
+  }
+
+  cannotRead(name: BackupObjectName, problem: string): void {
+    this.unreadable.push({ ...nameOnly(name), reason: problem });
+  }
+
+  writeText(key: string, revision: number): string {
+    return writeText(this.request.describe, key, revision);
+  }
+
+  /** @throws BackupError if the user has chosen something that was not offered */
+  finish(steps: readonly UndoStep[]): Omit<UndoPlan, "script"> {
+    const [unknown] = this.unused;
+    const offered = [...this.choices.keys()];
+    if (unknown !== undefined)
+      throw new BackupError(
+        "invalid",
+        `the plan has no choice "${unknown}"; it has ${offered.length === 0 ? "none" : someOf(offered)}`,
+      );
+    return {
+      changes: this.request.changes.map(({ isNamed: _, ...change }) => change),
+      steps: steps.map((step) => ({ ...nameOnly(step), action: step.action, fields: step.fields, diff: step.diff })),
+      choices: [...this.choices.values()],
+      leftAlone: [...this.unreadable, ...this.leftAlone],
+      unreadable: this.unreadable.length,
+      warnings: [...this.warnings],
+      notes: this.notes.all(true),
+    };
+  }
+}

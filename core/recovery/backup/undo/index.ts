@@ -1,0 +1,132 @@
+/** Plans the undo of some changes, and writes the script that does it. It reads only the backup. */
+import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { UndoPlan, UndoStep } from "../../../contract/backup-undo.ts";
+import { checkpoint } from "../../etcd-files/index.ts";
+import { argument } from "../../findings/index.ts";
+import type { Backup } from "../backup.ts";
+import { diffOfObjects } from "../diff/object-diff.ts";
+import { recordsAmong } from "../extract/helm-records.ts";
+import { byApplyOrder } from "../extract/order.ts";
+import { fieldText } from "../fields/compare.ts";
+import { contentOf, readToApply } from "../fields/versions.ts";
+import { type Taken, takenBy, whyLeftToCluster } from "./cascade.ts";
+import { noteConsequences } from "./consequences.ts";
+import { withDependencies } from "./creations.ts";
+import { Draft } from "./draft.ts";
+import { planKeys } from "./keys.ts";
+import { planObject, type Selected } from "./object-plan.ts";
+import type { Outcome } from "./outcome.ts";
+import type { SelectedChange, UndoRequest } from "./request.ts";
+import { kubectlScript, releasedVolume } from "./script.ts";
+
+export interface Undo {
+  readonly plan: UndoPlan;
+  /** for a POSIX shell; it has the values of Secrets. "" if the plan has no step. */
+  readonly script: string;
+}
+
+/** @throws BackupError if a choice is not in the plan; the signal's reason */
+export async function planUndo(backup: Backup, request: UndoRequest): Promise<Undo> {
+  const draft = new Draft(backup, request);
+  const { changes } = request;
+  const ofObjects = changes.filter(({ resource }) => resource !== "");
+  if (ofObjects.length > 0)
+    for (const change of changes) if (change.resource === "") draft.leaveAlone(change, "not a Kubernetes object");
+  const { steps, script } = ofObjects.length > 0 ? await planObjects(ofObjects, draft) : await planKeys(changes, draft);
+  const file = request.file ?? `undo-${changes[0]!.revision}.sh`;
+  const apply = `sh ${argument(file)}`;
+  const commands = { file, dryRun: `${apply} --dry-run`, apply, takeBack: `${apply} --take-back` };
+  const plan = { ...draft.finish(steps), script: steps.length === 0 ? null : commands };
+  return { plan, script: steps.length === 0 ? "" : script };
+}
+
+interface Subject {
+  readonly name: BackupObjectName;
+  readonly selected: Selected[];
+}
+
+async function planObjects(
+  changes: readonly SelectedChange[],
+  draft: Draft,
+): Promise<{ steps: UndoStep[]; script: string }> {
+  const { subjects, stillThere } = await subjectsOf(changes, draft);
+  const outcomes: Outcome[] = [];
+  for (const [index, { name, selected }] of [...subjects.values()].entries()) {
+    await checkpoint(draft.request, "decoding", index, subjects.size);
+    const outcome = await planObject(
+      name,
+      selected.toSorted((a, b) => a.revision - b.revision),
+      draft,
+    );
+    if (outcome !== undefined) outcomes.push(outcome);
+  }
+  for (const { entry } of stillThere) {
+    const reading = readToApply(draft.backup.objects, draft.backup.objects.entry(entry.key)!.record);
+    if (reading.object === undefined) draft.cannotRead(entry, reading.problem);
+    else if (!subjects.has(entry.key)) outcomes.push({ action: "create", name: entry, target: reading.object });
+  }
+  const ordered = inOrder(withDependencies(outcomes, draft));
+  for (const outcome of ordered)
+    noteConsequences(outcome, subjects.get(outcome.name.key)?.selected[0]!.revision ?? changes[0]!.revision, draft);
+  return { steps: ordered.map(stepOf), script: kubectlScript(ordered, draft) };
+}
+
+/** @returns `stillThere`: what a deletion had not yet reached when the copy was made */
+async function subjectsOf(
+  changes: readonly SelectedChange[],
+  draft: Draft,
+): Promise<{ subjects: Map<string, Subject>; stillThere: Taken[] }> {
+  const subjects = new Map<string, Subject>();
+  const stillThere = new Map<string, Taken>();
+  const leftAlone = new Set<string>();
+  const add = (name: BackupObjectName, change: Selected): void => {
+    const { selected } = subjects.get(name.key) ?? subjects.set(name.key, { name, selected: [] }).get(name.key)!;
+    if (!selected.some(({ revision }) => revision === change.revision)) selected.push(change);
+  };
+  const isLeftAlone = (name: BackupObjectName, reason: string | undefined): boolean => {
+    if (reason !== undefined && !leftAlone.has(name.key)) draft.leaveAlone(name, reason);
+    return reason !== undefined && Boolean(leftAlone.add(name.key));
+  };
+  for (const change of changes) {
+    const { key, revision } = change;
+    const isDeletion = change.change === "deleting" || change.change === "deleted";
+    if (!isDeletion) {
+      if (!isLeftAlone(change, change.isNamed ? undefined : whyNotUndone(change, draft))) add(change, change);
+      continue;
+    }
+    if (!isLeftAlone(change, whyLeftToCluster(key, revision - 1, draft))) add(change, change);
+    if (draft.backup.objects.entry(key, revision - 1) === undefined) continue;
+    for (const { entry, began } of await takenBy(change, revision, draft)) {
+      if (isLeftAlone(entry, whyLeftToCluster(entry.key, revision - 1, draft))) continue;
+      if (began === undefined) stillThere.set(entry.key, { entry, began });
+      else add(entry, { revision: began, change: "deleted", manager: "", isNamed: false });
+    }
+  }
+  return { subjects, stillThere: [...stillThere.values()] };
+}
+
+/** For a creation or an update that was selected as a part of a range. */
+function whyNotUndone({ key, revision, change }: SelectedChange, draft: Draft): string | undefined {
+  const entry = draft.backup.objects.entry(key, revision)!;
+  if (recordsAmong([entry]).length > 0) return "Helm's record of a release, which only Helm should change";
+  return change === "created" ? whyLeftToCluster(key, revision, draft) : undefined;
+}
+
+/** Deletions come last, so that nothing refers to their objects any more. */
+function inOrder(outcomes: readonly Outcome[]): Outcome[] {
+  // The sort is stable, and keeps the order of two steps on one object.
+  const sorted = outcomes.toSorted((a, b) => (a.name.key === b.name.key ? 0 : byApplyOrder(a.name, b.name)));
+  const isDeletion = ({ action }: Outcome): boolean => action === "delete";
+  return [...sorted.filter((one) => !isDeletion(one)), ...sorted.filter(isDeletion).reverse()];
+}
+
+function stepOf(outcome: Outcome): UndoStep {
+  const { name, action } = outcome;
+  const now = action === "create" ? undefined : outcome.now;
+  const target = action === "delete" ? undefined : action === "release" ? releasedVolume(outcome.now) : outcome.target;
+  const diff =
+    diffOfObjects(name.resource, now && contentOf(now), target && contentOf(target)) ||
+    "# No value changes. This restores only the record of earlier applies, on which the next apply depends.\n";
+  if (action === "release") return { ...name, action: "revert", fields: ["spec.claimRef.uid"], diff };
+  return { ...name, action, fields: "fields" in outcome ? outcome.fields.map(fieldText) : [], diff };
+}
