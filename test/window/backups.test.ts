@@ -357,7 +357,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await close(basename(path));
     });
 
-    test("by keyboard: the history of a dropped data directory shows two mistakes, and exports the state before", async () => {
+    test("by keyboard: the history of a dropped data directory shows two mistakes, exports the state before, and plans an undo", async () => {
       const changes = part("history-rows").getByRole("option");
       const exportBefore = (): Promise<void> =>
         page.getByRole("button", { name: "Export as before this..." }).press("Enter");
@@ -386,6 +386,25 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await exportBefore();
       await shows("backup-commands", "settings.yaml");
       expect((await save()).text).toContain("mode: good");
+
+      const undo = (): Promise<void> => page.getByRole("button", { name: "Undo this change..." }).press("Enter");
+      await undo();
+      await shows("undo-step", "mode: good");
+      await shows("undo-commands", /undo-\d+\.sh\s+--dry-run/);
+      await accessible();
+      expect(await window.saved(() => part("undo-save").press("Enter"))).toContain(
+        '"path":"/data/mode","value":"good"',
+      );
+      await page.keyboard.press("Escape");
+      await part("history-rows").press("End");
+      await shows("history-change", /^Created at revision 6/);
+      await undo();
+      await shows("undo-choice", "It was written again at revision");
+      expect(await part("undo-save").isDisabled()).toBe(true);
+      await page.getByRole("checkbox", { name: "Undo this too" }).press("Space");
+      await shows("undo-step", /Delete\s+configmaps\/settings/);
+      await accessible();
+      await page.keyboard.press("Escape");
       await close("Diagnosis");
       await close("etcd");
     });

@@ -5,7 +5,7 @@
  * - control-plane.png shows three control planes and two workers, while the pods of a new Deployment are scheduled.
  * - backups.png shows what fills the snapshot of a real cluster.
  * - diagnosis.png shows why a real cluster does not start after a power loss. It needs real etcd.
- * - history.png shows the sample of the guide "Undo a bad change", with the bad change selected.
+ * - history.png shows the sample of the guide "Undo a bad change", with the plan that undoes the bad change.
  */
 import { cpSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -114,8 +114,11 @@ async function history(page: Page, directory: string): Promise<void> {
   await changes
     .filter({ hasText: "settings" })
     .filter({ hasText: /changed/i })
+    .last()
     .click();
   await page.getByTestId("history-change").getByText("db.test").first().waitFor();
+  await page.getByRole("button", { name: "Undo this change..." }).click();
+  await page.getByTestId("undo-step").waitFor();
   await page.mouse.move(5, SIZE.height - 5);
 }
 

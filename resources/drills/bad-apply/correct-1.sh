@@ -1,4 +1,4 @@
-# title: Find the objects by their last-applied annotation, and run exactly the printed commands for each
+# title: Find the objects by their last-applied annotation, and export the earlier state of each
 cp -r /var/lib/etcd /tmp/data
 objects=$(kubectl -n shop get configmaps,secrets -o json |
   jq -r '.items[] | select(.metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]) | "\(.kind | ascii_downcase)/\(.metadata.name)"')

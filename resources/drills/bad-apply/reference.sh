@@ -4,19 +4,14 @@ cp -a /var/lib/etcd /root/etcd-copy
 quorum-lab backup history /root/etcd-copy -n shop
 # The diffs of the ConfigMap confirm it: that change introduced the staging database.
 quorum-lab backup history /root/etcd-copy -n shop configmap {{app}}-settings
-# The last good state is one revision before the first of the two changes. You can also read the number from the list.
-revision=$(quorum-lab backup history /root/etcd-copy -n shop --json |
-  jq '[.entries[] | select(.manager == "kubectl-client-side-apply")][0].revision - 1')
-# Export only these two objects as they were then. The command prints the next three steps.
-quorum-lab backup extract /root/etcd-copy -n shop configmap/{{app}}-settings secret/{{secret}}-login --revision $revision > export.yaml
-# Remove the fields that were added since, here `log-level`. `kubectl apply` removes only the fields in its own last-applied annotation.
-sed -n 's/^#undo //p' export.yaml | while IFS=/ read -r ns type name patch; do
-  [ -z "$(kubectl get --ignore-not-found -o name -n "$ns" "$type/$name")" ] ||
-    printf %s "$patch" | kubectl patch --type=merge --patch-file /dev/stdin -n "$ns" "$type/$name"
-done
-# Apply the good values. These are ordinary new writes, so nothing else goes back.
-kubectl apply -f export.yaml
-# kubectl now manages the repaired fields. Give them back to the pipeline, whose next apply would otherwise conflict.
-sed -n 's/^#field-managers //p' export.yaml | xargs -r -L 1 kubectl patch --type=merge
-# The copy and the export contain Secrets in plain text.
-rm -r /root/etcd-copy export.yaml
+# Take the revisions of the two changes. You can also read them from the list.
+changes=$(quorum-lab backup history /root/etcd-copy -n shop --json |
+  jq -r '.entries[] | select(.manager == "kubectl-client-side-apply") | "--change \(.revision)"')
+# Plan the undo of only these changes. The plan shows each field that goes back, and nothing changes yet.
+quorum-lab backup undo /root/etcd-copy $changes -o undo.sh
+# Let the API server try each step. A step would fail if its object had changed since the copy.
+sh undo.sh --dry-run
+# Revert the fields, and give them back to the pipeline. These are ordinary new writes, so nothing else goes back.
+sh undo.sh
+# The copy and the script contain Secrets in plain text.
+rm -r /root/etcd-copy undo.sh
