@@ -4,15 +4,13 @@
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { Daemon } from "../../programs/program.ts";
+import { SERVICE_PIDS } from "../../userland/process-ids.ts";
 import type { ProcessRow, ShellHost, ShellWorld } from "../../userland/world.ts";
 import { CronDaemon } from "./cron-daemon.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { DaemonProcess } from "./daemon-process.ts";
 import { ScriptService } from "./script-service.ts";
 import { type RunningService, type StartedAs } from "./service-runner.ts";
-
-const FIRST_PID = 600;
-const PIDS = 30_000;
 
 export interface HostScriptsOptions {
   readonly host: ShellHost;
@@ -108,7 +106,7 @@ export class HostScripts {
   }
 
   private pid(): number {
-    return FIRST_PID + (this.count++ % PIDS);
+    return SERVICE_PIDS.first + (this.count++ % SERVICE_PIDS.count);
   }
 
   private adopt(service: RunningService, command: string, user: string, ports: readonly number[] = []): RunningService {

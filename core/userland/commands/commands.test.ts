@@ -13,6 +13,10 @@ import { Arguments } from "../tools/text/getopt.ts";
 const world = smallWorld();
 afterAll(() => world.remove());
 
+it("a shell's PID cannot be that of a real process, such as a member", async () => {
+  expect(Number((await runLines(world, "echo $$")).out)).toBeGreaterThan(2 ** 22);
+});
+
 describe("systemctl and service", () => {
   it("stop and start a unit, and report its status", async () => {
     const ran = await runLines(

@@ -5,6 +5,7 @@
 import { pause } from "../../base/platform/pause.ts";
 import { asUser, currentUser, ROOT } from "../../base/platform/permissions/user.ts";
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
+import { FIRST_SHELL_PID } from "../process-ids.ts";
 import type { ShellHost } from "../world.ts";
 import { MemoryUsage } from "./memory-usage.ts";
 import { ShellError } from "./control-flow.ts";
@@ -276,7 +277,7 @@ export class Processes {
 
   constructor(private readonly host: ShellHost) {
     this.table = tables.get(host) ?? {
-      nextPid: 2001,
+      nextPid: FIRST_SHELL_PID,
       rows: new Map<number, ProcessRow>(),
       logins: new Set<Processes>(),
       exited: new Set<Processes>(),

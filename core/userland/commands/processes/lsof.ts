@@ -79,10 +79,10 @@ const lsof: ShellCommand = (io, shell) => {
   ];
   if (wish.idsOnly) io.stdout.write([...new Set(rows.map((row) => `${row.process.pid}\n`))].join(""));
   else if (rows.length > 0) {
-    io.stdout.write("COMMAND     PID USER   FD   TYPE DEVICE SIZE/OFF     NODE NAME\n");
+    io.stdout.write("COMMAND       PID USER   FD   TYPE DEVICE SIZE/OFF     NODE NAME\n");
     for (const { process, fd, type, size, node, name } of rows) {
       io.stdout.write(
-        `${programName(process).slice(0, 9).padEnd(9)} ${String(process.pid).padStart(5)} ${process.user.padEnd(5)} ${fd.padStart(4)}   ${type.padEnd(4)} ${(type === "IPv4" ? "0t0" : "254,1").padStart(6)} ${size.padStart(8)} ${node.padStart(8)} ${name}\n`,
+        `${programName(process).slice(0, 9).padEnd(9)} ${String(process.pid).padStart(7)} ${process.user.padEnd(5)} ${fd.padStart(4)}   ${type.padEnd(4)} ${(type === "IPv4" ? "0t0" : "254,1").padStart(6)} ${size.padStart(8)} ${node.padStart(8)} ${name}\n`,
       );
     }
   }
