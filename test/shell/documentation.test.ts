@@ -36,6 +36,8 @@ const pages: Readonly<Record<string, readonly PastedCommand[]>> = {
       `$ rev=$(ETCDCTL_API=3 etcdctl --endpoints=:2379 endpoint status --write-out="json" | egrep -o '"revision":[0-9]*' | egrep -o '[0-9].*')\n$ ETCDCTL_API=3 etcdctl compact $rev`,
       /compacted revision \d+|has been compacted/,
     ],
+    // A compaction deletes its records in the background, and a person types more slowly than that.
+    ["m4", "curl -s localhost:2379/metrics | grep ^etcd_debugging_mvcc_db_compaction_last", / [1-9]/, "eventually"],
     ["m4", "$ ETCDCTL_API=3 etcdctl defrag", "Finished defragmenting etcd member[127.0.0.1:2379]"],
     ["m4", "$ ETCDCTL_API=3 etcdctl alarm disarm", /alarm:NOSPACE/],
     ["m4", "$ ETCDCTL_API=3 etcdctl put newkey 123", "OK"],
