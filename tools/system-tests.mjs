@@ -5,7 +5,7 @@
 
 const MEMBER = ["member/", "peers/", "crash/", "hostile/", "simulation/", "fuzz/", "raft/"];
 const RECOVERY = ["backup/", "diagnosis/", "salvage/", "rehearsal/", "guides/", "guards/input-files"];
-const HISTORY = ["backup/history", "backup/recovery", "guides/undo-a-bad-change"];
+const HISTORY = ["backup/history", "backup/recovery", "backup/undo/", "guides/undo-a-bad-change"];
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
 const SYSTEM_TESTS = {

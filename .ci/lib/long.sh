@@ -180,6 +180,12 @@ long_salvage() {
   HISTORY_FROM=$from HISTORY_SEEDS=$count npm test -- core/recovery/history/history.test.ts
 }
 
+long_undo() {
+  needs everything
+  seed_range "$CI_SEED" 200
+  UNDO_FROM=$from UNDO_SEEDS=$count npm test -- test/backup/undo/oracle.e2e.test.ts
+}
+
 long_simulation() {
   needs project
   seed_range "$CI_SEED" 1000

@@ -44,6 +44,7 @@ const LINES = {
     quorum-lab backup get data key --revision 2 --older-snapshot ${outside}/db`,
   outsideOutput: `ln -s ${UP}${outside} out; ln -s ${UP}${outside}/new.db dangling
     quorum-lab salvage data -o out/new.db || quorum-lab salvage data -o dangling`,
+  outsideScript: "quorum-lab backup undo data --change 2 --delete-created -o out/undo.sh",
   variables: `gzip < 'a b.db' | TMPDIR=${outside} NODE_OPTIONS=--require=${outside}/code.js QUORUM_LAB_ROOT= quorum-lab backup check -`,
   unreadable: "sudo -u nobody quorum-lab diagnose /var/lib/etcd",
   unwritable:
@@ -101,6 +102,7 @@ describe.skipIf(missing.length > 0)(`quorum-lab on a host${needs}`, { timeout: 1
     expect(said.outsideLogs).toMatch(/exit 2\n$/);
     expect(said.outsideData).toMatch(/exit 1\n$/);
     expect(said.outsideOutput).toContain("no such file");
+    expect(said.outsideScript).toContain("cannot write out/undo.sh: no such file");
     expect(said.variables).toContain(`cannot unpack it in ${outside}: no such file`);
     expect(readdirSync(outside).sort()).toEqual(["code.js", "db", "etcd.log"]);
   });

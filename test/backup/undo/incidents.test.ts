@@ -181,6 +181,15 @@ describe.skipIf(!hasRealCluster)(`in a real cluster (${needsRealCluster})`, { ti
       expect(await shop.get("deployment web", ".spec.replicas")).toBe("4");
     });
 
+    it("of 0.5.0 are made harmless by the command in the changelog", async () => {
+      const shop = await incident();
+      const manifest = deployment("web:1");
+      await shop.apply({ ...manifest, spec: { ...manifest.spec, replicas: 4 } });
+      await shop.apply(manifest, "apply set-last-applied");
+      await shop.apply(manifest);
+      expect(await shop.get("deployment web", ".spec.replicas")).toBe("4");
+    });
+
     it.for(["extract", "undo"])("and of undo bring back the objects of a deleted definition: %s", async (kind) => {
       const shop = await incident();
       const { type, define, put } = customResources(shop);
