@@ -201,7 +201,10 @@ function footerOf(call: BackupCall, { entries, counted }: HistoryReport, view: H
   if (!call.flag("expand") && !view.namesObject && entries.some(({ cascade }) => cascade.length > 0))
     footer.push("--expand also lists the changes that followed from an entry.");
   if (view.withDiffs || entries.length === 0) return footer;
-  const example = entries.findLast(({ change }) => change !== "created") ?? entries.at(-1)!;
+  const example =
+    entries.findLast((one) => isDeletion(one) || (one.change === "changed" && !/^(kube-|$)/.test(one.manager))) ??
+    entries.findLast(({ change }) => change !== "created") ??
+    entries.at(-1)!;
   return [
     ...footer,
     "To see each version of an object, name the object. To plan the undo of a row, give its revision. For example:",

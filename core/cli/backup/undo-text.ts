@@ -24,7 +24,7 @@ export async function printPlan(call: BackupCall, plan: UndoPlan): Promise<void>
   const more = changes.length - CHANGES_MAX;
   await call.print(
     lines([
-      `Undo of ${plural(changes.length, "change")}:`,
+      `Selected ${plural(changes.length, "change")}:`,
       ...changes.slice(0, CHANGES_MAX).map(changeLine),
       ...(more > 0 ? [`  and ${formatCount(more)} more, up to revision ${changes.at(-1)!.revision}`] : []),
       "",
@@ -100,9 +100,9 @@ function openChoices(choices: readonly UndoChoice[]): string[] {
   const open = (...kinds: UndoChoice["kind"][]): string =>
     someOf([...new Set(choices.filter(({ kind, chosen }) => !chosen && kinds.includes(kind)).map(subjectOf))]);
   const notes = [
-    [open("conflict"), "Not undone, because of a later change"],
-    [open("immutable"), "Not undone, because a field is immutable"],
-    [open("destructive"), "Not undone, because that can destroy data"],
+    [open("conflict"), "Not wholly undone, because of a later change"],
+    [open("immutable"), "Not wholly undone, because a field is immutable"],
+    [open("destructive"), "Not wholly undone, because that can destroy data"],
     [open("creation"), "Not deleted, unless you add --delete-created"],
   ] as const;
   return notes.flatMap(([names, text]) => (names === "" ? [] : `${text}: ${names}.`));

@@ -1,5 +1,7 @@
 /** `quorum-lab backup undo`. */
+import { existsSync } from "node:fs";
 import { plural } from "../../base/text/numbers.ts";
+import { defaultScript } from "../../recovery/backup/index.ts";
 import { undoChanges, type UndoSelection } from "../../recovery/history/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
@@ -18,6 +20,8 @@ export const undo: BackupCommand = {
     if (plan.script !== null) saveScript(plan.script.file, script);
     if (call.json) await call.print(`${JSON.stringify(plan, null, 2)}\n`);
     else await printPlan(call, plan);
+    const stale = file ?? defaultScript(plan.changes[0]!.revision);
+    if (plan.script === null && existsSync(stale)) call.note(`warning: ${stale} is from an earlier plan.`);
     if (plan.unreadable === 0) return 0;
     call.note(
       `error: the plan lacks ${plural(plan.unreadable, "object")} that could not be decrypted or decoded, or whose value is unknown`,

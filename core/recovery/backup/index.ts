@@ -42,7 +42,7 @@ export type { KeySelection } from "./key-script/select.ts";
 // `backup undo`, for which the history module selects the changes.
 export { lastState } from "./extract/deletion.ts";
 export { changedApplyRecords } from "./undo/appliers.ts";
-export { planUndo, type Undo } from "./undo/index.ts";
+export { defaultScript, planUndo, type Undo } from "./undo/index.ts";
 export type { DescribeWrite } from "./fields/writes.ts";
 export type { SelectedChange, UndoRequest } from "./undo/request.ts";
 export { SCRIPT_START } from "./undo/script-header.ts";

@@ -155,6 +155,22 @@ describe("a deletion", () => {
     for (const revision of [9, 13]) expect((await plan(writes, revision)).steps).toEqual(["create taken", "create w"]);
   });
 
+  it("comes back with a Service's manual Endpoints, and with a ServiceAccount's token", async () => {
+    const annotations = { "kubernetes.io/service-account.name": "a" };
+    const token = { type: "kubernetes.io/service-account-token", metadata: { annotations } };
+    const kinds = ["Service", "Endpoints", "ServiceAccount", "Secret"] as const;
+    const writes = [
+      ...kinds.map((kind) => put(kind, "app/a", kind === "Secret" ? token : {})),
+      ...kinds.map((kind) => remove(kind, "app/a")),
+    ];
+    const resources = async (revision: number) =>
+      (await plan(writes, revision)).plan.steps.map(({ resource }) => resource);
+    expect([await resources(9), await resources(11)]).toEqual([
+      ["services", "endpoints"],
+      ["serviceaccounts", "secrets"],
+    ]);
+  });
+
   it("stays if its namespace was deleted later, unless that is chosen", async () => {
     const writes = [settings({}), remove("ConfigMap", "app/settings"), remove("Namespace", "app")];
     expect(await plan(writes, 6)).toMatchObject({ steps: [], choices: ["conflict app/configmaps/settings"] });

@@ -265,6 +265,30 @@ describe.skipIf(!hasRealCluster)(`in a real cluster (${needsRealCluster})`, { ti
       expect(await shop.get("cm a b c", ".items[*].data.x")).toBe("newer newer 1");
     });
 
+    it("reverts a cordon and taints, and keeps a later taint and that of the node controller", async () => {
+      const shop = await incident();
+      await shop.apply({ apiVersion: "v1", kind: "Node", metadata: { name: "n1" } }, "create");
+      await shop.sh("k taint node n1 gpu=1:NoSchedule");
+      const change = await shop.mistake("k cordon n1; k taint node n1 gpu-; k taint node n1 oops=1:NoExecute");
+      await shop.sh("k taint node n1 good=1:PreferNoSchedule");
+      await succeeds(await shop.undo(`${change} node n1`));
+      const keys = (await shop.get("node n1", ".spec.unschedulable}{.spec.taints[*].key")).split(" ");
+      expect(keys.sort()).toEqual(["good", "gpu", "node.kubernetes.io/not-ready"]);
+      await shop.sh("k delete node n1");
+    });
+
+    it("gives a Service its addresses back, unless another Service has them by now", async () => {
+      const shop = await incident();
+      await shop.sh("for n in a b; do k create service nodeport $n --tcp 80; done");
+      const addresses = (name: string) => shop.get(`service ${name}`, ".spec.clusterIP} {.spec.ports[0].nodePort");
+      const [a, b] = [await addresses("a"), await addresses("b")];
+      const plan = await shop.undo(`${await shop.mistake("k delete service a b")} -n ${shop.ns}`);
+      await shop.sh(`k create service nodeport c --tcp 80 --node-port ${b.split(" ")[1]}`);
+      expect(await succeeds(plan)).toMatch(/services\/a .*: created\nservices\/b .*: created with new addresses/);
+      expect(await succeeds(plan)).not.toContain("created");
+      expect(await addresses("a")).toBe(a);
+    });
+
     it("refuses another cluster", async () => {
       const shop = await incident();
       await shop.sh("k create configmap a");

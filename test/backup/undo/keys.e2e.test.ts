@@ -36,7 +36,7 @@ describe.skipIf(!havePeers)(`an undo of keys (${needsPeers})`, () => {
     const broken = await contents();
     expect((await script("--dry-run")).stdout).toContain("the comparisons hold");
     expect(await contents()).toBe(broken);
-    expect([(await script()).code, (await script()).stdout]).toEqual([0, expect.stringContaining("already done")]);
+    expect([(await script()).code, (await script()).stdout]).toEqual([0, expect.stringContaining("already reverted")]);
     expect(await contents()).toBe(`/a/"$(x)' y it's é /a/1 good /b good /c later`);
     expect((await script("--take-back")).code).toBe(0);
     expect(await contents()).toBe(broken);

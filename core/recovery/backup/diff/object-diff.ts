@@ -43,10 +43,15 @@ function yamlDiff(resource: string, old: Side | undefined, next: Side | undefine
 }
 
 /** A unified diff of two versions' YAML, with the values of a Secret masked. */
-export function diffOfObjects(resource: string, before: KubeObject | undefined, after: KubeObject | undefined): string {
+export function diffOfObjects(
+  resource: string,
+  before: KubeObject | undefined,
+  after: KubeObject | undefined,
+  labels: readonly [string, string] = ["before", "after"],
+): string {
   if (resource === "secrets" && [before, after].some((object) => object !== undefined && !isMaskable(object)))
     return "# The value is not a valid Secret, and is not shown.\n";
-  return unifiedDiff(maskedYaml(before, after, "before"), maskedYaml(after, before, "after"));
+  return unifiedDiff(maskedYaml(before, after, labels[0]), maskedYaml(after, before, labels[1]));
 }
 
 /** As `kubectl diff` masks a Secret: a value that differs is "*** (before)" and "*** (after)". */

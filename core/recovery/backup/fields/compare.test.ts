@@ -70,3 +70,13 @@ it.each([
 ])("a list that went from %s to %s and is %s now becomes %s", (before, after, now, result) => {
   expect(revertInList([...before], [...after], [...now])?.join("")).toBe(result);
 });
+
+it("a list item that both writes changed is merged by its fields, unless they changed the same field", () => {
+  const rule = (host: string, ...paths: string[]) => ({ host, http: { paths } });
+  const [before, after] = [[rule("prod", "/")], [rule("staging", "/")]];
+  expect(revertInList(before, after, [rule("staging", "/", "/api"), rule("new")])).toEqual([
+    rule("prod", "/", "/api"),
+    rule("new"),
+  ]);
+  expect(revertInList(before, after, [rule("other", "/")])).toBeUndefined();
+});

@@ -6,6 +6,9 @@ import { isPlainObject, type JsonMap, sameJson } from "../../../kubernetes/serve
 
 export type FieldPath = readonly string[];
 
+/** The second is that of a taint. */
+const IDENTITIES = [["name"], ["effect", "key"]];
+
 export const pathOf = (...names: readonly string[]): FieldPath => names.map((name) => `f:${name}`);
 
 export const startsWith = (path: FieldPath, start: FieldPath): boolean => start.every((step, at) => path[at] === step);
@@ -43,21 +46,28 @@ export function indexOfItem(list: readonly unknown[], step: string): number {
 
 /**
  * The steps to the items of two versions of a list. A list that its schema treats as a whole, such as a binding's
- * subjects or a definition's versions, is still compared by item if its items have distinct names.
+ * subjects or a definition's versions, is still compared by item if one of `IDENTITIES` tells its items apart.
  * @returns undefined if the items have no identity
  */
 export function itemSteps(
   lists: readonly [readonly unknown[], readonly unknown[]],
   schema: Schema | undefined,
 ): [string[], string[]] | undefined {
-  const stepOf = (item: unknown): string | undefined => {
-    if (schema?.kind === "list" && schema.list !== "atomic") return stepTo(item, schema);
-    const name = childOf(item, "f:name");
-    return typeof name === "string" ? `k:${jsonText({ name })}` : undefined;
-  };
-  const steps = lists.map((list) => list.map(stepOf));
-  const areDistinct = steps.every((list) => !list.includes(undefined) && new Set(list).size === list.length);
-  return areDistinct ? (steps as [string[], string[]]) : undefined;
+  const byKeys =
+    (names: readonly string[]) =>
+    (item: unknown): string | undefined => {
+      const keys = names.map((name) => [name, childOf(item, `f:${name}`)] as const);
+      return keys.every(([, value]) => typeof value === "string")
+        ? `k:${jsonText(Object.fromEntries(keys))}`
+        : undefined;
+    };
+  const isKeyed = schema?.kind === "list" && schema.list !== "atomic";
+  for (const stepOf of isKeyed ? [(item: unknown) => stepTo(item, schema)] : IDENTITIES.map(byKeys)) {
+    const steps = lists.map((list) => list.map(stepOf));
+    if (steps.every((list) => !list.includes(undefined) && new Set(list).size === list.length))
+      return steps as [string[], string[]];
+  }
+  return undefined;
 }
 
 export function schemaAt(schema: Schema | undefined, step: string): Schema | undefined {

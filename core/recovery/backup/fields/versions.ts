@@ -8,6 +8,9 @@ import { removeBookkeeping } from "../extract/clean.ts";
 import type { ObjectStore, Reading } from "../objects/object-store.ts";
 import { changedFields, type Field } from "./compare.ts";
 
+const CONDITION_TAINTS =
+  /^node\.kubernetes\.io\/(not-ready|unreachable|unschedulable|network-unavailable|\w+-pressure)$/;
+
 /** undefined: the object did not exist */
 export interface ObjectWrite {
   readonly revision: number;
@@ -85,7 +88,10 @@ function schemaFor(objects: ObjectStore, key: string, object: KubeObject): Schem
 export function contentOf(object: KubeObject): KubeObject {
   const copy = { ...object, metadata: structuredClone({ ...object.metadata, managedFields: [] }) };
   removeBookkeeping(copy);
-  return copy;
+  if (copy.kind !== "Node" || copy.apiVersion !== "v1") return copy;
+  // The node controller derives these from the node's conditions, and from spec.unschedulable.
+  const taints = listAt(copy, "spec.taints").filter((taint) => !CONDITION_TAINTS.test(textAt(taint, "key")));
+  return { ...copy, spec: { ...(object["spec"] as object), taints: taints.length > 0 ? taints : undefined } };
 }
 
 export function changedContent(before: KubeObject, after: KubeObject, schema: Schema): Field[] {

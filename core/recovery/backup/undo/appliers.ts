@@ -1,5 +1,6 @@
 /** What an object shows about the manifests that were applied to it, on the client or on the server. */
 import type { KubeObject, ManagedFieldsEntry } from "../../../kubernetes/schema/index.ts";
+import { fromFieldsV1, stepsOf } from "../../../kubernetes/schema/field-set.ts";
 import { isPlainObject, sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
 import { LAST_APPLIED } from "../extract/clean.ts";
 import { type Field, readField } from "../fields/compare.ts";
@@ -39,11 +40,18 @@ export function owns({ fieldsV1 }: ManagedFieldsEntry, path: FieldPath): boolean
   return node !== undefined;
 }
 
-/** The managers whose server-side apply made this write. The time of a manager changes only when it writes. */
+/** The managers whose server-side apply made this write. */
 export function appliersIn({ before, after }: ObjectWrite): ManagedFieldsEntry[] {
-  const isUnchanged = ({ manager, time }: ManagedFieldsEntry): boolean =>
-    managersOf(before).some((one) => isApplier(one) && one.manager === manager && one.time === time);
-  return managersOf(after).filter((one) => isApplier(one) && !isUnchanged(one));
+  return managersOf(after).filter((entry) => {
+    if (!isApplier(entry)) return false;
+    const old = managersOf(before).find((one) => isApplier(one) && one.manager === entry.manager);
+    if (old === undefined || old.time !== entry.time) return true;
+    // The time changes only with a value. Other writes take a field from a manager only by changing that field.
+    const dropped = [...fromFieldsV1(old.fieldsV1).minus(fromFieldsV1(entry.fieldsV1)).paths].map(stepsOf);
+    return dropped.some(
+      (path) => valueAt(after, path) !== undefined && sameJson(valueAt(before, path), valueAt(after, path)),
+    );
+  });
 }
 
 /** Whether the manifest of the last client-side apply has the field. */

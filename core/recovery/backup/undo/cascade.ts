@@ -20,7 +20,7 @@ export async function takenBy(name: BackupObjectName, revision: number, draft: D
   const uidOf = ({ record }: ObjectEntry): string => textAt(objects.readStored(record).object, "metadata.uid");
   const gone = new Set([uidOf(objects.entry(name.key, revision - 1)!)]);
   // Owners come before what they own.
-  return held.flatMap((entry) => {
+  const owned = held.flatMap((entry) => {
     const state = lastState(draft.backup, entry.key, endOf(entry, draft))!;
     if (state.began > 0 && state.began < revision) return [];
     const { object } = objects.readStored(state.entry.record);
@@ -33,6 +33,27 @@ export async function takenBy(name: BackupObjectName, revision: number, draft: D
     if (!isInside && !wasOwned && object !== undefined) return [];
     gone.add(uidOf(entry));
     return { entry, began: state.began || undefined };
+  });
+  const companions = companionsOf(name, revision - 1, draft).map((entry) => ({
+    entry,
+    began: lastState(draft.backup, entry.key, endOf(entry, draft))!.began || undefined,
+  }));
+  return [...owned, ...companions];
+}
+
+/** Kubernetes deletes these with a Service or a ServiceAccount, although they have no owner reference. */
+function companionsOf(
+  { resource, namespace, name }: BackupObjectName,
+  revision: number,
+  { backup }: Draft,
+): ObjectEntry[] {
+  const { objects } = backup;
+  if (resource === "services") return objects.list("endpoints", { namespace, name, revision });
+  if (resource !== "serviceaccounts") return [];
+  return objects.list("secrets", { namespace, revision }).filter(({ record }) => {
+    const { object } = objects.readStored(record);
+    const account = object?.metadata.annotations?.["kubernetes.io/service-account.name"];
+    return object?.["type"] === "kubernetes.io/service-account-token" && account === name;
   });
 }
 

@@ -25,6 +25,8 @@ export interface Undo {
   readonly script: string;
 }
 
+export const defaultScript = (revision: number): string => `undo-${revision}.sh`;
+
 /** @throws BackupError if a choice is not in the plan; the signal's reason */
 export async function planUndo(backup: Backup, request: UndoRequest): Promise<Undo> {
   const draft = new Draft(backup, request);
@@ -33,7 +35,7 @@ export async function planUndo(backup: Backup, request: UndoRequest): Promise<Un
   if (ofObjects.length > 0)
     for (const change of changes) if (change.resource === "") draft.leaveAlone(change, "not a Kubernetes object");
   const { steps, script } = ofObjects.length > 0 ? await planObjects(ofObjects, draft) : await planKeys(changes, draft);
-  const file = request.file ?? `undo-${changes[0]!.revision}.sh`;
+  const file = request.file ?? defaultScript(changes[0]!.revision);
   const apply = `sh ${argument(file)}`;
   const commands = { file, dryRun: `${apply} --dry-run`, apply, takeBack: `${apply} --take-back` };
   const plan = { ...draft.finish(steps), script: steps.length === 0 ? null : commands };
@@ -125,7 +127,7 @@ function stepOf(outcome: Outcome): UndoStep {
   const now = action === "create" ? undefined : outcome.now;
   const target = action === "delete" ? undefined : action === "release" ? releasedVolume(outcome.now) : outcome.target;
   const diff =
-    diffOfObjects(name.resource, now && contentOf(now), target && contentOf(target)) ||
+    diffOfObjects(name.resource, now && contentOf(now), target && contentOf(target), ["now", "reverted"]) ||
     "# No value changes. This restores only the record of earlier applies, on which the next apply depends.\n";
   if (action === "release") return { ...name, action: "revert", fields: ["spec.claimRef.uid"], diff };
   return { ...name, action, fields: "fields" in outcome ? outcome.fields.map(fieldText) : [], diff };

@@ -17,12 +17,12 @@ import type { SelectedChange } from "./request.ts";
 import { shortened } from "./revert.ts";
 import { scriptHeader } from "./script-header.ts";
 
-const FUNCTIONS = String.raw`dry= back= failures=0
+const FUNCTIONS = String.raw`dry= back= failures=0 result_text=reverted
 for argument in "$@"; do
   shift
   case $argument in
     --dry-run) dry=yes ;;
-    --take-back) back=yes ;;
+    --take-back) back=yes result_text="taken back" ;;
     *) set -- "$@" "$argument" ;;
   esac
 done
@@ -39,10 +39,10 @@ step() {
   [ -z "$dry" ] || requests=
   output=$(txn "$expected$nl$requests" "$@") || { fail "etcdctl failed"; return; }
   case $output in
-    SUCCESS*) if [ -n "$dry" ]; then say "the comparisons hold (dry run)"; else say "done"; fi ;;
+    SUCCESS*) if [ -n "$dry" ]; then say "the comparisons hold (dry run)"; else say "$result_text"; fi ;;
     FAILURE*)
       case $(txn "$result$nl" "$@") in
-        SUCCESS*) say "already done" ;;
+        SUCCESS*) say "already $result_text" ;;
         *) fail "a key has changed since the copy, so none of these is written. Plan the undo again with a new copy." ;;
       esac ;;
     *) fail "etcdctl printed neither SUCCESS nor FAILURE. Do not change its output format." ;;

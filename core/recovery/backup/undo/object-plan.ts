@@ -1,8 +1,10 @@
 /** Decides what becomes of one object, from its selected changes and from all its other writes since. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
+import { nameOf } from "../../findings/index.ts";
 import type { KubeObject, Schema } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { appliedChanges } from "../extract/later-changes.ts";
+import type { Topic } from "../extract/notes.ts";
 import type { Field } from "../fields/compare.ts";
 import { changedContent, type ObjectWrite, versionsSince } from "../fields/versions.ts";
 import { changedApplyRecords, managersOf, owns } from "./appliers.ts";
@@ -16,6 +18,9 @@ import { type Revert, revertWrite } from "./revert.ts";
 
 /** K3s runs all these components in one program. */
 const CONTROLLERS = /^(kube-(controller-manager|scheduler|apiserver)|kubelet|k3s)$/;
+
+const BY_CONTROLLERS: Topic = (list) =>
+  `The writes of Kubernetes' controllers to these are left to those controllers: ${list}.`;
 
 export type Selected = Pick<SelectedChange, "revision" | "change" | "manager" | "isNamed">;
 
@@ -93,8 +98,9 @@ class ObjectPlan {
     const [before, after] = [write.before!, write.after!];
     const { manager, isNamed } = this.selected.get(write.revision)!;
     const fields = changedContent(before, after, this.schema);
-    if (!isNamed && isByController(manager, write, fields)) return undefined;
-    return { name: this.name, before, after, fields, later: this.laterThan(write) };
+    if (!isNamed && isByController(manager, write, fields))
+      return void this.draft.notes.within(this.name.namespace).about(BY_CONTROLLERS, nameOf(this.name));
+    return { name: this.name, before, after, now: this.now, fields, later: this.laterThan(write) };
   }
 
   /** The object was deleted and then created again, which together is a change of its fields. */
@@ -115,7 +121,7 @@ class ObjectPlan {
       fields.length === 0 ||
       this.selected.has(creation.revision) ||
       draft.offer(name, { kind: "conflict", field: "", reason });
-    if (isWanted) return { name, before, after, fields, later: this.laterThan(creation) };
+    if (isWanted) return { name, before, after, now: this.now, fields, later: this.laterThan(creation) };
     draft.notes.add(
       `${subjectOf(name)} was deleted and created again. If both were a part of the mistake, add --change ${creation.revision}.`,
     );

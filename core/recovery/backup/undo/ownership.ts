@@ -91,11 +91,14 @@ export function handOver(from: KubeObject, to: KubeObject): { tests: Operation[]
     const isAffected = changedIn(next).size + old.minus(next).size + next.minus(old).size > 0;
     return isAffected ? [{ ...entry, fieldsV1: toFieldsV1(next) }] : [];
   });
-  // An apply of any manager may have dropped a field that it shares with one of these.
+  // An apply that drops a shared field changes no value, and so it does not change its manager's time either.
+  const endsSharing = [...appliers.keys()].some((id) => {
+    const lost = setOf(from, id).minus(setOf(to, id));
+    return lost.size > changedIn(lost).size;
+  });
+  const tested = ["manager", "time", ...(endsSharing ? (["fieldsV1"] as const) : [])] as const;
   const tests = (entries.length === 0 ? [] : managersOf(from)).flatMap((one, index) =>
-    (isApplier(one) ? (["manager", "time"] as const) : []).map((field) =>
-      testOf(`/metadata/managedFields/${index}/${field}`, one[field]),
-    ),
+    (isApplier(one) ? tested : []).map((field) => testOf(`/metadata/managedFields/${index}/${field}`, one[field])),
   );
   // The entries of other managers may have grown since the copy, so the undo keeps their fields. The effect is the same.
   const own: ManagedFieldsEntry = { manager: FIELD_MANAGER, operation: "Update", apiVersion: to.apiVersion };

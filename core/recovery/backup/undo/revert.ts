@@ -18,7 +18,9 @@ export interface Revert {
   readonly name: BackupObjectName;
   readonly before: KubeObject;
   readonly after: KubeObject;
-  /** in which the two differ */
+  /** at the end of the history */
+  readonly now: KubeObject | undefined;
+  /** in which `before` and `after` differ */
   readonly fields: readonly Field[];
   /** the writes since then that are not undone, oldest first */
   readonly later: readonly ObjectWrite[];
@@ -51,10 +53,12 @@ function revertField(target: KubeObject, field: Field, { name, later, ...write }
   const isHidden = isSecret(target) && !PUBLIC_IN_SECRETS.some((start) => startsWith(field.path, start));
   const show = (value: unknown, label: string): string | null =>
     value === undefined ? null : isHidden ? `${MASK} (${label})` : valueText(value, field);
+  // Another selected write may already have been taken out of `target`.
+  const newest = readField(write.now, field);
   const values = {
     before: show(before, "before"),
     after: show(after, "after"),
-    now: show(now, sameJson(now, after) ? "after" : "now"),
+    now: show(newest, sameJson(newest, after) ? "after" : "now"),
   };
   const reason =
     confirmed === touched

@@ -40,12 +40,12 @@ cluster() {
   if ! uid=$(field '{.metadata.uid}' 2>&1); then
     case $uid in
       *Forbidden*) say "not checked whether it is the cluster of the copy, because you cannot read kube-system" ;;
-      *) fail "$uid"; finish ;;
+      *) fail "$uid"; exit 1 ;;
     esac
   else
     case $uid in
       *"$1"*) ;;
-      *) fail "kubectl does not point to the cluster of the copy. Set KUBECONFIG, or add --context NAME."; finish ;;
+      *) fail "kubectl does not point to the cluster of the copy. Set KUBECONFIG, or add --context NAME."; exit 1 ;;
     esac
   fi
 }
@@ -54,29 +54,30 @@ cluster() {
 revert() {
   case $dry$restored in --dry-run*"<$namespace/$object>"*) say "not checked, because it does not exist yet"; return ;; esac
   if output=$(patch json "[$1,$2]" $dry); then
-    if [ -n "$dry" ]; then did "$5"
-    elif ! holds "$3"; then fail "the API server accepted the patch, but a webhook or a controller has set other values"
-    elif [ -n "$4" ] && ! output=$(patch json "[$3,$4]"); then
-      fail "it is $5, but the next server-side apply may conflict with ${FIELD_MANAGER}: $output"
-    else did "$5"
-    fi
+    did "$5"
+    [ -z "$dry" ] || return 0
+    holds "$3" || say "CHECK IT: a webhook or a controller has already changed these fields again" >&2
+    [ -z "$4" ] || output=$(patch json "[$4]") ||
+      fail "its fields are not back with their managers, so the next server-side apply may conflict: $output"
   elif holds "$3"; then say "already $5"
   elif holds "" && ! holds "$1"; then fail "$moved_on"
   else fail "$output"
   fi
 }
 
-# The object; the patch with its last-applied annotation and its managers; and "needed" if any object of that name will do.
+# The object; the patch with its last-applied annotation and its managers; "needed" if any object of that name will do;
+# and for a Service, the object with its earlier addresses, which another Service may have by now.
 create() {
-  if output=$(send "$1" $dry); then
+  result=created
+  if { [ -n "$4" ] && output=$(send "$4" $dry); } || { result="created${DOLLAR}{4:+ with new addresses}"; output=$(send "$1" $dry); }; then
     if [ -z "$dry" ] && [ -n "$2" ] && ! output=$(patch merge "$2"); then
       fail "it is created, but the next apply may keep removed fields or conflict: $output"
-    else did created
+    else did "$result"
     fi
   elif state=$(field '{.metadata.name}/{.metadata.deletionTimestamp}' 2> /dev/null) && [ -n "$state" ]; then
     case $state in */?*) fail "its deletion has not finished. Run the script again when it is gone."; return ;; esac
     [ "$3" = needed ] && { say "already exists"; return; }
-    case $(patch merge "$1" --dry-run=server) in
+    case $(patch merge "$1" --dry-run=server; [ -z "$4" ] || patch merge "$4" --dry-run=server) in
       *"(no change)"*) say "already exists" ;;
       *) fail "it exists again, with other content, so it is left as it is"; return ;;
     esac

@@ -7,7 +7,7 @@ import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { at, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { typeIn } from "../extract/comment.ts";
-import { addressesIn, noteLoadBalancer, settleAddresses } from "../extract/addresses.ts";
+import { noteLoadBalancer, settleAddresses } from "../extract/addresses.ts";
 import { clean, LAST_APPLIED, remove } from "../extract/clean.ts";
 import { managersToRestore } from "../extract/field-managers.ts";
 import { Notes, someOf } from "../extract/notes.ts";
@@ -31,10 +31,7 @@ export function kubectlScript(outcomes: readonly Outcome[], draft: Draft): strin
       "The script cannot check that kubectl points to the right cluster, because kube-system is not readable in the copy.",
     );
   const creations = outcomes.filter((one) => one.action === "create");
-  const addresses = new Set(
-    creations.flatMap(({ name, target }) => (name.resource === "services" ? [] : addressesIn(target))),
-  );
-  const forward = outcomes.flatMap((outcome) => stepLines(outcome, addresses, draft));
+  const forward = outcomes.flatMap((outcome) => stepLines(outcome, draft));
   return [
     scriptHeader(draft, "Nothing that has changed since the copy is overwritten."),
     SCRIPT_FUNCTIONS,
@@ -73,7 +70,7 @@ function on(name: BackupObjectName, { apiVersion }: KubeObject, detail = ""): st
   );
 }
 
-function stepLines(outcome: Outcome, addresses: ReadonlySet<string>, draft: Draft): string[] {
+function stepLines(outcome: Outcome, draft: Draft): string[] {
   const { name } = outcome;
   switch (outcome.action) {
     case "revert":
@@ -88,8 +85,11 @@ function stepLines(outcome: Outcome, addresses: ReadonlySet<string>, draft: Draf
       const notes = draft.notes.within(name.namespace);
       const object = structuredClone(outcome.target);
       noteLoadBalancer(nameOf(name), object, notes);
-      if (name.resource === "services") settleAddresses(object, addresses, notes);
+      const isService = name.resource === "services";
+      const [withAddresses] = isService ? createArguments(name, structuredClone(object)) : [];
+      if (isService) settleAddresses(object, new Set(), new Notes());
       const args = [...createArguments(name, object, notes), outcome.isDependency === true ? "needed" : ""];
+      if (withAddresses !== undefined && withAddresses !== args[0]) args.push(withAddresses);
       // Without its namespace or definition, every later step would fail or mislead.
       const lines = [on(name, object), `${call("create", ...args)}${isContainer(name) ? " || finish" : ""}`];
       return name.resource === DEFINITIONS ? [...lines, call("served", name.name.split(".")[0]!)] : lines;
