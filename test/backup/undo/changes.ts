@@ -10,6 +10,7 @@ import {
   DEFINITION,
   LOGIN,
   NAMESPACE,
+  type Json,
   type Objects,
   OTHER_DB,
   ROLE,
@@ -34,11 +35,11 @@ export interface Change {
   readonly releasesVolumes?: true;
 }
 
-type Edit = (object: any) => unknown;
+type Edit = (object: Json) => unknown;
 
 const EDITABLE = [SETTINGS, LOGIN, WEB, WEB, STORE, SERVICE, ROLE, BINDING, DB, OTHER_DB, DEFINITION];
-const container = (object: any): any => object.spec.template.spec.containers[0];
-const properties = (object: any): any => object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties;
+const container = (object: Json): Json => object.spec.template.spec.containers[0];
+const properties = (object: Json): Json => object.spec.versions[0].schema.openAPIV3Schema.properties.spec.properties;
 
 export class Changes {
   private count = 1;
@@ -157,7 +158,7 @@ export class Changes {
       [DEFINITION]: [
         (one) => (properties(one)[value] = { type: "string" }),
         (one) => (properties(one).size.description = value),
-        ...(mayPrune ? [(one: any) => delete properties(one).spare] : []),
+        ...(mayPrune ? [(one: Json) => delete properties(one).spare] : []),
       ],
     };
     const label = this.pick(["team", value]);
@@ -259,7 +260,7 @@ export class Changes {
   }
 }
 
-function mergePatch(from: any, to: any): unknown {
+function mergePatch(from: Json, to: Json): unknown {
   if (JSON.stringify(from) === JSON.stringify(to)) return undefined;
   const isMap = (value: unknown): boolean => typeof value === "object" && value !== null && !Array.isArray(value);
   if (!isMap(from) || !isMap(to)) return to ?? null;

@@ -49,7 +49,7 @@ describe.skipIf(!hasRealCluster)(`an undo in a real cluster (${needsRealCluster}
         const result = await trial.undoAndCompare();
         results[result] = (results[result] ?? 0) + 1;
       });
-      console.log(`Seeds ${first} to ${last}:`, JSON.stringify(results));
+      process.stdout.write(`Seeds ${first} to ${last}: ${JSON.stringify(results)}\n`);
       if (failures.length > 0) expect.fail(failures.join("\n\n"));
     },
   );

@@ -8,14 +8,26 @@ import type { UndoPlan } from "../../../core/contract/backup-undo.ts";
 import { PATIENCE } from "../real-cluster.ts";
 import { type Change, Changes } from "./changes.ts";
 import type { UndoCluster } from "./cluster.ts";
-import { CLAIM, DB, DEFINITION, NAMESPACE, NS, type Objects, OTHER_DB, teamManifests, Twin, VOLUME } from "./twins.ts";
+import {
+  CLAIM,
+  DB,
+  DEFINITION,
+  NAMESPACE,
+  NS,
+  type Json,
+  type Objects,
+  OTHER_DB,
+  teamManifests,
+  Twin,
+  VOLUME,
+} from "./twins.ts";
 
 /** "ID FIELD", with a list's items by name where they have one. A missing object has the field "". */
-export function differences(a: Objects, b: Objects): string[] {
-  const leaves = (value: any, path: string): [string, string][] => {
+function differences(a: Objects, b: Objects): string[] {
+  const leaves = (value: Json, path: string): [string, string][] => {
     if (typeof value !== "object" || value === null) return [[path, JSON.stringify(value)]];
     if (!Array.isArray(value)) return Object.entries(value).flatMap(([name, one]) => leaves(one, `${path}.${name}`));
-    const label = (item: any): string | undefined =>
+    const label = (item: Json): string | undefined =>
       item.port ? `port=${item.port},protocol=TCP` : item.name && `name=${item.name}`;
     if (!value.every(label)) return [[path, JSON.stringify(value)]];
     return value.flatMap((item) => leaves(item, `${path}[${label(item)}]`));

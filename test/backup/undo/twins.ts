@@ -9,8 +9,10 @@ import type { PatchType, UndoCluster } from "./cluster.ts";
 export const NS = "xnsx";
 const RBAC = "rbac.authorization.k8s.io";
 
+/** Of any shape, as JSON.parse returns it. */
+export type Json = ReturnType<typeof JSON.parse>;
 /** By ID, which is TYPE/NAME as a plan prints it. */
-export type Objects = Record<string, any>;
+export type Objects = Record<string, Json>;
 
 export const SETTINGS = "configmaps/settings";
 export const LOGIN = "secrets/login";
@@ -161,7 +163,7 @@ export class Twin {
     );
   }
 
-  async get(id: string): Promise<any> {
+  async get(id: string): Promise<Json> {
     const { ok, body } = await this.cluster.send("GET", this.url(id));
     return ok ? body : undefined;
   }
@@ -195,7 +197,7 @@ export class Twin {
       .join("\n");
     const args = ["-n", this.namespace, "apply", "--validate=false", "--openapi-patch=false", "-o", "name", "-f", "-"];
     const { stdout } = await this.cluster.kubectl(args, { input }).catch((failure: { stdout: string }) => failure);
-    const isApplied = ([id, { kind }]: [string, any]): boolean =>
+    const isApplied = ([id, { kind }]: [string, Json]): boolean =>
       new RegExp(`^${kind.toLowerCase()}\\b.*/${this.real(id.split("/")[1]!)}$`, "m").test(stdout);
     return Object.entries(objects).flatMap((entry) => (isApplied(entry) ? [] : entry[0]));
   }

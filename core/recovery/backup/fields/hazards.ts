@@ -11,7 +11,7 @@ import { DEFINITIONS } from "../objects/resources.ts";
 import type { Field } from "./compare.ts";
 import { childOf, type FieldPath, pathOf, pathText, startsWith, valueAt } from "./path.ts";
 
-export const CLAIM_REF = pathOf("spec", "claimRef");
+const CLAIM_REF = pathOf("spec", "claimRef");
 export const RECLAIM_POLICY = pathOf("spec", "persistentVolumeReclaimPolicy");
 const OWNERS = pathOf("metadata", "ownerReferences");
 const SCALE = [pathOf("spec", "replicas"), pathOf("spec", "ordinals")];

@@ -15,7 +15,7 @@ export const isApplier = ({ operation, subresource }: ManagedFieldsEntry): boole
 export const managersOf = (object: KubeObject | undefined): readonly ManagedFieldsEntry[] =>
   object?.metadata.managedFields ?? [];
 
-export const MANAGERS_FIELD: Field = { path: pathOf("metadata", "managedFields"), anchor: 1 };
+const MANAGERS_FIELD: Field = { path: pathOf("metadata", "managedFields"), anchor: 1 };
 
 /** Those of the two records of earlier applies in which the versions differ. The next apply depends on these records. */
 export function changedApplyRecords(before: KubeObject, after: KubeObject): Field[] {
