@@ -228,12 +228,27 @@ describe("what can destroy data needs its own ID", () => {
       "data of the volume pv is deleted",
     ],
     ["a created namespace", [put("Namespace", "new")], "namespaces/new", "after the copy goes too"],
-  ])("%s", async (_, writes, id, reason) => {
+  ])("%s", async (_, writes, field, reason) => {
+    const id = `${field}:data-loss`;
     const revision = 4 + writes.length;
     const offered = await plan(writes, revision, { deleteCreated: true });
     expect(offered).toMatchObject({ steps: [], choices: [`destructive ${id}`], text: expect.stringContaining(reason) });
     await expect(plan(writes, revision, { force: [`${id.split(":")[0]}:*`] })).rejects.toThrow("no choice");
     expect((await plan(writes, revision, { force: [id] })).steps).toHaveLength(1);
+  });
+
+  it("also if a conflict in the same field is chosen", async () => {
+    const id = "app/statefulsets.apps/db:spec.replicas";
+    expect(
+      await plan(
+        [1, 3, 4].map((replicas) => store(replicas, "Delete")),
+        6,
+        { force: [id] },
+      ),
+    ).toMatchObject({
+      steps: [],
+      choices: [`conflict ${id}`, `destructive ${id}:data-loss`],
+    });
   });
 
   it("and a scale-down that keeps claims checks that it still does", async () => {

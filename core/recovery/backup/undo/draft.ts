@@ -42,8 +42,8 @@ export class Draft {
   offer(name: BackupObjectName, offer: Offer): boolean {
     const { force = [], deleteCreated } = this.request;
     const objectId = `${name.namespace && `${name.namespace}/`}${nameOf(name)}`;
-    const id = offer.field === "" ? objectId : `${objectId}:${offer.field}`;
-    // Whatever destroys something must be chosen by its own ID.
+    // Choosing a conflict in the same field, or all conflicts of the object, must not also choose a loss of data.
+    const id = [objectId, offer.field || [], offer.kind === "destructive" ? "data-loss" : []].flat().join(":");
     const given = force.filter((one) => one === id || (offer.kind === "conflict" && one === `${objectId}:*`));
     for (const one of given) this.unused.delete(one);
     const chosen = given.length > 0 || (offer.kind === "creation" && deleteCreated === true);

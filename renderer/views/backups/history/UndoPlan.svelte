@@ -23,6 +23,11 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="plan scroll" tabindex="0" role="region" aria-label={t.plan}>
   {#each plan.warnings as warning, at (at)}<p class="warning small"><Prose text={warning} /></p>{/each}
+  {#if plan.notes.length > 0}
+    <ul class="notes small">
+      {#each plan.notes as note, at (at)}<li><Prose text={note} /></li>{/each}
+    </ul>
+  {/if}
   {#if plan.choices.length > 0}<h3>{t.choices}</h3>{/if}
   {#each plan.choices.slice(0, LISTED_MAX) as choice (choice.id)}
     <fieldset class="small" data-testid="undo-choice">
@@ -72,11 +77,6 @@
         {/each}
       </ul>
     </details>
-  {/if}
-  {#if plan.notes.length > 0}
-    <ul class="notes small">
-      {#each plan.notes as note, at (at)}<li><Prose text={note} /></li>{/each}
-    </ul>
   {/if}
 </div>
 
