@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { nodeDisk } from "../../../base/platform/node/disk.ts";
 import { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
@@ -11,7 +12,7 @@ import { encodeRevision } from "../../../etcd/mvcc/revision.ts";
 import { encodeStored, type KubeObject } from "../../../kubernetes/schema/index.ts";
 import { Backup, type BackupOptions } from "../backup.ts";
 
-export const FIXTURES = join(import.meta.dirname, "../../../../test/backup/fixtures");
+export const FIXTURES = fileURLToPath(new URL("../../../../test/backup/fixtures", import.meta.url));
 
 export type Fixture = "plain" | "later" | "encrypted" | "plain-etcd34" | "kubeadm-etcd35";
 
