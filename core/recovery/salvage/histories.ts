@@ -16,7 +16,7 @@ import type { Member } from "./members.ts";
 import { within } from "./ranges.ts";
 
 /** Histories that have diverged differ at their end, so only this many leaves are compared. */
-const LEAVES_COMPARED = 16;
+export const LEAVES_COMPARED = 16;
 
 /** Groups of members that were seen to share a history. @throws BackupError if two contradict each other */
 export async function groupByHistory(members: readonly Member[], task: Task): Promise<Member[][]> {

@@ -16,8 +16,10 @@ import {
 import type { Candidate } from "./candidates.ts";
 import { flawsOf } from "./database/audit.ts";
 import type { Anchor } from "./database/log-check.ts";
+import { PeerCheck } from "./database/peer-check.ts";
 import { recordsOf } from "./database/slices.ts";
-import { revisionOf } from "./database/tree.ts";
+import { revisionOf, type Tree } from "./database/tree.ts";
+import { LEAVES_COMPARED } from "./histories.ts";
 import { type ClusterLog, wasRestored } from "./log/cluster-log.ts";
 import type { LogCut } from "./log/cuts.ts";
 import { contradictsOwnWal } from "./log/foreign-database.ts";
@@ -68,22 +70,38 @@ export function plansOf(history: History, until = Infinity): Plan[] {
   return plans;
 }
 
-/** For each log that begins after a restore and has no intact database, the snapshots that may have been restored. */
-export function restorePlansOf(histories: readonly History[]): Plan[] {
+/**
+ * For each log that begins after a restore, the snapshots that may have been restored. They are not needed beside an
+ * intact database that has the wanted revision.
+ */
+export function restorePlansOf(histories: readonly History[], until = Infinity): Plan[] {
   const snapshots = histories
     .flatMap(({ candidates }) => candidates)
     .filter(({ member }) => member.restore === "before" && !hasForeignDatabase(member));
   return histories.flatMap(({ members, log, candidates }) => {
     const own = candidates.filter((one) => !snapshots.includes(one));
-    if (!log.wals.some(wasRestored) || log.reach(0) === 0 || own.some(({ isIntact }) => isIntact)) return [];
+    const intact = own.filter(({ isIntact }) => isIntact).map(({ tree }) => tree);
+    if (!log.wals.some(wasRestored) || log.reach(0) === 0 || intact.some(({ compacted }) => compacted <= until))
+      return [];
     const firstWrite = Math.min(...own.map(({ tree }) => tree.anchors[0]?.revision ?? Infinity));
     return snapshots
-      .filter(({ tree }) => revisionOf(tree) < firstWrite)
+      .filter(({ tree }) => revisionOf(tree) < firstWrite && intact.every((later) => mayDescendFrom(later, tree)))
       .map((base): Plan => {
         const history = { log, members: [...new Set([...members, base.member])], candidates: [...own, base] };
         return { ...planWithoutLog(history, base), replay: "restore", reach: log.reach(0) };
       });
   });
+}
+
+/** Whether the snapshot has the newest records that the database has kept from up to the snapshot's revision. */
+function mayDescendFrom(database: Tree, snapshot: Tree): boolean {
+  const last = revisionOf(snapshot);
+  const kept = within(database.slices, [{ from: 0, to: last }]).slice(-LEAVES_COMPARED);
+  const slices = within(snapshot.slices, [{ from: kept[0]?.from ?? last, to: last }]);
+  const check = new PeerCheck(database, { ...snapshot, slices });
+  for (const [record] of recordsOf(kept))
+    if (!record.deleted && record.pair.key.length > 0 && check.compare(record) !== "equal") return false;
+  return true;
 }
 
 /** Those that can be exact come first, and among them those that reach furthest. */

@@ -1,7 +1,8 @@
-/** Tests a snapshot that is assumed to be the restored one against the revisions that transactions expect. */
+/** Tests a snapshot that is assumed to be the restored one against the revisions that the restored cluster shows. */
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
 import { expectedRevision } from "../../data-directory/index.ts";
+import { revisionOf } from "../database/tree.ts";
 import type { Plan } from "../plans.ts";
 import type { Doubts } from "./doubts.ts";
 
@@ -17,12 +18,18 @@ export class BumpError extends Error {
 export class AssumedBase {
   private readonly failed = new Set<string>();
   private isBumpKnown: boolean;
+  /** by index, the revisions that the restored members' intact databases show */
+  private readonly revisions = new Map<number, number>();
 
   constructor(
     private readonly plan: Plan,
     private readonly doubts: Doubts,
   ) {
     this.isBumpKnown = plan.bump !== undefined;
+    for (const { tree } of plan.history.candidates.filter((one) => one !== plan.base && one.isIntact)) {
+      for (const { index, revision } of tree.anchors) this.revisions.set(index, revision);
+      if (tree.index !== undefined) this.revisions.set(tree.index, revisionOf(tree));
+    }
   }
 
   /** Call it before the request is applied. @throws BumpError */
@@ -39,6 +46,14 @@ export class AssumedBase {
     // An update that comes after the key's deletion is an ordinary conflict.
     else if (found === 0) this.failed.add(keyString(expected.key));
     else this.doubts.add(expected.key);
+  }
+
+  /** Call it after each entry. @returns false if a database has another revision there @throws BumpError */
+  fitsDatabases(index: number, revision: number): boolean {
+    const shown = this.revisions.get(index) ?? revision;
+    if (shown > revision && !this.isBumpKnown) throw new BumpError(shown - revision);
+    this.isBumpKnown ||= this.revisions.has(index);
+    return shown === revision;
   }
 
   /** A conflict cannot be told from the effect of a wrong snapshot. */

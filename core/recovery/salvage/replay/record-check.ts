@@ -27,6 +27,8 @@ export class RecordCheck {
     for (const { cursor, altered } of this.databases)
       for (; cursor.current !== undefined && cursor.current.revision <= revision; cursor.advance()) {
         const { sub, pair, deleted } = cursor.current;
+        // A restore's bump leaves a record without a key.
+        if (pair.key.length === 0) continue;
         const event = events[sub];
         if (event === undefined) results.push("different");
         else if (results[sub] !== "equal") results[sub] = agreement(event, pair, deleted, overlaps(altered, revision));

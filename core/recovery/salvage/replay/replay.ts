@@ -74,6 +74,8 @@ export class Replay {
     // Like etcd, skip the new entries up to the index of a dropped entry that was applied.
     if (entry.index > this.lastKept || !changesData(entry)) await this.applyEntry(entry, request);
     if (entry.index === this.applied) this.checkRevision();
+    if (this.assumedBase?.fitsDatabases(entry.index, this.machine.store.revision()) === false)
+      throw new MismatchError(`they have different revisions at entry ${entry.index}`);
   }
 
   private async cross(crossing: Crossing): Promise<void> {

@@ -69,7 +69,10 @@ export async function rollBack(
  * revision already. The rest only show what the inputs can give instead.
  */
 function plansFor(histories: readonly History[], revision: number): Plan[] {
-  const plans = [...ranked(histories.flatMap((history) => plansOf(history, revision))), ...restorePlansOf(histories)];
+  const plans = [
+    ...ranked(histories.flatMap((history) => plansOf(history, revision))),
+    ...restorePlansOf(histories, revision),
+  ];
   const turnOf = ({ start, replay }: Plan): number => {
     if (start.revision > revision) return 3;
     if (replay === "restore") return 2;

@@ -147,6 +147,30 @@ describe("the report", () => {
   });
 });
 
+describe("a revision that a restored member has compacted", () => {
+  const restoredLog = logOf([put("a", "<first>"), put("a", "<second>"), put("x"), put("y")]);
+
+  /** The snapshot has revision 4. */
+  async function restoredMember(bump: number): Promise<string> {
+    const entries = extended(restoredLog, 2, [compact(bump + 8), put("z")]);
+    const restoredFrom = { entries: log.slice(0, 7), bump };
+    return workspace.directory({ restoredFrom, commits: [entries], segments: [entries], restored: true });
+  }
+
+  test.each([0, 1_000_000_000])("comes from the snapshot that was restored with a bump of %i", async (bump) => {
+    const { revision, values, verdict } = await workspace.salvageAt(bump + 5, await restoredMember(bump), snapshot(7));
+    expect([revision, values]).toEqual([bump + 5, { a: "<first>", b: "<3>", c: "<4>" }]);
+    expect(verdict).toMatch(/^Partial.*assumes that the cluster was restored from/);
+  });
+
+  test.each<[string, DirectoryPlan]>([
+    ["an older snapshot", snapshot(6)],
+    ["another cluster's snapshot", { commits: [logOf([put("a"), put("b", "other"), put("c", "other")])] }],
+  ])("does not come from %s", async (_, other) => {
+    await expect(workspace.salvageAt(1005, await restoredMember(1000), other)).rejects.toThrow("no input reaches");
+  });
+});
+
 describe("it refuses", () => {
   test.each<[string, number, DirectoryPlan[], RegExp]>([
     [

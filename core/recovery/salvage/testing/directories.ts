@@ -10,7 +10,10 @@ import { ConfChange, Entry, EntryType, HardState } from "../../../base/proto/gen
 import { Metadata } from "../../../base/proto/gen/v2pb.ts";
 import { Record, Snapshot } from "../../../base/proto/gen/walpb.ts";
 import { ConsistentIndex } from "../../../etcd/apply/consistent-index.ts";
+import type { Backend } from "../../../etcd/backend/backend.ts";
 import { openBackend } from "../../../etcd/backend/open-backend.ts";
+import { scheduledCompactKey } from "../../../etcd/mvcc/compactor.ts";
+import { encodeRevision } from "../../../etcd/mvcc/revision.ts";
 import { FRAME_WORD_BYTES, paddingFor, recordTypes, writeFrameWord } from "../../../etcd/wal/record.ts";
 import { segmentName } from "../../../etcd/wal/segment-name.ts";
 import { StateMachine } from "../replay/state-machine.ts";
@@ -65,6 +68,8 @@ export interface DirectoryPlan {
   readonly member?: number;
   readonly cluster?: number;
   readonly restored?: boolean;
+  /** the entries that made the restored snapshot, and the --bump-revision */
+  readonly restoredFrom?: { readonly entries: readonly Entry[]; readonly bump: number };
 }
 
 export async function writeDirectory(path: string, plan: DirectoryPlan): Promise<void> {
@@ -72,6 +77,7 @@ export async function writeDirectory(path: string, plan: DirectoryPlan): Promise
   writeWal(join(path, "member/wal"), plan);
   if (plan.commits === undefined) return;
   const backend = await openBackend(nodeDisk, nodeClock, join(path, "member/snap/db"), { batchIntervalMs: 600_000 });
+  if (plan.restoredFrom !== undefined) await writeRestored(backend, plan.restoredFrom);
   const [machine, position] = [await StateMachine.open(backend, {}), new ConsistentIndex(backend)];
   for (const entries of plan.commits) {
     for (const entry of entries) await machine.apply(entry);
@@ -81,6 +87,22 @@ export async function writeDirectory(path: string, plan: DirectoryPlan): Promise
   }
   machine.close();
   await backend.close();
+}
+
+/** As `etcdutl snapshot restore --bump-revision --mark-compacted` leaves the keys. */
+async function writeRestored(
+  backend: Backend,
+  { entries, bump }: NonNullable<DirectoryPlan["restoredFrom"]>,
+): Promise<void> {
+  const machine = await StateMachine.open(backend, {});
+  for (const entry of entries) await machine.apply(entry);
+  const bumped = encodeRevision(machine.store.revision() + bump, 0);
+  machine.close();
+  if (bump > 0) {
+    backend.put("key", bumped, Buffer.alloc(0));
+    backend.put("meta", scheduledCompactKey, bumped);
+  }
+  await backend.commit();
 }
 
 export function writeWal(
