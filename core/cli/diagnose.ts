@@ -1,5 +1,6 @@
 /** `quorum-lab diagnose`. */
 import { fstatSync } from "node:fs";
+import { plainJson } from "../base/text/plain-json.ts";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import type { DiagnosisReport } from "../contract/diagnosis.ts";
@@ -21,7 +22,7 @@ async function run(call: BackupCall): Promise<number> {
   const options = { ...call.task, platform: call.input.choice("platform", PLATFORMS) };
   const inputs = paths.map((path) => ({ path }));
   const report = inputs.length > 0 ? await diagnose(inputs, options) : withUnreadInput(await diagnoseHost(options));
-  await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : diagnosisText(report));
+  await call.print(call.json ? `${plainJson(report)}\n` : diagnosisText(report));
   return report.causes.length > 0 ? 1 : 0;
 }
 

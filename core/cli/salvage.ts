@@ -1,5 +1,6 @@
 /** `quorum-lab salvage`. */
 import { salvage, salvageText } from "../recovery/salvage/index.ts";
+import { plainJson } from "../base/text/plain-json.ts";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import type { BackupCall } from "./backup/command.ts";
@@ -21,6 +22,6 @@ async function run(call: BackupCall): Promise<number> {
   if (at !== undefined && given !== undefined) throw new UsageError("--at cannot be combined with --revision");
   const revision = at === undefined ? given : (await import("./salvage-time.ts")).revisionFinder(call, at);
   const report = await salvage(inputs, { path: output }, { ...call.task, revision });
-  await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : salvageText(report));
+  await call.print(call.json ? `${plainJson(report)}\n` : salvageText(report));
   return 0;
 }

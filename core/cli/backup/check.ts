@@ -10,6 +10,7 @@ import {
   SERIES_RULE_IDS,
   unreadableReport,
 } from "../../recovery/backup/index.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import type { SeriesReport } from "../../contract/backup-series.ts";
 import type { CheckReport, UnreadableReport } from "../../contract/backups.ts";
@@ -42,7 +43,7 @@ export const check: BackupCommand = {
     });
     const passed = report.restores && !report.findings.some(fails);
     const isWritten = metrics?.write({ ...measured, passed, findings: report.findings.filter(isAlert) }) ?? true;
-    if (call.json) await call.print(`${JSON.stringify(report, null, 2)}\n`);
+    if (call.json) await call.print(`${plainJson(report)}\n`);
     else await call.print("backups" in report ? seriesText(report) : findingsText(report));
     return passed && isWritten ? 0 : 1;
   },

@@ -2,6 +2,7 @@
 import { type Backup, diffBackups, diffObject, gapsAt, type Revisions } from "../../recovery/backup/index.ts";
 import { checkpoint } from "../../recovery/etcd-files/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
 import { nameOf } from "../../recovery/findings/index.ts";
@@ -55,10 +56,10 @@ type DiffOf = ((change: BackupChange) => string) | undefined;
 
 /** One change at a time, because all diffs together can be as large as the backups. */
 async function printJson(call: BackupCall, { changes, ...rest }: DiffReport, diffOf: DiffOf): Promise<void> {
-  await call.print(`${JSON.stringify(rest, null, 2).slice(0, -2)},\n  "changes": [`);
+  await call.print(`${plainJson(rest).slice(0, -2)},\n  "changes": [`);
   for (const [index, change] of changes.entries()) {
     await checkpoint(call.task, "comparing", index, changes.length);
-    const text = JSON.stringify({ ...change, diff: diffOf?.(change) }, null, 2).replaceAll("\n", "\n    ");
+    const text = plainJson({ ...change, diff: diffOf?.(change) }).replaceAll("\n", "\n    ");
     await call.print(`${index > 0 ? "," : ""}\n    ${text}`);
   }
   await call.print(`${changes.length > 0 ? "\n  " : ""}]\n}\n`);

@@ -1,5 +1,6 @@
 /** `quorum-lab backup extract` with key prefixes. */
 import { DEFAULT_SCRIPT, extractKeys, streamKeys } from "../../recovery/backup/index.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { isUnknown } from "../../recovery/etcd-files/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
@@ -42,7 +43,7 @@ export async function printKeyScript(
     Number(omitted.some(({ key }) => isUnknown(backup.objects.entry(key, revision)?.record ?? { encoding: "" })));
   if (call.json) {
     const report = await extractKeys(backup, { prefixes }, options);
-    await call.print(`${JSON.stringify(report, null, 2)}\n`);
+    await call.print(`${plainJson(report)}\n`);
     return exitCode(report.leftOut);
   }
   const { parts, keys, leftOut, notes, commands } = await streamKeys(backup, { prefixes }, options);

@@ -6,6 +6,7 @@ import {
   spansNamespaces,
   targetWords,
 } from "../../recovery/backup/index.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport, ExtractSelection } from "../../contract/backups.ts";
 import { isUnavailable, nameOf } from "../../recovery/findings/index.ts";
@@ -39,7 +40,7 @@ export const extract: BackupCommand = {
       file: saved,
     };
     const report = await extractObjects(backup, selection, options);
-    await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : report.yaml);
+    await call.print(call.json ? `${plainJson(report)}\n` : report.yaml);
     if (!call.json) for (const line of [...summaryLines(report), ...commandLines(report, saved)]) call.note(line);
     if (report.unreadable === 0) return 0;
     call.note(

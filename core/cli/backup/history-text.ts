@@ -2,6 +2,7 @@
 import { type Backup, DEFAULT_FILE, DEFAULT_SCRIPT, DEFINITIONS } from "../../recovery/backup/index.ts";
 import { diffChange, type HistoryFilter, isDeletion, timeText, zoneAt } from "../../recovery/history/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { visibleWord } from "../../base/text/shell-quote.ts";
 import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../contract/backup-history.ts";
@@ -51,10 +52,10 @@ export async function printHistoryJson(
 ): Promise<void> {
   const withDiff = (change: HistoryChange): object =>
     withDiffs ? { ...change, diff: diffChange(backup, change.key, change.revision) } : change;
-  await call.print(`${JSON.stringify(rest, null, 2).slice(0, -2)},\n  "entries": [`);
+  await call.print(`${plainJson(rest).slice(0, -2)},\n  "entries": [`);
   for (const [index, entry] of entries.entries()) {
     await checkpoint(call.task, "comparing", index, entries.length);
-    const text = JSON.stringify({ ...withDiff(entry), cascade: entry.cascade.map(withDiff) }, null, 2);
+    const text = plainJson({ ...withDiff(entry), cascade: entry.cascade.map(withDiff) });
     await call.print(`${index > 0 ? "," : ""}\n    ${text.replaceAll("\n", "\n    ")}`);
   }
   await call.print(`${entries.length > 0 ? "\n  " : ""}]\n}\n`);

@@ -1,5 +1,6 @@
 /** `quorum-lab backup`: loads the subcommand, and turns failures into exit codes. */
 import { BackupError } from "../../recovery/etcd-files/index.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { lastWord } from "../syntax/definition.ts";
 import type { CommandInput } from "../syntax/input.ts";
@@ -39,8 +40,7 @@ export async function runCommand(command: BackupCommand, input: CommandInput, si
     if (signal.aborted) return outputClosed ? 141 : signal.reason === "SIGINT" ? 130 : 143;
     if (!(error instanceof BackupError)) throw error;
     process.stderr.write(`quorum-lab: ${plainLine(error.message)}\n`);
-    if (call.json)
-      process.stdout.write(`${JSON.stringify({ error: { code: error.code, message: error.message } }, null, 2)}\n`);
+    if (call.json) process.stdout.write(`${plainJson({ error: { code: error.code, message: error.message } })}\n`);
     return command.failureCode ?? 1;
   } finally {
     close();

@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
 import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { OverrideError, parseOverrides, readRehearsalSource } from "../../recovery/cluster-profile/index.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import {
@@ -133,7 +134,7 @@ export const rehearse: BackupCommand = {
       skipped,
       keptLabs,
     };
-    if (call.json) await call.print(`${JSON.stringify(report, null, 2)}\n`);
+    if (call.json) await call.print(`${plainJson(report)}\n`);
     return report.passed ? 0 : 1;
   },
 };

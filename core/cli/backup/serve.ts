@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { resolve } from "node:path";
 import { parse } from "yaml";
 import { type BackupServer, serveBackup, writeKubeconfig } from "../../recovery/backup/index.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { openAtMoment } from "./moment.ts";
@@ -45,7 +46,7 @@ async function announce(call: BackupCall, name: string, server: BackupServer, pa
   const { url, revision, kubeconfig, unserved } = server;
   if (call.json) {
     const answer: unknown = path === undefined ? parse(kubeconfig) : { server: url, revision, kubeconfig: path };
-    await call.print(`${JSON.stringify(answer, null, 2)}\n`);
+    await call.print(`${plainJson(answer)}\n`);
   } else if (path === undefined) await call.print(kubeconfig);
   if (unserved.length > 0)
     call.note(`warning: not served, because none of their objects can be read: ${unserved.join(", ")}`);

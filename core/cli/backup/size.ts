@@ -1,6 +1,7 @@
 /** `quorum-lab backup size`. */
 import { measureSize } from "../../recovery/backup/index.ts";
 import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { NamedUsage, SizeReport } from "../../contract/backups.ts";
 import type { BackupCommand } from "./command.ts";
@@ -13,7 +14,7 @@ export const size: BackupCommand = {
     const file = call.input.operands[0]!;
     const top = call.count("top") ?? TOP;
     const report = await measureSize(await call.open(file), { ...call.task, top });
-    await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : sizeText(report, top));
+    await call.print(call.json ? `${plainJson(report)}\n` : sizeText(report, top));
     return 0;
   },
 };

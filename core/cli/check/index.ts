@@ -2,6 +2,7 @@
 import { existsSync, statSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { MEBIBYTE } from "../../base/platform/node/input-file.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
 import type { CommandInput } from "../syntax/input.ts";
@@ -17,7 +18,7 @@ export async function runCheck(input: CommandInput, signal: AbortSignal): Promis
     for (const file of args.tls ? [args.tls.trustedCaFile, args.tls.certFile, args.tls.keyFile] : []) checkSize(file);
     const user = args.user && { name: args.user.name, password: args.user.password ?? (await askPassword(signal)) };
     const report = reportOf(await observe({ ...args, user, signal }), args.platform);
-    process.stdout.write(args.json ? `${JSON.stringify(report, null, 2)}\n` : findingsText(report));
+    process.stdout.write(args.json ? `${plainJson(report)}\n` : findingsText(report));
     return report.available && !report.findings.some(args.fails) ? 0 : 1;
   } catch (error) {
     if (signal.aborted) return signal.reason === "SIGINT" ? 130 : 143;
