@@ -1,4 +1,7 @@
 /** `quorum-lab backup history`, and the options for an earlier moment, on a purged WAL without Kubernetes. */
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { RecordedCluster } from "../../core/recovery/history/testing/recorded-cluster.ts";
@@ -68,4 +71,46 @@ it.each([
 ])("refuses %j", async ([command, ...args], exitCode, message) => {
   const { code, stderr } = await backup(command!, ...args);
   expect([code, stderr]).toEqual([exitCode, expect.stringContaining(message)]);
+});
+
+it.each(["history", "history --diff", "size", "diff --revision 2", "extract /", "get /"])(
+  "escapes control characters in the JSON of %s",
+  async (words) => {
+    const [command, ...args] = words.split(" ");
+    const key = "/\u009b31m/key";
+    const path = await files.snapshot([
+      ["/first", "1"],
+      [key, "\u009b2J"],
+    ]);
+    const { stdout } = await quorumLab(["backup", command!, path, ...args, "--json"]);
+    expect(stdout).not.toMatch(/[\u007f-\u009f]/);
+    expect(JSON.stringify(JSON.parse(stdout))).toContain("\u009b31m");
+  },
+);
+
+it("takes a very long duration for a time before the history", async () => {
+  const run = (command: string, option: string) =>
+    quorumLab(["backup", command, files.fixture("plain"), "-n", "shop", option, "99999999999d"]);
+  const { code, stderr } = await run("extract", "--at");
+  expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-lab: .* is not certainly in the history .*\n$/)]);
+  expect((await run("history", "--since")).code).toBe(0);
+});
+
+it.skipIf(process.platform === "win32").each([
+  ["wal/0000000000000001-0000000000000fff.wal", 0],
+  ["snap/0000000000000002-0000000000000fff.snap", 0],
+  ["snap/0000000000000fff.snap.db", 0],
+  ["snap/db", 1],
+])("does not wait for a FIFO named %s", async (name, exitCode) => {
+  const copy = mkdtempSync(join(files.directory, "fifo-"));
+  cpSync(directory, copy, { recursive: true });
+  rmSync(join(copy, "member", name), { force: true });
+  execFileSync("mkfifo", [join(copy, "member", name)]);
+  const commands = [["history"], ["extract", "/mode"], ["get", "/mode"], ["check"]];
+  const results = await Promise.all(
+    commands.map(([command, ...args]) => quorumLab(["backup", command!, copy, ...args])),
+  );
+  expect(results.slice(0, -1).map(({ code }) => code)).toEqual([exitCode, exitCode, exitCode]);
+  const { stdout, stderr } = results.at(-1)!;
+  expect(stdout + stderr).toMatch(name.startsWith("wal") ? "fff.wal is not a regular file" : /restore/);
 });

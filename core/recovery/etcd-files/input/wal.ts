@@ -1,5 +1,5 @@
 /** Counts the writes that a data directory has in its write-ahead log (WAL), but not yet in its database. */
-import { readdir } from "node:fs/promises";
+import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { DiskFile } from "../../../base/platform/disk.ts";
 import { goError } from "../../../base/platform/errno-text.ts";
@@ -38,8 +38,18 @@ export async function writesInDirectory(
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "ENOENT" ? undefined : { writes: 0, problem: goError(error) };
   }
-  const segments = names.filter((name) => parseSegmentName(name) !== undefined);
-  return writesInSegments(new Map(segments.map((name) => [name, join(directory, name)])), appliedIndex, task);
+  const segments = new Map<string, string>();
+  let irregular: string | undefined;
+  for (const name of names.filter((one) => parseSegmentName(one) !== undefined)) {
+    const path = join(directory, name);
+    // Opening a FIFO would block. Any other error is reported when the file is opened.
+    if ((await stat(path).catch(() => undefined))?.isFile() === false) irregular ??= name;
+    else segments.set(name, path);
+  }
+  const result = await writesInSegments(segments, appliedIndex, task);
+  return irregular === undefined
+    ? result
+    : { writes: result?.writes ?? 0, problem: `${irregular} is not a regular file` };
 }
 
 /** Takes no lock, so a running member is not disturbed. @returns undefined if there is no segment */

@@ -16,7 +16,8 @@ const twoDigits = (number: number): string => String(number).padStart(2, "0");
  */
 export function parseTime(text: string, dayMs: number, now = Date.now()): number | undefined {
   const span = /^-?((?:\d+(?:\.\d+)?[smhdw])+)(?: ago)?$/.exec(text.trim())?.[1];
-  if (span !== undefined) return now - parseSpan(span)!;
+  // No history is older than 1970, and a `Date` cannot hold every earlier time.
+  if (span !== undefined) return Math.max(0, now - parseSpan(span)!);
   const [, year, month, day, hour, minute, second = "00", fraction = "", zone] = TIME.exec(text.trim()) ?? [];
   if (hour === undefined || Number(hour) > 23) return undefined;
   const offset = zone?.replace(/^(Z|UTC)$/i, "+00:00").replace(/^(...)(\d\d)$/, "$1:$2");
