@@ -30,7 +30,7 @@ export interface BackupOptions extends InputOptions {
   readonly verifyDigest?: boolean;
   /** For a data directory: include the writes that are only in its WAL. */
   readonly withWal?: boolean;
-  /** For a data directory: adds the writes of its WAL from before the last compaction. The history module has it. */
+  /** For a data directory: as `withWal`, and adds the writes from before the last compaction. The history module has it. */
   readonly extendHistory?: ExtendHistory;
   /** With `extendHistory`: the path of an earlier snapshot of the same cluster, for the values from before the WAL. */
   readonly olderSnapshot?: string | undefined;
@@ -84,20 +84,20 @@ export class Backup {
     const { encryptionConfig, token } = options;
     const given = { file: encryptionConfig === undefined ? undefined : readKeyFile(encryptionConfig), token };
     let source = await openSource(path, options).catch(async (error: unknown) => {
-      const canRetry = options.withWal === true && error instanceof BackupError;
+      const canRetry =
+        (options.withWal === true || options.extendHistory !== undefined) && error instanceof BackupError;
       return (canRetry ? await (await loadSalvage()).openFromWal(path, options) : undefined) ?? Promise.reject(error);
     });
     let older: BackupSource | undefined;
     let reach = DATABASE_ONLY;
     try {
       const isDirectory = source.input.member !== undefined;
-      if (isDirectory && options.withWal === true) source = await (await loadSalvage()).withWal(source, options);
       if (options.extendHistory !== undefined && (isDirectory || options.olderSnapshot !== undefined)) {
         const { olderSnapshot, olderSnapshotName: name = olderSnapshot ?? "" } = options;
         if (olderSnapshot !== undefined)
           older = await openSource(olderSnapshot, { ...options, name, verifyDigest: true });
         ({ source, reach } = await options.extendHistory(source, older, options));
-      }
+      } else if (isDirectory && options.withWal === true) source = await (await loadSalvage()).withWal(source, options);
       if (isDirectory && options.withCompacted === true)
         source = await (await loadSalvage()).withCompactedKeys(source, options);
       const { input, database, warnings } = source;

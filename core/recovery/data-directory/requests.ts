@@ -39,15 +39,17 @@ export function requestOf({ type, data }: Entry): InternalRaftRequest | undefine
 
 export function operationsOf(request: InternalRaftRequest | undefined): Operations {
   const found: Operations = { puts: [], deletes: [], compares: [] };
-  const add = (put?: pb.PutRequest, deletion?: pb.DeleteRangeRequest, txn?: pb.TxnRequest): void => {
-    if (put !== undefined) found.puts.push(put);
-    if (deletion !== undefined) found.deletes.push(deletion);
-    if (txn === undefined) return;
-    for (const compare of txn.compare) found.compares.push(compare);
-    for (const one of [...txn.success, ...txn.failure]) add(one.requestPut, one.requestDeleteRange, one.requestTxn);
-  };
-  add(request?.put, request?.deleteRange, request?.txn);
+  collect(found, request?.put, request?.deleteRange, request?.txn);
   return found;
+}
+
+function collect(found: Operations, put?: pb.PutRequest, deletion?: pb.DeleteRangeRequest, txn?: pb.TxnRequest): void {
+  if (put !== undefined) found.puts.push(put);
+  if (deletion !== undefined) found.deletes.push(deletion);
+  if (txn === undefined) return;
+  for (const compare of txn.compare) found.compares.push(compare);
+  for (const one of txn.success) collect(found, one.requestPut, one.requestDeleteRange, one.requestTxn);
+  for (const one of txn.failure) collect(found, one.requestPut, one.requestDeleteRange, one.requestTxn);
 }
 
 export const changesAuth = (request: InternalRaftRequest): boolean =>

@@ -9,6 +9,8 @@ export interface BackupSource {
   readonly database: BackupDatabase;
   /** about what was added to a data directory's database, a sentence each */
   readonly warnings: readonly string[];
+  /** Set if the database is the result of a salvage. After `certainUntil`, its records may have wrong revisions. */
+  readonly salvage?: { readonly exact: boolean; readonly certainUntil: number };
 }
 
 /** @throws BackupError, or the signal's reason */

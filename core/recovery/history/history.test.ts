@@ -1,4 +1,3 @@
-import { inspect } from "node:util";
 import { beforeEach, describe, expect, test } from "vitest";
 import type { Backup } from "../backup/backup.ts";
 import { TestBackups } from "../backup/testing/backups.ts";
@@ -11,8 +10,8 @@ import {
   RequestOp,
   TxnRequest,
 } from "../../base/proto/gen/etcdserverpb.ts";
-import { isUnknown, UNKNOWN_OR_ABSENT } from "../etcd-files/database/read-record.ts";
 import { ifUnchanged, put, putOp, remove, type Request, update } from "../salvage/testing/directories.ts";
+import { compare } from "./testing/compare.ts";
 import { RecordedCluster } from "./testing/recorded-cluster.ts";
 import { grant, kubernetesWorkload, plainWorkload, revoke } from "./testing/workloads.ts";
 import { extendHistory } from "./index.ts";
@@ -30,33 +29,6 @@ const FIRST_SEED = Number(process.env["HISTORY_FROM"] ?? 1);
 
 const open = (path: string, olderSnapshot?: string): Promise<Backup> =>
   backups.open(path, { withWal: true, extendHistory, olderSnapshot });
-
-/** Every key at every revision is right, or is named as unknown, or is covered by a deletion without names. */
-function compare(backup: Backup, cluster: RecordedCluster): { unknown: number } {
-  const { database, summary, reach } = backup;
-  let unknown = 0;
-  for (let revision = Math.max(1, summary.compactRevision); revision <= summary.revision; revision++)
-    for (const key of cluster.keys) {
-      const [found, truth] = [database.records.at(key, revision), cluster.at(key, revision)];
-      const record = found?.deleted === true ? undefined : found;
-      let isRight: boolean;
-      if (record === undefined)
-        isRight = truth === undefined || reach.unnamedDeletions.includes(cluster.deletionAfter(key, revision));
-      else if (isUnknown(record))
-        isRight = ++unknown > 0 && (truth !== undefined || record.encoding === UNKNOWN_OR_ABSENT);
-      else
-        isRight =
-          truth?.value.equals(database.value(record)) === true &&
-          [truth.modRevision, summary.compactRevision].includes(record.revision) &&
-          [truth.createRevision, 0].includes(record.createRevision) &&
-          [truth.version, 0].includes(record.version);
-      if (!isRight)
-        expect.fail(
-          `${key} at revision ${revision}: ${inspect({ record, truth, reach, from: summary.compactRevision })}`,
-        );
-    }
-  return { unknown };
-}
 
 async function recorded(requests: readonly Request[]): Promise<RecordedCluster> {
   const cluster = await RecordedCluster.start(backups.directory);

@@ -6,7 +6,7 @@ export { salvageText } from "./text.ts";
 export type { HistorySources } from "./inputs.ts";
 
 // Reading a data directory as a backup.
-export { openFromWal, withCompactedKeys, withWal } from "./reading/index.ts";
+export { openFromWal, uncommittedWarnings, withCompactedKeys, withWal } from "./reading/index.ts";
 
 // The log and the free pages, for the history.
 export { ClusterLog, wasRestored } from "./log/cluster-log.ts";

@@ -17,7 +17,10 @@ export interface StoredRecord {
    * its whole prefix, such as "k8s:enc:aescbc:v1:key1:". See also `isUnknown`.
    */
   readonly encoding: string;
+  /** in the file; it means nothing if the record is an `addition` */
   readonly valueOffset: number;
+  /** Set if the record is not in the file: the number under which whoever added it keeps its value. */
+  readonly addition?: number | undefined;
   readonly valueBytes: number;
   /** what it takes in its page: the value, the key, and etcd's and bbolt's metadata */
   readonly storedBytes: number;
@@ -27,7 +30,7 @@ const CHUNK_BITS = 14;
 const CHUNK_MASK = (1 << CHUNK_BITS) - 1;
 const [REVISION, CREATE_REVISION, VALUE_OFFSET, VERSION, WIDE] = [0, 1, 2, 3, 4] as const;
 const [KEY, ENCODING, FLAGS, VALUE_BYTES, STORED_BYTES, SUB, PREVIOUS, NARROW] = [0, 1, 2, 3, 4, 5, 6, 7] as const;
-const [DELETED, LEASED] = [1, 2] as const;
+const [DELETED, LEASED, ADDED] = [1, 2, 4] as const;
 
 /** Gives each distinct string a number. */
 class Names {
@@ -67,11 +70,12 @@ export class RecordIndex {
     const n = slot * NARROW;
     wide[w + REVISION] = record.revision;
     wide[w + CREATE_REVISION] = record.createRevision;
-    wide[w + VALUE_OFFSET] = record.valueOffset;
+    wide[w + VALUE_OFFSET] = record.addition ?? record.valueOffset;
     wide[w + VERSION] = record.version;
     narrow[n + KEY] = this.keyNames.idOf(record.key);
     narrow[n + ENCODING] = this.encodings.idOf(record.encoding);
-    narrow[n + FLAGS] = (record.deleted ? DELETED : 0) | (record.leased ? LEASED : 0);
+    narrow[n + FLAGS] =
+      (record.deleted ? DELETED : 0) | (record.leased ? LEASED : 0) | (record.addition === undefined ? 0 : ADDED);
     narrow[n + VALUE_BYTES] = record.valueBytes;
     narrow[n + STORED_BYTES] = record.storedBytes;
     narrow[n + SUB] = sub;
@@ -80,9 +84,13 @@ export class RecordIndex {
   /** Chains the records of each key. Records that are added are not found until it is called. */
   link(addedInOrder: boolean): void {
     this.order = new Int32Array(this.count).map((_, id) => id);
+    // Unlike that of a typed array, the sort of an array takes advantage of parts that are in order already.
     if (!addedInOrder)
-      this.order.sort(
-        (a, b) => this.wideAt(a, REVISION) - this.wideAt(b, REVISION) || this.narrowAt(a, SUB) - this.narrowAt(b, SUB),
+      this.order.set(
+        Array.from(this.order).sort(
+          (a, b) =>
+            this.wideAt(a, REVISION) - this.wideAt(b, REVISION) || this.narrowAt(a, SUB) - this.narrowAt(b, SUB),
+        ),
       );
     this.newest = new Int32Array(this.keyNames.all.length).fill(-1);
     this.passed = this.newest.slice();
@@ -165,6 +173,7 @@ export class RecordIndex {
 
   private record(id: number): StoredRecord {
     const flags = this.narrowAt(id, FLAGS);
+    const isAdded = (flags & ADDED) !== 0;
     return {
       key: this.keyNames.all[this.narrowAt(id, KEY)]!,
       revision: this.wideAt(id, REVISION),
@@ -173,7 +182,8 @@ export class RecordIndex {
       deleted: (flags & DELETED) !== 0,
       leased: (flags & LEASED) !== 0,
       encoding: this.encodings.all[this.narrowAt(id, ENCODING)]!,
-      valueOffset: this.wideAt(id, VALUE_OFFSET),
+      valueOffset: isAdded ? 0 : this.wideAt(id, VALUE_OFFSET),
+      addition: isAdded ? this.wideAt(id, VALUE_OFFSET) : undefined,
       valueBytes: this.narrowAt(id, VALUE_BYTES),
       storedBytes: this.narrowAt(id, STORED_BYTES),
     };

@@ -1,7 +1,7 @@
 /** Lists what changed, in the order of the revisions. */
 import type { HistoryChange, HistoryReport } from "../../../contract/backup-history.ts";
 import type { BackupObjectName } from "../../../contract/backups.ts";
-import { checkpoint, type StoredRecord, type Task, UNKNOWN_OR_ABSENT } from "../../etcd-files/index.ts";
+import { checkpoint, isUnknown, type StoredRecord, type Task, UNKNOWN_OR_ABSENT } from "../../etcd-files/index.ts";
 import { type Backup, diffObject, routineGroup } from "../../backup/index.ts";
 import { Cascades } from "./cascades.ts";
 import { type Clock, clockOf } from "../times/clock.ts";
@@ -61,6 +61,8 @@ class Listing {
     const { filter, listsRoutine } = this;
     const key = this.follow(record.key);
     if (key === undefined) return;
+    // In a gap of the history, such a record is no write, but says that the key's state is not known.
+    if (isUnknown(record)) return void (key.last = { record, facts: undefined });
     const onlyCounted = listsRoutine || filter.isExplicit ? undefined : key.routine;
     if (onlyCounted !== undefined && !filter.hasSelectors) return void this.counted[onlyCounted]++;
     const before = key.last ?? this.versionOf(key, this.backup.database.records.at(record.key, record.revision - 1));

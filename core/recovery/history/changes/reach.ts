@@ -31,19 +31,19 @@ export function describeReach(backup: Backup, clock: Clock): HistoryReach {
 }
 
 function beginningOf(backup: Backup): string {
-  const { older, walLimit } = backup.reach;
+  const { older, walLimit, unknownValues, gaps } = backup.reach;
   if (firstRevision(backup) === 1) return WAL_LIMITS["cluster-start"];
-  if (older?.joined === true && backup.reach.unknownValues === 0 && firstRevision(backup) <= older.revision)
+  if (older?.joined === true && unknownValues + gaps.length === 0 && firstRevision(backup) <= older.revision)
     return `It has every value since then, with those of ${older.name}. Earlier changes are missing.`;
   if (walLimit === undefined) return `Earlier changes have been compacted. ${backup.furtherBack}`;
   return WAL_LIMITS[walLimit];
 }
 
-function missingValues({ reach: { unknownValues, older } }: Backup): string[] {
+function missingValues({ reach: { unknownValues, older, gaps } }: Backup): string[] {
   const unknown = `The value at that start is unknown for ${plural(unknownValues, "key")} that changed later.`;
   if (older === undefined) return unknownValues === 0 ? [] : [`${unknown} An older snapshot may have those values.`];
   const use = older.joined
-    ? `From revision ${older.revision} of ${older.name} on, every value is known.`
+    ? `From revision ${older.revision} of ${older.name} on, every value is known${gaps.length > 0 ? ", apart from the missing writes" : ""}.`
     : `The history does not reach back to revision ${older.revision} of ${older.name}, so that snapshot gives only the values that a later write shows to be unchanged.`;
   return unknownValues === 0 ? (older.joined ? [] : [use]) : [`${unknown} ${use}`];
 }

@@ -50,10 +50,9 @@ export class RecordedCluster {
     return this.versions.get(key)?.findLast((one) => one.revision <= revision)?.pair;
   }
 
-  /** The revision of the key's next change if that is its deletion, or else 0. */
-  deletionAfter(key: string, revision: number): number {
+  changeAfter(key: string, revision: number): { revision: number; deleted: boolean } | undefined {
     const next = this.versions.get(key)?.find((one) => one.revision > revision);
-    return next === undefined || next.pair !== undefined ? 0 : next.revision;
+    return next && { revision: next.revision, deleted: next.pair === undefined };
   }
 
   apply(request: Request): Promise<void> {
@@ -68,6 +67,10 @@ export class RecordedCluster {
   /** Compacts, and copies the database. */
   async snapshot(): Promise<{ path: string; revision: number }> {
     await this.compact();
+    return this.copyDatabase();
+  }
+
+  async copyDatabase(): Promise<{ path: string; revision: number }> {
     await this.commit();
     const path = join(this.parent, `${this.log.length}.db`);
     copyFileSync(this.machine.backend.path, path);
@@ -82,10 +85,15 @@ export class RecordedCluster {
 
   /** After `stop`. @param first the index at which its WAL begins @returns the path of a data directory */
   directory(first: number, walOf: RecordedCluster = this): string {
+    return walOf.copy(this.machine.backend.path, [[first, walOf.log.length]]);
+  }
+
+  /** @param segments the first and last index of each @returns the path of a data directory with that database */
+  copy(database: string, segments: readonly (readonly [number, number])[]): string {
     const path = mkdtempSync(join(this.parent, "data-"));
     for (const name of ["snap", "wal"]) mkdirSync(join(path, "member", name), { recursive: true });
-    copyFileSync(this.machine.backend.path, join(path, "member/snap/db"));
-    writeWal(join(path, "member/wal"), { segments: [walOf.log.slice(first - 1)] });
+    copyFileSync(database, join(path, "member/snap/db"));
+    writeWal(join(path, "member/wal"), { segments: segments.map(([first, last]) => this.log.slice(first - 1, last)) });
     return path;
   }
 

@@ -67,12 +67,13 @@ export class Clock {
     let before = this.renewals.slice(Math.max(0, position - WINDOW), position);
     let after = this.renewals.slice(position, position + WINDOW);
     let outvoted: string[] = [];
-    if (disorderOf([...before, ...after]) > DISORDER_MS_MAX) {
+    let disorder = disorderOf(before.concat(after));
+    if (disorder > DISORDER_MS_MAX) {
       outvoted = outvotedHosts(boundsByHost(before, after));
       const isUsed = ({ writer }: Renewal): boolean => !outvoted.includes(writer.host);
       [before, after] = [before.filter(isUsed), after.filter(isUsed)];
+      disorder = disorderOf(before.concat(after));
     }
-    const disorder = disorderOf([...before, ...after]);
     const writers = boundsByWriter(before, after);
     if (disorder > DISORDER_MS_MAX) {
       // Nothing shows which clock is right, so the bounds hold for each of them.
@@ -102,8 +103,12 @@ export async function clockOf(backup: Backup, task: Task = {}): Promise<Clock> {
 
 /** By how much a renewal's time is earlier than that of a renewal before it, at most. */
 function disorderOf(renewals: readonly Renewal[]): number {
-  let [newest, disorder] = [-Infinity, 0];
-  for (const { ms } of renewals) [newest, disorder] = [Math.max(newest, ms), Math.max(disorder, newest - ms)];
+  let newest = -Infinity;
+  let disorder = 0;
+  for (const { ms } of renewals) {
+    disorder = Math.max(disorder, newest - ms);
+    newest = Math.max(newest, ms);
+  }
   return disorder;
 }
 

@@ -1,7 +1,8 @@
 /** The renewals of Kubernetes' Leases in a history. etcd stores no time, but each renewal has that of its writer. */
-import { checkpoint, type Task } from "../../etcd-files/index.ts";
+import { checkpoint, type StoredRecord, type Task } from "../../etcd-files/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import { type Backup, WITHOUT_MANAGED_FIELDS } from "../../backup/index.ts";
+import { type Backup, type ObjectStore, WITHOUT_MANAGED_FIELDS } from "../../backup/index.ts";
+import { type LeaseFields, leaseFields } from "./lease-fields.ts";
 
 export const LEASES = "leases.coordination.k8s.io";
 
@@ -23,32 +24,40 @@ export interface Writer {
 
 /** @returns them oldest first */
 export async function readRenewals({ database, objects, summary }: Backup, task: Task): Promise<Renewal[]> {
-  const leases = new Set(objects.list(LEASES, { show: "all" }).map(({ key }) => key));
-  const writers = new Map<string, Writer>();
+  /** by the key of a Lease, and then by holder */
+  const leases = new Map(objects.list(LEASES, { show: "all" }).map(({ key }) => [key, new Map<string, Writer>()]));
   const renewals: Renewal[] = [];
   if (leases.size === 0) return renewals;
   const first = summary.compactRevision;
   for (const record of database.records.between(first + 1, Infinity)) {
-    if (record.deleted || !leases.has(record.key)) continue;
+    const writers = record.deleted ? undefined : leases.get(record.key);
+    if (writers === undefined) continue;
     const pause = checkpoint(task, "decoding", record.revision - first, summary.revision - first);
     if (pause !== undefined) await pause;
-    const { object } = objects.readStored(record, WITHOUT_MANAGED_FIELDS);
-    const ms = Date.parse(textAt(object, "spec.renewTime"));
-    if (object === undefined || Number.isNaN(ms)) continue;
-    const holder = textAt(object, "spec.holderIdentity");
-    const id = `${record.key} ${holder}`;
-    const writer = writers.get(id);
+    const value = objects.plainValue(record);
+    if (!Buffer.isBuffer(value)) continue;
+    const { holder, ms } = leaseFields(value) ?? decodedFields(objects, record);
+    if (Number.isNaN(ms)) continue;
+    const writer = writers.get(holder);
     // A first write may have an old time, as when a Lease is edited or applied from a file.
     if (writer === undefined) {
+      const { object } = objects.readStored(record, WITHOUT_MANAGED_FIELDS);
       // The control plane's holders are named HOST_UUID, except for the API server's, which has a label.
-      const host = object.metadata.labels?.["kubernetes.io/hostname"] ?? holder.replace(/_[^_]*$/, "");
-      writers.set(id, { host: String(host), lastMs: ms, last: undefined });
+      const host = object?.metadata.labels?.["kubernetes.io/hostname"] ?? holder.replace(/_[^_]*$/, "");
+      writers.set(holder, { host: String(host), lastMs: ms, last: undefined });
     } else if (ms !== writer.lastMs) {
       const renewal: Renewal = { revision: record.revision, ms, writer, next: undefined };
       if (writer.last !== undefined) writer.last.next = renewal;
-      [writer.last, writer.lastMs] = [renewal, ms];
+      writer.last = renewal;
+      writer.lastMs = ms;
       renewals.push(renewal);
     }
   }
   return renewals;
+}
+
+/** @returns `ms` is NaN if it has no time, or cannot be decoded */
+function decodedFields(objects: ObjectStore, record: StoredRecord): LeaseFields {
+  const { object } = objects.readStored(record, WITHOUT_MANAGED_FIELDS);
+  return { holder: textAt(object, "spec.holderIdentity"), ms: Date.parse(textAt(object, "spec.renewTime")) };
 }

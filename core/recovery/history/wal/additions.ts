@@ -1,53 +1,98 @@
 /** Adds records to a database's index whose values are elsewhere: in the WAL, in another database, or in memory. */
-import { type BackupDatabase, isUnknown, type StoredRecord } from "../../etcd-files/index.ts";
-import type { ReadValue } from "./compares.ts";
+import { type BackupDatabase, type EtcdMetadata, isUnknown, type StoredRecord } from "../../etcd-files/index.ts";
 import type { LoggedValue, StoredValue } from "./key-states.ts";
+import type { MemberLog } from "./member-log.ts";
+import { NumberRows } from "./number-rows.ts";
 
-type Value = LoggedValue | StoredValue | Buffer;
+const [INDEX, START, COLUMNS] = [0, 1, 2] as const;
+
+/** The fields of a record that `add` takes from its value. */
+export const NO_CONTENT = { encoding: "other", valueOffset: 0, valueBytes: 0, storedBytes: 0 } as const;
 
 export class Additions {
-  unknownValues = 0;
-  /** An added record's `valueOffset` is the negative of its position here, counted from 1. */
-  private readonly values: (Value | undefined)[] = [];
+  /** of the records whose value is unknown */
+  readonly unknownRevisions: number[] = [];
+  private count = 0;
+  /** These three are by `StoredRecord.addition`. */
+  private readonly logged = new NumberRows(COLUMNS);
+  private readonly others = new Map<number, StoredValue | Buffer>();
+  private readonly leases = new Map<number, bigint>();
 
   constructor(
     private readonly database: BackupDatabase,
-    private readonly read: ReadValue,
+    private readonly wal: Pick<MemberLog, "valueAt"> | undefined,
   ) {}
 
   /** It is skipped if the database has it. @param value undefined for a deletion, and if it is unknown */
-  add(record: StoredRecord, value: Value | undefined): void {
+  add(record: StoredRecord, value: LoggedValue | StoredValue | Buffer | undefined, lease = 0n): void {
     const { records } = this.database;
-    if (records.at(record.key, record.revision)?.revision === record.revision) return;
-    const content =
-      value === undefined || Buffer.isBuffer(value) ? undefined : "record" in value ? value.record : value;
-    const added = {
-      ...record,
-      encoding: content?.encoding ?? record.encoding,
-      valueBytes: value === undefined ? 0 : Buffer.isBuffer(value) ? value.length : bytesOf(value),
-      valueOffset: -this.values.push(value),
-      storedBytes: 0,
-    };
-    if (isUnknown(added)) this.unknownValues++;
-    records.add(added, 0);
+    const { key, revision, createRevision, version, deleted, leased } = record;
+    if (records.at(key, revision)?.revision === revision) return;
+    const addition = this.count++;
+    let { encoding } = record;
+    let valueBytes = 0;
+    this.logged.set(addition, INDEX, undefined);
+    if (value !== undefined && "index" in value) {
+      ({ encoding, bytes: valueBytes } = value);
+      this.logged.set(addition, INDEX, value.index);
+      this.logged.set(addition, START, value.start);
+    } else if (value !== undefined) {
+      if ("record" in value) ({ encoding, valueBytes } = value.record);
+      else valueBytes = value.length;
+      this.others.set(addition, value);
+    }
+    if (lease !== 0n) this.leases.set(addition, lease);
+    if (isUnknown({ encoding })) this.unknownRevisions.push(revision);
+    records.add(
+      {
+        key,
+        revision,
+        createRevision,
+        version,
+        deleted,
+        leased,
+        encoding,
+        valueOffset: 0,
+        addition,
+        valueBytes,
+        storedBytes: 0,
+      },
+      0,
+    );
   }
 
-  /** @param from the revision at which the history now begins */
-  finish(from: number, escapedKeys: Iterable<readonly [string, Buffer]>): BackupDatabase {
-    const { database, values, read } = this;
-    database.records.link(false);
+  /** From here on, the records so far count as the database's, so that they are not added twice. */
+  link(): void {
+    this.database.records.link(false);
+  }
+
+  /** The database with the records so far. */
+  finish(changed: Partial<EtcdMetadata>, escapedKeys: Iterable<readonly [string, Buffer]>): BackupDatabase {
+    const { database, logged, others, leases, wal } = this;
+    const { records } = database;
+    this.link();
     return {
       ...database,
+      revision: Math.max(database.revision, records.lastRevision),
+      liveKeys: records.countLiveKeys(),
       escapedKeys: new Map([...database.escapedKeys, ...escapedKeys]),
-      metadata: { ...database.metadata, compactRevision: from },
+      metadata: { ...database.metadata, ...changed },
       value(record) {
-        if (record.valueOffset >= 0) return database.value(record);
-        const value = values[-record.valueOffset - 1] ?? Buffer.alloc(0);
-        return Buffer.isBuffer(value) ? value : read(value);
+        const { addition } = record;
+        if (addition === undefined) return database.value(record);
+        const index = logged.get(addition, INDEX);
+        if (index !== undefined) return wal!.valueAt(index, logged.get(addition, START)!, record.valueBytes);
+        const value = others.get(addition) ?? Buffer.alloc(0);
+        return "record" in value ? value.database.value(value.record) : value;
+      },
+      lease(record) {
+        const { addition } = record;
+        if (addition === undefined) return database.lease(record);
+        const value = others.get(addition);
+        return (
+          leases.get(addition) ?? (value !== undefined && "record" in value ? value.database.lease(value.record) : 0n)
+        );
       },
     };
   }
 }
-
-const bytesOf = (value: LoggedValue | StoredValue): number =>
-  "record" in value ? value.record.valueBytes : value.bytes;

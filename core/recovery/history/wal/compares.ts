@@ -6,7 +6,7 @@ import {
 } from "../../../base/proto/gen/etcdserverpb.ts";
 import { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { agrees } from "../../../etcd/apply/compare.ts";
-import type { KeyState, KeyStates, Version } from "./key-states.ts";
+import { type KeyState, type KeyStates, SOME_VERSION, type Version } from "./key-states.ts";
 
 export type ReadValue = (value: NonNullable<Version["value"]>) => Buffer;
 
@@ -39,11 +39,11 @@ function holdsFor(compare: Compare, state: Version, read: ReadValue): boolean | 
     compare.target === Target.MOD
       ? state.revision
       : compare.target === Target.CREATE
-        ? (state.creation?.revision ?? 0)
+        ? state.creation?.revision
         : state.version;
   // Each of these is at least 1 for a key that exists, which decides a comparison with 0.
-  if (known === 0 && operandOf(compare) > 0) return undefined;
-  const number = Math.max(known, 1);
+  if (known === undefined && operandOf(compare) > 0) return undefined;
+  const number = known ?? 1;
   return agrees(compare, { ...ABSENT, modRevision: number, createRevision: number, version: number });
 }
 
@@ -56,8 +56,7 @@ export function stateIfHolds(compare: Compare, state: KeyState): KeyState {
   if (!isNumber || compare.result !== Result.EQUAL || compare.rangeEnd.length > 0 || state === "absent") return state;
   const operand = operandOf(compare);
   if (operand === 0) return "absent";
-  const known: Version =
-    state === "unknown" ? { revision: 0, creation: undefined, version: 0, lease: undefined, value: undefined } : state;
+  const known = state === "unknown" ? SOME_VERSION : state;
   if (compare.target === Target.MOD) return { ...known, revision: operand };
   return compare.target === Target.CREATE
     ? { ...known, creation: { revision: operand } }

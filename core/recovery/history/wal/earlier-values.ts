@@ -11,8 +11,8 @@ import {
   UNKNOWN_OR_ABSENT,
 } from "../../etcd-files/index.ts";
 import { allLeaves, endOf, validRecords } from "../../salvage/index.ts";
-import type { Additions } from "./additions.ts";
-import type { Write } from "./effects.ts";
+import { type Additions, NO_CONTENT } from "./additions.ts";
+import type { FirstWrite } from "./logged-records.ts";
 
 /** Values from free pages are kept in memory, because a running member reuses those pages. */
 const PAGE_VALUE_BYTES_MAX = 64 * 1024 * 1024;
@@ -25,42 +25,36 @@ export interface EarlierSources {
   readonly file: string | undefined;
 }
 
-/**
- * A value from elsewhere is used only if it has exactly the revision that the first write expected.
- * @returns how many values stay unknown
- */
+/** A value from elsewhere is used only if it has exactly the revision that the first write expected. */
 export async function addEarlierValues(
-  firstWrites: readonly Write[],
+  firstWrites: readonly FirstWrite[],
   { from, older, file }: EarlierSources,
   additions: Additions,
   task: Task,
-): Promise<number> {
+): Promise<void> {
   const wanted = new Map<string, StoredRecord>();
-  for (const { key, before, creation, revision: written } of firstWrites) {
-    if (before === "absent" || creation?.revision === written) continue;
+  for (const { key, before, createRevision, revision: written } of firstWrites) {
+    if (before === "absent" || createRevision === written) continue;
     const known = before === "unknown" ? undefined : before;
     const record: StoredRecord = {
+      ...NO_CONTENT,
       key,
-      revision: known?.revision || from,
-      createRevision: (creation ?? known?.creation)?.revision ?? 0,
+      revision: known?.revision ?? from,
+      createRevision: createRevision ?? known?.creation?.revision ?? 0,
       version: known?.version ?? 0,
       deleted: false,
       leased: (known?.lease ?? 0n) !== 0n,
-      encoding: known === undefined && creation === undefined ? UNKNOWN_OR_ABSENT : UNKNOWN,
-      valueOffset: 0,
-      valueBytes: 0,
-      storedBytes: 0,
+      encoding: known === undefined && createRevision === undefined ? UNKNOWN_OR_ABSENT : UNKNOWN,
     };
-    const saved = known?.revision ? older?.records.at(key, known.revision) : undefined;
-    if (known?.value !== undefined) additions.add(record, known.value);
+    const saved = known?.revision === undefined ? undefined : older?.records.at(key, known.revision);
+    if (known?.value !== undefined) additions.add(record, known.value, known.lease);
     else if (saved?.revision === record.revision && !saved.deleted)
       additions.add(saved, { database: older!, record: saved });
-    else if (known?.revision) wanted.set(key, record);
+    else if (known?.revision !== undefined) wanted.set(key, record);
     else additions.add(record, undefined);
   }
   if (wanted.size > 0 && file !== undefined) await searchFreePages(file, wanted, additions, task);
   for (const record of wanted.values()) additions.add(record, undefined);
-  return additions.unknownValues;
 }
 
 /** Removes from `wanted` what it finds. */
@@ -84,7 +78,7 @@ async function searchFreePages(
         if (deleted || record?.revision !== revision || endOf(page, at) > file.pageSize) continue;
         const { createRevision, version, lease, value } = pair;
         const found = { ...record, createRevision, version, leased: lease !== 0n, encoding: encodingOf(value) };
-        additions.add(found, Buffer.from(value));
+        additions.add(found, Buffer.from(value), lease);
         wanted.delete(key);
         if ((bytes += value.length) > PAGE_VALUE_BYTES_MAX) return;
       }

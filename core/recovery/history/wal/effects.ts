@@ -1,20 +1,25 @@
 /** What a request does to keys that may be only partly known. */
 import type { Compare, PutRequest, RequestOp, TxnRequest } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
+import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { EMPTY } from "../../../base/proto/wire.ts";
 import { type KeySpan, operationsOf } from "../../data-directory/index.ts";
 import { encodingOf } from "../../etcd-files/index.ts";
 import { comparesHold, type ReadValue, stateIfHolds } from "./compares.ts";
-import type { KeyState, KeyStates, Version } from "./key-states.ts";
+import { type KeyState, type KeyStates, SOME_VERSION, type Version } from "./key-states.ts";
 
-/** One key's change. A put is also the key's new state. */
-export interface Write extends Version {
-  /** "" stands for the deletion of keys that no input names, if there were any */
-  readonly key: string;
+/** Stands for the keys that no input names. A range or a lease may have had some when it was deleted. */
+export const UNNAMED = Symbol("unnamed keys");
+
+export type WrittenKey = string | typeof UNNAMED;
+
+/** One key's change. */
+export interface Write {
+  readonly key: WrittenKey;
   /** of its entry */
   readonly index: number;
-  readonly deleted: boolean;
   readonly before: KeyState;
+  readonly after: Version | "absent";
 }
 
 export interface Effect {
@@ -31,15 +36,18 @@ export interface Effect {
 
 const NOTHING: Effect = { writes: [], mayFail: false, isCertain: false, emptied: [], revoked: undefined };
 
-/** @returns "undecidable" if even knowing that it made a revision would not show what it wrote */
+/**
+ * @param request decoded from `entry`
+ * @returns "undecidable" if even knowing that it made a revision would not show what it wrote
+ */
 export function effectOf(
-  index: number,
+  entry: Entry,
   request: InternalRaftRequest,
   states: KeyStates,
   read: ReadValue,
   mayBeDenied: boolean,
 ): Effect | "undecidable" {
-  const planner = new Planner(index, request, states, read, mayBeDenied);
+  const planner = new Planner(entry, states, read, mayBeDenied);
   const { put, deleteRange, txn, leaseRevoke } = request;
   if (put !== undefined) planner.put(put);
   else if (deleteRange !== undefined) planner.delete(deleteRange);
@@ -49,7 +57,7 @@ export function effectOf(
 }
 
 export function applyEffect({ writes, emptied, revoked }: Effect, states: KeyStates): void {
-  for (const write of writes) if (write.key !== "") states.set(write.key, write.deleted ? "absent" : write);
+  for (const { key, after } of writes) if (key !== UNNAMED) states.set(key, after);
   for (const span of emptied) {
     for (const key of states.keysIn(span)) if (states.get(key) === "unknown") states.set(key, "absent");
     states.noteEmptied(span);
@@ -77,8 +85,8 @@ const hasWrite = (operations: readonly RequestOp[]): boolean =>
 
 class Planner {
   private readonly writes = new Map<string, Write>();
-  /** keys that it deletes if they exist; "" stands for those that no input names */
-  private readonly doubtful = new Set<string>();
+  /** keys that it deletes if they exist */
+  private doubtful: Set<WrittenKey> | undefined;
   private readonly emptied: KeySpan[] = [];
   private revoked: bigint | undefined;
   /** compares that hold if it takes effect */
@@ -86,8 +94,7 @@ class Planner {
   private outcome: "refused" | "undecidable" | undefined;
 
   constructor(
-    private readonly index: number,
-    private readonly request: InternalRaftRequest,
+    private readonly entry: Entry,
     private readonly states: KeyStates,
     private readonly read: ReadValue,
     private mayFail: boolean,
@@ -98,10 +105,11 @@ class Planner {
     const { mayFail, emptied, revoked, doubtful } = this;
     const writes = [...this.writes.values()];
     const isCertain = writes.length > 0 && !mayFail;
-    // A revision shows that a key existed only if nothing else can have made it.
-    const [only] = writes.length === 0 && doubtful.size === 1 ? doubtful : [""];
-    if (doubtful.size > 0)
-      writes.push(this.deletion(only!, { revision: 0, creation: undefined, version: 0, lease: 0n, value: undefined }));
+    if (doubtful !== undefined) {
+      // A revision shows that a key existed only if nothing else can have made it.
+      const key = writes.length === 0 && doubtful.size === 1 ? [...doubtful][0]! : UNNAMED;
+      writes.push(this.deletion(key, { ...SOME_VERSION, lease: 0n }));
+    }
     return { writes, mayFail, isCertain, emptied, revoked };
   }
 
@@ -125,7 +133,7 @@ class Planner {
   }
 
   put(put: PutRequest): void {
-    const key = this.states.keysIn({ key: put.key, rangeEnd: EMPTY })[0]!;
+    const key = this.states.keyOf(put.key);
     const before = this.stateOf(key);
     const old = typeof before === "object" ? before : undefined;
     const named = put.lease === 0n ? "none" : this.states.lease(put.lease);
@@ -136,32 +144,22 @@ class Planner {
     const value = put.ignoreValue
       ? old?.value
       : {
-          index: this.index,
-          position: operationsOf(this.request).puts.indexOf(put),
+          index: this.entry.index,
+          // A decoded value is a view of the entry's data.
+          start: put.value.length === 0 ? 0 : put.value.byteOffset - this.entry.data!.byteOffset,
           bytes: put.value.length,
           encoding: encodingOf(put.value),
         };
     if (lease === undefined || value === undefined) return void (this.outcome = "undecidable");
-    const version = before === "absent" ? 1 : old?.version ? old.version + 1 : 0;
-    const { index } = this;
-    const write: Write = {
-      revision: 0,
-      creation: old?.creation,
-      version,
-      lease,
-      value,
-      key,
-      index,
-      deleted: false,
-      before,
-    };
-    if (before === "absent") write.creation = write;
-    this.writes.set(key, write);
+    const version = before === "absent" ? 1 : old?.version === undefined ? undefined : old.version + 1;
+    const after: Version = { revision: undefined, creation: old?.creation, version, lease, value };
+    if (before === "absent") after.creation = after;
+    this.writes.set(key, { key, index: this.entry.index, before, after });
   }
 
   delete(span: KeySpan): void {
     for (const key of this.states.keysIn(span)) this.deleteKey(key);
-    if (this.states.mayHaveUnnamed(span)) this.doubtful.add("");
+    if (this.states.mayHaveUnnamed(span)) this.doubt(UNNAMED);
     this.emptied.push(span);
   }
 
@@ -169,35 +167,28 @@ class Planner {
     const lease = this.states.lease(id);
     if (lease === "revoked") return;
     for (const key of [...(lease?.keys ?? [])].sort()) this.deleteKey(key);
-    if (lease?.isComplete !== true) this.doubtful.add("");
+    if (lease?.isComplete !== true) this.doubt(UNNAMED);
     this.revoked = id;
   }
 
   private deleteKey(key: string): void {
     const before = this.stateOf(key);
-    if (before === "unknown") this.doubtful.add(key);
+    if (before === "unknown") this.doubt(key);
     else if (before !== "absent") this.writes.set(key, this.deletion(key, before));
   }
 
-  private deletion(key: string, before: KeyState): Write {
-    const { index } = this;
-    return {
-      revision: 0,
-      creation: undefined,
-      version: 0,
-      lease: 0n,
-      value: undefined,
-      key,
-      index,
-      deleted: true,
-      before,
-    };
+  private doubt(key: WrittenKey): void {
+    (this.doubtful ??= new Set()).add(key);
+  }
+
+  private deletion(key: WrittenKey, before: KeyState): Write {
+    return { key, index: this.entry.index, before, after: "absent" };
   }
 
   private stateOf(key: string): KeyState {
     let state = this.states.get(key);
     for (const compare of this.assumed)
-      if (compare.rangeEnd.length === 0 && this.states.keysIn(compare)[0] === key) state = stateIfHolds(compare, state);
+      if (compare.rangeEnd.length === 0 && this.states.keyOf(compare.key) === key) state = stateIfHolds(compare, state);
     return state;
   }
 }

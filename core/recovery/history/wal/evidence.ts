@@ -2,14 +2,10 @@
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { expectedRevision, fingerprint, operationsOf } from "../../data-directory/index.ts";
-import {
-  type BackupDatabase,
-  checkpoint,
-  encodingOf,
-  isEncrypted,
-  keyText,
-  type Task,
-} from "../../etcd-files/index.ts";
+import { type BackupDatabase, encodingOf, isEncrypted, keyText } from "../../etcd-files/index.ts";
+
+/** A map with an element for each revision would take several times the memory of these pages. */
+const PAGE_REVISIONS = 256;
 
 /** The revisions that the transactions on one key expect, in the order of the WAL. */
 interface Expectations {
@@ -18,6 +14,8 @@ interface Expectations {
   readonly revisions: number[];
   /** Every put on it expects a revision, so each of its revisions but the last is expected by the next put. */
   isChain: boolean;
+  /** the database's records of the key, by their fingerprints; read at the first put */
+  records: ReadonlyMap<number, Match> | undefined;
 }
 
 /** A record of the database, and the entry that has its key and value. */
@@ -28,10 +26,11 @@ interface Match {
   entry?: { readonly index: number; readonly term: number };
 }
 
+const NO_RECORDS: ReadonlyMap<number, Match> = new Map();
+
 export interface Expectation {
   readonly key: string;
-  /** 0: the key must not exist */
-  readonly revision: number;
+  readonly revision: number | "absent";
   readonly isPut: boolean;
 }
 
@@ -39,51 +38,43 @@ export class Evidence {
   /** the bytes of the keys that `keyText` has escaped */
   readonly escapedKeys = new Map<string, Buffer>();
   private readonly byKey = new Map<string, Expectations>();
-  private readonly writtenKeys = new Map<number, string>();
-  private readonly byFingerprint = new Map<number, Match>();
+  private readonly writtenKeys = new Map<number, (string | undefined)[]>();
   private readonly byIndex = new Map<number, Match>();
   /** the keys of puts with ignore_value, whose records have the value of an earlier entry */
   private readonly keepingValue = new Set<string>();
+  /** A transaction names its key several times in a row. */
+  private lastKey: { readonly bytes: Buffer; readonly known: Expectations } | undefined;
 
-  /** @param entries how many the WAL has up to the database's index; older records cannot be in it */
-  static async of(database: BackupDatabase, entries: number, task: Task): Promise<Evidence> {
-    const evidence = new Evidence();
-    const first = database.revision - entries;
-    for (const record of database.records.between(first, Infinity)) {
-      if (record.deleted) continue;
-      const key = database.escapedKeys.get(record.key) ?? Buffer.from(record.key);
-      const id = fingerprint({ key, value: database.value(record) });
-      evidence.byFingerprint.set(id, {
-        key: record.key,
-        revision: record.revision,
-        isUnique: !evidence.byFingerprint.has(id),
-      });
-      const pause = checkpoint(task, "reading", record.revision - first, entries);
-      if (pause !== undefined) await pause;
-    }
-    return evidence;
-  }
+  /** @param firstRevision older records of the database cannot be in the WAL */
+  constructor(
+    private readonly database: BackupDatabase,
+    private readonly firstRevision: number,
+  ) {}
 
   /** Call it for every entry that was written. One that a new leader replaced still shows what its client had read. */
   add({ index, term }: Entry, request: InternalRaftRequest): void {
     const { puts, deletes } = operationsOf(request);
     for (const { key } of deletes) this.addKey(key);
-    const known = puts.map(({ key }) => this.addKey(key));
+    for (const { key } of puts) this.addKey(key);
     const expected = this.expectationOf(request);
-    for (const [at, put] of puts.entries()) {
-      known[at]!.isChain &&= expected !== undefined;
-      if (put.ignoreValue) this.keepingValue.add(this.keyOf(put.key));
-      const match = put.ignoreValue ? undefined : this.byFingerprint.get(fingerprint(put));
+    for (const put of puts) {
+      const known = this.addKey(put.key);
+      known.isChain &&= expected !== undefined;
+      if (put.ignoreValue) this.keepingValue.add(known.key);
+      const records = (known.records ??= this.recordsOf(known.key, put.key));
+      const match = put.ignoreValue || records.size === 0 ? undefined : records.get(fingerprint(put));
       if (match === undefined) continue;
       match.isUnique &&= match.entry === undefined;
       match.entry = { index, term };
       this.byIndex.set(index, match);
     }
-    if (expected === undefined || expected.revision === 0) return;
+    if (expected === undefined || expected.revision === "absent") return;
     const { indexes, revisions } = this.byKey.get(expected.key)!;
     indexes.push(index);
     revisions.push(expected.revision);
-    this.writtenKeys.set(expected.revision, expected.key);
+    const page = Math.floor(expected.revision / PAGE_REVISIONS);
+    if (!this.writtenKeys.has(page)) this.writtenKeys.set(page, []);
+    this.writtenKeys.get(page)![expected.revision % PAGE_REVISIONS] = expected.key;
   }
 
   /** Every key that a request names. */
@@ -93,8 +84,11 @@ export class Evidence {
 
   /** As `keyText`, but always the same string, because a WAL repeats a few keys very often. */
   keyOf(bytes: Buffer): string {
+    if (this.lastKey?.bytes.equals(bytes) === true) return this.lastKey.known.key;
     const text = keyText(bytes);
-    return this.byKey.get(text)?.key ?? text;
+    const known = this.byKey.get(text);
+    if (known !== undefined) this.lastKey = { bytes, known };
+    return known?.key ?? text;
   }
 
   /** For a transaction as Kubernetes sends it, which writes one key if that still has the revision that was read. */
@@ -105,12 +99,12 @@ export class Evidence {
     if (success.length !== 1 || failure.some(({ requestRange }) => requestRange === undefined)) return undefined;
     const { requestPut, requestDeleteRange } = success[0]!;
     if ((requestPut ?? requestDeleteRange)?.key.equals(expected.key) !== true) return undefined;
-    return { key: this.keyOf(expected.key), revision: expected.revision, isPut: requestPut !== undefined };
+    return { key: this.keyOf(expected.key), revision: expected.revision || "absent", isPut: requestPut !== undefined };
   }
 
   /** The key that a transaction shows to have been put at this revision. */
   keyWrittenAt(revision: number): string | undefined {
-    return this.writtenKeys.get(revision);
+    return this.writtenKeys.get(Math.floor(revision / PAGE_REVISIONS))?.[revision % PAGE_REVISIONS];
   }
 
   /** Whether the WAL's puts on a key are all as Kubernetes sends them. */
@@ -142,9 +136,9 @@ export class Evidence {
 
   /**
    * What the transactions from an entry on expect of a key.
-   * @returns `last`: the highest such revision up to `revision`; `next`: the first one above it. Each is 0 if there is none.
+   * @returns `last`: the highest such revision up to `revision`; `next`: the first one above it.
    */
-  expectedAround(key: string, revision: number, fromIndex: number): { last: number; next: number } {
+  expectedAround(key: string, revision: number, fromIndex: number): Record<"last" | "next", number | undefined> {
     const { indexes, revisions } = this.byKey.get(key) ?? { indexes: [], revisions: [] };
     let [at, end] = [0, indexes.length];
     while (at < end) {
@@ -152,16 +146,29 @@ export class Evidence {
       if (indexes[middle]! < fromIndex) at = middle + 1;
       else end = middle;
     }
-    let last = 0;
-    for (; at < revisions.length && revisions[at]! <= revision; at++) last = Math.max(last, revisions[at]!);
-    return { last, next: revisions[at] ?? 0 };
+    let last: number | undefined;
+    for (; at < revisions.length && revisions[at]! <= revision; at++) last = Math.max(last ?? 0, revisions[at]!);
+    return { last, next: revisions[at] };
   }
 
   private addKey(bytes: Buffer): Expectations {
-    const key = keyText(bytes);
+    const key = this.keyOf(bytes);
     let known = this.byKey.get(key);
-    if (known === undefined) this.byKey.set(key, (known = { key, indexes: [], revisions: [], isChain: true }));
+    if (known !== undefined) return known;
+    this.byKey.set(key, (known = { key, indexes: [], revisions: [], isChain: true, records: undefined }));
     if (key.includes("\\x")) this.escapedKeys.set(key, Buffer.from(bytes));
     return known;
+  }
+
+  private recordsOf(key: string, bytes: Buffer): ReadonlyMap<number, Match> {
+    let matches: Map<number, Match> | undefined;
+    for (const record of this.database.records.history(key)) {
+      if (record.revision < this.firstRevision) break;
+      if (record.deleted) continue;
+      const id = fingerprint({ key: bytes, value: this.database.value(record) });
+      matches ??= new Map();
+      matches.set(id, { key, revision: record.revision, isUnique: !matches.has(id) });
+    }
+    return matches ?? NO_RECORDS;
   }
 }

@@ -1,130 +1,120 @@
-/** Extends the history of a database with the writes of its WAL, and with an older snapshot. */
-import {
-  type BackupDatabase,
-  type BackupSource,
-  checkpoint,
-  type StoredRecord,
-  type Task,
-} from "../../etcd-files/index.ts";
-import { Additions } from "./additions.ts";
-import type { ReadValue } from "./compares.ts";
-import { addEarlierValues } from "./earlier-values.ts";
-import type { Write } from "./effects.ts";
-import type { Numbered } from "./numbering.ts";
-import { checkOlderSnapshot } from "./older-snapshot.ts";
+/** Extends a database with the writes of its WAL, later and earlier ones, and with an older snapshot. */
 import { DATABASE_ONLY, type Reach } from "../../backup/index.ts";
-import { readWalHistory } from "./read.ts";
-
-const readStored: ReadValue = (value) => ("record" in value ? value.database.value(value.record) : Buffer.alloc(0));
+import { type BackupSource, closeSource, type InputOptions } from "../../etcd-files/index.ts";
+import { uncommittedWarnings, withWal } from "../../salvage/index.ts";
+import { Additions } from "./additions.ts";
+import { isConsistent } from "./consistency.ts";
+import { addEarlierHistory } from "./earlier-history.ts";
+import { addLastWrites } from "./last-writes.ts";
+import { MemberLog } from "./member-log.ts";
+import { checkOlderSnapshot } from "./older-snapshot.ts";
+import { numberStretches } from "./stretches.ts";
+import { historyFromWal } from "./torn-database.ts";
 
 /** See `ExtendHistory` for what it closes and throws. */
 export async function extendHistory(
   source: BackupSource,
   older: BackupSource | undefined,
-  task: Task,
+  options: InputOptions,
 ): Promise<{ source: BackupSource; reach: Reach }> {
-  const { database, input } = source;
-  const { compactRevision } = database.metadata;
-  if (older !== undefined) await checkOlderSnapshot(older, source, task);
-  if (compactRevision === 0) return { source, reach: DATABASE_ONLY };
-  const old = older?.database;
-  const hasWal = (input.member?.segments.size ?? 0) > 0;
-  const wal = hasWal ? await readWalHistory(input.member!, database, old, task) : undefined;
+  const extension = new Extension(source, options);
   try {
-    const found = wal?.numbered;
-    const numbered = found !== undefined && leadsTo(database, found) ? found : undefined;
-    const walFrom = Math.min(numbered?.from ?? Infinity, compactRevision);
-    const joined = old !== undefined && (old.revision >= compactRevision || numbered?.base === old) ? old : undefined;
-    /** From this revision on, every value is known. */
-    const wholeFrom = Math.min(joined?.metadata.compactRevision ?? Infinity, compactRevision);
-    const writes = (numbered?.writes ?? []).filter(({ revision }) => revision <= compactRevision);
-    // The snapshot has the writes of its own history.
-    const needed = writes.filter(({ revision }) => revision <= wholeFrom || revision > joined!.revision);
-
-    const additions = new Additions(database, wal?.read ?? readStored);
-    const firstWrites = await addWrites(needed, database, joined, additions, task);
-    const earlier = firstWrites.filter(({ revision }) => revision <= wholeFrom);
-    const sources = { from: walFrom, older: old, file: input.member?.database };
-    const unknownValues = await addEarlierValues(earlier, sources, additions, task);
-    for (const record of joined?.records.between(0, compactRevision) ?? []) {
-      additions.add(record, { database: joined!, record });
-      const pause = checkpoint(task, "decoding", record.revision, joined!.revision);
-      if (pause !== undefined) await pause;
-    }
-    const from = Math.min(walFrom, wholeFrom);
-    const extended = additions.finish(from <= 1 ? 0 : from, [...(wal?.escapedKeys ?? []), ...(old?.escapedKeys ?? [])]);
+    const isWhole = await extension.addLastWrites();
+    if (older !== undefined) await checkOlderSnapshot(older, extension.source, options);
+    const reach = (isWhole ? undefined : await extension.takeFromWal(older)) ?? (await extension.addEarlier(older));
     const close = (): void => {
-      wal?.close();
-      input.close();
+      extension.close();
+      source.input.close();
     };
-    const reach: Reach = {
-      usedWal: writes.length > 0,
-      walLimit: found === numbered ? wal?.limit : "mismatch",
-      older: older && {
-        name: older.input.file.name,
-        revision: older.database.revision,
-        joined: joined !== undefined || walFrom === 1,
-      },
-      unknownValues,
-      unnamedDeletions: needed.flatMap(({ key, revision }) => (key === "" && revision <= wholeFrom ? revision : [])),
+    const { input, database, warnings } = extension.source;
+    return {
+      source: { input: { ...input, close }, database: { ...database, close: source.database.close }, warnings },
+      reach,
     };
-    return { source: { ...source, input: { ...input, close }, database: extended }, reach };
   } catch (error) {
-    wal?.close();
+    extension.close();
     throw error;
   }
 }
 
-/** Whether the writes, and the state that they pass through, end in the state of the database at its compacted revision. */
-function leadsTo(
-  { records, metadata: { compactRevision } }: BackupDatabase,
-  { from, writes, base }: Numbered,
-): boolean {
-  const expected = new Map<string, number>();
-  const start = typeof base === "object" && base.revision <= compactRevision ? base : undefined;
-  for (const { key, revision, deleted } of start?.records.latest() ?? []) if (!deleted) expected.set(key, revision);
-  for (const { key, revision, deleted } of writes)
-    if (revision <= compactRevision && revision > (start?.revision ?? 0) && key !== "")
-      expected.set(key, deleted ? 0 : revision);
-  const revisionOf = (key: string): number => {
-    const record = records.at(key, compactRevision);
-    return record === undefined || record.deleted ? 0 : record.revision;
-  };
-  for (const [key, revision] of expected) if (revisionOf(key) !== revision) return false;
-  for (const { key } of records.between(from + 1, compactRevision))
-    if (revisionOf(key) > from && !expected.has(key)) return false;
-  return true;
-}
+class Extension {
+  /** as far as it has been extended */
+  source: BackupSource;
+  /** the WAL beside the current database, and what has been added to that database */
+  private scanned: { readonly wal: MemberLog; readonly additions: Additions } | undefined;
+  private readonly opened: { close(): void }[] = [];
 
-/**
- * Goes backward, because a key's later record shows its version and when it was created.
- * @returns the first write of each key
- */
-async function addWrites(
-  writes: readonly Write[],
-  database: BackupDatabase,
-  older: BackupDatabase | undefined,
-  additions: Additions,
-  task: Task,
-): Promise<Write[]> {
-  const first = new Map<string, { write: Write; record: StoredRecord }>();
-  for (let at = writes.length - 1; at >= 0; at--) {
-    const write = writes[at]!;
-    const { key, revision, deleted, lease, value } = write;
-    if (key === "") continue;
-    const isOwn = (record: StoredRecord | undefined): boolean => record?.revision === revision;
-    const saved = older?.records.at(key, revision);
-    const stored = [database.records.at(key, revision), saved].find(isOwn);
-    const later = deleted || first.get(key)?.write.before === "absent" ? undefined : first.get(key)?.record;
-    const createRevision = stored?.createRevision ?? write.creation?.revision ?? later?.createRevision ?? 0;
-    const version = stored?.version ?? (write.version || Math.max(0, (later?.version ?? 0) - 1));
-    if (createRevision > 0) write.creation = { revision: createRevision };
-    const content = { encoding: "other", valueOffset: 0, valueBytes: 0, storedBytes: 0 };
-    const record = { key, revision, createRevision, version, deleted, leased: lease !== 0n, ...content };
-    if (!isOwn(saved)) additions.add(record, value);
-    first.set(key, { write, record });
-    const pause = checkpoint(task, "decoding", writes.length - at, writes.length);
-    if (pause !== undefined) await pause;
+  constructor(
+    original: BackupSource,
+    private readonly options: InputOptions,
+  ) {
+    // The original stays open after an error, because the caller then closes it.
+    const close = (): void => undefined;
+    this.source = { ...original, input: { ...original.input, close }, database: { ...original.database, close } };
   }
-  return [...first.values()].map(({ write }) => write);
+
+  /** @returns whether the database then has every record that it should, and no other */
+  async addLastWrites(): Promise<boolean> {
+    const { source, options } = this;
+    const { database, input } = source;
+    if (source.salvage !== undefined || !this.hasWal) return source.salvage?.exact ?? true;
+    const isDamaged = database.damage.length > 0;
+    let isSuspect = !isDamaged && !(await isConsistent(database, options));
+    if (!isDamaged && !isSuspect) {
+      const { wal, additions } = await this.scan();
+      const last = await addLastWrites(database, wal, additions, options);
+      if (typeof last === "object") {
+        // The database in memory is no longer that of the file, and lacks nothing of the WAL.
+        const walAfter = last.database === database ? input.walAfter : () => Promise.resolve(undefined);
+        const warnings = [...source.warnings, ...uncommittedWarnings(last.uncommittedWrites)];
+        this.source = { input: { ...input, walAfter }, database: last.database, warnings };
+        return true;
+      }
+      isSuspect = last === "contradicted";
+    }
+    const salvaged = (this.source = await withWal(source, options, isSuspect));
+    if (salvaged.salvage === undefined) return !isDamaged && !isSuspect;
+    this.scanned = undefined;
+    this.opened.push({ close: () => closeSource(salvaged) });
+    return salvaged.salvage.exact;
+  }
+
+  /** @returns undefined if that is not possible */
+  async takeFromWal(older: BackupSource | undefined): Promise<Reach | undefined> {
+    const found = this.hasWal ? await historyFromWal(this.source, older, this.options) : undefined;
+    if (found === undefined) return undefined;
+    const { database, warnings, wal, reach } = found;
+    this.opened.push(wal);
+    this.source = { ...this.source, database, warnings };
+    return reach;
+  }
+
+  async addEarlier(older: BackupSource | undefined): Promise<Reach> {
+    const { database } = this.source;
+    if (database.metadata.compactRevision === 0) return DATABASE_ONLY;
+    const { wal, additions = new Additions(database, undefined) } = this.hasWal ? await this.scan() : {};
+    const stretches =
+      wal && (await numberStretches(wal, { database, isWhole: true, older: older?.database }, this.options));
+    const stored = older === undefined ? [database] : [database, older.database];
+    const history = { database, isWhole: true, stored, additions, older, wal, stretches };
+    const { database: extended, reach } = await addEarlierHistory(history, this.options);
+    this.source = { ...this.source, database: extended };
+    return reach;
+  }
+
+  close(): void {
+    for (const one of this.opened) one.close();
+  }
+
+  private get hasWal(): boolean {
+    return (this.source.input.member?.segments.size ?? 0) > 0;
+  }
+
+  private async scan(): Promise<NonNullable<Extension["scanned"]>> {
+    if (this.scanned !== undefined) return this.scanned;
+    const { input, database } = this.source;
+    const wal = await MemberLog.scan(input.member!, database, true, this.options);
+    this.opened.push(wal);
+    return (this.scanned = { wal, additions: new Additions(database, wal) });
+  }
 }

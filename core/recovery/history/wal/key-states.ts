@@ -4,10 +4,11 @@ import { keyBytes, keyRange, keyString } from "../../../etcd/mvcc/key-range.ts";
 import type { BackupDatabase, StoredRecord } from "../../etcd-files/index.ts";
 import type { Evidence } from "./evidence.ts";
 
-/** A put in the WAL: `position` counts the puts of all branches of its entry. */
+/** The value of a put in the WAL. */
 export interface LoggedValue {
   readonly index: number;
-  readonly position: number;
+  /** in the entry's data */
+  readonly start: number;
   readonly bytes: number;
   readonly encoding: string;
 }
@@ -17,15 +18,25 @@ export interface StoredValue {
   readonly record: StoredRecord;
 }
 
-/** A key that exists. What is not known is 0 or undefined. */
+/** A key that exists. What is not known is undefined. */
 export interface Version {
-  revision: number;
+  /** A write before the first anchor gets it later. */
+  revision: number | undefined;
   /** the version that created the key, whose revision may become known later */
-  creation: { readonly revision: number } | undefined;
-  readonly version: number;
+  creation: { readonly revision: number | undefined } | undefined;
+  readonly version: number | undefined;
   readonly lease: bigint | undefined;
   readonly value: LoggedValue | StoredValue | undefined;
 }
+
+/** A key of which it is known only that it exists. */
+export const SOME_VERSION: Readonly<Version> = {
+  revision: undefined,
+  creation: undefined,
+  version: undefined,
+  lease: undefined,
+  value: undefined,
+};
 
 export type KeyState = Version | "absent" | "unknown";
 
@@ -44,12 +55,13 @@ export class KeyStates {
   private readonly emptied = new Set<string>();
   private sorted: { readonly key: string; readonly bytes: string }[] | undefined;
   private journal: (() => void)[] | undefined;
-  /** the entry that is applied next, and the revision before it; 0 while that is not known */
-  position = { index: 0, revision: 0 };
+  /** the entry that is applied next, and the revision before it if that is known */
+  position: { readonly index: number; readonly revision: number | undefined } = { index: 0, revision: undefined };
 
-  /** @param inputs the newest database first */
+  /** @param later one of the inputs, which has every key at its compacted revision and since */
   constructor(
     private readonly inputs: readonly BackupDatabase[],
+    private readonly later: BackupDatabase | undefined,
     private readonly evidence: Evidence,
   ) {}
 
@@ -74,23 +86,22 @@ export class KeyStates {
     if (this.base !== undefined)
       return this.base === "empty" ? "absent" : stateOf(this.base, this.base.records.at(key));
     const { index, revision } = this.position;
-    if (revision === 0) return "unknown";
-    const database = this.inputs[0]!;
-    const { compactRevision } = database.metadata;
-    const record = database.records.at(key, Math.max(revision, compactRevision));
-    if (revision >= compactRevision || (record !== undefined && record.revision <= revision))
-      return stateOf(database, record);
+    if (revision === undefined) return "unknown";
+    if (this.later !== undefined) {
+      const { compactRevision } = this.later.metadata;
+      const record = this.later.records.at(key, Math.max(revision, compactRevision));
+      if (revision >= compactRevision || (record !== undefined && record.revision <= revision))
+        return stateOf(this.later, record);
+    }
     // A client that expects a revision has read it, and whoever replaced that revision has expected it too.
     const { last } = this.evidence.expectedAround(key, revision, index);
-    return last === 0
-      ? "unknown"
-      : { revision: last, creation: undefined, version: 0, lease: undefined, value: undefined };
+    return last === undefined ? "unknown" : { ...SOME_VERSION, revision: last };
   }
 
   set(key: string, state: KeyState): void {
     const before = this.get(key);
     const oldLease = typeof before === "object" ? (before.lease ?? 0n) : 0n;
-    const attached = this.leases.get(oldLease);
+    const attached = oldLease === 0n ? undefined : this.leases.get(oldLease);
     if (typeof attached === "object" && attached.keys.delete(key)) this.journal?.push(() => attached.keys.add(key));
     if (state === "unknown") this.doubtLease(oldLease);
     else if (state !== "absent" && state.lease !== undefined) this.attach(state.lease, key);
@@ -122,10 +133,14 @@ export class KeyStates {
     if (!this.isComplete) this.replace(this.leases, id, undefined);
   }
 
+  keyOf(bytes: Buffer): string {
+    return this.evidence.keyOf(bytes);
+  }
+
   /** The keys in a range that any input names, in byte order. */
   keysIn({ key, rangeEnd }: KeySpan): string[] {
-    const { low, high, single } = keyRange(key, rangeEnd);
-    if (single) return [this.evidence.keyOf(key)];
+    if (rangeEnd.length === 0) return [this.keyOf(key)];
+    const { low, high } = keyRange(key, rangeEnd);
     const sorted = (this.sorted ??= this.sortKeys());
     const positionOf = (bytes: string): number => {
       let [at, end] = [0, sorted.length];
@@ -174,10 +189,11 @@ export class KeyStates {
   }
 
   private replace<K, V>(map: Map<K, V>, key: K, value: V | undefined): void {
-    const put = (one: V | undefined): unknown => (one === undefined ? map.delete(key) : map.set(key, one));
-    const before = map.get(key);
-    this.journal?.push(() => put(before));
-    put(value);
+    if (this.journal !== undefined) {
+      const before = map.get(key);
+      this.journal.push(() => store(map, key, before));
+    }
+    store(map, key, value);
   }
 
   private sortKeys(): NonNullable<KeyStates["sorted"]> {
@@ -187,6 +203,11 @@ export class KeyStates {
       .map((key) => ({ key, bytes: keyString(escaped.get(key) ?? Buffer.from(key)) }))
       .sort((a, b) => (a.bytes < b.bytes ? -1 : 1));
   }
+}
+
+function store<K, V>(map: Map<K, V>, key: K, value: V | undefined): void {
+  if (value === undefined) map.delete(key);
+  else map.set(key, value);
 }
 
 const idOf = ({ key, rangeEnd }: KeySpan): string => `${key.toString("hex")} ${rangeEnd.toString("hex")}`;

@@ -6,10 +6,11 @@ import { type BackupDatabase, checkpoint, type Task } from "../../etcd-files/ind
 import type { ClusterLog } from "../../salvage/index.ts";
 import { Assumed } from "./assumed.ts";
 import type { ReadValue } from "./compares.ts";
-import { applyEffect, type Effect, effectOf, forgetTargets, type Write } from "./effects.ts";
+import { applyEffect, type Effect, effectOf, forgetTargets, UNNAMED, type Write, type WrittenKey } from "./effects.ts";
 import type { Evidence } from "./evidence.ts";
 import { KeyStates } from "./key-states.ts";
 import type { Refusals } from "./refusals.ts";
+import { WriteLog } from "./write-log.ts";
 
 /**
  * A transaction that lost a conflict at the start of the WAL looks like the one that won. So this many in a row must
@@ -27,12 +28,17 @@ export interface Checkpoint {
 }
 
 export interface NumberingInput {
-  readonly log: ClusterLog;
+  readonly log: Pick<ClusterLog, "entry">;
   /** the indexes to read, between which the log has no gap */
   readonly first: number;
   readonly last: number;
-  /** The writes are numbered up to the compacted revision of the first. */
-  readonly databases: readonly BackupDatabase[];
+  /** The writes are numbered up to its compacted revision, or to the last entry if it is not whole. */
+  readonly database: BackupDatabase;
+  /** false: its records are true, but it may lack any, and may have some that were compacted */
+  readonly isWhole: boolean;
+  readonly older: BackupDatabase | undefined;
+  /** A later record may be from an entry after `last`, even if an entry before it has the same value. */
+  readonly lastAnchor: number;
   /** by index */
   readonly checkpoints: ReadonlyMap<number, Checkpoint>;
   readonly evidence: Evidence;
@@ -43,8 +49,11 @@ export interface NumberingInput {
 export interface Numbered {
   /** the revision before the first write */
   readonly from: number;
-  /** every write since then, oldest first */
-  readonly writes: readonly Write[];
+  /** the revision after the last write, and the index of the last entry whose result is certain */
+  readonly to: number;
+  readonly lastIndex: number;
+  /** every write between them */
+  readonly writes: WriteLog;
   /** the whole state that the writes begin with or pass through */
   readonly base: Checkpoint["base"];
   /** whether the writes of earlier entries had to be left out */
@@ -68,33 +77,35 @@ interface Trial {
   readonly assumed: Assumed;
 }
 
-/** @returns undefined if no numbered writes lead to the compacted revision */
+/** @returns undefined if nothing shows the revision of any entry */
 export async function numberWrites(input: NumberingInput, task: Task): Promise<Numbered | undefined> {
-  const { first, last, log, databases } = input;
+  const { first, last, log, database, isWhole } = input;
   const numbering = new Numbering(input);
-  const { compactRevision } = databases[0]!.metadata;
-  for (let index = first; !numbering.hasReached(compactRevision); index = numbering.apply(log.entry(index)!)) {
-    if (index > last) return undefined;
+  const until = isWhole ? database.metadata.compactRevision : Infinity;
+  let index = first;
+  while (index <= last && !numbering.hasReached(until)) {
+    index = numbering.apply(log.entry(index)!);
     const pause = checkpoint(task, "decoding", index - first, last - first);
     if (pause !== undefined) await pause;
   }
-  return numbering.result();
+  return numbering.finish(index - 1);
 }
 
 class Numbering {
   private readonly states: KeyStates;
-  /** Until the first anchor, these have no revisions. */
-  private writes: Write[] = [];
-  /** 0 until the first anchor */
-  private revision = 0;
-  private from = 0;
+  /** the writes before the first anchor */
+  private unnumbered: Write[] = [];
+  private writes = new WriteLog();
+  /** before the first write, and after the last; undefined until the first anchor */
+  private count: { readonly from: number; revision: number } | undefined;
   private base: Checkpoint["base"];
   private dropped = false;
   private trial: Trial | undefined;
-  private streak = { length: 0, revision: 0 };
+  private streak: { readonly length: number; readonly revision: number } | undefined;
 
   constructor(private readonly input: NumberingInput) {
-    this.states = new KeyStates(input.databases, input.evidence);
+    const { database, older, isWhole, evidence } = input;
+    this.states = new KeyStates(older ? [database, older] : [database], isWhole ? database : undefined, evidence);
     const start = input.checkpoints.get(input.first - 1);
     if (start === undefined) return;
     this.numberBackward(start.revision);
@@ -102,38 +113,46 @@ class Numbering {
   }
 
   hasReached(revision: number): boolean {
-    return this.revision >= revision && this.trial === undefined;
+    return this.count !== undefined && this.count.revision >= revision && this.trial === undefined;
   }
 
-  result(): Numbered {
-    return { from: this.from, writes: this.writes, base: this.base, lacksEarlier: this.dropped };
+  /** Leaves out what no anchor has settled. @param index of the entry that was applied last */
+  finish(index: number): Numbered | undefined {
+    const { count, trial, writes, base, dropped: lacksEarlier } = this;
+    if (count === undefined) return undefined;
+    if (trial !== undefined) writes.truncate(trial.writes);
+    const lastIndex = trial === undefined ? index : trial.index - 1;
+    return { from: count.from, to: (trial ?? count).revision, lastIndex, writes, base, lacksEarlier };
   }
 
   /** @returns the index to apply next, which is an earlier one if an assumption has turned out wrong */
   apply(entry: Entry): number {
     const request = requestOf(entry);
-    if (this.revision === 0) this.applyUnnumbered(entry, request);
+    if (this.count === undefined) this.applyUnnumbered(entry, request);
     else if (!this.applyNumbered(entry, request)) return this.retreat(entry.index);
-    if (this.revision > 0) this.continueFrom(this.input.checkpoints.get(entry.index));
+    if (this.count !== undefined) this.continueFrom(this.input.checkpoints.get(entry.index));
     return entry.index + 1;
   }
 
-  private effectOf({ index }: Entry, request: InternalRaftRequest | undefined): Effect | "undecidable" | undefined {
+  private effectOf(entry: Entry, request: InternalRaftRequest | undefined): Effect | "undecidable" | undefined {
     const { refusals, read } = this.input;
+    const { index } = entry;
     if (request === undefined || refusals.isRefused(index, request)) return undefined;
-    this.states.position = { index, revision: this.revision };
+    this.states.position = { index, revision: this.count?.revision };
     if (request.leaseGrant !== undefined) this.states.grant(request.leaseGrant.ID);
-    return effectOf(index, request, this.states, read, refusals.mayBeDenied);
+    return effectOf(entry, request, this.states, read, refusals.mayBeDenied);
   }
 
   private applyUnnumbered(entry: Entry, request: InternalRaftRequest | undefined): void {
     const { evidence, checkpoints } = this.input;
     const effect = this.effectOf(entry, request);
     const putRevision =
-      typeof effect === "object" && effect.writes.length > 0 ? evidence.anchorOf(entry, request!) : undefined;
+      typeof effect === "object" && effect.writes.length > 0
+        ? this.ifLogged(evidence.anchorOf(entry, request!))
+        : undefined;
     if (typeof effect === "object" && (!effect.mayFail || putRevision !== undefined)) {
       applyEffect(effect, this.states);
-      if (effect.isCertain || putRevision !== undefined) this.append(effect);
+      if (effect.isCertain || putRevision !== undefined) for (const write of effect.writes) this.unnumbered.push(write);
       else if (effect.writes.length > 0) this.dropWrites();
     } else if (effect !== undefined) {
       forgetTargets(request!, this.states);
@@ -145,6 +164,16 @@ class Numbering {
     if (anchor !== undefined) this.numberBackward(anchor);
   }
 
+  private ifLogged(revision: number | undefined): number | undefined {
+    return revision !== undefined && revision <= this.input.lastAnchor ? revision : undefined;
+  }
+
+  /** The revision of the record that this entry seems to have written. One that failed can have the value of an older record. */
+  private recordOf(entry: Entry): number | undefined {
+    const revision = this.ifLogged(this.input.evidence.revisionOf(entry));
+    return revision !== undefined && revision > this.count!.from ? revision : undefined;
+  }
+
   /** If a put of Kubernetes took effect, its revision is the next one that a transaction on its key expects. */
   private streakAnchor(
     { index }: Entry,
@@ -154,34 +183,40 @@ class Numbering {
     const { evidence } = this.input;
     const expected = effect === undefined ? undefined : evidence.expectationOf(request!);
     if (expected?.isPut !== true || !evidence.isChain(expected.key)) return undefined;
-    const { next } = evidence.expectedAround(expected.key, expected.revision, index + 1);
-    this.streak = { length: next === this.streak.revision + 1 ? this.streak.length + 1 : 1, revision: next };
+    const read = expected.revision === "absent" ? 0 : expected.revision;
+    const { next } = evidence.expectedAround(expected.key, read, index + 1);
+    if (next === undefined) return (this.streak = undefined);
+    this.streak = { length: this.streak?.revision === next - 1 ? this.streak.length + 1 : 1, revision: next };
     return this.streak.length >= STREAK_MIN ? next : undefined;
   }
 
   private numberBackward(anchor: number): void {
-    this.from = this.revision = anchor;
-    for (let at = this.writes.length - 1; at >= 0; at--) {
-      this.writes[at]!.revision = this.from;
-      if (this.writes[at - 1]?.index !== this.writes[at]!.index) this.from--;
+    const { unnumbered } = this;
+    const beginsEntry = (write: Write, at: number): boolean => write.index !== unnumbered[at - 1]?.index;
+    const from = anchor - unnumbered.filter(beginsEntry).length;
+    if (from < 1) return this.forget();
+    this.count = { from, revision: from };
+    for (const [at, write] of unnumbered.entries()) {
+      if (beginsEntry(write, at)) this.count.revision++;
+      this.append(write);
     }
-    if (this.from < 1) this.forget();
+    this.unnumbered = [];
   }
 
   /** @returns false at a contradiction */
   private applyNumbered(entry: Entry, request: InternalRaftRequest | undefined): boolean {
     const { evidence, checkpoints } = this.input;
+    const count = this.count!;
     const effect = this.effectOf(entry, request);
     if (effect === "undecidable") return false;
     if (effect !== undefined) {
-      const expected = this.trustsExpectations ? evidence.expectationOf(request!) : undefined;
-      if ((expected?.revision ?? 0) > this.revision || !this.takeEffect(entry, request!, effect)) return false;
+      const expected = this.trustsExpectations ? evidence.expectationOf(request!)?.revision : undefined;
+      if (typeof expected === "number" && expected > count.revision) return false;
+      if (!this.takeEffect(entry, request!, effect)) return false;
     }
     const anchor = checkpoints.get(entry.index)?.revision;
-    if (anchor === this.revision) this.settle();
-    // A put that failed can have the value of a record from before the WAL.
-    const put = evidence.revisionOf(entry) ?? 0;
-    return (anchor ?? this.revision) === this.revision && (put <= this.from || put === this.revision);
+    if (anchor === count.revision) this.settle();
+    return (anchor ?? count.revision) === count.revision && (this.recordOf(entry) ?? count.revision) === count.revision;
   }
 
   /** With a whole state, nothing has to be inferred, so a client that expects a wrong revision does no harm. */
@@ -206,12 +241,12 @@ class Numbering {
       if (this.trial === undefined) this.states.begin();
       this.trial ??= {
         index: entry.index,
-        revision: this.revision,
+        revision: this.count!.revision,
         writes: this.writes.length,
         assumes: "all",
         expiries: 0,
         revocations: 0,
-        assumed: new Assumed(this.states, this.revision),
+        assumed: new Assumed(this.states, this.count!.revision),
       };
       if (effect.mayFail) this.trial.assumed.add(request);
       if (this.trial.assumes === "hidden") return this.hide(request, effect, verdict === "possible");
@@ -226,8 +261,8 @@ class Numbering {
   }
 
   private write(effect: Effect): void {
-    this.revision++;
-    this.append(effect);
+    this.count!.revision++;
+    for (const write of effect.writes) this.append(write);
     applyEffect(effect, this.states);
   }
 
@@ -244,52 +279,47 @@ class Numbering {
    */
   private hide(request: InternalRaftRequest, effect: Effect, isPossible: boolean): boolean {
     const [write, ...others] = effect.writes;
-    if (others.length > 0 || this.writes.slice(this.trial!.writes).some(({ key }) => key !== "")) return false;
-    if (write!.key === "") {
+    if (others.length > 0 || this.writes.namesKeyFrom(this.trial!.writes)) return false;
+    const { key, after } = write!;
+    if (key === UNNAMED) {
       if (this.trial!.revocations++ < this.trial!.expiries) {
         if (!isPossible) return false;
         this.write(effect);
       } else this.skip(effect);
       return effect.revoked !== undefined && !effect.mayFail;
     }
-    if (!isPossible || write!.lease === 0n || this.states.get(write!.key) !== "unknown") return false;
+    if (!isPossible || after === "absent" || after.lease === 0n || this.states.get(key) !== "unknown") return false;
     forgetTargets(request, this.states);
-    this.revision++;
-    this.append({ ...effect, writes: [{ ...write!, key: "", deleted: true, value: undefined }] });
+    this.count!.revision++;
+    this.append({ ...write!, key: UNNAMED, after: "absent" });
     return true;
   }
 
   /** Whether these can be the writes of the next revision. */
   private verdictOn(entry: Entry, writes: readonly Write[]): "confirmed" | "possible" | "contradicted" {
-    const { evidence, databases } = this.input;
-    const revision = this.revision + 1;
-    const database = databases[0]!;
-    if (revision > database.revision) return "contradicted";
-    let byKey: Map<string, Write> | undefined;
+    const { evidence, database, isWhole } = this.input;
+    const revision = this.count!.revision + 1;
+    if (isWhole && revision > database.revision) return "contradicted";
+    let byKey: Map<WrittenKey, Write> | undefined;
     for (const { key, deleted, valueBytes } of database.records.between(revision, revision)) {
       byKey ??= new Map(writes.map((write) => [write.key, write]));
-      const write = byKey.get(key) ?? byKey.get("");
-      if (
-        write?.deleted !== deleted ||
-        (write.value !== undefined && "bytes" in write.value && write.value.bytes !== valueBytes)
-      )
+      const after = (byKey.get(key) ?? byKey.get(UNNAMED))?.after;
+      if (after === undefined || (after === "absent") !== deleted) return "contradicted";
+      if (after !== "absent" && after.value !== undefined && "bytes" in after.value && after.value.bytes !== valueBytes)
         return "contradicted";
     }
-    const put = evidence.revisionOf(entry) ?? 0;
-    if (put > this.from) return put === revision ? "confirmed" : "contradicted";
+    const put = this.recordOf(entry);
+    if (put !== undefined) return put === revision ? "confirmed" : "contradicted";
     const expected = evidence.keyWrittenAt(revision);
     if (expected === undefined) return "possible";
-    if (writes.some(({ key, deleted }) => key === expected && !deleted))
+    if (writes.some(({ key, after }) => key === expected && after !== "absent"))
       // Otherwise, a neighboring put of the same key could have made that revision.
       return evidence.isChain(expected) ? "confirmed" : "possible";
     return this.trustsExpectations ? "contradicted" : "possible";
   }
 
-  private append({ writes }: Effect): void {
-    for (const write of writes) {
-      write.revision = this.revision;
-      this.writes.push(write);
-    }
+  private append(write: Write): void {
+    this.writes.append(write, this.count!.revision);
   }
 
   private settle(): void {
@@ -314,8 +344,8 @@ class Numbering {
       return trial?.index ?? index;
     }
     this.states.rollBack();
-    this.writes.length = trial.writes;
-    this.revision = trial.revision;
+    this.writes.truncate(trial.writes);
+    this.count!.revision = trial.revision;
     this.trial = {
       ...trial,
       assumes: trial.assumes === "all" ? "none" : "hidden",
@@ -328,13 +358,13 @@ class Numbering {
 
   private dropWrites(): void {
     this.dropped = true;
-    this.writes = [];
+    this.unnumbered = [];
   }
 
   private forget(): void {
     this.dropWrites();
     this.states.reset();
-    [this.revision, this.base, this.trial] = [0, undefined, undefined];
-    this.streak = { length: 0, revision: 0 };
+    if (this.writes.length > 0) this.writes = new WriteLog();
+    this.count = this.base = this.trial = this.streak = undefined;
   }
 }

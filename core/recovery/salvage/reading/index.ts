@@ -22,14 +22,18 @@ import { endProblem, unappliedWrites } from "../report/missing.ts";
 
 export { withCompactedKeys } from "./compacted-keys.ts";
 
-/** Takes over `source`, and returns it with a warning if its WAL cannot be replayed. @throws the signal's reason */
-export async function withWal(source: BackupSource, options: InputOptions): Promise<BackupSource> {
+/**
+ * Takes over `source`, and returns it with a warning if its WAL cannot be replayed.
+ * @param isSuspect Its pages are valid, but its records do not fit together. @throws the signal's reason
+ */
+export async function withWal(source: BackupSource, options: InputOptions, isSuspect = false): Promise<BackupSource> {
   const { input, database } = source;
   const wal = await input.walAfter(database.metadata.appliedIndex);
-  if (wal === undefined || (wal.writes === 0 && wal.problem === "" && database.damage.length === 0)) return source;
+  const isWhole = database.damage.length === 0 && !isSuspect;
+  if (wal === undefined || (wal.writes === 0 && wal.problem === "" && isWhole)) return source;
   try {
     const copy = await replayedCopy(input.member!, options);
-    if (copy.database.revision < database.revision) {
+    if (copy.database.revision < database.revision && !isSuspect) {
       closeSource(copy);
       return source;
     }
@@ -81,7 +85,8 @@ async function replayedCopy(member: MemberFiles, options: InputOptions): Promise
       const input = await openInput(recovery.path, { ...options, name: member.name });
       const file = { ...input.file, kind: "data-directory" } as const;
       const database = await openDatabase(recovery.path, options);
-      return { input: { ...input, file, member, close: () => scratch.close() }, database, warnings };
+      const salvage = { exact: recovery.exact, certainUntil: recovery.guessedAfter ?? Infinity };
+      return { input: { ...input, file, member, close: () => scratch.close() }, database, warnings, salvage };
     });
   } catch (cause) {
     scratch.close();
@@ -98,9 +103,10 @@ async function warningsOf(recovery: Recovery, name: string, options: InputOption
     warnings.push(
       `${name} is damaged. Objects may be missing, outdated or back from deletion; quorum-lab salvage says which.`,
     );
-  if (uncommittedWrites > 0)
-    warnings.push(
-      `This includes ${plural(uncommittedWrites, "write")} at the end of the WAL that may not have been committed.`,
-    );
-  return warnings;
+  return [...warnings, ...uncommittedWarnings(uncommittedWrites)];
+}
+
+export function uncommittedWarnings(writes: number): string[] {
+  if (writes === 0) return [];
+  return [`This includes ${plural(writes, "write")} at the end of the WAL that may not have been committed.`];
 }
