@@ -18,6 +18,10 @@ const PROGRAMS = {
   tar: '{ tar -C "$1" -cf - "$2" || [ $? = 1 ]; } | tar -C "$3" -xf -',
   rsync: 'rsync -a "$1/$2" "$3" || [ $? = 24 ]',
 };
+/** As with a large database, etcd commits many times between the first page that is read and the last. */
+const SLOW = `cp -a "$1/$2" "$3" && if [ "$2" = snap ]; then
+  { for _ in $(seq 16); do head -c 65536; sleep 0.05; done; cat; } < "$1/snap/db" > "$3/snap/db"
+fi`;
 const ORDERS = [
   ["snap", "wal"],
   ["wal", "snap"],
@@ -63,11 +67,10 @@ describe.skipIf(!version.installed)(`live copies of real etcd (${needsRelease(ne
     Object.entries(PROGRAMS).flatMap(([program, script]) => ORDERS.map((order) => ({ pause, program, script, order }))),
   );
 
-  // As with a large database, etcd commits many times between the first page and the last.
   const slowCopies = [...ORDERS, ...ORDERS].map((order) => ({
     pause: "nothing",
-    program: "slow-rsync",
-    script: `[ $2 = snap ] && limit=--bwlimit=8M; ${PROGRAMS.rsync.replace("-a", "-a $limit")}`,
+    program: "slow",
+    script: SLOW,
     order,
   }));
 
