@@ -177,7 +177,7 @@ long_salvage() {
   needs debian project etcd
   seed_range "$CI_SEED" 500
   SALVAGE_FROM=$from SALVAGE_SEEDS=$count npm test -- test/salvage/random-damage.test.ts
-  HISTORY_FROM=$from HISTORY_SEEDS=$count npm test -- core/recovery/history/history.test.ts
+  HISTORY_FROM=$from HISTORY_SEEDS=$count npm test -- core/recovery/history/{history,live-copies}.test.ts
 }
 
 long_undo() {

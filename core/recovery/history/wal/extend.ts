@@ -21,7 +21,7 @@ export async function extendHistory(
   try {
     const isWhole = await extension.addLastWrites();
     if (older !== undefined) await checkOlderSnapshot(older, extension.source, options);
-    const reach = (isWhole ? undefined : await extension.takeFromWal(older)) ?? (await extension.addEarlier(older));
+    const reach = await extension.addEarlier(isWhole, older);
     const close = (): void => {
       extension.close();
       source.input.close();
@@ -42,12 +42,15 @@ class Extension {
   source: BackupSource;
   /** the WAL beside the current database, and what has been added to that database */
   private scanned: { readonly wal: MemberLog; readonly additions: Additions } | undefined;
+  /** The revisions of later records are right only if the database was whole. */
+  private certainUntil: number;
   private readonly opened: { close(): void }[] = [];
 
   constructor(
     original: BackupSource,
     private readonly options: InputOptions,
   ) {
+    this.certainUntil = original.salvage?.certainUntil ?? original.database.revision;
     // The original stays open after an error, because the caller then closes it.
     const close = (): void => undefined;
     this.source = { ...original, input: { ...original.input, close }, database: { ...original.database, close } };
@@ -75,26 +78,22 @@ class Extension {
     const salvaged = (this.source = await withWal(source, options, isSuspect));
     if (salvaged.salvage === undefined) return !isDamaged && !isSuspect;
     this.scanned = undefined;
+    this.certainUntil = salvaged.salvage.certainUntil;
     this.opened.push({ close: () => closeSource(salvaged) });
     return salvaged.salvage.exact;
   }
 
-  /** @returns undefined if that is not possible */
-  async takeFromWal(older: BackupSource | undefined): Promise<Reach | undefined> {
-    const found = this.hasWal ? await historyFromWal(this.source, older, this.options) : undefined;
-    if (found === undefined) return undefined;
-    const { database, warnings, wal, reach } = found;
-    this.opened.push(wal);
-    this.source = { ...this.source, database, warnings };
-    return reach;
-  }
-
-  async addEarlier(older: BackupSource | undefined): Promise<Reach> {
+  async addEarlier(isWhole: boolean, older: BackupSource | undefined): Promise<Reach> {
+    const repaired = isWhole ? undefined : await this.takeFromWal(older);
+    if (repaired !== undefined) return repaired;
     const { database } = this.source;
     if (database.metadata.compactRevision === 0) return DATABASE_ONLY;
     const { wal, additions = new Additions(database, undefined) } = this.hasWal ? await this.scan() : {};
     const stretches =
       wal && (await numberStretches(wal, { database, isWhole: true, older: older?.database }, this.options));
+    // In compacted history, only the WAL shows that a page is stale.
+    const replaced = isWhole && stretches?.limit === "mismatch" ? await this.takeFromWal(older) : undefined;
+    if (replaced !== undefined) return replaced;
     const stored = older === undefined ? [database] : [database, older.database];
     const history = { database, isWhole: true, stored, additions, older, wal, stretches };
     const { database: extended, reach } = await addEarlierHistory(history, this.options);
@@ -104,6 +103,16 @@ class Extension {
 
   close(): void {
     for (const one of this.opened) one.close();
+  }
+
+  /** @returns undefined if that is not possible */
+  private async takeFromWal(older: BackupSource | undefined): Promise<Reach | undefined> {
+    const found = this.hasWal ? await historyFromWal(this.source, this.certainUntil, older, this.options) : undefined;
+    if (found === undefined) return undefined;
+    const { database, warnings, wal, reach } = found;
+    this.opened.push(wal);
+    this.source = { ...this.source, database, warnings };
+    return reach;
   }
 
   private get hasWal(): boolean {

@@ -18,13 +18,16 @@ import { MemberLog } from "./member-log.ts";
 import type { Numbered } from "./numbering.ts";
 import { numberStretches } from "./stretches.ts";
 
-/** @returns undefined if the WAL gives less than the database's own history. Otherwise the caller closes `wal`. */
+/**
+ * @param certainUntil later records come from a replay, and may have wrong revisions
+ * @returns undefined if the WAL gives less than the database's own history. Otherwise the caller closes `wal`.
+ */
 export async function historyFromWal(
   source: BackupSource,
+  certainUntil: number,
   older: BackupSource | undefined,
   task: Task,
 ): Promise<{ database: BackupDatabase; warnings: string[]; reach: Reach; wal: MemberLog } | undefined> {
-  const certainUntil = source.salvage?.certainUntil ?? Infinity;
   const found = withRecords(source.database, ({ revision }) => revision <= certainUntil);
   const wal = await MemberLog.scan(source.input.member!, found, false, task);
   try {
