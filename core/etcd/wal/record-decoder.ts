@@ -108,11 +108,10 @@ export class RecordDecoder {
   }
 
   private record(segment: SegmentReader, recordBytes: number, padding: number): Record {
-    const name = baseName(segment.file.path);
     const limit = segment.size - this.offset - padding;
     if (recordBytes > limit) {
       const text =
-        `unexpected EOF: [wal] max entry size limit exceeded when reading "${name}", recBytes: ${recordBytes}, ` +
+        `unexpected EOF: [wal] max entry size limit exceeded when reading "${baseName(segment.file.path)}", recBytes: ${recordBytes}, ` +
         `fileSize(${segment.size}) - offset(${this.offset}) - padBytes(${padding}) = entryLimit(${limit})`;
       throw this.torn(segment, text, `a record of at most ${limit} bytes`, `${recordBytes} bytes`);
     }
@@ -122,7 +121,7 @@ export class RecordDecoder {
     }
     const record = this.decodeBody(segment, body, recordBytes);
     if (record.type === recordTypes.crc) this.seed(segment, record);
-    else this.check(segment, body, record, name);
+    else this.check(segment, body, record);
     this.offset += FRAME_WORD_BYTES + recordBytes + padding;
     return record;
   }
@@ -142,10 +141,10 @@ export class RecordDecoder {
     }
   }
 
-  private check(segment: SegmentReader, body: Buffer, record: Record, name: string): void {
+  private check(segment: SegmentReader, body: Buffer, record: Record): void {
     const computed = record.data ? crc32c(record.data, this.running) : this.running;
     if (computed !== record.crc) {
-      const position = `in file '${name}' at position: ${this.offset}`;
+      const position = `in file '${baseName(segment.file.path)}' at position: ${this.offset}`;
       if (this.isTorn(body))
         throw this.torn(segment, `unexpected EOF: ${position}`, record.crc.toString(16), computed.toString(16));
       throw this.mismatch(segment, record.crc, computed, position);

@@ -56,7 +56,7 @@ export async function openDatabase(path: string, task: Task & DigestOptions = {}
       fileBytes: file.bytes,
       liveKeys: scan.records.countLiveKeys(),
       changedWhileRead: file.hasChanged(),
-      value: (record) => file.read(record.valueOffset, record.valueBytes),
+      value: (record) => file.readValue(record.valueOffset, record.valueBytes),
       lease: ({ leased, valueOffset, valueBytes }) =>
         leased ? leaseIn(file.read(valueOffset + valueBytes, LEASE_FIELD_BYTES)) : 0n,
       close: () => file.close(),

@@ -32,6 +32,7 @@ export class PageFile {
   private windowEnd = 0;
   /** of the page that was read last */
   private lastEnd = 0;
+  private valuePage: { offset: number; bytes: number; readonly data: Buffer } | undefined;
 
   constructor(path: string) {
     this.fd = openSync(path, "r");
@@ -64,6 +65,20 @@ export class PageFile {
   read(offset: number, length: number): Buffer {
     const buffer = Buffer.allocUnsafe(length);
     return buffer.subarray(0, readSync(this.fd, buffer, 0, length, offset));
+  }
+
+  /** As `read`. Small values of consecutive revisions share a page, so the last such page is kept. */
+  readValue(offset: number, length: number): Buffer {
+    const start = offset % this.pageSize;
+    if (start + length > this.pageSize) return this.read(offset, length);
+    const page = (this.valuePage ??= { offset: -1, bytes: 0, data: Buffer.alloc(this.pageSize) });
+    if (page.offset !== offset - start) {
+      page.bytes = readSync(this.fd, page.data, 0, this.pageSize, offset - start);
+      page.offset = offset - start;
+    }
+    const value = Buffer.allocUnsafe(Math.max(0, Math.min(length, page.bytes - start)));
+    page.data.copy(value, 0, start);
+    return value;
   }
 
   /** A branch or leaf page. Its data is valid only until the next call. */

@@ -45,10 +45,14 @@ export class Evidence {
   /** A transaction names its key several times in a row. */
   private lastKey: { readonly bytes: Buffer; readonly known: Expectations } | undefined;
 
-  /** @param firstRevision older records of the database cannot be in the WAL */
+  /**
+   * @param firstRevision older records of the database cannot be in the WAL
+   * @param compactRevision what an unfinished compaction has yet to remove is not read, because that can be most records
+   */
   constructor(
     private readonly database: BackupDatabase,
     private readonly firstRevision: number,
+    private readonly compactRevision = 0,
   ) {}
 
   /** Call it for every entry that was written. One that a new leader replaced still shows what its client had read. */
@@ -164,10 +168,12 @@ export class Evidence {
     let matches: Map<number, Match> | undefined;
     for (const record of this.database.records.history(key)) {
       if (record.revision < this.firstRevision) break;
-      if (record.deleted) continue;
-      const id = fingerprint({ key: bytes, value: this.database.value(record) });
-      matches ??= new Map();
-      matches.set(id, { key, revision: record.revision, isUnique: !matches.has(id) });
+      if (!record.deleted) {
+        const id = fingerprint({ key: bytes, value: this.database.value(record) });
+        matches ??= new Map();
+        matches.set(id, { key, revision: record.revision, isUnique: !matches.has(id) });
+      }
+      if (record.revision <= this.compactRevision) break;
     }
     return matches ?? NO_RECORDS;
   }

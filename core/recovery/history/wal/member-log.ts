@@ -35,12 +35,14 @@ export class MemberLog {
 
   /** @param isWhole as in `NumberingInput` */
   static async scan(member: MemberFiles, database: BackupDatabase, isWhole: boolean, task: Task): Promise<MemberLog> {
-    const { appliedIndex, authEnabled } = database.metadata;
+    const { appliedIndex, authEnabled, compactRevision } = database.metadata;
     const starts = [...member.segments.keys()].map((name) => parseSegmentName(name)!.index);
     const floor = Math.max(appliedIndex, ...starts) - ENTRIES_MAX;
     // Each entry makes at most one revision.
     const entries = appliedIndex - Math.max(floor, Math.min(...starts)) + 1;
-    const evidence = new Evidence(database, isWhole ? database.revision - entries : 0);
+    const evidence = isWhole
+      ? new Evidence(database, database.revision - entries, compactRevision)
+      : new Evidence(database, 0);
     const refusals = new Refusals(authEnabled);
     const scan = await scanWal(member.segments, task, (entry) => {
       const request = entry.index < floor ? undefined : requestOf(entry);

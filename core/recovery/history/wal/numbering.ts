@@ -302,8 +302,11 @@ class Numbering {
     if (isWhole && revision > database.revision) return "contradicted";
     let byKey: Map<WrittenKey, Write> | undefined;
     for (const { key, deleted, valueBytes } of database.records.between(revision, revision)) {
-      byKey ??= new Map(writes.map((write) => [write.key, write]));
-      const after = (byKey.get(key) ?? byKey.get(UNNAMED))?.after;
+      const write =
+        writes[0]!.key === key
+          ? writes[0]
+          : ((byKey ??= new Map(writes.map((one) => [one.key, one]))).get(key) ?? byKey.get(UNNAMED));
+      const after = write?.after;
       if (after === undefined || (after === "absent") !== deleted) return "contradicted";
       if (after !== "absent" && after.value !== undefined && "bytes" in after.value && after.value.bytes !== valueBytes)
         return "contradicted";
