@@ -15,9 +15,9 @@ const CHUNK_BYTES = 1024 * 1024;
 const baseName = (path: string): string => path.slice(Math.max(path.lastIndexOf("/"), path.lastIndexOf("\\")) + 1);
 
 /** A specialized version of the generated codec for the three fields, because startup reads millions of records. */
-function decodeRecord(bytes: Buffer): Record {
+export function decodeRecord(bytes: Buffer, start: number, end: number): Record {
   const reader = new Reader(bytes);
-  const end = bytes.length;
+  reader.position = start;
   const record: Record = { type: 0, crc: 0, data: undefined };
   while (reader.position < end) {
     const key = reader.uint(end);
@@ -128,7 +128,7 @@ export class RecordDecoder {
 
   private decodeBody(segment: SegmentReader, body: Buffer, recordBytes: number): Record {
     try {
-      return decodeRecord(body.subarray(0, recordBytes));
+      return decodeRecord(body, 0, recordBytes);
     } catch (cause) {
       if (this.isTorn(body)) throw this.torn(segment, "unexpected EOF", "a record", "a sector of zeros");
       throw new WalError("wal.record", (cause as Error).message, {

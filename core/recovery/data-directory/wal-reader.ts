@@ -1,8 +1,8 @@
 /** Reads the entries that a scan of a WAL has found and verified. */
 import { closeSync, openSync, readSync } from "node:fs";
 import { Entry } from "../../base/proto/gen/raftpb.ts";
-import { Record } from "../../base/proto/gen/walpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
+import { decodeRecord } from "../../etcd/wal/record-decoder.ts";
 import { FRAME_WORD_BYTES, readFrameWord } from "../../etcd/wal/record.ts";
 import type { EntryRun } from "./wal-runs.ts";
 import type { WalScan } from "./wal-scan.ts";
@@ -18,13 +18,18 @@ export class WalReader {
 
   /** The entry's data is a view of a larger buffer, so copy what you keep. */
   entry({ first, segments, offsets }: EntryRun, index: number): Entry {
-    const [segment, offset] = [segments[index - first]!, offsets[index - first]!];
+    const segment = segments[index - first]!;
+    const offset = offsets[index - first]!;
     if (this.open?.segment !== segment) {
       this.close();
       this.open = { segment, fd: openSync(this.scan.segments[segment]!.path, "r") };
     }
-    const { recordBytes } = readFrameWord(this.read(offset, FRAME_WORD_BYTES), 0)!;
-    return Entry.decode(Record.decode(this.read(offset + FRAME_WORD_BYTES, recordBytes)).data ?? EMPTY);
+    const word = this.load(offset, FRAME_WORD_BYTES);
+    const { recordBytes } = readFrameWord(this.chunk, word)!;
+    const start = this.load(offset + FRAME_WORD_BYTES, recordBytes);
+    return Entry.decode(
+      decodeRecord(this.chunk, start, Math.min(start + recordBytes, this.chunk.length)).data ?? EMPTY,
+    );
   }
 
   close(): void {
@@ -33,12 +38,13 @@ export class WalReader {
     this.chunk = EMPTY;
   }
 
-  private read(offset: number, bytes: number): Buffer {
+  /** @returns the position of these bytes in `chunk` */
+  private load(offset: number, bytes: number): number {
     if (offset < this.chunkAt || offset + bytes > this.chunkAt + this.chunk.length) {
       const chunk = Buffer.allocUnsafeSlow(Math.max(bytes, CHUNK_BYTES));
       this.chunk = chunk.subarray(0, readSync(this.open!.fd, chunk, 0, chunk.length, offset));
       this.chunkAt = offset;
     }
-    return this.chunk.subarray(offset - this.chunkAt, offset - this.chunkAt + bytes);
+    return offset - this.chunkAt;
   }
 }

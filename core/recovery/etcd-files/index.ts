@@ -36,7 +36,7 @@ export { decompressZstd } from "./input/zstd.ts";
 // A database and its records.
 export { type BackupDatabase, openDatabase } from "./database/index.ts";
 export { type BucketEntries, type EtcdMetadata, readMetadata, type StoredMember } from "./database/metadata.ts";
-export { RecordIndex, type StoredRecord } from "./database/record-index.ts";
+export { Names, RecordIndex, type StoredRecord } from "./database/record-index.ts";
 export { encodingOf, isEncrypted, isUnknown, keyText, UNKNOWN, UNKNOWN_OR_ABSENT } from "./database/read-record.ts";
 export { encodePartialMark, type PartialMark, readPartialMark } from "./database/partial-mark.ts";
 export { ClusterKeys } from "./cluster-keys.ts";

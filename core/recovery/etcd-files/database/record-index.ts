@@ -32,12 +32,12 @@ const [REVISION, CREATE_REVISION, VALUE_OFFSET, VERSION, WIDE] = [0, 1, 2, 3, 4]
 const [KEY, ENCODING, FLAGS, VALUE_BYTES, STORED_BYTES, SUB, PREVIOUS, NARROW] = [0, 1, 2, 3, 4, 5, 6, 7] as const;
 const [DELETED, LEASED, ADDED] = [1, 2, 4] as const;
 
-/** Gives each distinct string a number. */
-class Names {
-  readonly all: string[] = [];
-  readonly ids = new Map<string, number>();
+/** Gives each distinct name a number. */
+export class Names<Name = string> {
+  readonly all: Name[] = [];
+  readonly ids = new Map<Name, number>();
 
-  idOf(name: string): number {
+  idOf(name: Name): number {
     let id = this.ids.get(name);
     if (id === undefined) this.ids.set(name, (id = this.all.push(name) - 1));
     return id;
@@ -56,6 +56,7 @@ export class RecordIndex {
   private newest = new Int32Array();
   /** by key, the last record that `at` went past; a search for an earlier revision goes on from there */
   private passed = new Int32Array();
+  private lastPosition = 0;
 
   /** @param sub the record's position in its transaction */
   add(record: StoredRecord, sub: number): void {
@@ -83,15 +84,18 @@ export class RecordIndex {
 
   /** Chains the records of each key. Records that are added are not found until it is called. */
   link(addedInOrder: boolean): void {
-    this.order = new Int32Array(this.count).map((_, id) => id);
-    // Unlike that of a typed array, the sort of an array takes advantage of parts that are in order already.
-    if (!addedInOrder)
-      this.order.set(
-        Array.from(this.order).sort(
-          (a, b) =>
-            this.wideAt(a, REVISION) - this.wideAt(b, REVISION) || this.narrowAt(a, SUB) - this.narrowAt(b, SUB),
-        ),
-      );
+    const linked = this.order;
+    const compare = (a: number, b: number): number =>
+      this.wideAt(a, REVISION) - this.wideAt(b, REVISION) || this.narrowAt(a, SUB) - this.narrowAt(b, SUB);
+    const added = new Int32Array(this.count - linked.length).map((_, at) => linked.length + at);
+    // Unlike that of a typed array, the sort of an array takes advantage of parts that are in order, or in reverse.
+    if (!addedInOrder) added.set(Array.from(added).sort(compare));
+    this.order = new Int32Array(this.count);
+    for (let at = 0, old = 0; at < this.count; at++) {
+      const next = added[at - old];
+      const isOld = old < linked.length && (next === undefined || compare(linked[old]!, next) <= 0);
+      this.order[at] = isOld ? linked[old++]! : next!;
+    }
     this.newest = new Int32Array(this.keyNames.all.length).fill(-1);
     this.passed = this.newest.slice();
     for (const id of this.order) {
@@ -150,13 +154,25 @@ export class RecordIndex {
   /** The records from one revision to another, both included, oldest first. */
   *between(first: number, last: number): Generator<StoredRecord> {
     const { order } = this;
-    let [at, end] = [0, order.length];
+    for (let at = this.positionOf(first); at < order.length && this.wideAt(order[at]!, REVISION) <= last; at++)
+      yield this.record(order[at]!);
+  }
+
+  /** Of the first record in `order` at or after a revision. */
+  private positionOf(revision: number): number {
+    const { order } = this;
+    let at = 0;
+    let end = order.length;
+    // Callers often ask for one revision after the other.
+    for (let near = Math.max(0, this.lastPosition - 1); near <= this.lastPosition + 1 && near < end; near++)
+      if (this.wideAt(order[near]!, REVISION) < revision) at = near + 1;
+      else end = near;
     while (at < end) {
       const middle = (at + end) >> 1;
-      if (this.wideAt(order[middle]!, REVISION) < first) at = middle + 1;
+      if (this.wideAt(order[middle]!, REVISION) < revision) at = middle + 1;
       else end = middle;
     }
-    for (; at < order.length && this.wideAt(order[at]!, REVISION) <= last; at++) yield this.record(order[at]!);
+    return (this.lastPosition = at);
   }
 
   private newestOf(key: string): number {

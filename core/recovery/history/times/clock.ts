@@ -114,9 +114,9 @@ function disorderOf(renewals: readonly Renewal[]): number {
 
 function boundsByWriter(before: readonly Renewal[], after: readonly Renewal[]): Map<Writer, Bounds> {
   const bounds = new Map<Writer, Bounds>();
-  for (const { writer, next } of after.toReversed())
-    bounds.set(writer, { earliest: -Infinity, latest: next?.ms ?? Infinity });
   for (const { writer, ms, next } of before) bounds.set(writer, { earliest: ms, latest: next?.next?.ms ?? Infinity });
+  for (const { writer, next } of after)
+    if (!bounds.has(writer)) bounds.set(writer, { earliest: -Infinity, latest: next?.ms ?? Infinity });
   return bounds;
 }
 

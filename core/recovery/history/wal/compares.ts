@@ -22,6 +22,10 @@ function allHold(results: readonly (boolean | undefined)[]): boolean | undefined
 }
 
 function holds(compare: Compare, states: KeyStates, read: ReadValue): boolean | undefined {
+  if (compare.rangeEnd.length === 0) {
+    const state = states.get(states.keyOf(compare.key));
+    if (state !== "absent") return state === "unknown" ? undefined : holdsFor(compare, state, read);
+  }
   const present = states
     .keysIn(compare)
     .map((key) => states.get(key))

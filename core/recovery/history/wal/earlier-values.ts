@@ -1,4 +1,5 @@
 /** The value that a key had before its first write in the history. */
+import type { Page } from "../../../etcd/bbolt/page.ts";
 import { isRevision, mainOf } from "../../../etcd/mvcc/revision.ts";
 import {
   type BackupDatabase,
@@ -69,8 +70,7 @@ async function searchFreePages(
   let bytes = 0;
   try {
     for await (const page of allLeaves(file, task)) {
-      const isWanted = (at: number): boolean => isRevision(page.keyAt(at)) && revisions.has(mainOf(page.keyAt(at)));
-      if (!Array.from({ length: page.count }, (_, at) => at).some(isWanted)) continue;
+      if (!hasRevision(page, revisions)) continue;
       for (const { pair, revision, deleted, at } of validRecords(page, file.pageSize)) {
         const key = keyText(pair.key);
         const record = wanted.get(key);
@@ -86,4 +86,13 @@ async function searchFreePages(
   } finally {
     file.close();
   }
+}
+
+function hasRevision(page: Page, revisions: ReadonlySet<number>): boolean {
+  for (let at = 0; at < page.count; at++) {
+    const start = page.keyStartAt(at);
+    if (isRevision(page.data, start, start + page.keySizeAt(at)) && revisions.has(mainOf(page.data, start)))
+      return true;
+  }
+  return false;
 }

@@ -1,7 +1,8 @@
 /** What the database and the WAL show about the revisions of the WAL's entries. */
+import { crc32 } from "node:zlib";
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
-import { expectedRevision, fingerprint, operationsOf } from "../../data-directory/index.ts";
+import { expectedRevision, operationsOf } from "../../data-directory/index.ts";
 import { type BackupDatabase, encodingOf, isEncrypted, keyText } from "../../etcd-files/index.ts";
 
 /** A map with an element for each revision would take several times the memory of these pages. */
@@ -14,7 +15,7 @@ interface Expectations {
   readonly revisions: number[];
   /** Every put on it expects a revision, so each of its revisions but the last is expected by the next put. */
   isChain: boolean;
-  /** the database's records of the key, by their fingerprints; read at the first put */
+  /** the database's records of the key, by the checksums of their values; read at the first put */
   records: ReadonlyMap<number, Match> | undefined;
 }
 
@@ -65,8 +66,8 @@ export class Evidence {
       const known = this.addKey(put.key);
       known.isChain &&= expected !== undefined;
       if (put.ignoreValue) this.keepingValue.add(known.key);
-      const records = (known.records ??= this.recordsOf(known.key, put.key));
-      const match = put.ignoreValue || records.size === 0 ? undefined : records.get(fingerprint(put));
+      const records = (known.records ??= this.recordsOf(known.key));
+      const match = put.ignoreValue || records.size === 0 ? undefined : records.get(crc32(put.value));
       if (match === undefined) continue;
       match.isUnique &&= match.entry === undefined;
       match.entry = { index, term };
@@ -164,12 +165,12 @@ export class Evidence {
     return known;
   }
 
-  private recordsOf(key: string, bytes: Buffer): ReadonlyMap<number, Match> {
+  private recordsOf(key: string): ReadonlyMap<number, Match> {
     let matches: Map<number, Match> | undefined;
     for (const record of this.database.records.history(key)) {
       if (record.revision < this.firstRevision) break;
       if (!record.deleted) {
-        const id = fingerprint({ key: bytes, value: this.database.value(record) });
+        const id = crc32(this.database.value(record));
         matches ??= new Map();
         matches.set(id, { key, revision: record.revision, isUnique: !matches.has(id) });
       }

@@ -92,6 +92,9 @@ function isPlain({ metadata }: BackupDatabase, wal: MemberLog, last: number): bo
 }
 
 function isPlainEntry({ type, data }: Entry, request: InternalRaftRequest | undefined): boolean {
+  // Nested transactions can write one key twice.
+  if (request?.txn?.success.concat(request.txn.failure).some(({ requestTxn }) => requestTxn !== undefined))
+    return false;
   if (request !== undefined) return PLAIN_REQUESTS.some((field) => request[field] !== undefined);
   return type === EntryType.EntryNormal && (data?.length ?? 0) === 0;
 }

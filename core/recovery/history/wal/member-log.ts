@@ -14,7 +14,7 @@ import type { ReadValue } from "./compares.ts";
 import { Evidence } from "./evidence.ts";
 import { Refusals } from "./refusals.ts";
 
-/** Each takes about 250 bytes of memory. Five files of a Kubernetes cluster have about 500,000. */
+/** Each takes a few hundred bytes of memory. Five files of a Kubernetes cluster have about 500,000. */
 const ENTRIES_MAX = 3_000_000;
 
 export class MemberLog {

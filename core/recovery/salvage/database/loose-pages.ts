@@ -57,7 +57,8 @@ export async function readLoosePages(file: PageFile, task: Task): Promise<LooseP
 /** Every valid leaf that is not empty. Each is valid until the file's next page is read. */
 export async function* allLeaves(file: PageFile, task: Task): AsyncGenerator<Page> {
   for (let id = 2; id < file.pages; id++) {
-    await checkpoint(task, "reading", id * file.pageSize, file.bytes);
+    const pause = checkpoint(task, "reading", id * file.pageSize, file.bytes);
+    if (pause !== undefined) await pause;
     const page = file.page(id);
     if (page instanceof Page && page.leaf && page.count > 0) yield page;
   }
