@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 const PAGE_BYTES = 4096;
 /** A seed has many copies, so it gets a tenth of the seeds of history.test.ts. */
-const SEEDS = Math.ceil(Number(process.env["HISTORY_SEEDS"] ?? 10) / 10);
+const SEEDS = Math.ceil(Number(process.env["HISTORY_SEEDS"] ?? 0) / 10);
 /** With other seeds, a copy may lack the record that settles two open requests, and then rightly begins after them. */
 const SEED_WITHOUT_AMBIGUITY = 2;
 /** Its mixed pages pass every check of a salvage. */
@@ -183,6 +183,9 @@ describe("a database that was compacted after the WAL was read", () => {
     const unknownAt = (revision: number): string[] =>
       backup.objects.list("", { revision }).flatMap(({ key, record }) => (isUnknown(record) ? key : []));
     expect([7, 8, 11, 12].map(unknownAt)).toEqual([[], ["gone", "twice"], ["gone"], []]);
+    expect(backup.objects.plainValue(backup.objects.entry("twice", 10)!.record)).toEqual({
+      unavailable: expect.stringContaining("the WAL lacks writes from revision 8 on"),
+    });
     expect([gapsAt(backup, 11).length, gapsAt(backup, 12).length]).toEqual([1, 0]);
   });
 

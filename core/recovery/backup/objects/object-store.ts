@@ -176,6 +176,8 @@ export class ObjectStore {
   }
 
   private whyUnknown({ key, revision, encoding }: StoredRecord): string {
+    if (revision > Math.max(1, this.database.metadata.compactRevision))
+      return `unknown, because the WAL lacks writes from revision ${revision} on; another copy may have them`;
     let replacedAt = 0;
     for (const later of this.database.records.history(key)) if (later.revision > revision) replacedAt = later.revision;
     const snapshots = `any snapshot with a revision from ${revision} to ${replacedAt - 1}`;
