@@ -36,11 +36,11 @@ async function check(copy: string, client: BusyClient, from: number, to: number)
   try {
     const { database, summary, reach } = backup;
     const context = `${copy}: ${JSON.stringify(reach)} ${(await backup.warnings()).join(" ")}`;
-    expect([Math.max(1, summary.compactRevision), summary.revision >= to], context).toEqual([from, true]);
-    expect(
-      reach.gaps.filter((gap) => gap.from <= to),
-      context,
-    ).toEqual([]);
+    expect(Math.max(1, summary.compactRevision), context).toBe(from);
+    // A torn database may lack the records that show whether the WAL's last creations succeeded. A warning counts those.
+    const leftOut = Number(/Left out (\d+) writes? at the end of the WAL/.exec(context)?.[1] ?? 0);
+    const wholeUntil = Math.min(summary.revision, ...reach.gaps.map((gap) => gap.from - 1));
+    expect(wholeUntil + leftOut, context).toBeGreaterThanOrEqual(to);
     const wrong: string[] = [];
     const found = new Set<number>();
     for (const record of database.records.between(0, Infinity)) {
