@@ -1,6 +1,7 @@
 /** `quorum-lab backup undo`. */
 import { existsSync } from "node:fs";
 import { plural } from "../../base/text/numbers.ts";
+import { plainJson } from "../../base/text/plain-json.ts";
 import { defaultScript } from "../../recovery/backup/index.ts";
 import { undoChanges, type UndoSelection } from "../../recovery/history/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
@@ -18,7 +19,7 @@ export const undo: BackupCommand = {
     const options = { ...call.task, file, force: call.list("force"), deleteCreated: call.flag("delete-created") };
     const { plan, script } = await undoChanges(backup, { ...filter, ...changes }, options);
     if (plan.script !== null) saveScript(plan.script.file, script);
-    if (call.json) await call.print(`${JSON.stringify(plan, null, 2)}\n`);
+    if (call.json) await call.print(`${plainJson(plan)}\n`);
     else await printPlan(call, plan);
     const stale = file ?? defaultScript(plan.changes[0]!.revision);
     if (plan.script === null && existsSync(stale)) call.note(`warning: ${stale} is from an earlier plan.`);

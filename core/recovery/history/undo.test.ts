@@ -129,6 +129,14 @@ describe("the selection", () => {
     await expect(plan(writes, selection)).rejects.toThrow(message);
   });
 
+  it("warns of a gap in the history after the change", async () => {
+    const backup = await files.open(files.snapshot([...CLUSTER, settings({ a: "1" }), settings({ a: "2" })]));
+    Object.assign(backup, { reach: { ...backup.reach, gaps: [{ from: 7, to: 9 }] } });
+    expect((await undoChanges(backup, { revisions: [6] }, {})).plan.warnings).toEqual([
+      expect.stringContaining("revisions 7 to 9"),
+    ]);
+  });
+
   it("names an object that cannot be decrypted", async () => {
     const writes = ["x", "y"].map((text): Write => [keyOf("Secret", "app/a"), `k8s:enc:aescbc:v1:key1:${text}`]);
     expect((await plan(writes, 6)).plan).toMatchObject({ unreadable: 1, leftAlone: [{ name: "a" }], script: null });

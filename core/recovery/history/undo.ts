@@ -11,7 +11,10 @@ export async function undoChanges(
 ): Promise<Undo> {
   const changes = await selectChanges(backup, selection, options);
   const { plan, script } = await planUndo(backup, { ...options, changes, describe: await writesOf(backup, options) });
-  // Objects do not expire, apart from events, which are never created again.
-  const gaps = changes.some(({ resource }) => resource === "") ? gapsAt(backup, changes[0]!.revision - 1) : [];
-  return { plan: { ...plan, notes: [...gaps, ...plan.notes] }, script };
+  // Of Kubernetes' objects only events expire, and those are never created again.
+  const reach = changes.some(({ resource }) => resource === "")
+    ? backup.reach
+    : { ...backup.reach, unnamedDeletions: [] };
+  const gaps = gapsAt({ reach }, changes[0]!.revision - 1);
+  return { plan: { ...plan, warnings: [...gaps, ...plan.warnings] }, script };
 }
