@@ -289,6 +289,29 @@ describe.skipIf(!hasRealCluster)(`in a real cluster (${needsRealCluster})`, { ti
       expect(await addresses("a")).toBe(a);
     });
 
+    it("saves a dependent that the garbage collector has not reached, and gives it to the new owner", async () => {
+      const shop = await incident();
+      await shop.apply({
+        apiVersion: "v1",
+        kind: "ConfigMap",
+        metadata: { name: "owner", finalizers: ["example.com/hold"] },
+      });
+      const ownerReferences = [
+        { apiVersion: "v1", kind: "ConfigMap", name: "owner", uid: await shop.get("cm owner", ".metadata.uid") },
+      ];
+      await shop.apply({ apiVersion: "v1", kind: "Secret", metadata: { name: "owned", ownerReferences } });
+      const uid = await shop.get("secret owned", ".metadata.uid");
+      const plan = await shop.undo(`${await shop.mistake("k delete cm owner --wait=false")} -n ${shop.ns} cm owner`);
+      expect((await follow(plan)).stderr).toContain("its deletion has not finished");
+      expect(await shop.get("secret owned", ".metadata.ownerReferences")).toBe("");
+      await shop.sh(`k patch cm owner --type merge -p '{"metadata":{"finalizers":null}}'`);
+      await succeeds(plan);
+      const owner = await shop.get("cm owner", ".metadata.uid");
+      expect(await shop.get("secret owned", ".metadata.uid} {.metadata.ownerReferences[0].uid")).toBe(
+        `${uid} ${owner}`,
+      );
+    });
+
     it("refuses another cluster", async () => {
       const shop = await incident();
       await shop.sh("k create configmap a");

@@ -118,17 +118,14 @@ export class Trial {
       failed.map(([, id]) => id!),
     );
     // The controllers bind claims and delete dependents in their own time.
-    const remaining = await vi.waitFor(
-      async () => {
-        const found = differences(await bad.contents(), await good.contents());
-        expect(
-          found.filter((one) => !named.some((start) => one.startsWith(start))),
-          "differences that nothing named",
-        ).toEqual([]);
-        return found;
-      },
-      { ...PATIENCE, timeout: Number(process.env["UNDO_PATIENCE"] ?? PATIENCE.timeout) },
-    );
+    const remaining = await vi.waitFor(async () => {
+      const found = differences(await bad.contents(), await good.contents());
+      expect(
+        found.filter((one) => !named.some((start) => one.startsWith(start))),
+        "differences that nothing named",
+      ).toEqual([]);
+      return found;
+    }, PATIENCE);
     if (plan.script !== null && this.seed % 2 === 1) await this.changesNothing(plan.script.apply);
     await this.compareNextRelease(named);
     expect(bad.volumesWithData, "volumes with their data").toEqual(withData);

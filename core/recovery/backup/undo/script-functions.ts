@@ -121,6 +121,9 @@ replace() {
   create "$4" "$5"
 }
 
+# Takes an object from its deleted owner, if the object still exists.
+rescue() { [ -n "$dry" ] || patch json "[$1]" > /dev/null; }
+
 # An owner has a new UID if it was created again. Its namespace, its TYPE/NAME, and the reference without a UID.
 owner() {
   uid=$(namespace=$1 object=$2; field '{.metadata.uid}/{.metadata.deletionTimestamp}' 2> /dev/null)

@@ -31,12 +31,14 @@ export function kubectlScript(outcomes: readonly Outcome[], draft: Draft): strin
       "The script cannot check that kubectl points to the right cluster, because kube-system is not readable in the copy.",
     );
   const creations = outcomes.filter((one) => one.action === "create");
+  const uids = new Set(creations.map(({ target }) => target.metadata.uid));
   const forward = outcomes.flatMap((outcome) => stepLines(outcome, draft));
   return [
     scriptHeader(draft, "Nothing that has changed since the copy is overwritten."),
     SCRIPT_FUNCTIONS,
     ...(uid === undefined ? [] : [call("cluster", uid), ""]),
     'if [ -z "$back" ]; then',
+    ...creations.flatMap((creation) => rescueLines(creation, uids)),
     ...forward,
     ...creations.flatMap((creation) => ownerLines(creation, draft)),
     "else",
@@ -188,6 +190,14 @@ function replaceLines(name: BackupObjectName, now: KubeObject, target: KubeObjec
   const policy = name.resource === "statefulsets.apps" ? "Orphan" : "Background";
   const creation = createArguments(name, structuredClone(target));
   return [on(name, now), call("replace", ...deleteArguments(name, now, hasUid, policy), ...creation)];
+}
+
+/** The garbage collector may not have reached an object yet, and would then delete it after the script has ended. */
+function rescueLines({ name, target }: Creation, deleted: ReadonlySet<string | undefined>): string[] {
+  const { ownerReferences = [] } = target.metadata;
+  if (ownerReferences.length === 0 || !ownerReferences.every(({ uid }) => deleted.has(uid))) return [];
+  const path = "/metadata/ownerReferences";
+  return [on(name, target), call("rescue", list([testOf(path, ownerReferences), { op: "remove", path }]))];
 }
 
 /** A claim gets no owner back, because the garbage collector could then delete its data. Its StatefulSet adopts it. */
