@@ -9,24 +9,27 @@ const files = new TestBackups();
 afterAll(() => files.close());
 const plain = files.fixture("plain");
 const extract = (...args: string[]) => quorumLab(["backup", "extract", ...args]);
+const withoutComments = (yaml: string): string => yaml.replace(/^#.*\n/gm, "");
 const kindsOf = (yaml: string): string[] => yaml.match(/(?<=^kind: ).*/gm) ?? [];
 
 it("prints a deleted namespace in dependency order, with exact values and without generated fields", async () => {
   const { code, stdout, stderr } = await extract(plain, "-n", "legacy");
   expect(code).toBe(0);
   expect(kindsOf(stdout).join(" ")).toBe(
-    "Namespace CustomResourceDefinition PersistentVolume NetworkPolicy ServiceAccount Secret ConfigMap ConfigMap " +
+    "CustomResourceDefinition PersistentVolume Namespace NetworkPolicy ServiceAccount Secret ConfigMap ConfigMap " +
       "Role RoleBinding PersistentVolumeClaim Service Deployment StatefulSet CronJob HorizontalPodAutoscaler " +
       "Ingress PodDisruptionBudget Database",
   );
   for (const text of ["apiextensions.k8s.io/v1\n", 'mode: "on"', 'zip: "01234"', "bytes: 9007199254740993"])
     expect(stdout).toContain(text);
-  expect(stdout).not.toMatch(/^status:|uid:|resourceVersion|managedFields|Timestamp|clusterIP|last-applied|bind-comp/m);
+  expect(withoutComments(stdout)).not.toMatch(
+    /^status:|uid:|resourceVersion|managedFields|Timestamp|clusterIP|last-applied|bind-comp/m,
+  );
   expect(stderr).toMatch(/^Exported 19 objects.*\nLeft out 24 objects/);
   for (const text of [
     "began at revision 2881",
     "values of Secrets",
-    "no matches for kind",
+    "only if the cluster lacks them",
     "kubectl patch pv pv-legacy",
   ])
     expect(stderr).toContain(text);
@@ -35,7 +38,7 @@ it("prints a deleted namespace in dependency order, with exact values and withou
 
 it("mentions a namespace's deleted object, and finds it by name", async () => {
   expect((await extract(plain, "-n", "shop", "cm")).stderr).toContain("deleted earlier (configmaps/feature-flags)");
-  expect((await extract(plain, "-n", "shop", "cm/feature-flags")).stdout).toBe(
+  expect(withoutComments((await extract(plain, "-n", "shop", "cm/feature-flags")).stdout)).toBe(
     "apiVersion: v1\ndata:\n  checkout: v2\nkind: ConfigMap\nmetadata:\n  name: feature-flags\n  namespace: shop\n",
   );
 });

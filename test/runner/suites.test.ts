@@ -66,7 +66,7 @@ describe("the system tests of a source directory", () => {
   });
 
   it("are selected by one source file too, and from a subdirectory", () => {
-    const selected = listedWith({ INIT_CWD: join(project, "core/recovery") }, "all", "history/wal/read.ts");
+    const selected = listedWith({ INIT_CWD: join(project, "core/recovery") }, "all", "history/wal/extend.ts");
     expect(selected).toContain("test/backup/history.test.ts");
     expect(selected).toContain("core/recovery/history/history.test.ts");
   });

@@ -44,7 +44,7 @@ export function assemble(
   const apply = `kubectl apply${applied.some(({ isTooLarge }) => isTooLarge) ? " --server-side --force-conflicts" : ""} -f`;
   const resources = new Set(documents.map(({ entry }) => entry.resource));
   const definitions = documents.filter(({ entry }) => entry.resource === DEFINITIONS && resources.has(entry.name));
-  const lastDefinition = definitions.findLast(({ isDependency }) => !isDependency);
+  const lastDefinition = definitions.at(-1);
   const texts = documents.map((one, index) =>
     [
       one.isDependency ? `${IF_MISSING}${index + 1} ${one.entry.resource}/${nameArgument(one.entry.name)}\n` : "",
@@ -62,7 +62,7 @@ export function assemble(
   const commands = [
     ...(dependencies.length > 0 ? [dependencyCommand(file)] : []),
     ...dependencies.flatMap((one, index) => (one.onlyWhileOf === undefined ? [] : volumeCommand(one, index + 1, file))),
-    ...(lastDefinition === undefined ? [] : [applyPart(`/^${END_OF_DEFINITIONS}/q`)]),
+    ...(lastDefinition?.isDependency === false ? [applyPart(`/^${END_OF_DEFINITIONS}/q`)] : []),
     ...waitCommands(definitions.map(({ entry }) => nameArgument(entry.name))),
     ...(applied.some(({ hasUndo }) => hasUndo) ? [undoCommand(file)] : []),
     ...(applied.length > 0 ? [applyPart()] : []),
