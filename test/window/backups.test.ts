@@ -206,7 +206,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await dialog.getByRole("combobox", { name: "Namespace" }).selectOption("All namespaces");
       await dialog.getByRole("textbox", { name: "Kinds" }).fill("databases");
       for (const words of ["customresourcedefinitions", "payments", "staging"]) await shows("backup-included", words);
-      await shows("backup-commands", /kubectl apply .*plain-objects\.yaml/);
+      await shows("backup-commands", /plain-objects\.yaml \| kubectl apply/);
       await accessible();
       await dialog.getByRole("textbox", { name: "Kinds" }).fill("deploy, svc");
       await dialog.getByLabel("Label selector").fill("app=none");

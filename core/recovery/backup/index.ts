@@ -31,8 +31,7 @@ export { resolveTargets, type Target, type TargetWords, targetWords } from "./ge
 
 // `backup extract`.
 export { LAST_APPLIED } from "./extract/clean.ts";
-export { DEFAULT_FILE } from "./extract/commands.ts";
-export { fieldManagersCommand } from "./extract/field-managers.ts";
+export { commandsForAnyExport, DEFAULT_FILE } from "./extract/commands.ts";
 export { helmReleases } from "./extract/helm-records.ts";
 export { extractObjects, type ExtractOptions } from "./extract/index.ts";
 export { inNamespace, someOf, spansNamespaces } from "./extract/notes.ts";

@@ -9,9 +9,9 @@ import { lastAppliedCommand } from "./last-applied.ts";
 import { undoCommand } from "./undo.ts";
 
 export const DEFAULT_FILE = "export.yaml";
-/** The documents before it are not for `kubectl apply`. Each begins with IF_MISSING, its number, and TYPE/NAME. */
-const END_OF_DEPENDENCIES = "#end-of-dependencies";
+/** Begins a document that is not for `kubectl apply`, and is followed by its number and TYPE/NAME. */
 const IF_MISSING = "#if-missing ";
+const WITHOUT_DEPENDENCIES = `/^${IF_MISSING}/,/^---/d`;
 const END_OF_DEFINITIONS = "#end-of-definitions";
 const CLAIM = "{.spec.claimRef.namespace}/{.spec.claimRef.name}";
 
@@ -49,12 +49,11 @@ export function assemble(
     [
       one.isDependency ? `${IF_MISSING}${index + 1} ${one.entry.resource}/${nameArgument(one.entry.name)}\n` : "",
       one.yaml,
-      one === dependencies.at(-1) ? `${END_OF_DEPENDENCIES}\n` : "",
       one === lastDefinition ? `${END_OF_DEFINITIONS}\n` : "",
     ].join(""),
   );
   const applyPart = (...ends: string[]): string => {
-    const scripts = [...(dependencies.length > 0 ? [`1,/^${END_OF_DEPENDENCIES}/d`] : []), ...ends];
+    const scripts = [...(dependencies.length > 0 ? [WITHOUT_DEPENDENCIES] : []), ...ends];
     if (scripts.length > 0) return `sed ${quote(scripts.join(";"))} ${file} | ${apply} -`;
     // kubectl reads the value of -f as CSV.
     return `${apply} ${/[,"]/.test(path) ? "- < " : ""}${file}`;
@@ -73,6 +72,18 @@ export function assemble(
     ),
   ];
   return { yaml: texts.join("---\n"), commands };
+}
+
+/**
+ * For a runbook, which is written before the export of a namespace exists.
+ * @param file a shell word @returns `apply` fails until a new definition is served
+ */
+export function commandsForAnyExport(file: string): { before: string[]; apply: string; after: string[] } {
+  return {
+    before: [dependencyCommand(file)],
+    apply: `sed ${quote(WITHOUT_DEPENDENCIES)} ${file} | kubectl apply -f -`,
+    after: [lastAppliedCommand(file), fieldManagersCommand(file)],
+  };
 }
 
 /** `kubectl create` never changes an object that exists, whatever has happened to that object since the backup. */

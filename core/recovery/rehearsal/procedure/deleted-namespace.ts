@@ -1,5 +1,5 @@
 /** Brings a namespace back through the API server, without a rollback of etcd. */
-import { fieldManagersCommand } from "../../backup/index.ts";
+import { commandsForAnyExport } from "../../backup/index.ts";
 import { code } from "../../../base/text/markdown.ts";
 import { backupName } from "./backup-file.ts";
 import { continued, localPath, on, quote, WORKSTATION_DIRECTORY } from "./shell.ts";
@@ -22,7 +22,7 @@ function extract({ profile, backup, namespace }: ProcedureInput): string {
 export function deletedNamespace(input: ProcedureInput): Step[] {
   const { encrypted } = input.backup;
   const name = `${input.namespace.startsWith("-") ? "-- " : ""}${quote(input.namespace)}`;
-  const apply = `kubectl apply -f ${EXPORTED}`;
+  const { before, apply, after } = commandsForAnyExport(EXPORTED);
   const phase = `kubectl get namespace --ignore-not-found -o 'jsonpath={.status.phase}' ${name}`;
   return [
     {
@@ -60,10 +60,11 @@ export function deletedNamespace(input: ProcedureInput): Step[] {
       id: "apply",
       title: "Apply the objects",
       why:
-        "The rest of the cluster is not rolled back. A second attempt is needed if the file has a CustomResourceDefinition that the cluster lacks. " +
-        "The last command gives the fields back to their managers, so that Helm can upgrade its releases. " +
+        "The rest of the cluster is not rolled back: a CustomResourceDefinition or a volume is created only if the cluster lacks it. " +
+        "A new definition needs a second attempt. " +
+        "The last two commands restore the record of earlier applies, so that your next apply and Helm's next upgrade work as before. " +
         "If the commands that the export printed have `--server-side`, run those instead.",
-      actions: [on(WORKSTATION, `${apply} ||\n  { sleep 5 && ${apply}; }`, fieldManagersCommand(EXPORTED))],
+      actions: [on(WORKSTATION, ...before, `${apply} ||\n  { sleep 5 && ${apply}; }`, ...after)],
       verify: {
         expect:
           "Every object is listed. They have new UIDs, and the notes name the addresses that change. " +
