@@ -76,6 +76,8 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
       } else if (command === "fault heal" || command.endsWith("; wait")) await allServe();
       return output;
     };
+    // A new cluster decides its version after it has begun to serve, and a snapshot shows that version.
+    await lab.until("etcdctl endpoint status -w json", /"storageVersion":"3\.7/);
     const page = await withRealOutput(readFileSync(GUIDE, "utf8"), run, VARYING);
     await expect(page).toMatchFileSnapshot(GUIDE);
   });
