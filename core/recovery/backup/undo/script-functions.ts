@@ -79,7 +79,8 @@ create() {
     [ "$3" = needed ] && { say "already exists"; return; }
     case $(patch merge "$1" --dry-run=server; [ -z "$4" ] || patch merge "$4" --dry-run=server) in
       *"(no change)"*) say "already exists" ;;
-      *) fail "it exists again, with other content, so it is left as it is"; return ;;
+      # Such a namespace or definition can still take its objects, so the script goes on.
+      *) fail "it exists again, with other content, so it is left as it is"; return 0 ;;
     esac
   else
     case $dry$output in
