@@ -18,9 +18,9 @@ export interface UndoChoice extends BackupObjectName {
   readonly id: string;
   /**
    * conflict: a later write touched it. creation: undoing it deletes the object. destructive: it can destroy data.
-   * immutable: the object must be deleted and created again.
+   * immutable: the object must be deleted and created again. breaking: the result would be invalid, or would not work.
    */
-  readonly kind: "conflict" | "creation" | "destructive" | "immutable";
+  readonly kind: "conflict" | "creation" | "destructive" | "immutable" | "breaking";
   /** "" if it concerns the whole object */
   readonly field: string;
   /** why it needs a choice, and what choosing it costs; whole sentences */
@@ -60,9 +60,11 @@ export const UNDO_ACTIONS = {
   delete: "Delete",
   replace: "Delete and create again",
 } as const;
+export const STEP_PRECONDITION = "A step changes only values that are still as in the copy.";
 export const CHOICE_KINDS = {
   conflict: "Conflict",
   creation: "Creation",
   destructive: "Can destroy data",
   immutable: "Immutable",
+  breaking: "Broken result",
 } as const;

@@ -2,7 +2,7 @@
 import { plural } from "../../core/base/text/numbers.ts";
 import type { HistoryChange, HistoryPoint, HistoryReach } from "../../core/contract/backup-history.ts";
 import type { TimelineBar, TimelineOverview, TimelineSpan } from "../../core/contract/backup-timeline.ts";
-import type { UndoChoice } from "../../core/contract/backup-undo.ts";
+import { STEP_PRECONDITION, type UndoChoice } from "../../core/contract/backup-undo.ts";
 import { localTime, timeText } from "../../core/contract/inferred-time.ts";
 import { count } from "../derive/format.ts";
 import { list } from "./wording.ts";
@@ -111,7 +111,13 @@ export const historyText = {
     plan: "Plan",
     choices: "Your decision is needed",
     choose: ({ kind }: UndoChoice) =>
-      kind === "creation" ? "Delete it" : kind === "immutable" ? "Delete it, and create it again" : "Undo this too",
+      ({
+        conflict: "Undo this too",
+        destructive: "Undo this too",
+        creation: "Delete it",
+        immutable: "Delete it, and create it again",
+        breaking: "Undo this anyway",
+      })[kind],
     values: { before: "Before the change", after: "After the change", now: "Now" },
     absent: "(absent)",
     nothing: (isDecided: boolean) =>
@@ -119,7 +125,7 @@ export const historyText = {
     leftAlone: (n: number) => `Left alone (${count(n)})`,
     andMore: (n: number) => `and ${count(n)} more`,
     commands: { dryRun: "Try it", apply: "Apply it", takeBack: "Take it back" },
-    hint: "Nothing changes until you run the script. Each step fails if its object has changed since the copy.",
+    hint: `Nothing changes until you run the script. ${STEP_PRECONDITION}`,
     saved: (file: string) =>
       `Saved ${file}. It can have the values of Secrets, so keep it private and delete it afterward.`,
     save: "Save script",

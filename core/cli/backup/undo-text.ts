@@ -5,6 +5,7 @@ import { visibleWord } from "../../base/text/shell-quote.ts";
 import type { HistoryChange } from "../../contract/backup-history.ts";
 import {
   CHOICE_KINDS,
+  STEP_PRECONDITION,
   UNDO_ACTIONS,
   type UndoChoice,
   type UndoPlan,
@@ -44,7 +45,7 @@ export async function printPlan(call: BackupCall, plan: UndoPlan): Promise<void>
     );
   }
   const commands = [
-    `Wrote ${script.file}, which only you can read. A step fails if its object has changed since the copy.`,
+    `Wrote ${script.file}, which only you can read. ${STEP_PRECONDITION}`,
     "To try it without changing anything, run:",
     `  ${script.dryRun}`,
     "To take the undo back afterward, run:",
@@ -103,6 +104,7 @@ function openChoices(choices: readonly UndoChoice[]): string[] {
     [open("conflict"), "Not wholly undone, because of a later change"],
     [open("immutable"), "Not wholly undone, because a field is immutable"],
     [open("destructive"), "Not wholly undone, because that can destroy data"],
+    [open("breaking"), "Not wholly undone, because the result would be broken"],
     [open("creation"), "Not deleted, unless you add --delete-created"],
   ] as const;
   return notes.flatMap(([names, text]) => (names === "" ? [] : `${text}: ${names}.`));

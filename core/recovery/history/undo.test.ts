@@ -4,30 +4,12 @@ import { TestBackups, type Write } from "../backup/testing/backups.ts";
 import { ownedBy, TERMINATING } from "../backup/testing/exports.ts";
 import { CLUSTER, keyOf, put, remove } from "../backup/testing/writes.ts";
 import type { UndoSelection } from "./changes/undo-selection.ts";
+import { planner } from "./testing/undo-plans.ts";
 import { undoChanges } from "./undo.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());
-
-/** The first of the writes has revision 5. */
-async function plan(writes: readonly Write[], selection: number | UndoSelection, options = {}) {
-  const backup = await files.open(files.snapshot([...CLUSTER, ...writes]));
-  const undo = await undoChanges(
-    backup,
-    typeof selection === "number" ? { revisions: [selection] } : selection,
-    options,
-  );
-  const { steps, choices, leftAlone, notes, warnings } = undo.plan;
-  return {
-    ...undo,
-    steps: steps.map(({ action, name, fields }) => [action, name, ...fields].join(" ")),
-    choices: choices.map(({ kind, id }) => `${kind} ${id}`),
-    text: [...choices, ...leftAlone]
-      .map(({ reason }) => reason)
-      .concat(notes, warnings)
-      .join("\n"),
-  };
-}
+const plan = planner(files);
 
 const settings = (data: object, metadata = {}): Write => put("ConfigMap", "app/settings", { data, metadata });
 const by = (manager: string, second: number, fieldsV1 = {}, operation = "Update") => ({
@@ -103,13 +85,16 @@ describe("a conflict", () => {
 });
 
 describe("the selection", () => {
-  it("leaves a controller's write in a range to that controller, but undoes it by its revision", async () => {
-    const writes = [settings({ a: "1" }, by("helm", 1)), settings({ a: "2" }, by("kube-controller-manager", 2))];
-    expect([(await plan(writes, { after: 5 })).steps, (await plan(writes, 6)).steps]).toEqual([
-      [],
-      ["revert settings data.a"],
-    ]);
-  });
+  it.each(["kube-controller-manager", "k3s", "kubelite"])(
+    "leaves a write of %s in a range to that controller, but undoes it by its revision",
+    async (manager) => {
+      const writes = [settings({ a: "1" }, by("helm", 1)), settings({ a: "2" }, by(manager, 2))];
+      expect([(await plan(writes, { after: 5 })).steps, (await plan(writes, 6)).steps]).toEqual([
+        [],
+        ["revert settings data.a"],
+      ]);
+    },
+  );
 
   it("includes an apply that changed only the record of applies", async () => {
     const applied = (text: string) =>

@@ -9,7 +9,7 @@ changes=$(quorum-lab backup history /root/etcd-copy -n shop --json |
   jq -r '.entries[] | select(.manager == "kubectl-client-side-apply") | "--change \(.revision)"')
 # Plan the undo of only these changes. The plan shows each field that goes back, and nothing changes yet.
 quorum-lab backup undo /root/etcd-copy $changes -o undo.sh
-# Let the API server try each step. A step would fail if its object had changed since the copy.
+# Let the API server try each step. A step would fail if a value that it replaces had changed since the copy.
 sh undo.sh --dry-run
 # Revert the fields, and give them back to the pipeline. These are ordinary new writes, so nothing else goes back.
 sh undo.sh

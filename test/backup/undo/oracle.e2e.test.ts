@@ -1,8 +1,10 @@
-/** `backup undo` on random changes in a real cluster. UNDO_SEEDS and UNDO_FROM choose other seeds; `trial.ts` has the oracle. */
+/** `backup undo` on random changes in a real cluster. UNDO_SEEDS and UNDO_FROM choose other seeds; `trial.ts` and `release-trial.ts` have the oracles. */
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { hasRealCluster, needsRealCluster } from "../real-cluster.ts";
 import { UndoCluster } from "./cluster.ts";
+import { hasHelm, needsHelm } from "./application.ts";
+import { ReleaseTrial } from "./release-trial.ts";
 import { Trial } from "./trial.ts";
 
 const FROM = Number(process.env["UNDO_FROM"] ?? 1);
@@ -15,17 +17,18 @@ const groups = Array.from({ length: Math.ceil(SEEDS / SEEDS_A_CLUSTER) }, (_, at
   return [first, Math.min(first + SEEDS_A_CLUSTER, FROM + SEEDS) - 1] as const;
 });
 
-describe.skipIf(!hasRealCluster)(`an undo in a real cluster (${needsRealCluster})`, () => {
+describe.skipIf(!hasRealCluster || !hasHelm)(`an undo in a real cluster (${needsRealCluster}; ${needsHelm})`, () => {
   it.for(groups)(
-    "leaves the namespace like its twin without the mistake, for seeds %i to %i",
-    { timeout: 900_000 },
+    "leaves a namespace like its twin without the mistake, and an application whole, for seeds %i to %i",
+    { timeout: 1_800_000 },
     async ([first, last]) => {
       const cluster = new UndoCluster();
       onTestFinished(() => cluster.close());
       await cluster.start();
-      const trials = new Set(Array.from({ length: last - first + 1 }, (_, at) => new Trial(cluster, first + at)));
+      const seeds = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+      const trials = new Set(seeds.flatMap((seed) => [new Trial(cluster, seed), new ReleaseTrial(cluster, seed)]));
       const failures: string[] = [];
-      const each = async (phase: (trial: Trial) => Promise<unknown>): Promise<void> => {
+      const each = async (phase: (trial: Trial | ReleaseTrial) => Promise<unknown>): Promise<void> => {
         const waiting = trials.values();
         const work = async (): Promise<void> => {
           for (const trial of waiting)

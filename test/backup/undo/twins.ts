@@ -30,6 +30,11 @@ export const NAMESPACE = `namespaces/${NS}`;
 const CLUSTER_SCOPED = /^(namespaces|persistentvolumes|customresourcedefinitions)\b/;
 const TYPES = [SETTINGS, LOGIN, WEB, STORE, SERVICE, ROLE, BINDING, DB, CLAIM].map((id) => id.split("/")[0]!);
 const VOLUMES = { files: "files", "store-0": "data-store-0", "store-1": "data-store-1" };
+const CLUSTER_OBJECTS = [
+  NAMESPACE,
+  DEFINITION,
+  ...Object.keys(VOLUMES).map((name) => `persistentvolumes/${NS}-${name}`),
+];
 
 export const base64 = (text: string): string => Buffer.from(text).toString("base64");
 export const subject = (name: string) => ({ apiGroup: RBAC, kind: "User", name });
@@ -203,13 +208,12 @@ export class Twin {
   }
 
   /** Everything that people have made, without what differs between any two namespaces. */
-  async contents(): Promise<Objects> {
+  async contents(types = TYPES, others = CLUSTER_OBJECTS): Promise<Objects> {
     const found: Objects = {};
-    for (const type of TYPES)
+    for (const type of types)
       for (const item of (await this.cluster.send("GET", this.url(type))).body.items ?? [])
         found[`${type}/${item.metadata.name}`] = item;
-    for (const id of [NAMESPACE, DEFINITION, ...Object.keys(VOLUMES).map((name) => `persistentvolumes/${NS}-${name}`)])
-      found[id] = await this.get(id);
+    for (const id of others) found[id] = await this.get(id);
     delete found["configmaps/kube-root-ca.crt"];
     const text = JSON.stringify(found, (field, value) => (ASSIGNED.test(field) ? undefined : value));
     return JSON.parse(text.replaceAll(this.namespace, NS));

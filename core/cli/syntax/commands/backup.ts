@@ -137,7 +137,7 @@ const undo: CommandDefinition = {
   name: "backup undo",
   synopsis: "PATH [OLDER_SNAPSHOT] [TYPE [NAME]]",
   summary: "Plan the undo of a change, and keep later changes",
-  description: `It prints a plan, and writes a script for kubectl or etcdctl. It changes no cluster. The plan reverts only the fields that the change touched, and creates deleted objects again. Each step of the script fails if its object has changed since the copy. The operands and filters are those of history.
+  description: `It prints a plan, and writes a script for kubectl or etcdctl. It changes no cluster. The plan reverts only the fields that the change touched, and creates deleted objects again. It checks the result, and holds back what would be invalid or would break a reference. The script changes only values that are still as in the copy, and stops if it cannot verify the cluster. The operands and filters are those of history.
 Exits with 1 if an object is missing from the plan because it cannot be decrypted or decoded, or because no input has its earlier value.`,
   operands: { min: 1, max: Infinity, expected: "a PATH", complete: ["files"] },
   options: {

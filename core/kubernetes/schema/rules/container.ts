@@ -75,7 +75,8 @@ function variable(findings: Findings, where: string, one: Json): void {
   validateDownward(findings, `${where}.valueFrom`, from, false);
   for (const ref of ["configMapKeyRef", "secretKeyRef"])
     if (isPlainObject(from[ref])) findings.given(`${where}.valueFrom.${ref}`, from[ref], "key");
-  if (!VALUE_SOURCES.some((source) => isPlainObject(from[source])))
+  const sources = VALUE_SOURCES.filter((source) => isPlainObject(from[source]));
+  if (sources.length === 0)
     findings.invalid(
       `${where}.valueFrom`,
       "",
@@ -83,6 +84,8 @@ function variable(findings: Findings, where: string, one: Json): void {
     );
   else if (!missing(one, "value"))
     findings.invalid(`${where}.valueFrom`, "", "may not be specified when `value` is not empty");
+  else if (sources.length > 1)
+    findings.invalid(`${where}.valueFrom`, "", "may not have more than one field specified at a time");
 }
 
 function wholeSources(findings: Findings, path: string, all: readonly Json[]): void {

@@ -110,6 +110,13 @@ function statefulSet(findings: Findings, spec: Json): void {
       validateClaimSpec(findings, `spec.volumeClaimTemplates[${index}].spec`, part(claim, "spec"));
   if (findings.has("statefulSetServiceName") && !missing(spec, "serviceName"))
     findings.name("spec.serviceName", spec["serviceName"], "label");
+  const { type, rollingUpdate } = part(spec, "updateStrategy");
+  if (type === "OnDelete" && isPlainObject(rollingUpdate))
+    findings.invalid(
+      "spec.updateStrategy.rollingUpdate",
+      { Partition: rollingUpdate["partition"] ?? 0, MaxUnavailable: rollingUpdate["maxUnavailable"] ?? null },
+      "only allowed for updateStrategy 'RollingUpdate'",
+    );
 }
 
 export function workload(findings: Findings, object: KubeObject): void {

@@ -70,6 +70,13 @@ export function copyField(object: JsonMap, field: Field, source: unknown): void 
   for (const [rank, at] of positions.toSorted((a, b) => a - b).entries()) list[at] = items[rank];
 }
 
+/** A copy of `object` that has the values of `source` in those of the fields that it can hold. */
+export function withFields<T extends JsonMap>(object: T, fields: readonly Field[], source: unknown): T {
+  const copy = structuredClone(object);
+  for (const field of fields) if (canWrite(copy, field)) copyField(copy, field, source);
+  return copy;
+}
+
 /** @param value undefined removes it @param model shows where an item belongs, and which empty holders stay */
 export function writeField(object: JsonMap, { path, anchor }: Field, value: unknown, model: unknown): void {
   const write = (holder: unknown, depth: number, modelHolder: unknown): void => {

@@ -1,7 +1,7 @@
 /** Which fields the API server would refuse to change, by the rules of the lab's API server and of a definition. */
 import { type KubeObject, validateUpdate } from "../../../kubernetes/schema/index.ts";
 import { at, listAt, sameJson, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
-import { canWrite, copyField, type Field } from "./compare.ts";
+import { type Field, withFields } from "./compare.ts";
 import { childOf, valueAt } from "./path.ts";
 
 /** The usual rule with which a definition makes a field immutable. Other rules show only in a dry run. */
@@ -14,11 +14,7 @@ export function immutableAmong(
   target: KubeObject,
   jsonSchema: unknown,
 ): Field[] {
-  const isRefused = (some: readonly Field[]): boolean => {
-    const result = structuredClone(now);
-    for (const field of some) if (canWrite(result, field)) copyField(result, field, target);
-    return validateUpdate(result, now).length > 0;
-  };
+  const isRefused = (some: readonly Field[]): boolean => validateUpdate(withFields(now, some, target), now).length > 0;
   // Some fields may change together, but not alone.
   const anyIsRefused = isRefused(fields);
   return fields.filter((field) => (anyIsRefused && isRefused([field])) || hasRule(field, now, target, jsonSchema));

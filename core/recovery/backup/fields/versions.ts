@@ -73,8 +73,11 @@ function flawOf({ object, undecoded }: Reading & { object: KubeObject }, apiVers
 }
 
 /** @returns the JSON schema of a custom object's version */
-export function jsonSchemaFor(objects: ObjectStore, key: string, { apiVersion }: KubeObject): unknown {
-  const definition = objects.resource(objects.layout.locate(key).resource)?.definition;
+export function jsonSchemaFor(objects: ObjectStore, key: string, object: KubeObject): unknown {
+  return jsonSchemaIn(objects.resource(objects.layout.locate(key).resource)?.definition, object);
+}
+
+export function jsonSchemaIn(definition: KubeObject | undefined, { apiVersion }: KubeObject): unknown {
   const version = listAt(definition, "spec.versions").find((one) => apiVersion.endsWith(`/${textAt(one, "name")}`));
   return at(version, "schema.openAPIV3Schema");
 }

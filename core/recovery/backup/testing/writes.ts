@@ -20,6 +20,7 @@ const KINDS = {
   ReplicaSet: ["apps/v1", "replicasets"],
   StatefulSet: ["apps/v1", "statefulsets"],
   Job: ["batch/v1", "jobs"],
+  Ingress: ["networking.k8s.io/v1", "ingress"],
   Lease: ["coordination.k8s.io/v1", "leases"],
   ClusterRoleBinding: ["rbac.authorization.k8s.io/v1", "clusterrolebindings"],
   ValidatingWebhookConfiguration: ["admissionregistration.k8s.io/v1", "validatingwebhookconfigurations"],

@@ -9,7 +9,7 @@ import { pathOf, startsWith, valueAt } from "../fields/path.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { managersOf } from "./appliers.ts";
 import { type Draft, subjectOf } from "./draft.ts";
-import type { Outcome, Update } from "./outcome.ts";
+import type { FinalUpdate, Outcome } from "./outcome.ts";
 
 const WORKLOADS = new Set(["deployments.apps", "statefulsets.apps", "daemonsets.apps"]);
 
@@ -22,8 +22,7 @@ const NEW_UIDS: Topic = (list) =>
 const STARTS_OVER: Topic = (list) => `These Jobs start from the beginning: ${list}.`;
 const NO_STATUS: Topic = (list) => `These come back without their status, which their operator must rebuild: ${list}.`;
 const HELM: Topic = (list) =>
-  `Helm manages objects of this plan (${list}). If a release made the change, use helm rollback instead, because ` +
-  "Helm's record of the release keeps the change. Otherwise, check that the chart and its values do not have it.";
+  `Helm manages objects of this plan (${list}). If the chart or its values have the change, correct them too.`;
 const GITOPS =
   (tool: string): Topic =>
   (list) =>
@@ -70,7 +69,7 @@ function noteSource(object: KubeObject, { notes }: Draft): void {
     notes.within(marks["meta.helm.sh/release-namespace"] ?? "").about(HELM, `release ${release}`);
 }
 
-function warnOfLostClaims({ name, now }: Update, since: number, draft: Draft): void {
+function warnOfLostClaims({ name, now }: FinalUpdate, since: number, draft: Draft): void {
   const { backup, request } = draft;
   const stems = listAt(now, "spec.volumeClaimTemplates").map((one) => `${textAt(one, "metadata.name")}-${name.name}-`);
   const lost = backup.objects
@@ -87,7 +86,7 @@ function warnOfLostClaims({ name, now }: Update, since: number, draft: Draft): v
 }
 
 /** While a schema lacks a field, any write of an object removes that field for good. */
-function warnOfPrunedFields({ name, now, fields }: Update, since: number, { backup, warnings }: Draft): void {
+function warnOfPrunedFields({ name, now, fields }: FinalUpdate, since: number, { backup, warnings }: Draft): void {
   const paths = fields.flatMap(({ path }) => (valueAt(now, path) === undefined ? [dataPathOf(path) ?? []] : []));
   const pruned = backup.objects.list(name.name, { revision: since - 1 }).filter((entry) => {
     const newest = backup.objects.entry(entry.key)!;

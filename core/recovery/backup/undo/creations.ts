@@ -6,15 +6,15 @@ import { clean, remove } from "../extract/clean.ts";
 import { type LastState, lastState } from "../extract/deletion.ts";
 import { Notes } from "../extract/notes.ts";
 import { claimOf } from "../extract/volumes.ts";
-import { changedContent, readToApply } from "../fields/versions.ts";
+import { readToApply } from "../fields/versions.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { schemaOf } from "../../../kubernetes/schema/schema.ts";
 import { type Draft, subjectOf } from "./draft.ts";
-import type { Creation, Outcome } from "./outcome.ts";
+import type { Creation, Proposal } from "./outcome.ts";
 
-export function withDependencies(outcomes: readonly Outcome[], draft: Draft): Outcome[] {
-  const planned = new Set(outcomes.map(({ name }) => name.key));
-  const all = outcomes.flatMap((outcome) => (outcome.action === "create" ? completed(outcome, draft) : [outcome]));
+export function withDependencies(proposals: readonly Proposal[], draft: Draft): Proposal[] {
+  const planned = new Set(proposals.map(({ name }) => name.key));
+  const all = proposals.flatMap((proposal) => (proposal.action === "create" ? completed(proposal, draft) : [proposal]));
   // A dependency is added once, and not if the plan has that object anyway.
   return all.filter(({ name }, index) => {
     const one = all[index]!;
@@ -23,7 +23,7 @@ export function withDependencies(outcomes: readonly Outcome[], draft: Draft): Ou
   });
 }
 
-function completed(creation: Creation, draft: Draft): Outcome[] {
+function completed(creation: Creation, draft: Draft): Proposal[] {
   const { name, target } = creation;
   if (name.resource === "persistentvolumes" && wasReclaimed(target)) {
     draft.leaveAlone(name, "gone with its data, because its reclaim policy was Delete");
@@ -69,7 +69,7 @@ function wasReclaimed(volume: KubeObject): boolean {
   return isReleased && textAt(volume, "spec.persistentVolumeReclaimPolicy") === "Delete";
 }
 
-function withVolume(claim: Creation, draft: Draft): Outcome[] {
+function withVolume(claim: Creation, draft: Draft): Proposal[] {
   const { name, target } = claim;
   const { objects } = draft.backup;
   const volumeName = textAt(target, "spec.volumeName");
@@ -107,7 +107,7 @@ function withVolume(claim: Creation, draft: Draft): Outcome[] {
 }
 
 /** The cluster creates an empty one in every new namespace, and usually does so first. */
-function defaultAccount({ name, target: stored }: Creation): Outcome[] {
+function defaultAccount({ name, target: stored }: Creation): Proposal[] {
   const target = structuredClone(stored);
   clean(name.resource, target, new Notes());
   const { apiVersion, kind } = target;
@@ -115,6 +115,6 @@ function defaultAccount({ name, target: stored }: Creation): Outcome[] {
   const schema = schemaOf(apiVersion, kind)!;
   return [
     { action: "create", name, target: now, isDependency: true },
-    { action: "revert", name, now, target, schema, fields: changedContent(now, target, schema), safeguards: [] },
+    { action: "revert", name, now, target, schema, reverts: [] },
   ];
 }

@@ -9,7 +9,7 @@ import { inNamespace, Notes, someOf } from "../extract/notes.ts";
 import { writeText } from "../fields/writes.ts";
 import type { UndoRequest } from "./request.ts";
 
-type Offer = Pick<UndoChoice, "kind" | "field" | "reason" | "values">;
+export type Offer = Pick<UndoChoice, "kind" | "field" | "reason" | "values">;
 
 const nameOnly = ({ key, resource, namespace, name }: BackupObjectName): BackupObjectName => ({
   key,
@@ -20,6 +20,14 @@ const nameOnly = ({ key, resource, namespace, name }: BackupObjectName): BackupO
 
 /** "configmaps/settings in shop" */
 export const subjectOf = (name: BackupObjectName): string => inNamespace(nameOf(name), name.namespace);
+
+/** Choosing a conflict in the same field, or all conflicts of the object, must not also choose these. */
+const SUFFIXES: Partial<Record<Offer["kind"], string>> = { destructive: "data-loss", breaking: "breaking" };
+
+function idOf(name: BackupObjectName, { kind, field }: Pick<Offer, "kind" | "field">): string {
+  const objectId = `${name.namespace && `${name.namespace}/`}${nameOf(name)}`;
+  return [objectId, field || [], SUFFIXES[kind] ?? []].flat().join(":");
+}
 
 export class Draft {
   readonly notes = new Notes();
@@ -40,15 +48,28 @@ export class Draft {
 
   /** A later offer replaces an earlier offer for the same field. @returns whether the user has chosen it */
   offer(name: BackupObjectName, offer: Offer): boolean {
-    const { force = [], deleteCreated } = this.request;
-    const objectId = `${name.namespace && `${name.namespace}/`}${nameOf(name)}`;
-    // Choosing a conflict in the same field, or all conflicts of the object, must not also choose a loss of data.
-    const id = [objectId, offer.field || [], offer.kind === "destructive" ? "data-loss" : []].flat().join(":");
-    const given = force.filter((one) => one === id || (offer.kind === "conflict" && one === `${objectId}:*`));
+    const id = idOf(name, offer);
+    const given = this.given(name, offer);
     for (const one of given) this.unused.delete(one);
-    const chosen = given.length > 0 || (offer.kind === "creation" && deleteCreated === true);
+    const chosen = given.length > 0 || (offer.kind === "creation" && this.request.deleteCreated === true);
     this.choices.set(id, { ...nameOnly(name), id, ...offer, chosen });
     return chosen;
+  }
+
+  /** The IDs with which the user has chosen an offer. */
+  given(name: BackupObjectName, offer: Offer): string[] {
+    const ids = [idOf(name, offer), ...(offer.kind === "conflict" ? [idOf(name, { ...offer, field: "*" })] : [])];
+    return (this.request.force ?? []).filter((one) => ids.includes(one));
+  }
+
+  /** Removes an open conflict that has become a part of another offer. */
+  withdraw(name: BackupObjectName, field: string): void {
+    const id = idOf(name, { kind: "conflict", field });
+    if (this.choices.get(id)?.chosen === false) this.choices.delete(id);
+  }
+
+  isUnreadable(key: string): boolean {
+    return this.unreadable.some((one) => one.key === key);
   }
 
   /** @param reason continues the sentence "<object> is ..." */

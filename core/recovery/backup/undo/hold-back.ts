@@ -1,16 +1,16 @@
 /** Takes out of an object's reversal what would destroy data or be refused, unless the user has chosen it. */
-import type { Schema } from "../../../kubernetes/schema/index.ts";
 import { someOf } from "../extract/notes.ts";
-import { canWrite, copyField, type Field, fieldText } from "../fields/compare.ts";
+import { type Field, fieldText, withFields } from "../fields/compare.ts";
 import { hazardOf, type Reversal, safeguardsOf } from "../fields/hazards.ts";
 import { immutableAmong } from "../fields/immutable.ts";
 import { pathText } from "../fields/path.ts";
 import { changedContent, jsonSchemaFor } from "../fields/versions.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
-import { LAST_APPLIED_FIELD } from "./appliers.ts";
+import { changedApplyRecords, LAST_APPLIED_FIELD } from "./appliers.ts";
 import type { Draft } from "./draft.ts";
 import { lossesOf } from "./losses.ts";
-import type { Update } from "./outcome.ts";
+import type { FinalUpdate, Update } from "./outcome.ts";
+import { revertOwnership } from "./ownership.ts";
 
 /** The way out for an immutable field of these, whose deletion destroys more than a new object can replace. */
 const NOT_REPLACED = new Map([
@@ -20,32 +20,36 @@ const NOT_REPLACED = new Map([
   ["nodes", "Drain the node, delete it, and let it register again."],
 ]);
 
-/** Changes `target`. */
-export async function holdBack(
-  subject: Pick<Reversal, "name" | "now" | "target"> & { readonly schema: Schema },
-  draft: Draft,
-): Promise<Update> {
-  const { name, now, target, schema } = subject;
-  const reversal = { ...subject, backup: draft.backup, lookup: draft.lookup };
-  const keep = (fields: readonly Field[]): void => {
-    for (const field of fields) if (canWrite(target, field)) copyField(target, field, now);
-  };
+export async function holdBack(update: Update, draft: Draft): Promise<Update> {
+  const { name, now, schema } = update;
+  const reversal = { ...update, backup: draft.backup, lookup: draft.lookup };
   const isDeclined = (field: Field): boolean => {
     const hazard = hazardOf(reversal, field);
     return !!hazard && !draft.offer(name, { kind: "destructive", field: pathText(hazard.path), reason: hazard.text });
   };
-  const wanted = changedContent(now, target, schema);
-  keep(wanted.filter(isDeclined));
+  const safe = keeping(update, changedContent(now, update.target, schema).filter(isDeclined));
 
   const jsonSchema = jsonSchemaFor(draft.backup.objects, name.key, now);
-  const immutable = immutableAmong(changedContent(now, target, schema), now, target, jsonSchema);
-  const replaces = immutable.length > 0 && (await isReplacementChosen(subject, immutable, draft));
-  if (!replaces) keep(immutable);
+  const immutable = immutableAmong(changedContent(now, safe.target, schema), now, safe.target, jsonSchema);
+  const replaces = immutable.length > 0 && (await isReplacementChosen(update, immutable, draft));
+  return replaces ? { ...safe, action: "replace" } : keeping(safe, immutable);
+}
 
-  const fields = changedContent(now, target, schema);
+/** The same update, except that these fields stay as they are. */
+export function keeping(update: Update, fields: readonly Field[]): Update {
+  if (fields.length === 0) return update;
   // The next client-side apply needs the annotation to remove what stays of the change.
-  if (fields.length < wanted.length) keep([LAST_APPLIED_FIELD]);
-  return { action: replaces ? "replace" : "revert", ...subject, fields, safeguards: safeguardsOf(reversal, fields) };
+  return { ...update, target: withFields(update.target, [...fields, LAST_APPLIED_FIELD], update.now) };
+}
+
+/** @returns undefined if nothing is left to change */
+export function finalUpdate(update: Update, { backup, lookup }: Draft): FinalUpdate | undefined {
+  const { now, target, schema, reverts } = update;
+  const changed = changedContent(now, target, schema);
+  if (reverts.length > 0) revertOwnership(target, reverts);
+  const fields = changed.length > 0 ? changed : changedApplyRecords(now, target);
+  if (fields.length === 0) return undefined;
+  return { ...update, fields, safeguards: safeguardsOf({ ...update, backup, lookup }, changed) };
 }
 
 async function isReplacementChosen(

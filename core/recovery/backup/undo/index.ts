@@ -5,18 +5,19 @@ import { checkpoint } from "../../etcd-files/index.ts";
 import { argument } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
 import { diffOfObjects } from "../diff/object-diff.ts";
-import { recordsAmong } from "../extract/helm-records.ts";
 import { byApplyOrder } from "../extract/order.ts";
 import { fieldText } from "../fields/compare.ts";
 import { contentOf, readToApply } from "../fields/versions.ts";
 import { type Taken, takenBy, whyLeftToCluster } from "./cascade.ts";
 import { noteConsequences } from "./consequences.ts";
-import { withDependencies } from "./creations.ts";
 import { Draft } from "./draft.ts";
+import { finalUpdate } from "./hold-back.ts";
 import { planKeys } from "./keys.ts";
 import { planObject, type Selected } from "./object-plan.ts";
-import type { Outcome } from "./outcome.ts";
+import type { Outcome, Proposal } from "./outcome.ts";
+import { releasesAmong, type Subject } from "./releases.ts";
 import type { SelectedChange, UndoRequest } from "./request.ts";
+import { ResultCheck } from "./result/index.ts";
 import { kubectlScript, releasedVolume } from "./script.ts";
 
 export interface Undo {
@@ -42,32 +43,37 @@ export async function planUndo(backup: Backup, request: UndoRequest): Promise<Un
   return { plan, script: steps.length === 0 ? "" : script };
 }
 
-interface Subject {
-  readonly name: BackupObjectName;
-  readonly selected: Selected[];
-}
-
 async function planObjects(
   changes: readonly SelectedChange[],
   draft: Draft,
 ): Promise<{ steps: UndoStep[]; script: string }> {
   const { subjects, stillThere } = await subjectsOf(changes, draft);
-  const outcomes: Outcome[] = [];
-  for (const [index, { name, selected }] of [...subjects.values()].entries()) {
-    await checkpoint(draft.request, "decoding", index, subjects.size);
-    const outcome = await planObject(
-      name,
-      selected.toSorted((a, b) => a.revision - b.revision),
-      draft,
-    );
-    if (outcome !== undefined) outcomes.push(outcome);
+  const releases = releasesAmong(subjects.values(), draft);
+  const proposals: Proposal[] = [];
+  const ordinary = new Map(subjects);
+  for (const release of releases) {
+    const planned = release.plan();
+    proposals.push(...planned.proposals);
+    for (const { name } of release.records) ordinary.delete(name.key);
+    for (const subject of planned.ordinary) ordinary.set(subject.name.key, subject);
+  }
+  for (const { name } of proposals) ordinary.delete(name.key);
+  for (const [index, { name, selected }] of [...ordinary.values()].entries()) {
+    await checkpoint(draft.request, "decoding", index, ordinary.size);
+    const proposal = await planObject(name, selected, draft);
+    if (proposal !== undefined) proposals.push(proposal);
   }
   for (const { entry } of stillThere) {
     const reading = readToApply(draft.backup.objects, draft.backup.objects.entry(entry.key)!.record);
     if (reading.object === undefined) draft.cannotRead(entry, reading.problem);
-    else if (!subjects.has(entry.key)) outcomes.push({ action: "create", name: entry, target: reading.object });
+    else if (!subjects.has(entry.key)) proposals.push({ action: "create", name: entry, target: reading.object });
   }
-  const ordered = inOrder(withDependencies(outcomes, draft));
+  const check = new ResultCheck(proposals, draft);
+  await check.run();
+  const outcomes = check.cluster.proposals.flatMap((one): Outcome | [] =>
+    "reverts" in one ? (finalUpdate(one, draft) ?? []) : one,
+  );
+  const ordered = [...inOrder(outcomes, check), ...releases.flatMap((release) => release.finish(check.cluster))];
   for (const outcome of ordered)
     noteConsequences(outcome, subjects.get(outcome.name.key)?.selected[0]!.revision ?? changes[0]!.revision, draft);
   return { steps: ordered.map(stepOf), script: kubectlScript(ordered, draft) };
@@ -93,7 +99,8 @@ async function subjectsOf(
     const { key, revision } = change;
     const isDeletion = change.change === "deleting" || change.change === "deleted";
     if (!isDeletion) {
-      if (!isLeftAlone(change, change.isNamed ? undefined : whyNotUndone(change, draft))) add(change, change);
+      const isInRange = change.change === "created" && !change.isNamed;
+      if (!isLeftAlone(change, isInRange ? whyLeftToCluster(key, revision, draft) : undefined)) add(change, change);
       continue;
     }
     if (!isLeftAlone(change, whyLeftToCluster(key, revision - 1, draft))) add(change, change);
@@ -104,22 +111,19 @@ async function subjectsOf(
       else add(entry, { revision: began, change: "deleted", manager: "", isNamed: false });
     }
   }
+  for (const { selected } of subjects.values()) selected.sort((a, b) => a.revision - b.revision);
   return { subjects, stillThere: [...stillThere.values()] };
 }
 
-/** For a creation or an update that was selected as a part of a range. */
-function whyNotUndone({ key, revision, change }: SelectedChange, draft: Draft): string | undefined {
-  const entry = draft.backup.objects.entry(key, revision)!;
-  if (recordsAmong([entry]).length > 0) return "Helm's record of a release, which only Helm should change";
-  return change === "created" ? whyLeftToCluster(key, revision, draft) : undefined;
-}
-
-/** Deletions come last, so that nothing refers to their objects any more. */
-function inOrder(outcomes: readonly Outcome[]): Outcome[] {
+/** Deletions come last, so that nothing refers to their objects any more. But a step that frees an address precedes its taker. */
+function inOrder(outcomes: readonly Outcome[], check: ResultCheck): Outcome[] {
   // The sort is stable, and keeps the order of two steps on one object.
   const sorted = outcomes.toSorted((a, b) => (a.name.key === b.name.key ? 0 : byApplyOrder(a.name, b.name)));
   const isDeletion = ({ action }: Outcome): boolean => action === "delete";
-  return [...sorted.filter((one) => !isDeletion(one)), ...sorted.filter(isDeletion).reverse()];
+  const all = [...sorted.filter((one) => !isDeletion(one)), ...sorted.filter(isDeletion).reverse()];
+  const holdersOf = (step: Outcome): Outcome[] =>
+    check.mustFollow(step).flatMap((key) => all.filter(({ name }) => name.key === key));
+  return [...new Set(all.flatMap((step) => [...holdersOf(step), step]))];
 }
 
 function stepOf(outcome: Outcome): UndoStep {

@@ -6,6 +6,7 @@ import type { BackupObjectName } from "../../../contract/backups.ts";
 import type { UndoChoice, UndoStep } from "../../../contract/backup-undo.ts";
 import { checkpoint, isEncrypted, isUnknown, type StoredRecord } from "../../etcd-files/index.ts";
 import type { Unavailable } from "../../findings/index.ts";
+import type { Backup } from "../backup.ts";
 import { diffObject } from "../diff/object-diff.ts";
 import { someOf } from "../extract/notes.ts";
 import { whyNotWritable } from "../key-script/index.ts";
@@ -17,12 +18,15 @@ import type { SelectedChange } from "./request.ts";
 import { shortened } from "./revert.ts";
 import { scriptHeader } from "./script-header.ts";
 
-const FUNCTIONS = String.raw`dry= back= failures=0 result_text=reverted
+const WITNESSES_MAX = 5;
+
+const FUNCTIONS = String.raw`dry= back= unverified= failures=0 result_text=reverted
 for argument in "$@"; do
   shift
   case $argument in
     --dry-run) dry=yes ;;
     --take-back) back=yes result_text="taken back" ;;
+    --unverified-cluster) unverified=yes ;;
     *) set -- "$@" "$argument" ;;
   esac
 done
@@ -33,6 +37,27 @@ fail() { say "NOT DONE: $1" >&2; failures=$((failures + 1)); }
 txn() { input=$1; shift; printf '%s\n\n\n' "$input" | etcdctl "$@" txn; }
 nl='
 '
+# The IDs of the copy's members, its revision, comparisons of which one must hold, and then the arguments of etcdctl.
+# Two clusters with the same peer URLs and token have the same IDs, so those alone prove nothing.
+cluster() {
+  label="the cluster" members=$1 revision=$2 witnesses=$3 why=; shift 3
+  header=$(txn "" "$@" --write-out=fields) || { fail "etcdctl failed"; exit 1; }
+  member=$(printf '%s\n' "$header" | sed -n 's/^"MemberID" : //p') now=$(printf '%s\n' "$header" | sed -n 's/^"Revision" : //p')
+  case " $members " in *" $member "*) ;; *) why="the member that answers is not in the copy" ;; esac
+  [ -n "$why" ] || [ "$now" -ge "$revision" ] || why="its revision $now is lower than the copy's revision $revision"
+  if [ -z "$why" ] && [ -n "$witnesses" ]; then
+    case $(printf '%s\n' "$witnesses" | while read -r one; do txn "$one$nl" "$@" 2> /dev/null; done) in
+      *SUCCESS*) ;;
+      *) why="it lacks the copy's newest keys, or you cannot read them" ;;
+    esac
+  fi
+  [ -n "$why" ] || return 0
+  [ -z "$unverified" ] || { say "not verified: $why"; return; }
+  fail "it cannot be verified: $why."
+  echo "Nothing was changed. Check --endpoints. If you are sure of the cluster, add --unverified-cluster." >&2
+  exit 1
+}
+
 # The description, the comparisons before, the requests, the comparisons after, and then the arguments of etcdctl.
 step() {
   label=$1 expected=$2 requests=$nl$3 result=$4; shift 4
@@ -93,6 +118,7 @@ export async function planKeys(
   const script = [
     scriptHeader(draft, "No key that has changed since the copy is overwritten."),
     FUNCTIONS,
+    clusterLine(reversals, draft),
     'if [ -z "$back" ]; then',
     ...groups.map((group) => stepLine(group, true, draft)),
     "else",
@@ -140,8 +166,24 @@ function reversalOf(selected: readonly SelectedChange[], draft: Draft): KeyRever
   const values = { before: show(target, "before"), after: show(after, "after"), now: show(now, "now") };
   const offer = { kind, field: "", reason: reasons.join(" "), ...(later !== undefined && { values }) };
   if (reasons.length > 0 && !draft.offer(name, offer)) return undefined;
-  return { name, bytes: database.escapedKeys.get(key) ?? Buffer.from(key), now, target, revision };
+  return { name, bytes: bytesOf(key, backup), now, target, revision };
 }
+
+/** A key's create revision survives its updates. The newest keys are the least likely to be the same in another cluster. */
+function clusterLine(reversals: readonly KeyReversal[], { backup }: Draft): string {
+  const { database, objects } = backup;
+  const planned = new Set(reversals.map(({ name }) => name.key));
+  const witnesses = objects
+    .list("")
+    .flatMap(({ key, record }) => (planned.has(key) || record.leased || record.createRevision === 0 ? [] : record))
+    .sort((a, b) => b.createRevision - a.createRevision)
+    .slice(0, WITNESSES_MAX)
+    .map(({ key, createRevision }) => `create(${literal(bytesOf(key, backup))}) = "${createRevision}"`);
+  const members = database.metadata.members.map(({ id }) => BigInt(`0x${id}`));
+  return `cluster ${[members.join(" "), String(database.revision), witnesses.join("\n")].map(quote).join(" ")} "$@"`;
+}
+
+const bytesOf = (key: string, { database }: Backup): Buffer => database.escapedKeys.get(key) ?? Buffer.from(key);
 
 function stepLine(group: readonly KeyReversal[], isForward: boolean, { backup: { database } }: Draft): string {
   const has = (key: string, record: StoredRecord | undefined): string =>

@@ -7,17 +7,17 @@ import { appliedChanges } from "../extract/later-changes.ts";
 import type { Topic } from "../extract/notes.ts";
 import type { Field } from "../fields/compare.ts";
 import { changedContent, type ObjectWrite, versionsSince } from "../fields/versions.ts";
-import { changedApplyRecords, managersOf, owns } from "./appliers.ts";
+import { managersOf, owns } from "./appliers.ts";
 import { type Draft, subjectOf } from "./draft.ts";
 import { holdBack } from "./hold-back.ts";
 import { lossesOf } from "./losses.ts";
-import type { Outcome } from "./outcome.ts";
+import type { Proposal } from "./outcome.ts";
 import { removeDropped, revertOwnership } from "./ownership.ts";
 import type { SelectedChange } from "./request.ts";
 import { type Revert, revertWrite } from "./revert.ts";
 
-/** K3s runs all these components in one program. */
-const CONTROLLERS = /^(kube-(controller-manager|scheduler|apiserver)|kubelet|k3s)$/;
+/** K3s and MicroK8s (kubelite) run all these components in one program. */
+const CONTROLLERS = /^(kube-(controller-manager|scheduler|apiserver)|kubelet|k3s|kubelite)$/;
 
 const BY_CONTROLLERS: Topic = (list) =>
   `The writes of Kubernetes' controllers to these are left to those controllers: ${list}.`;
@@ -33,10 +33,10 @@ export async function planObject(
   name: BackupObjectName,
   selected: readonly Selected[],
   draft: Draft,
-): Promise<Outcome | undefined> {
+): Promise<Proposal | undefined> {
   const versions = versionsSince(draft.backup, name.key, selected[0]!.revision);
   if ("problem" in versions) return void draft.cannotRead(name, versions.problem);
-  return new ObjectPlan(name, versions.writes, versions.schema, selected, draft).outcome();
+  return new ObjectPlan(name, versions.writes, versions.schema, selected, draft).propose();
 }
 
 class ObjectPlan {
@@ -55,7 +55,7 @@ class ObjectPlan {
     this.now = isGone(newest) ? undefined : newest;
   }
 
-  async outcome(): Promise<Outcome | undefined> {
+  async propose(): Promise<Proposal | undefined> {
     const { name, now, draft, schema } = this;
     const [first] = this.writes as [ObjectWrite];
     if (first.before === undefined) return this.undoCreation(first);
@@ -76,11 +76,9 @@ class ObjectPlan {
       reverts.push(revert);
     }
     if (target === undefined) return undefined;
-    const update = now && (await holdBack({ name, now, target, schema }, draft));
+    if (now !== undefined) return holdBack({ action: "revert", name, now, target, schema, reverts }, draft);
     revertOwnership(target, reverts);
-    if (update === undefined) return { action: "create", name, target };
-    const fields = update.fields.length > 0 ? update.fields : changedApplyRecords(update.now, target);
-    return fields.length === 0 ? undefined : { ...update, fields };
+    return { action: "create", name, target };
   }
 
   /** For an object that is gone. @returns its state before the deletion that this write began, or that followed it */
@@ -128,7 +126,7 @@ class ObjectPlan {
     return undefined;
   }
 
-  private async undoCreation(creation: ObjectWrite): Promise<Outcome | undefined> {
+  private async undoCreation(creation: ObjectWrite): Promise<Proposal | undefined> {
     const { name, now, draft } = this;
     const { manager, isNamed } = this.selected.get(creation.revision)!;
     if (now === undefined || (!isNamed && CONTROLLERS.test(manager))) return undefined;
@@ -145,7 +143,7 @@ class ObjectPlan {
       ...losses.sentences,
     ].join(" ");
     const kind = losses.canLoseData ? "destructive" : edit === undefined ? "creation" : "conflict";
-    return draft.offer(name, { kind, field: "", reason }) ? { action: "delete", name, now } : undefined;
+    return { action: "delete", name, now, offer: { kind, field: "", reason } };
   }
 
   private laterThan({ revision }: ObjectWrite): ObjectWrite[] {

@@ -1,5 +1,6 @@
 /** Takes one write out of an object, and keeps what later writes did to it. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { UndoChoice } from "../../../contract/backup-undo.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
@@ -50,22 +51,29 @@ function revertField(target: KubeObject, field: Field, { name, later, ...write }
   const merged = isList ? revertInList(...(lists as [unknown[], unknown[], unknown[]])) : undefined;
   if (merged !== undefined) return writeField(target, field, merged.length > 0 ? merged : undefined, write.before);
 
-  const isHidden = isSecret(target) && !PUBLIC_IN_SECRETS.some((start) => startsWith(field.path, start));
-  const show = (value: unknown, label: string): string | null =>
-    value === undefined ? null : isHidden ? `${MASK} (${label})` : valueText(value, field);
   // Another selected write may already have been taken out of `target`.
-  const newest = readField(write.now, field);
-  const values = {
-    before: show(before, "before"),
-    after: show(after, "after"),
-    now: show(newest, sameJson(newest, after) ? "after" : "now"),
-  };
+  const values = conflictValues(field, write);
   const reason =
     confirmed === touched
       ? `It was changed again${when()}.`
       : `Its manifest was applied again${when()}, and that apply left the field as it is.`;
   if (draft.offer(name, { kind: "conflict", field: fieldText(field), reason, values }))
     copyField(target, field, write.before);
+}
+
+export function conflictValues(
+  field: Field,
+  write: Pick<Revert, "before" | "after" | "now">,
+): NonNullable<UndoChoice["values"]> {
+  const [before, after, now] = [write.before, write.after, write.now].map((object) => readField(object, field));
+  const isHidden = isSecret(write.before) && !PUBLIC_IN_SECRETS.some((start) => startsWith(field.path, start));
+  const show = (value: unknown, label: string): string | null =>
+    value === undefined ? null : isHidden ? `${MASK} (${label})` : valueText(value, field);
+  return {
+    before: show(before, "before"),
+    after: show(after, "after"),
+    now: show(now, sameJson(now, after) ? "after" : "now"),
+  };
 }
 
 function valueText(value: unknown, { items }: Field): string {

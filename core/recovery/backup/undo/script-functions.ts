@@ -7,14 +7,20 @@ import { FIELD_MANAGER } from "./ownership.ts";
 /** A raw template has no escape for the start of a parameter expansion. */
 const DOLLAR = "$";
 
-export const SCRIPT_FUNCTIONS = String.raw`dry= back= context= failures=0 restored= references=
+export const SCRIPT_FUNCTIONS = String.raw`# kubectl for Windows has no /dev/stdin, and these shells rewrite the URLs in its arguments.
+case $(uname -s) in
+  MINGW* | MSYS* | CYGWIN*) echo "Nothing was changed: this script cannot work in Git Bash or Cygwin. Run it in WSL." >&2; exit 1 ;;
+esac
+
+dry= back= unverified= context= failures=0 restored= references=
 while [ $# -gt 0 ]; do
   case $1 in
     --dry-run) dry=--dry-run=server ;;
     --take-back) back=yes ;;
+    --unverified-cluster) unverified=yes ;;
     --context=?*) context=$1 ;;
     --context) context=--context=${DOLLAR}{2:?needs a name}; shift ;;
-    *) echo "Usage: sh $0 [--dry-run] [--take-back] [--context NAME]" >&2; exit 2 ;;
+    *) echo "Usage: sh $0 [--dry-run] [--take-back] [--context NAME] [--unverified-cluster]" >&2; exit 2 ;;
   esac
   shift
 done
@@ -34,20 +40,55 @@ holds() { patch json "[$1]" --dry-run=server > /dev/null; }
 send() { printf %s "$1" | k create --field-manager=${FIELD_MANAGER} $2 -f - 2>&1; }
 moved_on="it has changed since the copy, so it is left as it is"
 
-# The UID of kube-system, which identifies a cluster.
+# Objects of the copy, each as its namespace, TYPE/NAME and UID. No other cluster has any of these UIDs.
 cluster() {
-  on "the cluster" "" namespaces/kube-system
-  if ! uid=$(field '{.metadata.uid}' 2>&1); then
-    case $uid in
-      *Forbidden*) say "not checked whether it is the cluster of the copy, because you cannot read kube-system" ;;
-      *) fail "$uid"; exit 1 ;;
-    esac
-  else
-    case $uid in
-      *"$1"*) ;;
-      *) fail "kubectl does not point to the cluster of the copy. Set KUBECONFIG, or add --context NAME."; exit 1 ;;
-    esac
-  fi
+  label="the cluster" why="you cannot read any object that identifies it, or those objects have been replaced"
+  while [ $# -gt 0 ]; do
+    namespace=$1 object=$2
+    if uid=$(field '{.metadata.uid}' 2>&1); then
+      case $uid in *"$3"*) return ;; esac
+      if [ "$object" = namespaces/kube-system ]; then
+        fail "kubectl does not point to the cluster of the copy. Set KUBECONFIG, or add --context NAME."; exit 1
+      fi
+      why="the objects that you can read are not those of the copy, so this is probably another cluster"
+    else
+      case $uid in *Forbidden* | *"have a resource type"*) ;; *) fail "$uid"; exit 1 ;; esac
+    fi
+    shift 3
+  done
+  [ -z "$unverified" ] || { say "not verified: $why"; return; }
+  fail "it cannot be verified: $why."
+  echo "Nothing was changed. Set KUBECONFIG, or add --context NAME. If you are sure of the cluster, add --unverified-cluster." >&2
+  exit 1
+}
+
+# The namespace and TYPE/NAME of an object to which the step adds a reference.
+needs() {
+  case $dry$restored in --dry-run*"<$1/$2>"*) return ;; esac
+  found=$(namespace=$1 object=$2; field '{.metadata.name}' 2> /dev/null) || return 0
+  [ -n "$found" ] || fail "it needs $2, which does not exist"
+}
+
+# Where a pod template would name the object. In a dry run, the earlier steps have not removed those references.
+unused() {
+  [ -z "$dry" ] || return 0
+  template="jsonpath={range .items[*]}{.kind}/{.metadata.name} $1 {'\n'}{end}"
+  users=$(k get deployments.apps,statefulsets.apps,daemonsets.apps,cronjobs.batch -o "$template" 2>&1) ||
+    { fail "the workloads that may use it cannot be listed: $users"; return; }
+  user=$(printf '%s\n' "$users" | while read -r user names; do
+    case " $names " in (*" ${DOLLAR}{object#*/} "*) printf '%s ' "$user" ;; esac
+  done)
+  [ -z "$user" ] || fail "these still use it, so it is kept: ${DOLLAR}{user% }"
+}
+
+# The name of a Helm release, and the records that it may have, each with the times in its labels.
+same_release() {
+  template="jsonpath={range .items[*]}<{.metadata.name} {.metadata.labels.createdAt} {.metadata.labels.modifiedAt}>{'\n'}{end}"
+  records=$(k get "${DOLLAR}{object%/*}" -l "owner=helm,name=$1" -o "$template" 2>&1) || { fail "$records"; return; }
+  other=$(printf '%s\n' "$records" | while read -r record; do
+    case $record in ("<"*) case $2 in (*"$record"*) ;; (*) echo "$record" ;; esac ;; esac
+  done)
+  [ -z "$other" ] || fail "Helm has written the release $1 since the copy, so its records are left as they are"
 }
 
 # The tests before, the changes, the tests after, and the changes that return the fields to their managers.
@@ -106,7 +147,12 @@ delete() {
   case $version in "" | */?*) say "already deleted"; return ;; esac
   output=$(patch json "[]" --dry-run=server) || { fail "$output"; return; }
   holds "$1" || { fail "$moved_on"; return; }
-  options="\"propagationPolicy\":\"$3\",\"preconditions\":{\"resourceVersion\":\"${DOLLAR}{version%/}\"}${DOLLAR}{dry:+,\"dryRun\":[\"All\"]}"
+  uid=$(field '{.metadata.uid}' 2> /dev/null)
+  case $(k get --raw "$2" 2> /dev/null) in
+    *"\"$uid\""*) ;;
+    *) fail "kubectl would send the deletion to another URL. If the server's URL has a path, use kubectl 1.34 or later."; return ;;
+  esac
+  options="\"propagationPolicy\":\"$3\",\"preconditions\":{\"uid\":\"$uid\",\"resourceVersion\":\"${DOLLAR}{version%/}\"}${DOLLAR}{dry:+,\"dryRun\":[\"All\"]}"
   if output=$(printf '{%s}' "$options" | k delete --raw "$2" -f - 2>&1); then did deleted; else fail "$output"; fi
 }
 

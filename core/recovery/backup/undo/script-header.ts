@@ -11,6 +11,7 @@ export function scriptHeader({ backup, request }: Draft, promise: string): strin
   return `${SCRIPT_START}, from ${plainLine(backup.summary.file.name)}, which ends at revision ${backup.summary.revision}.
 # It undoes the changes of these revisions: ${revisions}. ${promise}
 # With --dry-run, it only tries each step. With --take-back, it reverses its steps.
+# It stops if it cannot verify the cluster, unless you add --unverified-cluster.
 # It can have the values of Secrets. Keep it private, and delete it afterward.
 `;
 }

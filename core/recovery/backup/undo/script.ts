@@ -17,26 +17,30 @@ import { contentOf } from "../fields/versions.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { isInLastApplied, LAST_APPLIED_FIELD } from "./appliers.ts";
 import { type Draft, subjectOf } from "./draft.ts";
+import { witnessesOf } from "./identity.ts";
 import { guardedPatch, type Operation, pointerOf, testOf } from "./json-patch.ts";
 import { isContainer } from "./losses.ts";
-import type { Creation, Outcome, Update } from "./outcome.ts";
+import type { Creation, FinalUpdate, Outcome } from "./outcome.ts";
 import { appliersAre, handOver } from "./ownership.ts";
 import { SCRIPT_FUNCTIONS } from "./script-functions.ts";
 import { scriptHeader } from "./script-header.ts";
 
 export function kubectlScript(outcomes: readonly Outcome[], draft: Draft): string {
-  const uid = draft.backup.clusterUid;
-  if (uid === undefined)
-    draft.notes.add(
-      "The script cannot check that kubectl points to the right cluster, because kube-system is not readable in the copy.",
-    );
   const creations = outcomes.filter((one) => one.action === "create");
   const uids = new Set(creations.map(({ target }) => target.metadata.uid));
-  const forward = outcomes.flatMap((outcome) => stepLines(outcome, draft));
+  const forward = outcomes.flatMap((outcome) => guarded(outcome, stepLines(outcome, draft)));
+  const witnesses = witnessesOf(outcomes, draft).flatMap(({ name, object }) => [
+    name.namespace,
+    typeAndName(name, object.apiVersion),
+    String(object.metadata.uid),
+  ]);
   return [
     scriptHeader(draft, "Nothing that has changed since the copy is overwritten."),
     SCRIPT_FUNCTIONS,
-    ...(uid === undefined ? [] : [call("cluster", uid), ""]),
+    call("cluster", ...witnesses),
+    "# Preferences, such as an interactive deletion, would change the steps. Their policy for plugins has applied above.",
+    "export KUBERC=off",
+    "",
     'if [ -z "$back" ]; then',
     ...creations.flatMap((creation) => rescueLines(creation, uids)),
     ...forward,
@@ -71,6 +75,31 @@ function on(name: BackupObjectName, { apiVersion }: KubeObject, detail = ""): st
     typeAndName(name, apiVersion),
   );
 }
+
+/** Where a pod template names an object of each resource. */
+const USED_AT = new Map([
+  ["configmaps", ["configMapRef.name", "configMapKeyRef.name", "configMap.name"]],
+  ["secrets", ["secretRef.name", "secretKeyRef.name", "secret.name", "secretName", "imagePullSecrets[*].name"]],
+  ["serviceaccounts", ["serviceAccountName"]],
+  ["persistentvolumeclaims", ["claimName"]],
+]);
+
+/** @param lines the object, and then the step */
+function guarded({ name, guards = [] }: Outcome, [object, step, ...rest]: readonly string[]): string[] {
+  const calls = guards.flatMap((guard) => {
+    if (guard.kind === "exists") return call("needs", guard.name.namespace, typeAndName(guard.name, guard.apiVersion));
+    if (guard.kind === "release") {
+      const known = guard.records.map(({ metadata }) => `<${metadata.name} ${versionOfRecord(metadata.labels)}>`);
+      return call("same_release", guard.release, known.join(""));
+    }
+    const fields = USED_AT.get(name.resource);
+    return fields === undefined ? [] : call("unused", fields.map((field) => `{.spec..${field}}`).join(" "));
+  });
+  return [object!, [...calls, step].join(" && "), ...rest];
+}
+
+const versionOfRecord = (labels: KubeObject["metadata"]["labels"]): string =>
+  `${labels?.["createdAt"] ?? ""} ${labels?.["modifiedAt"] ?? ""}`;
 
 function stepLines(outcome: Outcome, draft: Draft): string[] {
   const { name } = outcome;
@@ -118,7 +147,7 @@ function takeBackLines(outcome: Outcome): string[] {
 const identityOf = ({ metadata: { uid } }: KubeObject): Operation[] =>
   uid === undefined ? [] : [testOf("/metadata/uid", uid)];
 
-function revertLines({ name, now, target, schema, fields, safeguards }: Update, verb: string): string[] {
+function revertLines({ name, now, target, schema, fields, safeguards }: FinalUpdate, verb: string): string[] {
   const [from, to] = [now, target].map((one) => ({ ...one, metadata: { ...one.metadata, managedFields: [] } }));
   const { expected, changes, result } = guardedPatch(from!, to!, schema);
   const managers = handOver(now, target);

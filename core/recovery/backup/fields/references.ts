@@ -1,0 +1,92 @@
+/** Finds the objects that an object names, in built-in kinds and by convention in custom kinds. */
+import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { KubeObject } from "../../../kubernetes/schema/index.ts";
+import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import type { Lookup } from "../extract/lookup.ts";
+import { fieldsIn } from "../extract/walk.ts";
+import type { ObjectEntry } from "../objects/object-store.ts";
+
+const CLASSES = new Map([
+  ["priorityClassName", "priorityclasses.scheduling.k8s.io"],
+  ["runtimeClassName", "runtimeclasses.node.k8s.io"],
+  ["storageClassName", "storageclasses.storage.k8s.io"],
+  ["volumeAttributesClassName", "volumeattributesclasses.storage.k8s.io"],
+  ["ingressClassName", "ingressclasses.networking.k8s.io"],
+  ["deviceClassName", "deviceclasses.resource.k8s.io"],
+  ["gatewayClassName", "gatewayclasses.gateway.networking.k8s.io"],
+]);
+const NAMESPACED: readonly (readonly [field: RegExp, resource: string])[] = [
+  [/secret(s|Name|Ref|KeyRef)?$/i, "secrets"],
+  [/configMap(Name|Ref|KeyRef)?$/i, "configmaps"],
+  [/^serviceAccount(Name)?$/, "serviceaccounts"],
+  [/^claimName$/, "persistentvolumeclaims"],
+  [/^service(Name)?$/, "services"],
+];
+
+export interface Reference {
+  /** the name of the field, and its value */
+  readonly field: string;
+  readonly value: unknown;
+  readonly object: Omit<BackupObjectName, "key">;
+  /** Also a deleted object. Only a class or a ClusterRole is reported although the backup lacks it. */
+  readonly entry: ObjectEntry | undefined;
+}
+
+/** @param namespace of `object` */
+export function* referencesIn(
+  object: KubeObject,
+  namespace: string,
+  lookup: Lookup,
+  revision: number,
+): Generator<Reference> {
+  for (const [field, value] of fieldsIn(object)) {
+    const name = typeof value === "string" ? value : textAt(value, "name") || textAt(value, "secretName");
+    if (name === "") continue;
+    const isClusterRole = field === "roleRef" && textAt(value, "kind") === "ClusterRole";
+    const resource = isClusterRole ? "clusterroles.rbac.authorization.k8s.io" : CLASSES.get(field);
+    if (resource !== undefined) {
+      yield {
+        field,
+        value,
+        object: { resource, namespace: "", name },
+        entry: lookup.find(resource, "", name, revision),
+      };
+      continue;
+    }
+    // The field's name is only a hint, so the backup must have the object. That also keeps values out of reports.
+    const scope = textAt(value, "namespace") || namespace;
+    const hinted = NAMESPACED.find(([pattern]) => pattern.test(field))?.[1];
+    const entry =
+      hinted === undefined
+        ? lookup.findByKind(value, scope, name, revision)
+        : lookup.find(hinted, scope, name, revision);
+    if (entry !== undefined) yield { field, value, object: entry, entry };
+  }
+}
+
+/** The keys of a ConfigMap or a Secret, or the port of a Service, that a reference needs, such as "the key url". */
+export function partsNamedBy({ object: { resource }, value }: Reference): string[] {
+  if (resource === "services") {
+    const port = isPlainObject(at(value, "port")) ? ["port.number", "port.name"] : ["port"];
+    return named(
+      "port",
+      port.map((path) => textAt(value, path)),
+    );
+  }
+  const keys = [value, ...listAt(value, "items")].map((one) => textAt(one, "key"));
+  return resource === "configmaps" || resource === "secrets" ? named("key", keys) : [];
+}
+
+/** The parts that the object has, in the words of `partsNamedBy`. */
+export function partsOf(resource: string, object: KubeObject): string[] {
+  if (resource === "services")
+    return named(
+      "port",
+      listAt(object, "spec.ports").flatMap((one) => [textAt(one, "port"), textAt(one, "name")]),
+    );
+  const keys = [object["data"], object["binaryData"]].filter(isPlainObject).flatMap((map) => Object.keys(map));
+  return resource === "configmaps" || resource === "secrets" ? named("key", keys) : [];
+}
+
+const named = (noun: string, names: readonly string[]): string[] =>
+  names.flatMap((name) => (name === "" ? [] : `the ${noun} ${name}`));
