@@ -99,7 +99,7 @@ install_kubernetes() {
     export PEER_KUBE_APISERVER=$prefix/kube-apiserver
   fi
   if [ -z "${PEER_KUBERNETES_1_32:-}" ]; then
-    from_conda kubernetes kubernetes-server=1.32
+    from_conda kubernetes kubernetes-server=1.32 kubernetes-client=1.32
     export PEER_KUBERNETES_1_32=$prefix/bin
   fi
   if [ -z "${PEER_KUBE_TOOLS:-}" ]; then

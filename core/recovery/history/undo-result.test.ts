@@ -62,7 +62,11 @@ describe("an invalid result", () => {
       selector: { matchLabels: { app: "x" } },
       template: { metadata: { labels: { app: "x" } }, spec: { containers: [{ name: "web", image: "bad" }] } },
     };
-    const replaced = [deployment("web", {}), remove("Deployment", "app/web"), put("Deployment", "app/web", { metadata: { uid: "new" }, spec: other })];
+    const replaced = [
+      deployment("web", {}),
+      remove("Deployment", "app/web"),
+      put("Deployment", "app/web", { metadata: { uid: "new" }, spec: other }),
+    ];
     expect(await plan(replaced, { after: 5 })).toMatchObject({
       steps: [IMAGE],
       choices: ["immutable app/deployments.apps/web:immutable"],
@@ -271,6 +275,12 @@ describe("a Helm release", () => {
   it("is marked as deployed again if its history was kept", async () => {
     const { steps } = await plan([...installed, ...uninstalling, record(2, "uninstalled")], { after: 7 });
     expect(steps).toEqual(["revert sh.helm.release.v1.web.v2 metadata.labels.status", "create a"]);
+  });
+
+  it("stays uninstalled if only the history of an earlier uninstall was deleted", async () => {
+    const kept = [...installed, ...uninstalling, record(2, "uninstalled")];
+    const { script } = await plan([...kept, remove("Secret", path(1)), remove("Secret", path(2))], { after: 10 });
+    expect(script.match(/"status":"\w+"/g)).toEqual(['"status":"superseded"', '"status":"uninstalled"']);
   });
 
   it("is a decision if only its objects are selected", async () => {

@@ -117,8 +117,8 @@ export class Application {
 
   /** The status of each of Helm's records, oldest first. */
   async records(): Promise<string[]> {
-    const records = Object.entries(await this.contents()).filter(([id]) => id.includes("sh.helm.release"));
-    return records.map(([, { metadata }]) => metadata.labels.status);
+    const { body } = await this.cluster.send("GET", `/api/v1/namespaces/${this.namespace}/secrets?labelSelector=owner`);
+    return body.items.map(({ metadata }: Json) => metadata.labels.status);
   }
 
   contents(): Promise<Objects> {

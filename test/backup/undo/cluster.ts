@@ -1,6 +1,6 @@
 /** A real control plane for the tests of `backup undo`, with a cheap client and with copies of its data directory. */
 import { once } from "node:events";
-import type { IncomingMessage } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { Agent, request } from "node:https";
 import { dirname } from "node:path";
 import { text } from "node:stream/consumers";
@@ -40,6 +40,17 @@ export class UndoCluster extends RealCluster {
     const [response] = (await once(sent, "response")) as [IncomingMessage];
     const answer = await text(response);
     return { ok: response.statusCode! < 300, body: answer.startsWith("{") ? JSON.parse(answer) : { message: answer } };
+  }
+
+  /** Answers a request as a proxy does, with the administrator's certificate. */
+  forward(incoming: IncomingMessage, path: string, response: ServerResponse): void {
+    const { method, headers } = incoming;
+    const options = { agent: this.agent, method, headers: { ...headers, host: new URL(this.url).host } };
+    incoming.pipe(
+      request(`${this.url}${path}`, options, (answer) =>
+        answer.pipe(response.writeHead(answer.statusCode!, answer.headers)),
+      ),
+    );
   }
 
   /** etcd's revision. */

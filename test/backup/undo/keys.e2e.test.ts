@@ -42,6 +42,27 @@ describe.skipIf(!havePeers)(`an undo of keys (${needsPeers})`, () => {
     expect(await contents()).toBe(broken);
   });
 
+  it("stops in another cluster, also if that has the same member IDs and a higher revision", async () => {
+    const [own, other] = [await start(), await start()];
+    await own.sh("e put /a good; e put /witness 1; e del /a");
+    await own.copy();
+    const { stdout: script } = await own.sh("undo --change 4 > /dev/null; cat undo.sh");
+    const memberOf = async ({ sh }: typeof own) =>
+      /"MemberID" : (\d+)/.exec((await sh("e get x -w fields")).stdout)![1]!;
+    const refusal = async (text: string) => {
+      const { code, stderr } = await other.sh(`printf %s ${quote(text)} > undo.sh`).then(() => other.script());
+      return `${code} ${stderr}`;
+    };
+    expect(await refusal(script)).toMatch(/^1 .*the member that answers is not in the copy/);
+    const twin = script.replace(await memberOf(own), await memberOf(other));
+    expect(await refusal(twin)).toMatch(/^1 .*its revision 1 is lower/);
+    await other.sh("for n in 1 2 3 4; do e put /witness $n; done");
+    expect(await refusal(twin)).toMatch(/^1 .*lacks the copy's newest keys/);
+    expect(await other.contents()).toBe("/witness 4");
+    expect((await other.script("--unverified-cluster")).code).toBe(0);
+    expect(await other.contents()).toBe("/a good /witness 4");
+  });
+
   it("writes no key of a deletion if one of them has been written since the copy", async () => {
     const { sh, copy, script, contents } = await start();
     await sh("e put /a/1 good; e put /a/2 good; e del --prefix /a/");

@@ -49,8 +49,7 @@ describe.skipIf(!hasRealCluster || !hasHelm)(`an undo in a real cluster (${needs
       await cluster.copy();
       await each((trial) => trial.makeGoodChanges("after"));
       await each(async (trial) => {
-        const result = await trial.undoAndCompare();
-        results[result] = (results[result] ?? 0) + 1;
+        for (const result of [await trial.undoAndCompare()].flat()) results[result] = (results[result] ?? 0) + 1;
       });
       process.stdout.write(`Seeds ${first} to ${last}: ${JSON.stringify(results)}\n`);
       if (failures.length > 0) expect.fail(failures.join("\n\n"));

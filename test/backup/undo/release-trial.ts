@@ -25,6 +25,8 @@ const MISTAKES = [
 const REFUSALS =
   /changed since the copy|still use it|which does not exist|exists again|Helm has written|already allocated/;
 
+const FINDINGS = { invalid: "would refuse", "in use": "still use", missing: "It needs", taken: "belongs to" };
+
 const idOf = ({ resource, name }: { resource: string; name: string }): string => `${resource}/${name}`;
 const isRecord = (id: string): boolean => id.includes("sh.helm.release");
 
@@ -88,11 +90,12 @@ export class ReleaseTrial {
     if (when === "before") this.states.copied = await application.contents();
   }
 
-  async undoAndCompare(): Promise<string> {
+  /** @returns the kinds of cases that it met */
+  async undoAndCompare(): Promise<string[]> {
     const { application, cluster, states } = this;
     let plan = await this.plan([]);
-    const hasDecisions =
-      plan.choices.some(({ chosen }) => !chosen) || plan.leftAlone.some((one) => !isRecord(one.name));
+    const text = JSON.stringify(plan);
+    const findings = Object.entries(FINDINGS).flatMap(([name, words]) => (text.includes(words) ? name : []));
     // Every conflict, except the deletion of an object that is in use.
     const conflicts = plan.choices.filter(
       ({ kind, reason }) => kind === "conflict" && !reason.includes("still use it"),
@@ -117,7 +120,7 @@ export class ReleaseTrial {
       result,
       failed.length > 0 || differences(states.bad, before).some((one) => one.includes("/web ")),
     );
-    return `${this.mistake}: ${isForced ? "forced" : hasDecisions ? "with decisions" : "no decision"}`;
+    return [this.mistake, ...findings, ...(isForced ? ["forced"] : []), ...(failed.length > 0 ? ["refused"] : [])];
   }
 
   private async plan(force: readonly string[]): Promise<UndoPlan> {
@@ -126,7 +129,8 @@ export class ReleaseTrial {
     expect(code, stderr).toBe(0);
     const plan = JSON.parse(stdout) as UndoPlan;
     const steps = plan.steps.map((step) => [step.action, idOf(step), step.fields]);
-    this.log.push(JSON.stringify({ ...plan, changes: undefined, steps }));
+    const reasons = [...plan.choices, ...plan.leftAlone].map((one) => `${idOf(one)}: ${one.reason}`);
+    this.log.push(JSON.stringify({ steps, reasons, warnings: plan.warnings }));
     return plan;
   }
 

@@ -35,6 +35,7 @@ const ONLY_HELM = "Helm's record of a release, which only Helm should change";
 export function releasesAmong(subjects: Iterable<Subject>, draft: Draft): HelmRelease[] {
   const { objects } = draft.backup;
   const releases = new Map<string, HelmRelease>();
+  let all: HelmRecord[] | undefined;
   for (const subject of subjects) {
     const entry = objects.entry(subject.name.key, subject.selected[0]!.revision);
     if (entry === undefined) continue;
@@ -44,7 +45,11 @@ export function releasesAmong(subjects: Iterable<Subject>, draft: Draft): HelmRe
     const namespace = record?.namespace ?? marks?.["meta.helm.sh/release-namespace"];
     if (name === undefined || namespace === undefined) continue;
     const id = `${namespace}/${name}`;
-    const release = releases.get(id) ?? releases.set(id, new HelmRelease(namespace, name, draft)).get(id)!;
+    if (!releases.has(id)) {
+      const own = (all ??= helmRecords(objects)).filter((one) => one.namespace === namespace && one.release === name);
+      releases.set(id, new HelmRelease(namespace, name, own, draft));
+    }
+    const release = releases.get(id)!;
     (record === undefined ? release.objects : release.records).push(subject);
   }
   return [...releases.values()];
@@ -59,6 +64,8 @@ class HelmRelease {
   constructor(
     private readonly namespace: string,
     private readonly name: string,
+    /** every record that the history has */
+    private readonly known: readonly HelmRecord[],
     private readonly draft: Draft,
   ) {}
 
@@ -67,13 +74,16 @@ class HelmRelease {
     const { objects } = this.draft.backup;
     const newest = this.existingAt(this.last - 1).at(-1);
     const marked = newest && objects.entry(newest.key, this.last)!;
-    const isUninstall = marked !== undefined && statusOf(objects, marked).startsWith("uninstall");
+    const status = marked && statusOf(objects, marked);
+    // With --keep-history, the record stays "uninstalled", so that mark may be older than the selected changes.
+    const isUninstall =
+      status === "uninstalling" || (status === "uninstalled" && marked!.record.revision >= this.first);
     if (isUninstall && this.existingAt(this.first - 1).length > 0)
-      return { proposals: this.undoUninstall(newest!, beforeUninstallMark(this.draft.backup, marked)), ordinary: [] };
+      return { proposals: this.undoUninstall(newest!, beforeUninstallMark(this.draft.backup, marked!)), ordinary: [] };
     // Somebody deleted or edited the record without Helm, or it went with its namespace.
     const ordinary = this.records.flatMap((subject) => {
       const selected = subject.selected.filter(
-        ({ change, isNamed }) => isNamed || (change === "deleted" && !isUninstall),
+        ({ change, isNamed }) => isNamed || (change.startsWith("delet") && !isUninstall),
       );
       if (selected.length === 0) this.untouched.push(subject);
       return selected.length === 0 ? [] : { ...subject, selected };
@@ -165,9 +175,8 @@ class HelmRelease {
   }
 
   private existingAt(revision: number): HelmRecord[] {
-    return helmRecords(this.draft.backup.objects, revision).filter(
-      (one) => one.deletedAt === 0 && one.namespace === this.namespace && one.release === this.name,
-    );
+    const entries = this.known.flatMap(({ key }) => this.draft.backup.objects.entry(key, revision) ?? []);
+    return recordsAmong(entries).filter(({ deletedAt }) => deletedAt === 0);
   }
 
   private get revisions(): number[] {
