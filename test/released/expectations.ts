@@ -1,14 +1,28 @@
 /** Compares a stored set with what its README lists, and with the output in its `examples`. */
 import { expect } from "vitest";
+import { ClassStore } from "../../core/classroom/class-store.ts";
+import { LessonLibrary } from "../../core/lessons/library.ts";
+import { Places } from "../../core/lessons/places.ts";
 import type { StoredSet } from "./stored-set.ts";
 
 /** A line for m1, followed by the lines that it prints. */
 export type Check = readonly [line: string, ...prints: string[]];
 
+/** Matches an array that has an element with the fields of each item. */
+export const containing = (...items: readonly object[]): unknown =>
+  expect.arrayContaining(items.map((item): unknown => expect.objectContaining(item)));
+
 /** Opens the lab once for all checks. */
 export async function expectInLab(set: StoredSet, lab: string, checks: readonly Check[]): Promise<void> {
   const { stdout, stderr } = await set.run(["sh", "--lab", lab, "-c", checks.map(([line]) => line).join("\n")]);
   expect(stdout.split("\n"), stderr).toEqual([...checks.flatMap(([, ...prints]) => prints), ""]);
+}
+
+/** A lesson of a stored class, and the learner's place in it. */
+export function classLessonOf(set: StoredSet, name: string): { lesson: unknown; place: unknown } {
+  const store = new ClassStore(set.path("data/quorum-lab/classes"));
+  const lesson = new LessonLibrary(set.path("no-lessons"), () => store.directories("lesson")).read(name);
+  return { lesson, place: new Places(set.path("data/quorum-lab/lesson-places")).read(lesson) };
 }
 
 /** The keys of a report's `clusters` are cluster IDs, which depend on the addresses that were free for the lab. */

@@ -1,4 +1,4 @@
-/** Opens a lab of the newest stored set with the built program. `opens-ecb14fef.test.ts` checks the rest of that set. */
+/** Opens a lab of a recent stored set with the built program. `opens-ecb14fef.test.ts` checks the rest of that set. */
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { expectInLab } from "./expectations.ts";

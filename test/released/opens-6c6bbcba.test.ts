@@ -4,11 +4,8 @@
  */
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { ClassStore } from "../../core/classroom/class-store.ts";
-import { LessonLibrary } from "../../core/lessons/library.ts";
-import { Places } from "../../core/lessons/places.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
-import { type Check, expectColumnsOf, expectFieldsOf, expectInLab } from "./expectations.ts";
+import { type Check, classLessonOf, expectColumnsOf, expectFieldsOf, expectInLab } from "./expectations.ts";
 import { canUseSets, StoredSet } from "./stored-set.ts";
 
 const EXAM = "0001C-DYGKB";
@@ -46,33 +43,29 @@ describe.skipIf(!canUseSets)("data stored by 6c6bbcba (Linux; npm run build)", {
   let set: StoredSet;
   beforeEach(() => void (set = new StoredSet(join(import.meta.dirname, "6c6bbcba.tar.gz"))));
   afterEach(() => set.remove());
-  const output = (line: string): Promise<string> => set.perform({ args: line.split(" ") });
-  const json = async (line: string): Promise<unknown> => JSON.parse(await output(line));
 
   it("the library, and the kubeadm lab, which still upgrades to 1.33", async () => {
-    expect(await json("lab list --json")).toMatchObject([{ id: "kube", problem: "" }]);
+    expect(await set.json("lab list --json")).toMatchObject([{ id: "kube", problem: "" }]);
     await expectInLab(set, "kube", [...KUBE, ...UPGRADE]);
   });
 
   it("the class, with its drill and its exam", async () => {
-    expect(await json("class list --json")).toMatchObject([CLASS]);
-    expect(await output("drill show etcd-201-drill --seed 3")).toContain("Set `/shop/replicas` to `9`");
-    await output("drill run etcd-201-drill --seed 3 --solution reference");
-    const exam = await json(`exam --code ${EXAM} --solution reference --json`);
+    expect(await set.json("class list --json")).toMatchObject([CLASS]);
+    expect(await set.output("drill show etcd-201-drill --seed 3")).toContain("Set `/shop/replicas` to `9`");
+    await set.output("drill run etcd-201-drill --seed 3 --solution reference");
+    const exam = await set.json(`exam --code ${EXAM} --solution reference --json`);
     expect(exam).toMatchObject({ code: EXAM, tasks: [{ name: "etcd-201-drill" }] });
   });
 
   it("the class's lesson, and the learner's place in it", () => {
-    const store = new ClassStore(set.path("data/quorum-lab/classes"));
-    const lesson = new LessonLibrary(set.path("no-lessons"), () => store.directories("lesson")).read("etcd-201-lesson");
+    const { lesson, place } = classLessonOf(set, "etcd-201-lesson");
     expect(lesson).toMatchObject({ title: "Etcd 201 lesson", steps: [{}, { title: "Write without it" }] });
-    const places = new Places(set.path("data/quorum-lab/lesson-places"));
-    expect(places.read(lesson)).toEqual({ page: 1, answers: [[], []], leader: "m2" });
+    expect(place).toEqual({ page: 1, answers: [[], []], leader: "m2" });
   });
 
   it("the learner's record", async () => {
     const failed = ["healthy", "keys", "writes", "member", "service", "kept", "reboot"].map((id) => ({ id }));
-    expect(await json("drill progress --json")).toMatchObject({
+    expect(await set.json("drill progress --json")).toMatchObject({
       learner: "Zoë Müller",
       id: "d072b64c-3f3a-4e87-bf43-39d7916183a4",
       namedAt: 1798838119502,
@@ -85,24 +78,20 @@ describe.skipIf(!canUseSets)("data stored by 6c6bbcba (Linux; npm run build)", {
   });
 
   it("the saved lab", async () => {
-    await output("lab open kube.qlab imported");
+    await set.output("lab open kube.qlab imported");
     await expectInLab(set, "imported", KUBE);
   });
 
   it("the class file, and the teacher's own files", async () => {
-    const added = async (file: string, data: string): Promise<unknown> => {
-      expect(await set.run(["class", "add", file], { data })).toMatchObject({ code: 0 });
-      return JSON.parse((await set.run(["class", "list", "--json"], { data })).stdout);
-    };
-    expect(await added("etcd-201.qclass", "empty")).toMatchObject([CLASS]);
-    expect(await output("lesson lint --lessons etcd-201/lessons")).toBe("1 lesson is valid\n");
-    expect(await output("drill lint --drills etcd-201/drills")).toBe("1 drill is valid\n");
-    await output("class pack etcd-201 again.qclass");
-    expect(await added("again.qclass", "also-empty")).toMatchObject([CLASS]);
+    expect(await set.classesAfterAdding("etcd-201.qclass")).toMatchObject([CLASS]);
+    expect(await set.output("lesson lint --lessons etcd-201/lessons")).toBe("1 lesson is valid\n");
+    expect(await set.output("drill lint --drills etcd-201/drills")).toBe("1 drill is valid\n");
+    await set.output("class pack etcd-201 again.qclass");
+    expect(await set.classesAfterAdding("again.qclass")).toMatchObject([CLASS]);
   });
 
   it("the exported results", async () => {
-    await output("drill overview results.json --report new.csv");
+    await set.output("drill overview results.json --report new.csv");
     expectColumnsOf(set, "overview.csv", "files/new.csv");
   });
 
@@ -118,10 +107,13 @@ describe.skipIf(!canUseSets)("data stored by 6c6bbcba (Linux; npm run build)", {
   });
 
   it("the salvage of the damaged member, and its fields", async () => {
-    const report = await json("salvage m1.tar.gz -o salvaged.db --json");
+    const report = await set.json("salvage m1.tar.gz -o salvaged.db --json");
     expect(report).toMatchObject({ exact: true, revision: 4, keys: 2 });
     expectFieldsOf(set, "salvage.json", report);
-    expect((await output("backup get salvaged.db /app/")).match(/\/app\/\S+/g)).toEqual(["/app/item/2", "/app/umlaut"]);
+    expect((await set.output("backup get salvaged.db /app/")).match(/\/app\/\S+/g)).toEqual([
+      "/app/item/2",
+      "/app/umlaut",
+    ]);
   });
 
   it("the fields of check", async () => {
@@ -130,7 +122,7 @@ describe.skipIf(!canUseSets)("data stored by 6c6bbcba (Linux; npm run build)", {
     await cluster.startNew([false]);
     await cluster.decided();
     const patient = "--dial-timeout=60s --command-timeout=60s";
-    const report = await json(`check --endpoints ${cluster.endpoints[0]} --cluster --hash-kv --json ${patient}`);
+    const report = await set.json(`check --endpoints ${cluster.endpoints[0]} --cluster --hash-kv --json ${patient}`);
     expect(report).toMatchObject({
       available: true,
       findings: expect.arrayContaining(
@@ -141,7 +133,7 @@ describe.skipIf(!canUseSets)("data stored by 6c6bbcba (Linux; npm run build)", {
   });
 
   it("the fields of a drill's report", async () => {
-    await output("drill run member-does-not-start --seed 1 --solution reference --report report.json");
+    await set.output("drill run member-does-not-start --seed 1 --solution reference --report report.json");
     const report: unknown = JSON.parse(set.text("files/report.json"));
     expect(report).toMatchObject({ passed: true });
     expectFieldsOf(set, "drill-report.json", report);

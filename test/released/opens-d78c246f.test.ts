@@ -58,11 +58,9 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
   let set: StoredSet;
   beforeEach(() => void (set = new StoredSet(join(import.meta.dirname, "d78c246f.tar.gz"))));
   afterEach(() => set.remove());
-  const output = (line: string): Promise<string> => set.perform({ args: line.split(" ") });
-  const json = async (line: string): Promise<unknown> => JSON.parse(await output(line));
 
   it("the library, and the lab with nine faults", async () => {
-    expect(await json("lab list --json")).toMatchObject([
+    expect(await set.json("lab list --json")).toMatchObject([
       { id: "faults", problem: "" },
       { id: "rehearsal-total-loss", problem: "", shape: { rehearsal: true } },
     ]);
@@ -89,9 +87,9 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
       lessons: [{ lesson: "etcd-101-lesson", questions: [{ correct: false }] }],
       exams: [{ code: EXAM, passed: false, points: 0 }],
     };
-    expect(await json("drill progress --json")).toMatchObject(record);
+    expect(await set.json("drill progress --json")).toMatchObject(record);
     await set.perform({ args: ["drill", "run", drill, "--seed", "3"], input: "etcdctl put /shop/replicas 9\n" });
-    expect(await json("drill progress --json")).toMatchObject({
+    expect(await set.json("drill progress --json")).toMatchObject({
       ...record,
       attempts: [...record.attempts, { drill, passed: true }],
     });
@@ -108,9 +106,9 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
   };
 
   it("the class, with its drill, its lab and its lesson", async () => {
-    const classes = (await json("class list --json")) as [{ labs: [{ path: string }] }];
+    const classes = (await set.json("class list --json")) as [{ labs: [{ path: string }] }];
     expect(classes).toMatchObject([CLASS]);
-    expect(await output("drill show etcd-101-drill --seed 3")).toContain("Set `/shop/replicas` to `9`");
+    expect(await set.output("drill show etcd-101-drill --seed 3")).toContain("Set `/shop/replicas` to `9`");
     for (const [solution, code] of Object.entries({ reference: 0, "wrong-1": 1 }))
       expect(await set.run(["drill", "run", "etcd-101-drill", "--seed", "3", "--solution", solution])).toMatchObject({
         code,
@@ -132,7 +130,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
   });
 
   it("the class's exam", async () => {
-    const view = await json(`exam --code ${EXAM} --solution reference --json`);
+    const view = await set.json(`exam --code ${EXAM} --solution reference --json`);
     expect(view).toMatchObject({ code: EXAM, tasks: [{ name: "etcd-101-drill" }] });
   });
 
@@ -155,7 +153,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
   });
 
   it("the saved lab", async () => {
-    await output("lab open faults.qlab imported");
+    await set.output("lab open faults.qlab imported");
     await expectInLab(set, "imported", FAULTS);
   });
 
@@ -165,20 +163,20 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
       return JSON.parse((await set.run(["class", "list", "--json"], { data })).stdout);
     };
     expect(await added("etcd-101.qclass", "empty")).toMatchObject([CLASS]);
-    expect(await output("lesson lint --lessons etcd-101/lessons")).toBe("1 lesson is valid\n");
-    expect(await output("drill lint --drills etcd-101/drills")).toBe("1 drill is valid\n");
-    await output("class pack etcd-101 again.qclass");
+    expect(await set.output("lesson lint --lessons etcd-101/lessons")).toBe("1 lesson is valid\n");
+    expect(await set.output("drill lint --drills etcd-101/drills")).toBe("1 drill is valid\n");
+    await set.output("class pack etcd-101 again.qclass");
     expect(await added("again.qclass", "also-empty")).toMatchObject([{ ...CLASS, labs: [] }]);
   });
 
   it("the exported results", async () => {
-    await output("drill overview results.json --report new.csv");
+    await set.output("drill overview results.json --report new.csv");
     expectColumnsOf(set, "overview.csv", "files/new.csv");
   });
 
   it("the backup, and the fields of backup check and backup size", async () => {
-    expect(await output("backup get backup.db.gz cm -A --deleted")).toMatch(/^shop +gone /m);
-    const check = await json("backup check backup.db.gz --json");
+    expect(await set.output("backup get backup.db.gz cm -A --deleted")).toMatch(/^shop +gone /m);
+    const check = await set.json("backup check backup.db.gz --json");
     expect(check).toMatchObject({
       restores: true,
       backup: { etcdVersion: "3.6", revision: 372, keys: 256 },
@@ -187,7 +185,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
       ]) as unknown,
     });
     expectFieldsOf(set, "backup-check.json", check);
-    const size = await json("backup size backup.db.gz --json");
+    const size = await set.json("backup size backup.db.gz --json");
     expect(size).toMatchObject({ total: { keys: 256, historyRecords: 115 } });
     expect(size).toHaveProperty("kinds.0", expect.objectContaining({ name: "pods", keys: 19 }));
     expectFieldsOf(set, "backup-size.json", size);
@@ -198,7 +196,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
     "a rehearsal of %s passes, replaces the runbook, and prints the same fields",
     async (scenario) => {
       const before = set.text("files/runbook.md");
-      const report = await json(
+      const report = await set.json(
         `backup rehearse backup.db.gz --auto --scenario ${scenario} --keep -n shop --runbook runbook.md --json`,
       );
       expect(report).toMatchObject({ scenarios: [{ scenario, passed: true }] });

@@ -11,7 +11,7 @@ import { openRecordingFile } from "../../core/lab/index.ts";
 import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
 import { directFaultsOf, statesOf } from "../../renderer/derive/zones.ts";
 import { statusOf } from "../../renderer/views/control-plane/status.ts";
-import { type Check, expectFieldsOf, expectInLab, expectMetricsOf } from "./expectations.ts";
+import { type Check, containing, expectFieldsOf, expectInLab, expectMetricsOf } from "./expectations.ts";
 import { keysAt, segmentsOf } from "./recording.ts";
 import { canUseSets, StoredSet } from "./stored-set.ts";
 
@@ -37,15 +37,10 @@ const SITES: readonly Check[] = [
   ],
 ];
 
-const containing = (...items: readonly object[]): unknown =>
-  expect.arrayContaining(items.map((item): unknown => expect.objectContaining(item)));
-
 describe.skipIf(!canUseSets)("data stored by ecb14fef (Linux; npm run build)", { timeout: 600_000 }, () => {
   let set: StoredSet;
   beforeEach(() => void (set = new StoredSet(join(import.meta.dirname, "ecb14fef.tar.gz"))));
   afterEach(() => set.remove());
-  const output = (line: string): Promise<string> => set.perform({ args: line.split(" ") });
-  const json = async (line: string): Promise<unknown> => JSON.parse(await output(line));
 
   it("the lab in two zones, with its faults and their undo", () => expectInLab(set, "sites", SITES));
 
@@ -101,8 +96,8 @@ describe.skipIf(!canUseSets)("data stored by ecb14fef (Linux; npm run build)", {
   });
 
   it("the drill with zones", async () => {
-    expect(await output("drill lint --drills drills")).toBe("1 drill is valid\n");
-    const shown = await output("drill show zoned-setting --drills drills --seed 3");
+    expect(await set.output("drill lint --drills drills")).toBe("1 drill is valid\n");
+    const shown = await set.output("drill show zoned-setting --drills drills --seed 3");
     expect(shown).toMatch(/`\/shop\/replicas`.* Set it to `9`/);
     expect(shown.match(/(?<=^\[ \] ).*/gm)).toEqual([
       "The shop has its replicas again",
@@ -111,22 +106,26 @@ describe.skipIf(!canUseSets)("data stored by ecb14fef (Linux; npm run build)", {
     ]);
     // A wrong solution is "ok" only if it fails the checks that it declares.
     expect(set.text("files/drills/zoned-setting/wrong-1.sh")).toContain("cluster-health");
-    const tested = await output("drill test --drills drills");
+    const tested = await set.output("drill test --drills drills");
     expect(tested).toMatch(/reference, seed \d+: ok \(100 points\)/);
     expect(tested).toMatch(/wrong-1, seed \d+: ok /);
   });
 
   it("the saved lab", async () => {
-    await output("lab open sites.qlab imported");
+    await set.output("lab open sites.qlab imported");
     await expectInLab(set, "imported", SITES);
   });
 
   it("the partial snapshot, which stays partial", async () => {
-    expect(await json("salvage partial.db -o new.db --json")).toMatchObject({ exact: false, revision: 287, keys: 201 });
+    expect(await set.json("salvage partial.db -o new.db --json")).toMatchObject({
+      exact: false,
+      revision: 287,
+      keys: 201,
+    });
   });
 
   it("the objects of the data directory at an earlier time", async () => {
-    const exported = await output("backup extract etcd-copy.tar.gz -n shop configmaps --at 2027-01-04T05:32:39Z");
+    const exported = await set.output("backup extract etcd-copy.tar.gz -n shop configmaps --at 2027-01-04T05:32:39Z");
     expect(parseAllDocuments(exported).map((document): unknown => document.toJS())).toEqual([
       expect.objectContaining({ metadata: { name: "facts", namespace: "shop" }, data: { colour: "blue" } }),
       expect.objectContaining({ metadata: { name: "old", namespace: "shop" } }),
@@ -135,7 +134,7 @@ describe.skipIf(!canUseSets)("data stored by ecb14fef (Linux; npm run build)", {
   });
 
   it("the history of a namespace, and its fields", async () => {
-    const report = await json("backup history etcd-copy.tar.gz -n shop --json");
+    const report = await set.json("backup history etcd-copy.tar.gz -n shop --json");
     expect(report).toMatchObject({
       reach: { from: { revision: 1 }, to: { revision: 287 } },
       entries: containing(
@@ -154,14 +153,14 @@ describe.skipIf(!canUseSets)("data stored by ecb14fef (Linux; npm run build)", {
   });
 
   it("the history of an object, and its fields", async () => {
-    const report = await json("backup history etcd-copy.tar.gz -n shop configmaps facts --json");
+    const report = await set.json("backup history etcd-copy.tar.gz -n shop configmaps facts --json");
     const diff: unknown = expect.stringMatching(/^- +colour: blue\n\+ +colour: green\n\+ +size: /m);
     expect(report).toMatchObject({ entries: [{ revision: 189 }, { revision: 266, diff }] });
     expectFieldsOf(set, "history-object.json", report);
   });
 
   it("the check of a directory of backups, its fields and its metrics", async () => {
-    const report = await json("backup check backups --json --metrics-file nightly.prom");
+    const report = await set.json("backup check backups --json --metrics-file nightly.prom");
     expect(report).toMatchObject({
       restores: true,
       newest: "backups/second.db.gz",
@@ -185,7 +184,7 @@ describe.skipIf(!canUseSets)("data stored by ecb14fef (Linux; npm run build)", {
   });
 
   it("the check of the partial snapshot, and its fields", async () => {
-    const report = await json("backup check partial.db --json");
+    const report = await set.json("backup check partial.db --json");
     const evidence: unknown = expect.arrayContaining([expect.stringContaining("187 to 189, 264 to 269")]);
     expect(report).toMatchObject({
       restores: true,

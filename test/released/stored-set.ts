@@ -57,6 +57,23 @@ export class StoredSet {
     throw new Error(`quorum-lab ${args.join(" ")}: ${problem}\n${stdout}${stderr}`);
   }
 
+  /** Performs a command line whose arguments have no spaces. */
+  output(line: string): Promise<string> {
+    return this.perform({ args: line.split(" ") });
+  }
+
+  async json(line: string): Promise<unknown> {
+    return JSON.parse(await this.output(line));
+  }
+
+  /** Adds a class file to an empty data directory. @returns the output of `class list --json` */
+  async classesAfterAdding(file: string): Promise<unknown> {
+    const data = `data-for-${file}`;
+    const { code, stderr } = await this.run(["class", "add", file], { data });
+    if (code !== 0) throw new Error(stderr);
+    return JSON.parse((await this.run(["class", "list", "--json"], { data })).stdout);
+  }
+
   remove(): void {
     rmSync(this.directory, { recursive: true, force: true });
   }
