@@ -2,10 +2,9 @@
 import { resolve } from "node:path";
 import { goError } from "../base/platform/errno-text.ts";
 import { plainLine } from "../base/text/plain-line.ts";
-import { RecordingError } from "../contract/recording-pack.ts";
 import { kindOfFile } from "../lab/index.ts";
 import { serveUi } from "../lab/ui-server/serve-ui.ts";
-import { openRecordingFile, type RecordingBackend } from "../lab/recording/recording-backend.ts";
+import { openRecordingFile } from "../lab/recording/recording-backend.ts";
 import type { OpenArguments } from "./arguments.ts";
 import { pageAddress, untilUserQuits } from "./browser-session.ts";
 import { uiDirectory, windowSettings } from "./directories.ts";
@@ -36,18 +35,9 @@ export async function openFile(args: OpenArguments, version: string, signal: Abo
   return 1;
 }
 
-/** It needs no cluster. @returns 1 if the file is damaged or truncated */
+/** It needs no cluster. @throws RecordingError, InputError */
 async function serveRecording(args: OpenArguments, signal: AbortSignal): Promise<number> {
-  let host: RecordingBackend;
-  try {
-    host = await openRecordingFile(args.file);
-  } catch (error) {
-    // System errors, such as a missing file or a denied permission.
-    const refused = error instanceof RecordingError || (error as NodeJS.ErrnoException).syscall !== undefined;
-    if (!refused) throw error;
-    process.stderr.write(`quorum-lab: ${(error as Error).message}\n`);
-    return 1;
-  }
+  const host = await openRecordingFile(args.file);
   const { facts, segments } = host.recording;
   const served = await serveUi({
     host,

@@ -30,6 +30,9 @@ it.each([
   ["drill overview /dev/zero", "/dev/zero is larger than 32 MiB"],
   ["sh /dev/zero", "quorum-lab: /dev/zero is larger than 16 MiB"],
   ["sh .", "quorum-lab: . cannot be read: is a directory"],
+  ["replay . -o a.html", "quorum-lab: . cannot be read: is a directory"],
+  ["class add .", ".: is a directory"],
+  ["salvage /dev/zero/member -o a.db", "/dev/zero/member: not a directory"],
   ["check --endpoints https://127.0.0.1:1 --cacert /dev/zero", "/dev/zero is not a file of at most 1 MiB"],
 ])("%s is refused by name", async (line, message) => {
   const { code, output } = await command(...line.split(" "));

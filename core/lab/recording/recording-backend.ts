@@ -2,30 +2,19 @@
  * A backend that serves a recording file instead of a lab: the same contract, without a cluster. Its window shows only
  * the past.
  */
-import { open } from "node:fs/promises";
 import { basename } from "node:path";
+import { readInputFile } from "../../base/platform/node/input-file.ts";
 import { type ChangesFrame, CommandError, type LabBackend } from "../../contract/backend.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { KeyChangeLog } from "../../contract/key-change-log.ts";
 import type { CommandName, Commands } from "../../contract/protocol.ts";
 import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording-file.ts";
-import { RecordingError } from "../../contract/recording-pack.ts";
 import type { LabState } from "../../contract/state.ts";
 import { PastKeys } from "./past-keys.ts";
 
-/** @throws RecordingError, or a system error if the file cannot be read */
+/** @throws RecordingError, InputError */
 export async function openRecordingFile(path: string): Promise<RecordingBackend> {
-  const file = await open(path, "r");
-  try {
-    const { size } = await file.stat();
-    if (size > FILE_BYTES_MAX)
-      throw new RecordingError(basename(path), 0, `at most ${FILE_BYTES_MAX} bytes`, String(size));
-    const bytes = new Uint8Array(size);
-    const { bytesRead } = await file.read(bytes, 0, size, 0);
-    return new RecordingBackend(await openRecording(bytes.subarray(0, bytesRead), basename(path)));
-  } finally {
-    await file.close();
-  }
+  return new RecordingBackend(await openRecording(new Uint8Array(readInputFile(path, FILE_BYTES_MAX)), basename(path)));
 }
 
 type ServedCommands = Pick<

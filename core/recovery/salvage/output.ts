@@ -1,5 +1,5 @@
 /** Where the snapshot goes. It appears complete or not at all, and replaces nothing. */
-import { lstatSync, realpathSync, statSync } from "node:fs";
+import { existsSync, lstatSync, realpathSync } from "node:fs";
 import { chmod, link, rename } from "node:fs/promises";
 import { basename, dirname, join, sep } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
@@ -26,7 +26,8 @@ export function checkOutput(output: NamedPath, inputs: readonly NamedPath[]): st
     throw error instanceof BackupError ? error : outputError(output, goError(error));
   }
   for (const { path, name = path } of inputs) {
-    if (statSync(path, { throwIfNoEntry: false }) === undefined) continue;
+    // Opening the input reports why it cannot be read.
+    if (!existsSync(path)) continue;
     if (join(directory, basename(output.path), sep).startsWith(join(realpathSync(path), sep)))
       throw outputError(output, `it is inside ${name}, which must not change`);
   }
