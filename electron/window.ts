@@ -1,6 +1,6 @@
 /** Creates a window that is isolated and sandboxed, has no Node.js, and cannot navigate to or open other URLs. */
 import { BrowserWindow, nativeTheme, screen } from "electron";
-import type { Session } from "electron";
+import type { DownloadItem, Event, Session } from "electron";
 import { ORIGIN } from "./channels.ts";
 import { showWhenPainted } from "./first-paint.ts";
 import { switchToSoftwareRendering } from "./software-rendering.ts";
@@ -15,6 +15,11 @@ function denyPermissions(session: Session): void {
     (_contents, permission, origin) => PERMITTED.has(permission) && origin.startsWith(ORIGIN),
   );
   session.setDevicePermissionHandler(() => false);
+}
+
+/** On Linux, the save dialog of a download asks before it replaces a file only with this property. */
+function confirmReplacing(_event: Event, item: DownloadItem): void {
+  item.setSaveDialogOptions({ properties: ["showOverwriteConfirmation"] });
 }
 
 /** The limit on open windows. Each one receives all changes of its lab. */
@@ -57,6 +62,8 @@ export function openWindow(preload: string, search: string, onAsked: (search: st
   });
   const { webContents } = window;
   denyPermissions(webContents.session);
+  // All windows share the session.
+  webContents.session.off("will-download", confirmReplacing).on("will-download", confirmReplacing);
   // Never let Electron create the child window: we open it ourselves, with the same restrictions.
   webContents.setWindowOpenHandler(({ url }) => {
     const view = ownView(url);

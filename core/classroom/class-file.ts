@@ -9,6 +9,7 @@ import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 import { goError } from "../base/platform/errno-text.ts";
+import { keepEarlier } from "../base/platform/node/keep-earlier.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { CLASS_BYTES_MAX, MATERIAL_NAME } from "../contract/classroom.ts";
 import { FILE_BYTES_MAX } from "../drills/format/material.ts";
@@ -67,13 +68,13 @@ export class EntryRules {
 
 const mebibytes = (bytes: number): string => `${bytes / 1024 ** 2} MiB`;
 
-/** The file appears, or replaces an earlier one, only when it is complete. */
+/** The file appears only when it is complete. @returns the new name of an earlier file at that path */
 export async function writeClassFile(
   path: string,
   manifest: Manifest,
   entries: readonly ClassEntry[],
   signal?: AbortSignal,
-): Promise<void> {
+): Promise<string | undefined> {
   const first = { path: MANIFEST, content: Buffer.from(`${JSON.stringify(manifest, null, 1)}\n`) };
   const archive = writeTar(async (add) => {
     for (const entry of [first, ...entries])
@@ -84,8 +85,10 @@ export async function writeClassFile(
   });
   const part = `${path}.${process.pid}.part`;
   try {
-    await pipeline(archive, createGzip(), createWriteStream(part), { signal });
+    await pipeline(archive, createGzip(), createWriteStream(part, { flush: true }), { signal });
+    const kept = keepEarlier(path);
     await rename(part, path);
+    return kept;
   } catch (cause) {
     // The error of a failed write, as on a full disk, has no path.
     if ((cause as NodeJS.ErrnoException).syscall !== "write") throw cause;
@@ -114,6 +117,7 @@ export async function unpackClassFile(path: string, directory: string): Promise<
       } else await unpackEntry(entry, data, directory, rules);
     }
   } catch (error) {
+    if (source.errored) throw new ClassError(goError(source.errored), { cause: error });
     const isCorrupt = (error as NodeJS.ErrnoException).code?.startsWith("Z_") === true;
     if (!isCorrupt && !(error instanceof ArchiveError)) throw error;
     const problem = manifest === undefined ? "not a class file, or a corrupt one" : "the file is truncated or corrupt";

@@ -1,8 +1,10 @@
-/** Checks the path of a command's output before the work starts, so that a mistyped argument destroys no other file. */
+/** A command's output file. A mistyped path is refused before the work starts, and an earlier output is kept. */
 import { accessSync, closeSync, constants, openSync, readSync, realpathSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import { goError } from "../base/platform/errno-text.ts";
 import { MEBIBYTE } from "../base/platform/node/input-file.ts";
+import { type WriteOptions, writeKeepingEarlier } from "../base/platform/node/keep-earlier.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import { extensionProblem, type FileFormat } from "./file-format.ts";
 
 /** Enough for the whole of any JSON output, which is recognized by parsing it. */
@@ -15,7 +17,7 @@ export interface OutputKind {
   readonly description: string;
   /** The formats of a text output. The extension of any other format is refused. */
   readonly formats?: readonly FileFormat[];
-  /** The output is renamed into place, so it needs a writable directory and cannot go to a device or a pipe. */
+  /** The output cannot go to a device or a pipe, and needs a writable directory even if the file is empty. */
   readonly isRenamed?: true;
   /** Whether a file that begins with these bytes is an earlier output of this kind. */
   readonly recognizes: (head: Buffer) => boolean;
@@ -33,6 +35,16 @@ export function checkOutputFile(path: string, kind: OutputKind, refusal: (messag
 }
 
 /** @throws a system error */
+export function writeOutputFile(path: string, content: string, options?: WriteOptions): void {
+  reportKept(path, writeKeepingEarlier(path, content, options));
+}
+
+/** On standard error, because standard output may be JSON. @param kept the new name of the earlier file, if any */
+export function reportKept(path: string, kept: string | undefined): void {
+  if (kept !== undefined) process.stderr.write(`${plainLine(`Kept the earlier ${path} as ${kept}.`)}\n`);
+}
+
+/** @throws a system error */
 function problemOf(path: string, kind: OutputKind): string | undefined {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) {
@@ -45,7 +57,8 @@ function problemOf(path: string, kind: OutputKind): string | undefined {
     ? stats.size === 0 || kind.recognizes(headOf(path, stats.size))
     : !kind.isRenamed && !stats.isBlockDevice();
   if (!isReplaceable) return `it exists, and is not ${kind.description}`;
-  accessSync(kind.isRenamed ? dirname(realpathSync(path)) : path, constants.W_OK);
+  if (!kind.isRenamed) accessSync(path, constants.W_OK);
+  if (kind.isRenamed || (stats.isFile() && stats.size > 0)) accessSync(dirname(realpathSync(path)), constants.W_OK);
   return undefined;
 }
 

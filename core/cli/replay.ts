@@ -1,7 +1,6 @@
 /** `quorum-lab replay`: writes a range of a recording as one HTML file. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile } from "../base/platform/node/replace-file.ts";
 import { formatBytes, plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
@@ -11,9 +10,10 @@ import { makeReplay } from "../contract/replay-file/replay-file.ts";
 import { RECORDING_START, TEMPLATE_FILE } from "../contract/replay-file/template.ts";
 import { openRecordingFile } from "../lab/recording/recording-backend.ts";
 import { uiDirectory } from "./directories.ts";
-import { checkOutputFile, type OutputKind } from "./output-file.ts";
+import { checkOutputFile, type OutputKind, writeOutputFile } from "./output-file.ts";
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
+import { tryWriting } from "./try-writing.ts";
 
 const REPLAY: OutputKind = {
   name: "the replay",
@@ -65,7 +65,7 @@ export async function runReplay(input: CommandInput): Promise<number> {
     },
     () => undefined,
   );
-  replaceFile(output, page);
+  if (!tryWriting(output, (file) => writeOutputFile(file, page))) return 1;
   process.stdout.write(
     `Wrote ${plainLine(output)}: ${seconds(to - from)}, ${formatBytes(Buffer.byteLength(page))}.\n` +
       "The Secrets and tokens that the lab recognizes are hidden. Play the file before you share it.\n",

@@ -1,5 +1,5 @@
 /** quorum-lab class: writes, packs and manages classes, and exports a learner's results. */
-import { existsSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { goError } from "../base/platform/errno-text.ts";
@@ -11,7 +11,7 @@ import { CLASS_EXTENSION, type ClassView } from "../contract/classroom.ts";
 import { DrillFormatError, ProgressError } from "../drills/index.ts";
 import type { ClassArguments } from "./class-arguments.ts";
 import { classStore, type GivenMaterial, learnerRecord, lessonLibrary, ownMaterial } from "./libraries.ts";
-import { checkOutputFile, type OutputKind } from "./output-file.ts";
+import { checkOutputFile, type OutputKind, reportKept, writeOutputFile } from "./output-file.ts";
 import { asPath, pathArgument } from "./suggested-commands.ts";
 import { RESULTS } from "./training-outputs.ts";
 
@@ -85,7 +85,7 @@ async function pack(directory: string, file: string | undefined, version: string
     recognizes: (head) => beginsAsClass(head.subarray(0, CLASS_HEAD_BYTES)),
   };
   checkOutputFile(path, kind, refusal);
-  await writeClassFile(path, manifest, entries, signal);
+  reportKept(path, await writeClassFile(path, manifest, entries, signal));
   say(`Wrote ${path}: ${contents}.`);
 }
 
@@ -136,7 +136,7 @@ async function exportTo(given: string, learner: string | undefined, signal: Abor
   const path = pathFor(given, name);
   if (path !== given) checkOutputFile(path, RESULTS, refusal);
   try {
-    writeFileSync(path, text);
+    writeOutputFile(path, text);
   } catch (cause) {
     throw new ClassError(`${path} cannot be written: ${goError(cause)}`, { cause });
   }

@@ -1,6 +1,5 @@
 /** quorum-lab drill: drills without the UI. */
 import { randomInt } from "node:crypto";
-import { writeFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { SELF_TEST_ADVICE } from "../contract/self-test.ts";
 import {
@@ -34,7 +33,7 @@ import { formatOf } from "./file-format.ts";
 import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, lessonLibrary } from "./libraries.ts";
 import { nameAdvice } from "./name-advice.ts";
-import { checkOutputFile } from "./output-file.ts";
+import { checkOutputFile, writeOutputFile } from "./output-file.ts";
 import { lint, newDrill } from "./run-authoring.ts";
 import { testDrills } from "./run-drill-test.ts";
 import { readScript } from "./script-file.ts";
@@ -155,7 +154,7 @@ async function writeOverview(library: DrillLibrary, args: DrillArguments): Promi
   const format = formatOf(args.report ?? "", OVERVIEW_FORMATS) ?? (args.json ? "json" : "markdown");
   const text = overview(records, library.names(), format, course());
   if (args.report === undefined) process.stdout.write(text);
-  else if (!tryWriting(args.report, (file) => writeFileSync(file, text))) return 1;
+  else if (!tryWriting(args.report, (file) => writeOutputFile(file, text))) return 1;
   return problems.length === 0 ? 0 : 1;
 }
 
@@ -183,7 +182,8 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
       args.solution !== undefined ||
       tryWriting(progressFile(), (file) => saveAttempt(file, userInfo().username, report));
     const isReported =
-      args.report === undefined || tryWriting(args.report, (file) => writeFileSync(file, page(report, file, options)));
+      args.report === undefined ||
+      tryWriting(args.report, (file) => writeOutputFile(file, page(report, file, options)));
     process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report, options)}`);
     return report.passed && isSaved && isReported ? 0 : 1;
   });

@@ -1,6 +1,5 @@
 /** quorum-lab exam: draws an exam, runs it in this terminal, and prints its result. */
 import { randomInt } from "node:crypto";
-import { writeFileSync } from "node:fs";
 import { createExam, examSeedOf } from "../drills/exam/draw.ts";
 import { examReport, missedSolutions } from "../drills/exam/exam-report.ts";
 import type { Exam, Report } from "../drills/index.ts";
@@ -10,7 +9,7 @@ import { ExamTasks } from "./exam-tasks.ts";
 import { ExamTerminal } from "./exam-terminal.ts";
 import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, learnerRecord } from "./libraries.ts";
-import { checkOutputFile } from "./output-file.ts";
+import { checkOutputFile, writeOutputFile } from "./output-file.ts";
 import { reportingErrors, SEEDS } from "./run-drill.ts";
 import { drillRunArguments } from "./suggested-commands.ts";
 import { EXAM_REPORT, reportFormatOf } from "./training-outputs.ts";
@@ -46,7 +45,7 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     const isReported =
       args.report === undefined ||
       tryWriting(args.report, (file) =>
-        writeFileSync(file, examReport(exam, library, reportFormatOf(file), { runArguments })),
+        writeOutputFile(file, examReport(exam, library, reportFormatOf(file), { runArguments })),
       );
     if (tasks.isInterrupted) return 130;
     return exam.view.result?.passed === true && isReported && isSaved ? 0 : 1;

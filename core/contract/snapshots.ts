@@ -91,8 +91,8 @@ export interface SnapshotCommands {
   "snapshots.list": { args: Record<string, never>; reply: { snapshots: readonly SnapshotView[]; searched: boolean } };
   /** Reads one file now, even a member's live database. */
   "snapshots.inspect": { args: SnapshotSide; reply: { snapshot: SnapshotView } };
-  /** Runs `etcdctl snapshot save PATH` on that host. */
-  "snapshots.save": { args: SnapshotSide; reply: { output: string } };
+  /** Runs `etcdctl snapshot save PATH` on that host, unless PATH exists. The reply has the path as it is listed. */
+  "snapshots.save": { args: SnapshotSide; reply: { output: string; path: string } };
   /** Returns the command line that restores this host's member from the file, for the terminal. */
   "snapshots.restore": { args: SnapshotSide; reply: { command: string } };
   "snapshots.diff": { args: { from: SnapshotSide; to: SnapshotSide }; reply: { diff: SnapshotDiff } };

@@ -22,9 +22,9 @@
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     await attempt.run(async () => {
-      await lab.call("snapshots.save", { host, path });
+      const saved = await lab.call("snapshots.save", { host, path });
       preferences.set("view", "snapshots");
-      screen.selection = { kind: "snapshot", host, path };
+      screen.selection = { kind: "snapshot", host, path: saved.path };
       onclose();
     });
   }

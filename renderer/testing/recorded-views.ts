@@ -93,7 +93,7 @@ export class RecordedViews {
           report: { ...report, revision: this.options.revision() },
           damage: null,
         });
-        return { output: `Snapshot saved at ${path}` };
+        return { output: `Snapshot saved at ${path}`, path };
       }
       case "snapshots.restore":
         return {

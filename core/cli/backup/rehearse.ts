@@ -1,11 +1,11 @@
 /** `quorum-lab backup rehearse`. */
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
-import { BackupError } from "../../recovery/etcd-files/index.ts";
+import { BackupError, isSystemError } from "../../recovery/etcd-files/index.ts";
 import { OverrideError, parseOverrides, readRehearsalSource } from "../../recovery/cluster-profile/index.ts";
 import { plainJson } from "../../base/text/plain-json.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
-import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import { goError } from "../../base/platform/errno-text.ts";
 import {
   DISTRIBUTIONS,
   PREFLIGHT_HEADING,
@@ -17,7 +17,7 @@ import {
 import { UsageError } from "../syntax/usage-error.ts";
 import { thisBuild } from "../build-identity.ts";
 import { Keyboard } from "../keyboard.ts";
-import { checkOutputFile, type OutputKind } from "../output-file.ts";
+import { checkOutputFile, type OutputKind, writeOutputFile } from "../output-file.ts";
 import { realEtcdChoices } from "../real-etcd.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { fileAndConfigPaths, rejectMisplacedFile } from "./file-operand.ts";
@@ -81,10 +81,20 @@ export const rehearse: BackupCommand = {
     const preflightText = preflightOf(source);
     if (preflight !== undefined && preflightText === undefined)
       throw new BackupError("invalid", "the runbook for this kind of cluster has no preflight: leave out --preflight");
+    const written = new Map<string, string>();
+    const save = (path: string, text: string): void => {
+      try {
+        writeOutputFile(path, text, { superseded: written.get(path) });
+      } catch (cause) {
+        if (!isSystemError(cause)) throw cause;
+        throw new BackupError("invalid", `cannot write ${path}: ${goError(cause)}`, { cause });
+      }
+      written.set(path, text);
+    };
     // Always together, because a runbook's blocks accept only its own preflight.
     const write = (runbookText: () => string): void => {
-      if (runbook !== undefined) replaceFile(runbook, runbookText());
-      if (preflight !== undefined) replaceFile(preflight, preflightText!);
+      if (runbook !== undefined) save(runbook, runbookText());
+      if (preflight !== undefined) save(preflight, preflightText!);
     };
     const wrote = async (note = ""): Promise<void> => {
       if (runbook !== undefined) await say(`\nWrote the runbook to ${call.text("runbook")}.${note}\n`);

@@ -1,5 +1,4 @@
 /** `quorum-lab backup undo`. */
-import { existsSync } from "node:fs";
 import { plural } from "../../base/text/numbers.ts";
 import { plainJson } from "../../base/text/plain-json.ts";
 import { defaultScript } from "../../recovery/backup/index.ts";
@@ -7,7 +6,7 @@ import { undoChanges, type UndoSelection } from "../../recovery/history/index.ts
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { openWithFilter } from "./history-filter.ts";
-import { checkScriptFile, saveScript } from "./undo-file.ts";
+import { checkScriptFile, saveScript, setEarlierScriptAside } from "./undo-file.ts";
 import { printPlan } from "./undo-text.ts";
 
 export const undo: BackupCommand = {
@@ -19,10 +18,9 @@ export const undo: BackupCommand = {
     const options = { ...call.task, file, force: call.list("force"), deleteCreated: call.flag("delete-created") };
     const { plan, script } = await undoChanges(backup, { ...filter, ...changes }, options);
     if (plan.script !== null) saveScript(plan.script.file, script);
+    else setEarlierScriptAside(file ?? defaultScript(plan.changes[0]!.revision));
     if (call.json) await call.print(`${plainJson(plan)}\n`);
     else await printPlan(call, plan);
-    const stale = file ?? defaultScript(plan.changes[0]!.revision);
-    if (plan.script === null && existsSync(stale)) call.note(`warning: ${stale} is from an earlier plan.`);
     if (plan.unreadable === 0) return 0;
     call.note(
       `error: the plan lacks ${plural(plan.unreadable, "object")} that could not be decrypted or decoded, or whose value is unknown`,

@@ -115,6 +115,7 @@ export async function saveArchive(
   try {
     // flush, because the user may delete the lab once it is saved
     await pipeline(archive, createGzip({ level: 6 }), createWriteStream(part, { flush: true }), { signal });
+    if (existsSync(path)) throw new ArchiveError(`${path} already exists`);
     await rename(part, path);
   } catch (error) {
     await rm(part, { force: true });

@@ -27,7 +27,7 @@ const SECOND_META = 4096;
 const DATABASE_BYTES_MIN = 4096;
 
 const SAYS_SNAPSHOT = /\.db$|^snapshot/i;
-const IS_TEXT = /\.(ya?ml|json|sh|txt|md|log|conf|service|part|tar|gz|tgz|zip)$/i;
+const SAYS_OTHER_FORMAT = /\.(ya?ml|json|sh|txt|md|log|conf|service|tar|gz|tgz|zip)$/i;
 const MEMBERS_OWN = /(?:^|[\\/])member[\\/]snap[\\/]([^\\/]+)$/;
 
 export class SnapshotFinder {
@@ -61,11 +61,13 @@ export class SnapshotFinder {
   private async look(path: string, name: string): Promise<FoundFile | undefined> {
     const own = MEMBERS_OWN.exec(path)?.[1];
     if (own !== undefined && !/(?:^db|\.snap|\.snap\.db)$/.test(own)) return undefined;
-    if (own === undefined && IS_TEXT.test(name)) return undefined;
+    // etcdctl is still writing it
+    if (name.endsWith(".part")) return undefined;
+    const isNamed = SAYS_SNAPSHOT.test(name) && !SAYS_OTHER_FORMAT.test(name);
     try {
       const { size, mtimeMs } = await lstat(path);
       const kind: SnapshotKind = own === undefined ? "file" : own.endsWith(".snap") ? "raft" : "database";
-      if (kind !== "file" || SAYS_SNAPSHOT.test(name) || (await this.isDatabase(path, size, mtimeMs)))
+      if (kind !== "file" || isNamed || (await this.isDatabase(path, size, mtimeMs)))
         return { real: path, kind, bytes: size, at: mtimeMs };
       return undefined;
     } catch (error) {

@@ -1,13 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
-import { createLab } from "../lab.ts";
+import { createLab, type Lab } from "../lab.ts";
+import type { LabOptions } from "../startup/lab-options.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 
-it("a file that is still being read when the hosts are rescanned is still verified", async () => {
+async function openLab(programs: LabOptions["programs"] = {}): Promise<Lab> {
   const directory = mkdtempSync(join(tmpdir(), "quorum-snapshots-"));
   const lab = await createLab({
     directory,
@@ -17,9 +19,36 @@ it("a file that is still being read when the hosts are rescanned is still verifi
     clock: nodeClock,
     spawnMember: fakeMembers().spawn,
     etcdProgram: "/nowhere/etcd",
-    programs: {},
+    programs,
   });
   onTestFinished(() => lab.close().then(() => rmSync(directory, { recursive: true })));
+  return lab;
+}
+
+it("saving replaces no file, and lists the snapshot whatever its name", async () => {
+  const database = gunzipSync(readFileSync(join(import.meta.dirname, "../../../test/backup/fixtures/plain.db.gz")));
+  const lab = await openLab({
+    async etcdctl({ argv, path }) {
+      if (argv[0] === "snapshot") writeFileSync(path(argv[2]!), database);
+      return 0;
+    },
+  });
+  const { files } = lab.machine("m1");
+  writeFileSync(files.real("/root/backup.db"), "earlier");
+  writeFileSync(files.real("/root/snapshot.txt"), "a note");
+  await expect(lab.snapshots.save({ host: "m1", path: "/root/backup.db" })).rejects.toThrow(
+    "backup.db already exists on m1",
+  );
+  expect(readFileSync(files.real("/root/backup.db"), "utf8")).toBe("earlier");
+  expect(await lab.snapshots.save({ host: "m1", path: "/opt/../root/backup.txt" })).toMatchObject({
+    path: "/root/backup.txt",
+  });
+  const listed = (await lab.snapshots.list()).snapshots.map(({ path }) => path);
+  expect(listed.sort()).toEqual(["/root/backup.db", "/root/backup.txt"]);
+});
+
+it("a file that is still being read when the hosts are rescanned is still verified", async () => {
+  const lab = await openLab();
   let finish!: () => void;
   const held = new Promise<void>((resolve) => (finish = resolve));
   const open = nodeDisk.open.bind(nodeDisk);

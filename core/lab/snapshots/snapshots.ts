@@ -104,11 +104,13 @@ export class Snapshots {
     return { snapshot: viewOf(known) };
   }
 
-  /** @throws CommandError with etcdctl's error message */
-  async save({ host, path }: SnapshotSide): Promise<{ output: string }> {
+  /** Unlike etcdctl, it replaces no file. @throws CommandError, usually with etcdctl's error message */
+  async save({ host, path }: SnapshotSide): Promise<Commands["snapshots.save"]["reply"]> {
     const { etcdctl } = this.options;
     const machine = this.machine(host);
     if (etcdctl === undefined) throw new CommandError("failed", "this lab has no etcdctl");
+    const real = machine.files.real(path);
+    if (existsSync(real)) throw new CommandError("failed", `${path} already exists on ${host}. Choose another name.`);
     const user = this.options.user();
     const credentials = user === undefined ? [] : ["--user", `${user.name}:${user.password}`];
     const run = (...words: string[]): Promise<ProgramResult> =>
@@ -124,8 +126,9 @@ export class Snapshots {
     const { code, stdout, stderr } = await run("snapshot", "save", path);
     if (code !== 0) throw new CommandError("failed", lastWords(stderr));
     this.options.onSaved(host, path);
+    await this.searching;
     await this.search();
-    return { output: stdout.trim() };
+    return { output: stdout.trim(), path: shownPath(machine, real) };
   }
 
   /** @throws CommandError */
