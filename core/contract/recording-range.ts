@@ -15,7 +15,7 @@ export type WantedRange = Omit<RecordingFacts, "savedAt" | "keys">;
 /** Called with the numbers of finished and of all segments. */
 export type Progress = (done: number, all: number) => void;
 
-interface PackedRange {
+export interface PackedRange {
   readonly facts: RecordingFacts;
   readonly segments: readonly { from: number; to: number; packed: Uint8Array<ArrayBuffer> }[];
 }

@@ -8,7 +8,7 @@
   import DialogFooter from "../parts/DialogFooter.svelte";
   import { download, fileName } from "../parts/download.ts";
   import Segments from "../parts/Segments.svelte";
-  import { makeRecordingFile, makeReplayFile } from "../rewind/save.ts";
+  import { makeRecordingFile, makeRecordingFileWithSecrets, makeReplayFile } from "../rewind/save.ts";
   import { lab, rewind, screen } from "../state/app.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
@@ -39,10 +39,12 @@
   let first = $state(Math.min(length - 1, secondOf((all.marks[0]?.at ?? 0) - LEAD_MS)));
   let last = $state(length);
   let note = $state(untrack(() => rewind.facts?.note ?? ""));
+  let withoutSecrets = $state(true);
   let withoutTerminals = $state(holdsBackup);
   let withoutKeys = $state(holdsBackup);
   let withoutValues = $state(holdsBackup);
   let failure = $state("");
+  const keepsSecrets = $derived(format === "recording" && !withoutSecrets);
   const range = $derived({ from: all.from + first * 1000, to: Math.min(all.to, all.from + last * 1000) });
 
   function setFirst(second: number): void {
@@ -66,7 +68,11 @@
     const { make, extension } = FORMATS[format];
     const name = fileName(rewind.facts?.lab ?? lab.present?.lab.name ?? "", range.from, extension);
     try {
-      const blob = await rewind.makeFile(make, { ...range, note: note.trim(), leftOut });
+      const blob = await rewind.makeFile(keepsSecrets ? makeRecordingFileWithSecrets : make, {
+        ...range,
+        note: note.trim(),
+        leftOut,
+      });
       download(blob, name);
       screen.notice(t.saved(name, size(blob.size)), "plain");
       onclose();
@@ -103,6 +109,13 @@
     </label>
     <fieldset>
       <legend>{t.leaveOut}</legend>
+      {#if format === "recording"}
+        <label class="check">
+          <input type="checkbox" bind:checked={withoutSecrets} data-testid="leave-secrets" /><span>
+            {t.leaveSecrets}
+          </span>
+        </label>
+      {/if}
       <label class="check">
         <input type="checkbox" bind:checked={withoutTerminals} data-testid="leave-terminals" /><span>
           {t.leaveTerminals}

@@ -30,6 +30,7 @@ export const savingText = {
   length: (span: string, from: string, to: string) => `${span}, from ${from} to ${to}`,
   note: "Note for viewers",
   leaveOut: "Exclude",
+  leaveSecrets: "The Secrets, tokens, passwords and private keys that the lab recognizes",
   leaveTerminals: "Terminal contents: typed commands and their output",
   leaveValues: "Stored values: key names and history are kept, as is terminal output unless you exclude it too",
   leaveKeys: "Names of keys and objects: each is replaced by a number (also excludes the store and the terminals)",
@@ -48,12 +49,13 @@ export const savingText = {
     recording: [
       [
         "Included",
-        "members and their addresses, Raft messages and log entries, the timeline, watchers, leases, snapshot file names, keys and values, and the verbs and object names of Kubernetes API requests. Terminal contents are included with any passwords and Secrets in them.",
+        "the terminals, members and their addresses, Raft messages and log entries, the timeline, watchers, leases, snapshot file names, keys and values, and the verbs and object names of Kubernetes API requests.",
       ],
       [
         "Not included",
         "the lab directory, values over 16 KiB (in a large store, also smaller ones), the bodies and traces of those requests, and files on disk.",
       ],
+      ["Before you share it", "play the file, because the lab cannot recognize every secret."],
     ],
   },
   noTemplate: "The player could not be loaded. Check that Quorum Lab is still running.",

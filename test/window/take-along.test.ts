@@ -1,7 +1,9 @@
 /** A trainer's way from a live kubeadm lab to a picture and a replay. It also runs in the desktop app. */
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
+import { openRecording } from "../../core/contract/recording-file.ts";
 import { quorumLabSync } from "../shell/quorum-lab.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath, launchChromium } from "./browser.ts";
@@ -15,7 +17,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     let window: ProgramWindow;
     afterEach((context) => window?.closeAfter(context), 60_000);
 
-    test("the replay has the chosen range, and none of the secrets that were typed or printed", async () => {
+    test("the replay has the chosen range, and neither it nor the recording has any of the secrets that were typed or printed", async () => {
       window = await ProgramWindow.open(180_000, (base) => {
         const shape = ["--template", "kubeadm", "--members", "1"];
         expect(quorumLabSync(["lab", "create", "kube", ...shape, "--labs", join(base, "labs")]).status).toBe(0);
@@ -67,6 +69,19 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(secrets.filter((secret) => (lines + output).includes(secret))).toEqual([]);
       expect(output).toContain("--from-literal=password=*************");
       expect(output).not.toContain("\ntoo-early");
+
+      const recording = async (hidesSecrets: boolean): Promise<string> => {
+        await fromMenu("Save a replay");
+        await page.getByRole("radio", { name: "Recording (.qrec)" }).click();
+        if (!hidesSecrets) await page.getByTestId("leave-secrets").uncheck();
+        const bytes = readFileSync(await window.savedFile(() => page.getByTestId("recording-go").click()));
+        const { book, facts } = await openRecording(new Uint8Array(bytes), "saved");
+        expect(book!.get(btoa("/registry/deployments/default/web"), facts.to)!.value).not.toBe("");
+        return gunzipSync(bytes).toString();
+      };
+      const hidden = await recording(true);
+      expect(secrets.filter((secret) => hidden.includes(secret))).toEqual([]);
+      expect(await recording(false)).toContain("correct-horse");
 
       const browser = await launchChromium();
       onTestFinished(() => browser.close());

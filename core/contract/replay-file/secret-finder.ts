@@ -1,4 +1,5 @@
 /** Finds secrets in text: by their form, by the name before them, or because they are known. Also in Base64. Pure. */
+import { textOf } from "./base64.ts";
 
 /** The start and the end of a part of a text. */
 export type Span = readonly [number, number];
@@ -68,8 +69,7 @@ export const isSubstitution = (word: string): boolean => /^"?\$[\w({]/.test(word
 function decoded(base64: string): string {
   const digits = base64.replace(/[\s>=]/g, "");
   if (!/^[A-Za-z\d+/]+$/.test(digits)) return "";
-  const bytes = atob(digits.length % 4 === 1 ? digits.slice(0, -1) : digits);
-  return new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+  return textOf(digits.length % 4 === 1 ? digits.slice(0, -1) : digits);
 }
 
 export class SecretFinder {
