@@ -74,6 +74,7 @@ export async function openManager(
       id,
       published: requested.get(directory)?.published ?? [],
       otherBlocks: catalog.otherBlocks(id),
+      onDiskNotice: (text) => process.stderr.write(`quorum-lab: ${text}\n`),
       name: "lab",
       members: requested.get(directory)?.members ?? args.members,
     });

@@ -41,6 +41,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       directory,
       ...(catalog !== undefined && { otherBlocks: catalog.otherBlocks(catalog.idOf(directory)) }),
       realEtcd: catalog?.realEtcdIn(directory) ?? [],
+      onDiskNotice: (text) => terminal.err(`lab: ${text}\n`),
       name: "script",
       members: args.members,
       version,

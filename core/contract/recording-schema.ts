@@ -216,7 +216,14 @@ const service = fields({
   staleCaches: ifThere(truth),
 });
 const terminal = fields({ id: words, host: words });
-const lab = fields({ name: words, folder: words, version: words, startedAt: amount, concealed: ifThere(truth) });
+const lab = fields({
+  name: words,
+  folder: words,
+  version: words,
+  startedAt: amount,
+  concealed: ifThere(truth),
+  diskFull: ifThere(truth),
+});
 const members = distinct(member, HOSTS_MAX, byHost);
 const faults = distinct(fault, MANY, byId);
 const services = distinct(service, MANY, (item) => `${String(item["host"])} ${String(item["name"])}`);

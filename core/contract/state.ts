@@ -283,6 +283,8 @@ export interface LabState {
     readonly concealed?: true;
     /** present if the lab holds a copy of a user's backup */
     readonly rehearsal?: true;
+    /** present while the computer's own disk, which has `folder`, is full; no fault sets it */
+    readonly diskFull?: true;
     /** present if this is a recording opened from a file, rather than a live lab */
     readonly recording?: RecordingFacts & { readonly file: string };
   };

@@ -77,6 +77,7 @@ export class Lab implements LabBackend {
   /** Starts what ran when the lab was closed (in a new lab, what is enabled), without waiting for it. */
   start(): void {
     this.parts.keeper.boot();
+    this.parts.computerDisk.start();
     this.parts.bootstrap?.begin();
     for (const poller of this.parts.realMembers) poller.start();
   }
@@ -167,6 +168,7 @@ export class Lab implements LabBackend {
   private async closeAll(graceMs: number): Promise<void> {
     const { bootstrap, services, poller, terminals, snapshots, logs, registry, follower, keys, seen, keeper } =
       this.parts;
+    this.parts.computerDisk.close();
     keeper.close();
     for (const real of this.parts.realMembers) real.close();
     bootstrap?.end();

@@ -523,3 +523,13 @@ test("the usage bar has a quota only if the member logged one that is enabled", 
   expect(quotas).toEqual([4_194_304, 2 * 1024 ** 3, null]);
   expect(quotaOf([])).toBeNull();
 });
+
+test("the computer's full disk is reported before what it does to the members", () => {
+  const state = withMembers({ m1: { process: "killed" } });
+  const lab = { ...state.lab, folder: "/labs/one", diskFull: true as const };
+  expect(statusMessageOf({ ...state, lab }, true, "", 0, 0)).toEqual({
+    first: "The computer's disk is full.",
+    rest: "This is not a simulated fault. Free some space on the disk of /labs/one.",
+    tone: "bad",
+  });
+});

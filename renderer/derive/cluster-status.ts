@@ -151,6 +151,7 @@ export function statusMessageOf(
     return { first: t.away, rest: t.awayRest(clock(seenAt)), tone: "bad" };
   }
   if (state === null) return { first: t.connecting, rest: t.connectingRest, tone: "plain" };
+  if (state.lab.diskFull === true) return { first: t.diskFull, rest: t.diskFullRest(state.lab.folder), tone: "bad" };
   if (state.members.length === 0) return { first: t.empty, rest: t.emptyRest, tone: "plain" };
   const clusterStatus = clusterStatusOf(state);
   if (clusterStatus.members === 0 && state.services.some(({ name }) => name === "kubelet"))

@@ -12,12 +12,16 @@
   import PaletteButton from "./PaletteButton.svelte";
 
   const sentence = $derived(lab.sentence);
+  // A lesson can hide the cluster's status, but not a problem of the computer.
+  const isDiskFull = $derived(lab.state?.lab.diskFull === true);
+  const showsStatus = $derived(isDiskFull || shows("status"));
+  const showsDetail = $derived(isDiskFull || shows("status-detail"));
   const quorumLost = $derived(
-    sentence.tone === "bad" && (lab.online || lab.past !== null) && lab.clusterStatus?.leader === null,
+    !isDiskFull && sentence.tone === "bad" && (lab.online || lab.past !== null) && lab.clusterStatus?.leader === null,
   );
 </script>
 
-<header data-tone={shows("status") ? sentence.tone : "plain"} data-testid="top">
+<header data-tone={showsStatus ? sentence.tone : "plain"} data-testid="top">
   {#if lab.state !== null}
     {#if hasLibrary()}
       <button
@@ -36,13 +40,13 @@
     class="state"
     role="status"
     data-testid="sentence"
-    title={shows("status-detail") ? `${sentence.first} ${sentence.rest}` : undefined}
+    title={showsDetail ? `${sentence.first} ${sentence.rest}` : undefined}
   >
-    {#if shows("status")}
+    {#if showsStatus}
       <span class="dot {sentence.tone}"></span>
       <p>
         <b class="strong"><Term id={quorumLost ? "quorum" : undefined} label={sentence.first} /></b>
-        {#if shows("status-detail")}<span class="muted">{sentence.rest}</span>{/if}
+        {#if showsDetail}<span class="muted">{sentence.rest}</span>{/if}
       </p>
     {/if}
   </div>

@@ -40,6 +40,10 @@ export const frameText = {
     awayNever: "The lab is not responding. Reconnecting...",
     refused: "This link is incomplete, or from an earlier run.",
     refusedRest: "Open the URL that the lab printed at startup, with the part after #.",
+    diskFull: "The computer's disk is full.",
+    /** @param directory "" in a recording */
+    diskFullRest: (directory: string) =>
+      `This is not a simulated fault.${directory && ` Free some space on the disk of ${directory}.`}`,
     empty: "No members yet.",
     emptyRest: "Start a lab with members to see a quorum here.",
     bare: "No etcd yet.",

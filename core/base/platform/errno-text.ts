@@ -24,6 +24,10 @@ const WORDS: Readonly<Record<string, string>> = {
   ENETUNREACH: "Network is unreachable",
 };
 
+/** A full disk, or an exhausted quota. */
+export const isOutOfSpace = (error: unknown): error is Error =>
+  ["ENOSPC", "EDQUOT"].includes((error as NodeJS.ErrnoException | undefined)?.code ?? "");
+
 export function fileError(error: unknown): string {
   const { code, message } = error as NodeJS.ErrnoException;
   return WORDS[code ?? ""] ?? message;

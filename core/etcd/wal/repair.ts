@@ -8,7 +8,8 @@ import { RecordDecoder } from "./record-decoder.ts";
 import { segmentsOf } from "./segment-name.ts";
 import { WalError } from "./wal-error.ts";
 
-const COPY_BYTES = 1024 * 1024;
+const COPY_BYTES = 64 * 1024;
+const ZEROS = Buffer.alloc(COPY_BYTES);
 
 export interface WalRepair {
   readonly path: string;
@@ -57,6 +58,10 @@ function findTear(file: DiskFile): number | undefined {
   }
 }
 
+/**
+ * The copy is sparse, as the segment is. A full disk tears the last record, and 64 MB of written zeros would fill that
+ * disk again.
+ */
 async function copyFile(disk: Disk, from: DiskFile, path: string): Promise<void> {
   await disk.remove(path);
   const copy = await disk.open(path, "create");
@@ -65,9 +70,15 @@ async function copyFile(disk: Disk, from: DiskFile, path: string): Promise<void>
     for (let position = 0; position < from.size();) {
       const count = await from.read(chunk, position);
       if (count === 0) break;
-      await copy.write([chunk.subarray(0, count)], position);
+      const bytes = chunk.subarray(0, count);
+      if (!bytes.equals(ZEROS.subarray(0, count))) await copy.write([bytes], position);
       position += count;
     }
+    await copy.truncate(from.size());
+  } catch (error) {
+    // A part of a copy only takes space.
+    await disk.remove(path);
+    throw error;
   } finally {
     await copy.close();
   }

@@ -361,6 +361,22 @@ describe("durability", () => {
 });
 
 describe("repair", () => {
+  it("needs no space for the zeros of a segment, and leaves no part of a copy on a full disk", async () => {
+    const disk = await newDisk();
+    const wal = await Wal.create(disk, directory, metadata, { segmentBytes: 4 * 1024 ** 2 });
+    await wal.save(state(1, 1n, 0), [entry(1), entry(2, 1, "a".repeat(4000))]);
+    await wal.close();
+    const path = `${directory}/0000000000000000-0000000000000000.wal`;
+    await (await disk.open(path, "write")).write([Buffer.alloc(4096)], 2048);
+    const torn = disk.contentOf(path);
+    disk.capacityBytes = disk.usedBytes() + 100;
+    await expect(repairWal(disk, directory)).rejects.toMatchObject({ code: "ENOSPC" });
+    expect(await disk.list(directory)).not.toContainEqual(expect.stringContaining(".broken"));
+    disk.capacityBytes = disk.usedBytes() + 100_000;
+    await repairWal(disk, directory);
+    expect(disk.contentOf(`${path}.broken`).equals(torn)).toBe(true);
+  });
+
   it("truncates a torn tail and keeps a copy of the file", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes: 8192 });

@@ -1,7 +1,7 @@
 /** A container's log in the CRI format, `TIME STREAM F TEXT`, in a bounded number of rotated files. */
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../base/platform/clock.ts";
-import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { isUnwritable } from "../../base/platform/node/path-conflicts.ts";
 import type { ContainerLogLine } from "../../userland/containers.ts";
 import { LineSplitter } from "../units/lines.ts";
 import {
@@ -97,12 +97,12 @@ export class ContainerLog {
   }
 }
 
-/** After `rm -rf /var/log/*`, containers keep running and their output is lost, as in production. */
+/** After `rm -rf /var/log/*` or on a full disk, containers keep running and their output is lost, as in production. */
 function unlessGone<T>(work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT" || isPathConflict(error)) return undefined;
+    if ((error as NodeJS.ErrnoException).code === "ENOENT" || isUnwritable(error)) return undefined;
     throw error;
   }
 }

@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { join, posix } from "node:path";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import { isPathConflict, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { isUnwritable, unlessPathConflict, unlessUnwritable } from "../../base/platform/node/path-conflicts.ts";
 import { ContainerError } from "../../userland/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
@@ -155,7 +155,7 @@ export class ContainerRuntime {
     try {
       return this.create(sandbox, spec, image, mounts);
     } catch (error) {
-      if (!isPathConflict(error)) throw error;
+      if (!isUnwritable(error)) throw error;
       throw new StartError(
         "CreateContainerError",
         `failed to create containerd container: ${this.options.tree.shownText(error.message)}`,
@@ -338,7 +338,7 @@ export class ContainerRuntime {
   }
 
   private link(container: Container): void {
-    unlessPathConflict(() => {
+    unlessUnwritable(() => {
       mkdirSync(this.options.tree.real(CONTAINER_LOGS), { recursive: true });
       symlinkSync(`../pods/${container.logPath.slice(POD_LOGS.length + 1)}`, this.linkPath(container));
     });

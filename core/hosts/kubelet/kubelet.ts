@@ -25,7 +25,7 @@ import { podNetwork } from "./pod-network.ts";
 import { type KubeletSettings, kubeletSettings } from "./settings.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
-import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { isUnwritable } from "../../base/platform/node/path-conflicts.ts";
 import type { ContainerControl } from "../../userland/containers.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
@@ -113,7 +113,7 @@ export class Kubelet implements RunningService {
 
   private failWith(error: unknown): void {
     if (error instanceof StartupError) this.fail(error.message);
-    else if (isPathConflict(error)) this.fail(`failed to run Kubelet: ${this.options.tree.shownText(error.message)}`);
+    else if (isUnwritable(error)) this.fail(`failed to run Kubelet: ${this.options.tree.shownText(error.message)}`);
     else throw error;
   }
 

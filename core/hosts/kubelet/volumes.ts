@@ -4,7 +4,7 @@
  */
 import { dirname } from "node:path";
 import { posix } from "node:path";
-import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { isUnwritable } from "../../base/platform/node/path-conflicts.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { ContainerSpec, StaticPod, VolumeSpec } from "./static-pod.ts";
 import type { Mount } from "../../base/platform/node/follow-links.ts";
@@ -32,7 +32,7 @@ export function setUpVolumes(pod: StaticPod, tree: FileTree): ReadonlyMap<string
       try {
         return [volume.name, setUp(volume, pod, tree)];
       } catch (error) {
-        throw isPathConflict(error) ? new VolumeError(volume.name, tree.shownText(error.message)) : error;
+        throw isUnwritable(error) ? new VolumeError(volume.name, tree.shownText(error.message)) : error;
       }
     }),
   );

@@ -8,7 +8,7 @@ import { CrontabError, type CronJob, parseCrontab } from "../../base/schedule/cr
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "./service-runner.ts";
 import type { User } from "../../base/platform/permissions/user.ts";
-import { namesAt, statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { namesAt, statAt, unlessUnwritable } from "../../base/platform/node/path-conflicts.ts";
 import { Accounts } from "../../userland/accounts.ts";
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "../../base/platform/confinement/fs.ts";
 
@@ -119,7 +119,7 @@ export class CronDaemon implements RunningService {
     this.running.add(running);
     void running.ended.then(() => {
       this.running.delete(running);
-      if (output.length > 0) unlessPathConflict(() => this.mail(job, output.join("\n")));
+      if (output.length > 0) unlessUnwritable(() => this.mail(job, output.join("\n")));
     });
   }
 

@@ -2,10 +2,11 @@
  * A host's journal: the output of its services, with the latest lines in memory and size-limited JSON Lines files on
  * disk.
  */
-import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
+import { isOutOfSpace } from "../../base/platform/errno-text.ts";
 import type { JournalAccess, JournalLine } from "../../userland/world.ts";
 
 export const JOURNAL_VERSION = 1;
@@ -15,12 +16,15 @@ const LINE_CHARS_MAX = 8192;
 const FLUSH_MS = 200;
 
 export class Journal implements JournalAccess {
+  /** How often the computer's disk had no space. The lines of those writes are only in memory. */
+  failedWrites = 0;
   private lines: JournalLine[];
   private pending: JournalLine[] = [];
   private timer: Timer | undefined;
   private bytes: number;
   private readonly listeners = new Set<(line: JournalLine) => void>();
   private closed = false;
+  private mayBeTorn = false;
 
   constructor(
     private readonly file: string,
@@ -74,6 +78,17 @@ export class Journal implements JournalAccess {
     if (this.pending.length === 0) return;
     const lines: object[] = this.pending;
     this.pending = [];
+    try {
+      this.append(lines);
+      this.mayBeTorn = false;
+    } catch (error) {
+      if (!isOutOfSpace(error)) throw error;
+      this.failedWrites++;
+      this.mayBeTorn = true;
+    }
+  }
+
+  private append(lines: object[]): void {
     if (this.bytes > FILE_BYTES_MAX) {
       renameSync(this.file, `${this.file}.1`);
       this.bytes = 0;
@@ -82,7 +97,8 @@ export class Journal implements JournalAccess {
     // output.
     if (this.bytes === 0) lines[0] = { version: JOURNAL_VERSION, ...lines[0] };
     const text = lines.map((line) => `${JSON.stringify(line)}\n`).join("");
-    appendFileSync(this.file, text);
+    if (this.bytes === 0) writeFileSync(this.file, text);
+    else appendFileSync(this.file, this.mayBeTorn ? `\n${text}` : text);
     this.bytes += Buffer.byteLength(text);
   }
 }

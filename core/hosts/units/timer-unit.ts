@@ -1,6 +1,6 @@
 /** One timer of a host: waits until it elapses, then starts its unit (systemd.timer(5)). */
 import type { Timer } from "../../base/platform/clock.ts";
-import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { statAt, unlessUnwritable } from "../../base/platform/node/path-conflicts.ts";
 import { nextTime } from "../../base/schedule/calendar.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-unit.ts";
@@ -229,7 +229,7 @@ export class TimerUnit implements HostUnit {
   }
 
   private markStamp(at: number): void {
-    unlessPathConflict(() => {
+    unlessUnwritable(() => {
       mkdirSync(this.place.tree.real(STAMPS), { recursive: true });
       const path = this.place.tree.real(`${STAMPS}/stamp-${this.name}`);
       writeFileSync(path, "");

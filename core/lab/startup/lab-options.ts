@@ -30,6 +30,8 @@ export interface LabOptions {
   /** called for every command line in any of the lab's shells */
   readonly onCommand?: (host: string, line: string, status: number, tookMs: number) => void;
   readonly observeCommand?: ShellWorld["observeCommand"];
+  /** called when the computer's disk becomes full, and when it has space again */
+  readonly onDiskNotice?: (text: string) => void;
   readonly version: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;

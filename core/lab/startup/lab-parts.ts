@@ -13,6 +13,7 @@ import { zonesOf } from "../../contract/zones.ts";
 import { DataDir } from "../disk/data-dir.ts";
 import { FileFaults, type ReplacedFile } from "../faults/file-faults.ts";
 import { ControllerSteps } from "../faults/controller-steps.ts";
+import { ComputerDisk } from "../observation/computer-disk.ts";
 import { ControlPlane, type ControlPlaneOptions } from "../observation/control-plane/control-plane.ts";
 import { LabFaults } from "../faults/lab-faults.ts";
 import { StepMode } from "../faults/step-mode.ts";
@@ -50,6 +51,7 @@ export interface LabParts extends CommandContext {
   readonly services: ServiceReporter;
   readonly world: ShellWorld;
   readonly keeper: StateKeeper;
+  readonly computerDisk: ComputerDisk;
   /** undefined: there is nothing to do once a leader is elected */
   readonly bootstrap: ClusterBootstrap | undefined;
 }
@@ -132,7 +134,31 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
     terminals,
     bootstrap,
     keeper,
+    computerDisk: watchComputerDisk(options, watched, keeper),
   };
+}
+
+function watchComputerDisk(
+  { directory, clock, onDiskNotice }: LabOptions,
+  { hosts, seen }: Watched,
+  keeper: StateKeeper,
+): ComputerDisk {
+  return new ComputerDisk({
+    directory,
+    clock,
+    failedWrites: () => hosts.all.reduce((sum, { journal }) => sum + journal.failedWrites, 0),
+    onChange(isFull) {
+      const { concealed: _, diskFull: __, ...lab } = seen.feed.state.lab;
+      seen.feed.setLab({ ...lab, ...(isFull && { diskFull: true as const }) });
+      const text = isFull
+        ? "the computer's disk is full; this is not a simulated fault"
+        : "the computer's disk has space again";
+      seen.note({ host: "", kind: "note", text, tone: isFull ? "bad" : "good" });
+      onDiskNotice?.(isFull ? `${text}. Free some space on the disk of ${directory}` : text);
+      // state.json may be behind
+      if (!isFull) keeper.changed();
+    },
+  });
 }
 
 function watch(

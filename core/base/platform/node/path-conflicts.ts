@@ -4,6 +4,7 @@
  * automatic work there, because a lab that fails to open cannot be repaired.
  */
 import { readdirSync, type Stats, statSync } from "../confinement/fs.ts";
+import { isOutOfSpace } from "../errno-text.ts";
 
 interface Tree {
   real(name: string): string;
@@ -22,6 +23,21 @@ export function unlessPathConflict<T>(work: () => T): T | undefined {
   } catch (error) {
     if (isPathConflict(error)) return undefined;
     throw error;
+  }
+}
+
+/** A path conflict, or the computer's disk is full. A running service must survive either. */
+export const isUnwritable = (error: unknown): error is Error => isPathConflict(error) || isOutOfSpace(error);
+
+/**
+ * For a write that a running host can do without, such as a log line. Not for the files of a new host: those must be
+ * complete, or the lab must fail to open.
+ */
+export function unlessUnwritable(write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    if (!isUnwritable(error)) throw error;
   }
 }
 
