@@ -118,9 +118,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(existsSync(path)).toBe(false);
     });
 
-    test("replaces an earlier replay, but no other file, and refuses what is not a recording", () => {
-      replay("twice", "--to", "1");
-      replay("twice", "--to", "2");
+    test("keeps an earlier replay, and refuses any other file, and what is not a recording", () => {
+      const earlier = readFileSync(replay("twice", "--to", "1"), "utf8");
+      expect(quorumLabSync(["replay", TWO_SITES, "-o", join(directory, "twice.html"), "--to", "2"]).status).toBe(0);
+      expect(readFileSync(join(directory, "twice.1.html"), "utf8")).toBe(earlier);
       const other = join(directory, "other.html");
       writeFileSync(other, "slides");
       expect(quorumLabSync(["replay", TWO_SITES, "-o", other]).stderr).toContain("it exists, and is not a replay");

@@ -369,10 +369,11 @@ describe("repair", () => {
     const path = `${directory}/0000000000000000-0000000000000000.wal`;
     await (await disk.open(path, "write")).write([Buffer.alloc(4096)], 2048);
     const torn = disk.contentOf(path);
-    disk.capacityBytes = disk.usedBytes() + 100;
+    disk.full = true;
     await expect(repairWal(disk, directory)).rejects.toMatchObject({ code: "ENOSPC" });
     expect(await disk.list(directory)).not.toContainEqual(expect.stringContaining(".broken"));
-    disk.capacityBytes = disk.usedBytes() + 100_000;
+    disk.full = false;
+    disk.capacityBytes = 200_000;
     await repairWal(disk, directory);
     expect(disk.contentOf(`${path}.broken`).equals(torn)).toBe(true);
   });
