@@ -38,6 +38,11 @@ const CONTAINERS: readonly Json[] = [
   ...[
     { volumeMounts: [{ name: "v", mountPath: "/x" }] },
     { env: [{}] },
+    {
+      env: [
+        { name: "a", valueFrom: { fieldRef: { fieldPath: "metadata.name" }, secretKeyRef: { name: "x", key: "k" } } },
+      ],
+    },
     { env: [{ name: "a b=", value: "x" }] },
     { env: [{ name: "a", value: "x", valueFrom: { fieldRef: { fieldPath: "x" } } }] },
   ],
@@ -185,6 +190,13 @@ const MADE: readonly ApiRequest[] = [
     { template: { spec: template.spec } },
   ]),
   trying(`${APPS}/statefulsets`, { spec: {} }),
+  trying(`${APPS}/statefulsets`, {
+    spec: {
+      selector: { matchLabels: template.metadata.labels },
+      template,
+      updateStrategy: { type: "OnDelete", rollingUpdate: { partition: 1 } },
+    },
+  }),
   ...all(`${APPS}/deployments`, ROLLOUTS),
   ...all(`${SHOP}/services`, SERVICES),
   ...[
