@@ -37,7 +37,7 @@ jobs:
         with:
           go-version: "1.26"
           cache-dependency-path: test/peers/**/go.sum
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # Some tests run in a user and network namespace of their own. Only Ubuntu has this setting.
       - run: sudo sysctl --ignore kernel.apparmor_restrict_unprivileged_userns=0
       - run: '"$SCRIPT" "$STAGE"'

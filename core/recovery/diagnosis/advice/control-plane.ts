@@ -114,7 +114,7 @@ const newKubeletCertificate = (platform: Platform | undefined): FixStep[] => [
   ),
 ];
 
-/** Where the API server's keys are set. For Talos, see its pkg/machinery/config/types/v1alpha1/v1alpha1_types.go. */
+/** Where the API server's keys are set. For Talos, see v1alpha1 and k8s in its pkg/machinery/config/types. */
 function findEncryption(platform: Platform | undefined): FixStep {
   const text = "On every control-plane host, see which encryption configuration the API server has.";
   // https://docs.k3s.io/cli/secrets-encrypt
@@ -125,7 +125,7 @@ function findEncryption(platform: Platform | undefined): FixStep {
     );
   if (platform === "talos")
     return step(
-      "Compare `secretboxEncryptionSecret` and `aescbcEncryptionSecret` in the machine configurations with the original ones.",
+      "Compare the keys in the machine configurations with the original keys. They are in the document `KubeEtcdEncryptionConfig` (Talos 1.14 and later), or in the fields `secretboxEncryptionSecret` and `aescbcEncryptionSecret`.",
     );
   return onKubeadm(
     platform,
