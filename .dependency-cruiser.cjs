@@ -352,6 +352,8 @@ const may = {
   "recovery/findings": ["contract", "base/tls"],
   "recovery/procedures": ["recovery/findings", "contract"],
   "recovery/diagnosis": [
+    "recovery/cluster-profile",
+    "recovery/backup",
     "recovery/configuration",
     "recovery/data-directory",
     "recovery/etcd-files",

@@ -155,7 +155,7 @@ for (const version of REAL_VERSIONS.filter(({ minor }) => ALL_FIXES || minor ===
       const fixWith = async (text: string): Promise<readonly FixStep[]> =>
         (await diagnose([{ path }, { name: "log", text }], {})).causes[0]!.fix;
       const foreign = member.lastOutput.replaceAll('"m1"', '"m9"').replaceAll("local-member-id", "other");
-      expect(JSON.stringify(await fixWith(foreign))).toContain(`--data-dir=${path}/restored`);
+      expect(JSON.stringify(await fixWith(foreign))).toContain("--data-dir=DATA_DIR/restored");
       await followFix(cluster, member, await fixWith(member.lastOutput));
       expect(await keyCount(member)).toBe(70);
     });

@@ -2,6 +2,7 @@
 import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
+import { quote } from "../../core/base/text/shell-quote.ts";
 import type { FixStep } from "../../core/contract/diagnosis.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
@@ -42,7 +43,10 @@ export async function followFix(
     if (skipped.some((start) => start === when || text.startsWith(start))) continue;
     const affected = /every member|restored members/.test(text) ? cluster.members : [member];
     if (command !== "") {
-      const { code, stdout, stderr } = await inBash(cluster, command);
+      const { dataDir } = cluster.members.find(({ name }) => text.includes(`the host of ${name},`)) ?? member;
+      const walDir = flags.find((flag) => flag.startsWith("--wal-dir="))?.slice("--wal-dir=".length) ?? "WAL_DIR";
+      const filled = command.replaceAll("DATA_DIR", dataDir).replaceAll("WAL_DIR", quote(walDir));
+      const { code, stdout, stderr } = await inBash(cluster, filled);
       if (text.startsWith("Find out whether")) skipped.push(code === 0 ? "Without a quorum" : "With a quorum");
       else expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
       printedCluster = /ETCD_INITIAL_CLUSTER="(.*)"/.exec(stdout)?.[1] ?? printedCluster;

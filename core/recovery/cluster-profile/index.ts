@@ -1,4 +1,5 @@
 /** Describes the cluster that a backup comes from, for a rehearsal and its runbook. */
+export { detectProfile } from "./detect-profile.ts";
 export { OverrideError, parseOverrides } from "./overrides.ts";
 export {
   addToTally,

@@ -44,13 +44,16 @@ export async function diagnoseHost(options: Options = {}, host = new Host()): Pr
 
 async function reportOf(inputs: Inputs, options: Options, installation?: Installation): Promise<DiagnosisReport> {
   const memberLogs = installation === undefined ? inputs.logs : inputs.logs.map((log) => placed(log, installation));
-  const logs = diagnoseLogs(memberLogs, platformOf(inputs, options.platform, installation), inputs.members.length > 0);
+  const hasDirectories = inputs.members.length > 0;
+  let logs = diagnoseLogs(memberLogs, platformOf(inputs, options.platform, installation), hasDirectories);
   const files = await diagnoseDirectories(inputs.members, options, {
     logged: logs.members,
     platform: logs.platform?.id,
     copyOf: (directory) => copyOf(directory, inputs, logs.running),
+    areInPlace: installation !== undefined,
     areDown: inputs.logs.length > 0 && logs.running.length === 0,
   });
+  if (files.platform !== undefined) logs = diagnoseLogs(memberLogs, files.platform, hasDirectories);
   const { causes: merged, notes } = mergeCauses(files.causes, logs.causes, files.directories);
   const question = logs.platform === undefined ? platformQuestion(inputs.logs) : undefined;
   const causes = concludeRisks(merged, files.intact).map((cause) =>

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { Platform } from "../../../contract/platforms.ts";
 import { layoutOf, type StoredMember } from "../../etcd-files/index.ts";
-import type { MemberFacts, Situation } from "../../procedures/index.ts";
+import { LOCATIONS, type MemberFacts, type Situation } from "../../procedures/index.ts";
 import { type Directory, type Membership, restorePoint } from "../../data-directory/index.ts";
 import { contains } from "./containment.ts";
 import type { Copy } from "./copies.ts";
@@ -25,7 +25,11 @@ export function revisionOf({ database, faults }: Directory): number | undefined 
 /** What the logs and the user say about the hosts. */
 export interface Hosts {
   readonly logged: readonly LoggedPlace[];
+  /** what the data says; a log's paths are newer */
+  readonly stored?: readonly LoggedPlace[];
   readonly platform: Platform | undefined;
+  /** whether the directories were found through the settings of this host's etcd, and so are no copies */
+  readonly areInPlace?: boolean;
   /** undefined if nothing casts doubt on the copy */
   readonly copyOf?: (directory: Directory) => Copy | undefined;
   /** whether there are logs, and none shows a running member */
@@ -122,7 +126,7 @@ export class ClusterDirectories {
     const knowsOthers = othersHaveQuorum === true || member !== undefined;
     return {
       ...member,
-      ...placeOf(directory),
+      ...placeOf(directory, this.hosts),
       ...this.loggedPlaceOf(directory.id || id, member?.name),
       id,
       etcdVersion: directory.etcdVersion || this.membership.version,
@@ -159,7 +163,11 @@ export class ClusterDirectories {
     const directory =
       this.directories.find((one) => this.idOf(one) === member.id) ??
       this.strays?.directories.find((one) => this.memberAt(this.strays!.memberOf(one)) === member);
-    return { ...member, ...(directory && placeOf(directory)), ...this.loggedPlaceOf(member.id, member.name) };
+    return {
+      ...member,
+      ...(directory && placeOf(directory, this.hosts)),
+      ...this.loggedPlaceOf(member.id, member.name),
+    };
   }
 
   /** The given directory may be a copy. A relative path is of no use without etcd's working directory. */
@@ -171,14 +179,23 @@ export class ClusterDirectories {
       const [path = "", ...others] = new Set(own.flatMap((log) => log[fact] ?? []));
       return posix.isAbsolute(path) && others.length === 0 ? { [fact]: path } : {};
     };
-    return { ...only("dataDirectory"), ...only("walDirectory") };
+    const stored = this.hosts.stored?.find((one) => one.name === name);
+    return {
+      ...(stored && { dataDirectory: stored.dataDirectory }),
+      ...(stored?.walDirectory && { walDirectory: stored.walDirectory }),
+      ...only("dataDirectory"),
+      ...only("walDirectory"),
+    };
   }
 }
 
-/** Nothing, unless etcd could run on the files where they are. */
-function placeOf({ files }: Directory): MemberFacts {
+/** A path that the user gave may be a copy's, so it counts only if it is where a platform keeps the data. */
+function placeOf({ files }: Directory, { areInPlace = false }: Hosts): MemberFacts {
   const { snap = "", wal, archived } = layoutOf(files);
   const isSeparate = posix.normalize(wal) !== posix.join(snap, "../wal");
-  if (archived || !/(^|\/)member\/snap$/.test(snap)) return { walDirectory: isSeparate ? "WAL_DIR" : undefined };
-  return { dataDirectory: posix.join(snap, "../.."), walDirectory: isSeparate ? wal : undefined };
+  const dataDirectory = posix.join(snap, "../..");
+  const isOnHost = areInPlace || Object.values(LOCATIONS).some(({ data }) => data === dataDirectory);
+  if (archived || !isOnHost || !/(^|\/)member\/snap$/.test(snap))
+    return { walDirectory: isSeparate ? "WAL_DIR" : undefined };
+  return { dataDirectory, walDirectory: isSeparate ? wal : undefined };
 }

@@ -1,7 +1,14 @@
 /** Diagnoses data directories: whether etcd starts on each, how they compare, and what to do. */
-import { BackupError, joinWalDirectories, type MemberFiles, type Task } from "../../etcd-files/index.ts";
+import {
+  BackupError,
+  joinWalDirectories,
+  type InputOptions,
+  type MemberFiles,
+  type Task,
+} from "../../etcd-files/index.ts";
 import { type Directory, Observer, predictStart } from "../../data-directory/index.ts";
 import type { Cause, DirectoryComparison, DirectoryReport, FixStep } from "../../../contract/diagnosis.ts";
+import type { DetectedPlatform } from "../../../contract/platforms.ts";
 import type { IntactMembers } from "../risk.ts";
 import { type Agreement, areOfOneMember, comparePairs, hasConfirmedValues } from "./agreement.ts";
 import { alarmCauses, damageCauses, disagreementCauses, removalCause, withLostData } from "./causes.ts";
@@ -27,12 +34,14 @@ interface DirectoryDiagnosis {
   readonly comparison?: DirectoryComparison;
   readonly notes: string[];
   readonly intact: IntactMembers;
+  /** only if the hosts had none, and the data shows one */
+  readonly platform?: DetectedPlatform;
 }
 
 /** @throws BackupError if there are too many; the signal's reason */
 export async function diagnoseDirectories(
   members: readonly MemberFiles[],
-  task: Task = {},
+  task: InputOptions = {},
   hosts: Hosts = { logged: [], platform: undefined },
 ): Promise<DirectoryDiagnosis> {
   const joined = joinWalDirectories(members);
@@ -48,11 +57,18 @@ export async function diagnoseDirectories(
       const directory = { ...observed, ...predictStart(observed) };
       directories.push(withoutFaultsOfCopy(directory, hosts.copyOf?.(directory)));
     }
-    return await diagnosisOf(
+    const withObjects = hosts.platform === undefined ? directories.filter(({ kubernetes }) => kubernetes === true) : [];
+    // That module loads Kubernetes' types.
+    const stored =
+      withObjects.length === 0
+        ? undefined
+        : await (await import("./stored-platform.ts")).storedPlatform(withObjects, task);
+    const diagnosis = await diagnosisOf(
       directories.map((one) => withLostData(one, directories)),
-      hosts,
+      stored === undefined ? hosts : { ...hosts, platform: stored.platform.id, stored: stored.places },
       task,
     );
+    return { ...diagnosis, ...(stored && { platform: stored.platform }) };
   } finally {
     observer.close();
   }
