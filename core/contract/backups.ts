@@ -186,10 +186,11 @@ export type ExtractSelection =
   | ObjectSelection
   /** With the namespace "", only one namespace may have a release of that name. */
   | { readonly namespace: string; readonly helmRelease: string }
-  | { readonly keys: readonly string[]; readonly labels?: string | undefined };
+  /** `areMatches`: a search found the keys, so what controllers recreate is left out, as it is for a TYPE. */
+  | { readonly keys: readonly string[]; readonly labels?: string | undefined; readonly areMatches?: boolean };
 
 export interface ExtractReport {
-  /** documents in the order in which to apply them */
+  /** Safe for plain `kubectl apply`. Its comments have the notes, the commands and the objects that others may use. */
   readonly yaml: string;
   readonly objects: readonly (BackupObjectName & { readonly revision: number })[];
   readonly leftOut: readonly (BackupObjectName & { readonly reason: string })[];
@@ -197,7 +198,7 @@ export interface ExtractReport {
   readonly unreadable: number;
   /** what the user should know before applying it, a sentence each */
   readonly notes: readonly string[];
-  /** The lines for a POSIX shell that apply `yaml`, in order. Some read its comments, so save it unchanged. */
+  /** What applies `yaml` in a POSIX shell. It runs the commands in the comments, so save those too. */
   readonly commands: readonly string[];
 }
 

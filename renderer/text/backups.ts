@@ -170,7 +170,7 @@ const exportText = {
   formats: {
     yaml: {
       title: "Export as YAML",
-      hint: "The file is in dependency order, without the fields that the cluster sets, and with the notes as comments.",
+      hint: "The file is in dependency order, without the fields that the cluster sets, and with the notes and commands as comments.",
       secrets: "Include Secrets",
       noun: "object",
       save: "Save YAML",
@@ -220,7 +220,7 @@ const exportText = {
   leftOut: (n: number) => `${count(n)} left out`,
   reason: (reason: string, n: number) => `${capitalized(reason)} (${count(n)})`,
   andMore: (n: number) => `and ${count(n)} more`,
-  saved: (name: string) => `Exported as ${name}. If it was saved under another name, use that in the commands.`,
+  saved: (name: string) => `Exported as ${name}. If it was saved under another name, use that in the command.`,
 } as const;
 
 const compare = {

@@ -16,22 +16,24 @@ it("prints a deleted namespace in dependency order, with exact values and withou
   const { code, stdout, stderr } = await extract(plain, "-n", "legacy");
   expect(code).toBe(0);
   expect(kindsOf(stdout).join(" ")).toBe(
-    "CustomResourceDefinition PersistentVolume Namespace NetworkPolicy ServiceAccount Secret ConfigMap ConfigMap " +
+    "Namespace NetworkPolicy ServiceAccount Secret ConfigMap ConfigMap " +
       "Role RoleBinding PersistentVolumeClaim Service Deployment StatefulSet CronJob HorizontalPodAutoscaler " +
       "Ingress PodDisruptionBudget Database",
   );
-  for (const text of ["apiextensions.k8s.io/v1\n", 'mode: "on"', 'zip: "01234"', "bytes: 9007199254740993"])
+  expect(stdout.match(/(?<=^#create-if-missing )\w+/gm)).toEqual(["customresourcedefinitions", "persistentvolumes"]);
+  for (const text of [
+    '"apiextensions.k8s.io/v1"',
+    "kubectl patch pv pv-legacy",
+    'mode: "on"',
+    'zip: "01234"',
+    "bytes: 9007199254740993",
+  ])
     expect(stdout).toContain(text);
   expect(withoutComments(stdout)).not.toMatch(
     /^status:|uid:|resourceVersion|managedFields|Timestamp|clusterIP|last-applied|bind-comp/m,
   );
   expect(stderr).toMatch(/^Exported 19 objects.*\nLeft out 24 objects/);
-  for (const text of [
-    "began at revision 2881",
-    "values of Secrets",
-    "only if the cluster lacks them",
-    "kubectl patch pv pv-legacy",
-  ])
+  for (const text of ["began at revision 2881", "values of Secrets", "only if the cluster lacks them"])
     expect(stderr).toContain(text);
   expect(stderr).not.toContain(Buffer.from("made-up-legacy").toString("base64"));
 });
@@ -45,7 +47,8 @@ it("mentions a namespace's deleted object, and finds it by name", async () => {
 
 it("exports a cluster-scoped object with its definition, and an earlier revision", async () => {
   const { stdout } = await extract(plain, "tenant", "acme");
-  expect(kindsOf(stdout)).toEqual(["CustomResourceDefinition", "Tenant"]);
+  expect(kindsOf(stdout)).toEqual(["Tenant"]);
+  expect(stdout).toContain("\n#create-if-missing customresourcedefinitions.apiextensions.k8s.io/tenants.");
   expect(stdout).toContain('"on": "yes"');
   const settings = [files.fixture("later"), "-n", "payments", "cm", "settings"];
   expect((await extract(...settings)).stdout).toContain('mode: "off"');

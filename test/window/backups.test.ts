@@ -147,6 +147,42 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect((await save()).text).toContain(`password: ${base64("made-up-legacy")}`);
     });
 
+    test("all matches, and a ticked namespace, give the objects of the whole namespace", async () => {
+      await openFixture("plain");
+      await part("backup-deleted").click();
+      await page.getByRole("combobox", { name: "Namespace" }).selectOption("legacy");
+      await part("backup-export").click();
+      await shows("backup-included", "18 objects in the file");
+      const matches = await save();
+      expect(matches.text).toMatch(/^# {3}sh -c .* plain-objects\.yaml$/m);
+
+      await find("namespaces legacy", "legacy");
+      await part("backup-select").first().click();
+      await part("backup-export").click();
+      await shows("backup-included", "18 objects in the file");
+      await choose("Selected (1)");
+      await shows("backup-included", "18 objects in the file");
+      expect((await save()).names).toEqual(matches.names);
+    });
+
+    test("an object is exported at the revision that is shown", async () => {
+      await openFixture("later");
+      await find("configmaps payments settings", "settings");
+      await shows("backup-yaml", 'mode: "off"');
+      await part("backup-history").getByRole("option").last().click();
+      await shows("backup-yaml", 'mode: "on"');
+      await choose("Size");
+      await choose("Objects");
+      await shows("backup-yaml", 'mode: "on"');
+      await part("backup-export").click();
+      expect((await save()).text).toContain('mode: "on"');
+
+      await part("backup-history").getByRole("option").first().click();
+      await part("backup-export").click();
+      expect(await page.getByLabel("At revision").inputValue()).toBe("");
+      expect((await save()).text).toContain('mode: "off"');
+    });
+
     test("the values of a Secret are masked until they are shown, and are masked again afterward", async () => {
       await openFixture("plain");
       const value = base64("made-up-shop");
@@ -206,7 +242,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await dialog.getByRole("combobox", { name: "Namespace" }).selectOption("All namespaces");
       await dialog.getByRole("textbox", { name: "Kinds" }).fill("databases");
       for (const words of ["customresourcedefinitions", "payments", "staging"]) await shows("backup-included", words);
-      await shows("backup-commands", /plain-objects\.yaml \| kubectl apply/);
+      await shows("backup-commands", /sh -c .* plain-objects\.yaml/);
       await accessible();
       await dialog.getByRole("textbox", { name: "Kinds" }).fill("deploy, svc");
       await dialog.getByLabel("Label selector").fill("app=none");

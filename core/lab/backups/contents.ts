@@ -27,7 +27,8 @@ export class Contents {
 
   /** Turns the selections that only the UI has into keys. */
   async resolve(selection: BackupSelection, task: Task): Promise<ExtractSelection | KeySelection> {
-    if ("search" in selection) return { keys: (await this.search.find(selection.search, task)).map(({ key }) => key) };
+    if ("search" in selection)
+      return { keys: (await this.search.find(selection.search, task)).map(({ key }) => key), areMatches: true };
     if (!("deletedAt" in selection)) return selection;
     const records = [...this.backup.database.records.between(selection.deletedAt, selection.deletedAt)];
     return { keys: records.filter(({ deleted }) => deleted).map(({ key }) => key) };

@@ -5,8 +5,8 @@ import {
   extractKeys,
   extractObjects,
   type ExtractOptions,
-  gapsAt,
   type KeySelection,
+  warningsAt,
 } from "../../recovery/backup/index.ts";
 import { writesOf } from "../../recovery/history/index.ts";
 import type { BackupExport } from "../../contract/backup-commands.ts";
@@ -33,14 +33,15 @@ export async function exportOf(
       describe,
       bytesMax: REPLY_BYTES_MAX,
     });
-    return { ...report, format: "yaml", text: yaml, notes: [...(await warningsOf(backup, options)), ...report.notes] };
+    return {
+      ...report,
+      format: "yaml",
+      text: yaml,
+      notes: [...(await warningsAt(backup, options.revision)), ...report.notes],
+    };
   } catch (error) {
     throw error instanceof BackupError && error.code === "too-large" ? tooLarge("backups.extract") : error;
   }
-}
-
-async function warningsOf(backup: Backup, { revision }: ExtractOptions): Promise<string[]> {
-  return [...(await backup.warnings()), ...(revision === undefined ? [] : gapsAt(backup, revision))];
 }
 
 function arePlain({ objects }: Backup, keys: readonly string[]): boolean {
@@ -53,7 +54,7 @@ async function scriptOf(backup: Backup, selection: KeySelection, options: Extrac
     ...report,
     format: "script",
     text: script,
-    notes: [...(await warningsOf(backup, options)), ...report.notes],
+    notes: [...(await warningsAt(backup, options.revision)), ...report.notes],
     objects: keys.map(named),
     leftOut: leftOut.map(named),
     unreadable: 0,

@@ -16,6 +16,7 @@ export { type NodeFacts, readNodes } from "./check/nodes.ts";
 export { TIME_SOURCES } from "./check/rules/age.ts";
 export { detectVendor } from "./check/vendor.ts";
 export { PkiCopy } from "./pki/copy.ts";
+export { Layout as PkiLayout } from "./pki/layout.ts";
 export { PKI_RULE_IDS } from "./pki/index.ts";
 export type { CachePlace } from "./series/cache.ts";
 export { type Baseline, parseBaseline } from "./series/baseline.ts";
@@ -35,9 +36,10 @@ export { resolveTargets, type Target, type TargetWords, targetWords } from "./ge
 
 // `backup extract`.
 export { LAST_APPLIED } from "./extract/clean.ts";
-export { commandsForAnyExport, DEFAULT_FILE } from "./extract/commands.ts";
+export { applyCommand, DEFAULT_FILE } from "./extract/commands.ts";
+export { dependenciesIn } from "./extract/file.ts";
 export { helmReleases } from "./extract/helm-records.ts";
-export { extractObjects, type ExtractOptions } from "./extract/index.ts";
+export { extractObjects, type ExtractOptions, warningsAt } from "./extract/index.ts";
 export { inNamespace, someOf, spansNamespaces } from "./extract/notes.ts";
 export { DEFAULT_SCRIPT, extractKeys, streamKeys } from "./key-script/index.ts";
 export type { KeySelection } from "./key-script/select.ts";

@@ -25,7 +25,7 @@
   /** `before`: the text of the previous revision, if the changes are shown and the backup has it. */
   const query = new Query<{ readonly detail: BackupObjectDetail; readonly before: string | null }>();
   /** 0: its last value. A deletion shows the value that was deleted. */
-  let revision = $state(0);
+  let revision = $state(untrack(() => inspection.opened?.revision ?? 0));
   /** Not in the store, so that values are masked again for the next object and after leaving the tab. */
   let reveal = $state(false);
   let managedFields = $state(false);
@@ -48,6 +48,11 @@
     // A diff from an empty text would show an unknown value as a creation.
     if (previous.bytes === null) return { detail, before: null };
     return { detail, before: previous.deleted ? "" : (await at(previous.revision)).text };
+  }
+
+  function show(chosen: number): void {
+    revision = chosen;
+    inspection.opened = { ...inspection.opened!, revision: chosen === history[0]!.revision ? undefined : chosen };
   }
 
   $effect(() => {
@@ -110,7 +115,7 @@
         rowHeight={ROW_PX}
         selected={revision || (detail?.revision ?? null)}
         testid="backup-history"
-        onchoose={(one) => (revision = one.revision)}
+        onchoose={(one) => show(one.revision)}
       >
         {#snippet row(one)}
           <span class="revision grow">{t.revision} {count(one.revision)}</span>

@@ -63,7 +63,8 @@
             label={t.list}
             selected={opened?.at ?? null}
             testid="backup-rows"
-            onchoose={(row, at) => (inspection.opened = { row, at })}
+            onchoose={(row, at) =>
+              (inspection.opened = { row, at, revision: row.key === opened?.row.key ? opened.revision : undefined })}
           >
             {#snippet row(object)}
               <!-- An option cannot contain a control. With the keyboard, Space selects. -->

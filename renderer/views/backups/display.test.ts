@@ -5,7 +5,7 @@ import { inSettingsTerms } from "./rehearse/settings-terms.ts";
 import { measureSize } from "../../../core/recovery/backup/size/index.ts";
 import { TestBackups } from "../../../core/recovery/backup/testing/backups.ts";
 import { unifiedDiffLines } from "../../derive/diff.ts";
-import { diffNotes, exportedText, headlineOf, splitCommand, withoutManagedFields } from "./report-text.ts";
+import { diffNotes, headlineOf, splitCommand, withoutManagedFields } from "./report-text.ts";
 import { barAfterKey, heightOf } from "./history/bars.ts";
 import { type Cell, layOut } from "./treemap.ts";
 
@@ -99,10 +99,6 @@ describe("the text of reports", () => {
     expect(withoutManagedFields(`metadata:\n${managed}  name: x\n`)).toBe("metadata:\n  name: x\n");
     const other = `metadata:\n  name: x\nspec:\n${managed}`;
     expect(withoutManagedFields(other)).toBe(other);
-  });
-
-  test("a note with line breaks stays one comment in the exported file", () => {
-    expect(exportedText({ notes: ["a\nkind: Pod\u2028b"], yaml: "x: 1\n" })).toBe("# a kind: Pod b\nx: 1\n");
   });
 });
 

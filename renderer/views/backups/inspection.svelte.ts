@@ -19,8 +19,10 @@ export class Inspection {
   search = $state.raw(EVERYTHING);
   /** The search text if the user typed it, and "" if it is a name from the backup. */
   typed = $state("");
-  /** The object whose YAML is shown, and its position among the matches. */
-  opened = $state.raw<{ readonly row: BackupRow; readonly at: number } | null>(null);
+  /** The object whose YAML is shown, its position among the matches, and its revision unless that is its last. */
+  opened = $state.raw<{ readonly row: BackupRow; readonly at: number; readonly revision?: number | undefined } | null>(
+    null,
+  );
   /** The keys of the objects that are selected for export. */
   readonly selected = new SvelteSet<string>();
   /** Incremented when a key or a token is supplied, which changes what can be read. */

@@ -1,5 +1,5 @@
 /** Prepares the text of the backend's reports, which is also written for a terminal, for the view. */
-import type { CheckReport, ExtractReport } from "../../../core/contract/backups.ts";
+import type { CheckReport } from "../../../core/contract/backups.ts";
 
 /** The verdict without its last sentence if that only repeats `keep`, which the view shows as a list. */
 export function headlineOf({ verdict, keep }: Pick<CheckReport, "verdict" | "keep">): string {
@@ -27,12 +27,6 @@ export function withoutManagedFields(yaml: string): string {
   const start = lines.indexOf("  managedFields:", metadata);
   if (metadata < 0 || start < 0 || start > endOf(metadata, /^( |$)/)) return yaml;
   return lines.toSpliced(start, endOf(start, /^ {2}[- ]/) - start).join("\n");
-}
-
-/** The exported file. It begins with the notes, because they are needed when it is applied. */
-export function exportedText({ notes, yaml }: Pick<ExtractReport, "notes" | "yaml">): string {
-  // A note names objects, and a line break in a name would end the comment.
-  return notes.map((note) => `# ${note.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, " ")}\n`).join("") + yaml;
 }
 
 /** What a diff cannot show, which it explains in lines that begin with "# ". */

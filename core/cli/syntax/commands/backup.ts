@@ -166,7 +166,7 @@ const extract: CommandDefinition = {
   name: "backup extract",
   synopsis: "FILE [TYPE [NAME...] | PREFIX...]",
   summary: "Export objects for kubectl, or keys for etcdctl",
-  description: `It exports a namespace, a Helm release, or objects by type, name or label, with the CustomResourceDefinitions and PersistentVolumes that they need. TYPE can also be a list (deploy,svc), all, or TYPE/NAME. Whatever was deleted is exported as it was before its deletion began, and a deleted CustomResourceDefinition comes with all its objects. What was left out, what to know first, and the commands that apply the YAML go to standard error.
+  description: `It exports a namespace, a Helm release, or objects by type, name or label, with the CustomResourceDefinitions and PersistentVolumes that they need. TYPE can also be a list (deploy,svc), all, or TYPE/NAME. Whatever was deleted is exported as it was before its deletion began, and a deleted CustomResourceDefinition comes with all its objects. The file begins with its notes and the command that applies it. Standard error has those too, and what was left out.
 For keys that are not Kubernetes objects, it takes prefixes, and prints a shell script of etcdctl commands that puts them back.
 Exits with 1 if an object is missing because it cannot be decrypted or decoded, or because no input has its earlier value.`,
   operands: { min: 1, max: Infinity, expected: "a FILE", complete: ["files", undefined] },

@@ -1,24 +1,30 @@
-/** Joins the documents of an export, and writes the commands that apply the file. */
-import { quote } from "../../../base/text/shell-quote.ts";
-import type { ExtractReport } from "../../../contract/backups.ts";
-import { argument } from "../../findings/index.ts";
+/** The commands that apply an export. The file has them in comments, so that they travel with it. */
 import type { ObjectEntry } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
+import { commentLoop, FILE } from "./comment.ts";
 import { fieldManagersCommand } from "./field-managers.ts";
 import { lastAppliedCommand } from "./last-applied.ts";
 import { undoCommand } from "./undo.ts";
 
 export const DEFAULT_FILE = "export.yaml";
-/** Begins a document that is not for `kubectl apply`, and is followed by its number and TYPE/NAME. */
-const IF_MISSING = "#if-missing ";
-const WITHOUT_DEPENDENCIES = `/^${IF_MISSING}/,/^---/d`;
-const END_OF_DEFINITIONS = "#end-of-definitions";
+export const RUN = "#run ";
+/** Is followed by TYPE/NAME, a space, and the object in JSON. */
+export const IF_MISSING = "#create-if-missing ";
+export const END_OF_DEFINITIONS = "#end-of-definitions";
 const CLAIM = "{.spec.claimRef.namespace}/{.spec.claimRef.name}";
+
+const PREAMBLE = [
+  // Git Bash runs Windows' kubectl, which has no /dev/stdin.
+  'case $(uname -s) in MINGW*|MSYS*|CYGWIN*) echo "Nothing was changed. On Windows, run this in WSL." >&2; exit 1;; esac',
+  // A user's kuberc can make every apply server-side, which conflicts with the managers of an object that exists.
+  "export KUBERC=off; failed=0",
+];
 
 export interface ExportedDocument {
   readonly entry: ObjectEntry;
-  readonly yaml: string;
-  /** It is created only if the cluster lacks it. Such an object is cluster-scoped. */
+  /** YAML with its comments; of a dependency, one line of JSON */
+  readonly text: string;
+  /** It is in a comment, and is created only if the cluster lacks it. Such an object is cluster-scoped. */
   readonly isDependency: boolean;
   readonly hasFieldManagers: boolean;
   readonly hasUndo: boolean;
@@ -31,75 +37,56 @@ export interface ExportedDocument {
   readonly releasedFrom: string | undefined;
 }
 
-/** @param documents in the order in which to apply them, dependencies first @param path where the YAML will be saved */
-export function assemble(
-  documents: readonly ExportedDocument[],
-  path: string,
-): Pick<ExtractReport, "yaml" | "commands"> {
-  if (documents.length === 0) return { yaml: "", commands: [] };
-  const file = argument(path);
-  const dependencies = documents.filter(({ isDependency }) => isDependency);
-  const applied = documents.slice(dependencies.length);
-  // Like client-side apply, it must overwrite an object that still exists.
-  const apply = `kubectl apply${applied.some(({ isTooLarge }) => isTooLarge) ? " --server-side --force-conflicts" : ""} -f`;
+/** Runs the commands of the file. Without them, it reaches its own `exit`. @param file a shell word */
+export function applyCommand(file: string): string {
+  return `sh -c 'eval "$(sed -n "s/^${RUN}//p" ${FILE})"; exit 1' ${file}`;
+}
+
+/** The definitions whose objects are in the file too. */
+export function usedDefinitions(documents: readonly ExportedDocument[]): ExportedDocument[] {
   const resources = new Set(documents.map(({ entry }) => entry.resource));
-  const definitions = documents.filter(({ entry }) => entry.resource === DEFINITIONS && resources.has(entry.name));
-  const lastDefinition = definitions.at(-1);
-  const texts = documents.map((one, index) =>
-    [
-      one.isDependency ? `${IF_MISSING}${index + 1} ${one.entry.resource}/${nameArgument(one.entry.name)}\n` : "",
-      one.yaml,
-      one === lastDefinition ? `${END_OF_DEFINITIONS}\n` : "",
-    ].join(""),
-  );
-  const applyPart = (...ends: string[]): string => {
-    const scripts = [...(dependencies.length > 0 ? [WITHOUT_DEPENDENCIES] : []), ...ends];
-    if (scripts.length > 0) return `sed ${quote(scripts.join(";"))} ${file} | ${apply} -`;
-    // kubectl reads the value of -f as CSV.
-    return `${apply} ${/[,"]/.test(path) ? "- < " : ""}${file}`;
-  };
+  return documents.filter(({ entry }) => entry.resource === DEFINITIONS && resources.has(entry.name));
+}
+
+/** As `kubectl apply` does, the script goes on after a failure, and then exits with 1. */
+export function scriptOf(documents: readonly ExportedDocument[]): string[] {
+  const applied = documents.filter(({ isDependency }) => !isDependency);
+  // Like client-side apply, it must overwrite an object that still exists. kubectl would read a file's name as CSV.
+  const apply = `kubectl apply${applied.some(({ isTooLarge }) => isTooLarge) ? " --server-side --force-conflicts" : ""} -f -`;
+  const definitions = usedDefinitions(documents);
   const commands = [
-    ...(dependencies.length > 0 ? [dependencyCommand(file)] : []),
-    ...dependencies.flatMap((one, index) => (one.onlyWhileOf === undefined ? [] : volumeCommand(one, index + 1, file))),
-    ...(lastDefinition?.isDependency === false ? [applyPart(`/^${END_OF_DEFINITIONS}/q`)] : []),
+    ...(applied.length < documents.length ? [dependencyCommand()] : []),
+    ...documents.flatMap(({ entry, onlyWhileOf }) =>
+      onlyWhileOf === undefined ? [] : volumeCommand(entry.name, onlyWhileOf),
+    ),
+    ...(definitions.at(-1)?.isDependency === false ? [`sed '/^${END_OF_DEFINITIONS}/q' ${FILE} | ${apply}`] : []),
     ...waitCommands(definitions.map(({ entry }) => nameArgument(entry.name))),
-    ...(applied.some(({ hasUndo }) => hasUndo) ? [undoCommand(file)] : []),
-    ...(applied.length > 0 ? [applyPart()] : []),
-    ...(applied.some(({ hasLastApplied }) => hasLastApplied) ? [lastAppliedCommand(file)] : []),
-    ...(applied.some(({ hasFieldManagers }) => hasFieldManagers) ? [fieldManagersCommand(file)] : []),
+    ...(applied.some(({ hasUndo }) => hasUndo) ? [undoCommand()] : []),
+    ...(applied.length > 0 ? [`${apply} < ${FILE}`] : []),
+    ...(applied.some(({ hasLastApplied }) => hasLastApplied) ? [lastAppliedCommand()] : []),
+    ...(applied.some(({ hasFieldManagers }) => hasFieldManagers) ? [fieldManagersCommand()] : []),
     ...documents.flatMap(({ entry, releasedFrom }) =>
       releasedFrom === undefined ? [] : rebindCommand(entry.name, releasedFrom),
     ),
   ];
-  return { yaml: texts.join("---\n"), commands };
-}
-
-/**
- * For a runbook, which is written before the export of a namespace exists.
- * @param file a shell word @returns `apply` fails until a new definition is served
- */
-export function commandsForAnyExport(file: string): { before: string[]; apply: string; after: string[] } {
-  return {
-    before: [dependencyCommand(file)],
-    apply: `sed ${quote(WITHOUT_DEPENDENCIES)} ${file} | kubectl apply -f -`,
-    after: [lastAppliedCommand(file), fieldManagersCommand(file)],
-  };
+  return [...PREAMBLE, ...commands.map((command) => `${command} || failed=1`), "exit $failed"];
 }
 
 /** `kubectl create` never changes an object that exists, whatever has happened to that object since the backup. */
-function dependencyCommand(file: string): string {
-  return (
-    `sed -n 's/^${IF_MISSING}//p' ${file} | while read -r n object; do ` +
-    `[ -n "$(kubectl get --ignore-not-found -o name "$object")" ] || ` +
-    `sed -n "/^${IF_MISSING}$n /,/^---/p" ${file} | kubectl create -f -; done`
+function dependencyCommand(): string {
+  return commentLoop(
+    IF_MISSING,
+    "read -r name object",
+    `[ -n "$(kubectl get --ignore-not-found -o name "$name")" ] || printf %s "$object" | kubectl create -f -`,
   );
 }
 
-function volumeCommand({ entry, onlyWhileOf }: ExportedDocument, number: number, file: string): string {
-  const name = nameArgument(entry.name);
+function volumeCommand(volume: string, claim: string): string {
+  const name = nameArgument(volume);
   return (
-    `[ "$(kubectl get pv ${name} -o 'jsonpath=${CLAIM}')" != ${claimArgument(onlyWhileOf!)} ] || ` +
-    `sed -n '/^${IF_MISSING}${number} /,/^---/p' ${file} | kubectl patch pv ${name} --type=merge --patch-file /dev/stdin`
+    `[ "$(kubectl get pv ${name} -o 'jsonpath=${CLAIM}')" != ${claimArgument(claim)} ] || ` +
+    `sed -n 's|^${IF_MISSING}persistentvolumes/${name.replaceAll(".", "\\.")} ||p' ${FILE} | ` +
+    `kubectl patch pv ${name} --type=merge --patch-file /dev/stdin`
   );
 }
 
@@ -126,7 +113,7 @@ function rebindCommand(volume: string, claim: string): string {
 
 const claimArgument = (claim: string): string => (claim === "/" ? claim : claim.split("/").map(nameArgument).join("/"));
 
-/** The user pastes the command, so it repeats no name that the API server would not accept. */
-function nameArgument(name: string): string {
+/** A shell runs the command, so it repeats no name that the API server would not accept. */
+export function nameArgument(name: string): string {
   return /^[a-z\d][a-z\d.-]*$/.test(name) ? name : "NAME";
 }

@@ -1,4 +1,4 @@
-/** Text for the comments that the printed commands read. A line break of any kind would end such a comment. */
+/** Text for the comments that an export's commands read. A line break of any kind would end such a comment. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 
@@ -33,13 +33,22 @@ export const patchComment = (marker: string, target: string, patch: unknown): st
 
 export const OBJECT_IN_LOOP = '-n "$ns" "$type/$name"';
 
+/** The export's path, in the shell that runs its commands. */
+export const FILE = '"$0"';
+
+/** Runs the command for each comment with that marker, and fails if any run failed. @param read splits a comment */
+export function commentLoop(marker: string, read: string, command: string): string {
+  return `sed -n 's/^${marker}//p' ${FILE} | (while ${read}; do ${command} || failed=1; done; exit $failed)`;
+}
+
 /**
  * Sends the merge patch of each such comment. printf is built into the shell, so no value is in a process's arguments.
- * @param file a shell word @param before and `options` are "", or end with a space
+ * @param before and `options` are "", or end with a space
  */
-export function patchLoop(marker: string, file: string, before: string, options = ""): string {
-  return (
-    `sed -n 's/^${marker}//p' ${file} | while IFS=/ read -r ns type name patch; do ${before}` +
-    `printf %s "$patch" | kubectl patch --type=merge --patch-file /dev/stdin ${options}${OBJECT_IN_LOOP}; done`
+export function patchLoop(marker: string, before: string, options = ""): string {
+  return commentLoop(
+    marker,
+    "IFS=/ read -r ns type name patch",
+    `${before}printf %s "$patch" | kubectl patch --type=merge --patch-file /dev/stdin ${options}${OBJECT_IN_LOOP}`,
   );
 }

@@ -10,7 +10,7 @@ import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, listAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { LAST_APPLIED } from "./clean.ts";
-import { commentJson, fitsInComment } from "./comment.ts";
+import { commentJson, FILE, fitsInComment } from "./comment.ts";
 import type { Notes, Topic } from "./notes.ts";
 
 /** Without a space after the #, so that no note at the top of a saved file can begin with it. */
@@ -24,9 +24,8 @@ const RESTORED: Topic = (list) =>
 const NOT_RESTORED: Topic = (list) =>
   `The field managers of these do not fit on a command line, so their next server-side apply may conflict: ${list}.`;
 
-/** It does nothing if the file has no such comment. @param file a shell word */
-export function fieldManagersCommand(file: string): string {
-  return `sed -n 's/^${MARKER}//p' ${file} | xargs -r -L 1 kubectl patch --type=merge`;
+export function fieldManagersCommand(): string {
+  return `sed -n 's/^${MARKER}//p' ${FILE} | xargs -r -L 1 kubectl patch --type=merge`;
 }
 
 /** @returns undefined if no later apply depends on them */

@@ -167,12 +167,12 @@ describe("fields", () => {
   it("of a Service stay only if the user chose them", async () => {
     const fieldsV1 = { "f:spec": { "f:ports": { 'k:{"port":80,"protocol":"TCP"}': { "f:nodePort": {} } } } };
     const ports = [80, 81].map((port) => ({ port, protocol: "TCP", nodePort: 30000 + port }));
-    const { yaml, object, text } = await extract([
+    const { yaml, documents, object, text } = await extract([
       put("Service", "app/a", { metadata: { managedFields: [{ fieldsV1 }] }, spec: { clusterIP: "10.0.0.1", ports } }),
       put("Service", "app/headless", { spec: { clusterIP: "None" } }),
     ]);
     expect(yaml).toContain("nodePort: 30080");
-    expect(yaml).not.toMatch(/30081|10\.0\.0\.1/);
+    expect(JSON.stringify(documents)).not.toMatch(/30081|10\.0\.0\.1/);
     expect(object("headless")["spec"]).toMatchObject({ clusterIP: "None" });
     expect(text).toMatch(/chosen again.*30081 \(a\)/);
   });
@@ -207,7 +207,7 @@ describe("volumes", () => {
     });
 
   it("are reserved for the new claim, in their newest state", async () => {
-    const { object, commands } = await extract([
+    const { object, steps } = await extract([
       claim,
       volume("Delete"),
       put("Namespace", "app", TERMINATING),
@@ -216,7 +216,7 @@ describe("volumes", () => {
     expect(object("pv")["spec"]).toHaveProperty("claimRef", { namespace: "app", name: "data" });
     expect(object("pv")["spec"]).toHaveProperty("persistentVolumeReclaimPolicy", "Retain");
     expect(object("data").metadata.annotations).toBeUndefined();
-    expect(commands.at(-1)).toContain("kubectl patch pv pv -p");
+    expect(steps.at(-1)).toContain("kubectl patch pv pv -p");
   });
 
   it("never get the reclaim policy Delete, and are reported as lost if they had it", async () => {
@@ -234,9 +234,9 @@ describe("volumes", () => {
 
   it("are exported without a namespace, and a strange name stays out of the suggested command", async () => {
     const write = put("PersistentVolume", "$(id)", { spec: { claimRef: { name: "data" } } });
-    const { names, commands } = await extract([write], { namespace: "", targets: [{ type: "pv" }] });
+    const { names, steps } = await extract([write], { namespace: "", targets: [{ type: "pv" }] });
     expect(names).toEqual(["persistentvolumes/$(id)"]);
-    expect(commands.at(-1)).toContain("kubectl patch pv NAME -p");
+    expect(steps.at(-1)).toContain("kubectl patch pv NAME -p");
   });
 });
 

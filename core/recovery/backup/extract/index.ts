@@ -6,6 +6,7 @@ import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import type { DescribeWrite } from "../fields/writes.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
+import { gapsAt } from "../reach.ts";
 import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { DEFAULT_FILE } from "./commands.ts";
 import { type LastState, lastState, revisionBefore } from "./deletion.ts";
@@ -13,7 +14,7 @@ import { dependentsOf } from "./dependents.ts";
 import { outsideUninstalls, recordsAmong } from "./helm-records.ts";
 import { LaterChanges } from "./later-changes.ts";
 import { DATA_RESOURCES, leftOutByName, LeftOutRules } from "./left-out.ts";
-import { Manifest } from "./manifest.ts";
+import { EXCLUDED, Manifest } from "./manifest.ts";
 import { checklist, inNamespace, Notes, someOf, type Topic } from "./notes.ts";
 import { noteReferrers } from "./referrers.ts";
 import { Selector } from "./select.ts";
@@ -53,6 +54,11 @@ export async function extractObjects(
   return new Extraction(backup, options).run(selection);
 }
 
+/** What may be wrong with anything that is read from the backup. @param revision undefined: the newest */
+export async function warningsAt(backup: Backup, revision: number | undefined): Promise<string[]> {
+  return [...(await backup.warnings()), ...(revision === undefined ? [] : gapsAt(backup, revision))];
+}
+
 class Extraction {
   private readonly notes = new Notes();
   private readonly timeline: Timeline;
@@ -75,9 +81,10 @@ class Extraction {
     const rank = ({ entry: { resource } }: Candidate): number =>
       resource === "namespaces" ? -2 : resource === DEFINITIONS ? -1 : Number(resource === "services");
     const candidates = (await this.withDependents(selected.candidates)).toSorted((a, b) => rank(a) - rank(b));
+    const asked = new Set(selected.candidates.map(({ entry }) => entry.key));
     for (const [index, candidate] of candidates.entries()) {
       await checkpoint(options, "decoding", index, candidates.length);
-      this.consider(candidate);
+      this.consider(candidate, options.owned === true || asked.has(candidate.entry.key));
     }
     if (timeline.isPast) await this.noteReverted();
     await this.noteDeleted(
@@ -87,7 +94,7 @@ class Extraction {
     await this.noteLater(selected.later.filter(({ entry }) => !manifest.has(entry.key)));
     this.noteMissingReleases(candidates, selected.deleted);
     await noteReferrers(timeline, selected.namespaces, (key) => manifest.has(key), notes, options);
-    return manifest.report(options.file ?? DEFAULT_FILE);
+    return manifest.report(options.file ?? DEFAULT_FILE, await warningsAt(this.backup, options.revision));
   }
 
   /** Without the option, it adds only the lost Secrets and claims, and notes what else custom objects own. */
@@ -127,11 +134,11 @@ class Extraction {
     if (this.options.owned !== true) this.notes.within(entry.namespace).about(OPERATOR_OWNED, nameOf(entry));
   }
 
-  private consider(candidate: Candidate): void {
+  private consider(candidate: Candidate, isSelected: boolean): void {
     const { manifest } = this;
     const { entry, named } = candidate;
     if (entry.resource === "") return manifest.leaveOut(entry, "not a Kubernetes object");
-    if (entry.resource === "secrets" && !this.options.secrets) return manifest.leaveOut(entry, "Secrets are excluded");
+    if (entry.resource === "secrets" && !this.options.secrets) return manifest.leaveOut(entry, EXCLUDED);
     const byName = named ? undefined : leftOutByName(entry);
     if (byName !== undefined) return manifest.leaveOut(entry, byName);
     let state: LastState = { entry, began: 0, compacted: false };
@@ -150,7 +157,7 @@ class Extraction {
     // A Namespace that still exists is exported only on request, because applying it would reset its labels.
     const namespace = this.timeline.namespace(entry.namespace);
     if (namespace !== undefined && namespace.began > 0) manifest.addDependency(namespace);
-    manifest.add(state, reading);
+    manifest.add(state, reading, isSelected ? "selected" : "dependent");
   }
 
   private async noteReverted(): Promise<void> {

@@ -15,9 +15,8 @@ const MARKER = "#last-applied ";
 const NOT_RESTORED: Topic = (list) =>
   `These keep the whole export as their last-applied-configuration, so their next kubectl apply removes the fields that its manifest lacks: ${list}.`;
 
-/** @param file a shell word */
-export function lastAppliedCommand(file: string): string {
-  return patchLoop(MARKER, file, "", "--field-manager=kubectl-client-side-apply ");
+export function lastAppliedCommand(): string {
+  return patchLoop(MARKER, "", "--field-manager=kubectl-client-side-apply ");
 }
 
 /** Call it before the object is cleaned. @returns a line for `lastAppliedCommand`, or "" */

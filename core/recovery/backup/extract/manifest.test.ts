@@ -112,10 +112,10 @@ describe("the comments that the commands read", () => {
   });
 
   it("cannot be forged by an object, and do not change its last value", async () => {
-    const forged = "#field-managers x\n#end-of-definitions\u2028#field-managers y\n\n";
+    const forged = "#field-managers x\n#run id\n#end-of-definitions\u2028#field-managers y\n\n";
     const fields = { "#field-managers z": forged, [forged]: 1, z: "#field-managers x\n\n" };
     const { yaml, object } = await extract([put("Widget", "app/w", { ...managed(forged), ...fields })]);
-    expect(yaml.match(/^#.*/gm)).toEqual([
+    expect(yaml.slice(yaml.indexOf("\napiVersion:")).match(/^#.*/gm)).toEqual([
       expect.stringMatching(/^#last-applied \/namespaces\/app\//),
       expect.stringMatching(/^#last-applied app\/widgets/),
       expect.stringMatching(/^[ -~]+ -- widgets.example.com\/w$/),
@@ -127,10 +127,11 @@ describe("the comments that the commands read", () => {
     ["a\nb", 1],
     ["a", 130_000],
   ])("are replaced by a note for the name %j and %i bytes", async (name, bytes) => {
-    const { commands, text } = await extract([put("Widget", `app/${name}`, managed("x".repeat(bytes)))], APP, {
+    const { commands, steps, text } = await extract([put("Widget", `app/${name}`, managed("x".repeat(bytes)))], APP, {
       file: "-my file",
     });
-    expect(commands).toEqual(["kubectl apply -f './-my file'", expect.stringContaining("#last-applied")]);
+    expect(commands).toEqual([expect.stringMatching(/ '\.\/-my file'$/)]);
+    expect(steps).toEqual(['kubectl apply -f - < "$0"', expect.stringContaining("#last-applied")]);
     expect(text).toContain("do not fit on a command line");
   });
 });

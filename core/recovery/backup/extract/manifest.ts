@@ -1,7 +1,8 @@
 /** Collects the documents of an export, with the CustomResourceDefinitions and volumes that they need. */
-import { formatBytes } from "../../../base/text/numbers.ts";
+import { basename } from "node:path";
+import { formatBytes, plural } from "../../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport } from "../../../contract/backups.ts";
-import { nameOf } from "../../findings/index.ts";
+import { argument, nameOf } from "../../findings/index.ts";
 import { type KubeObject, yamlText } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { BackupError } from "../../etcd-files/index.ts";
@@ -12,12 +13,14 @@ import { DEFINITIONS } from "../objects/resources.ts";
 import { addressesIn, noteLoadBalancer, settleAddresses } from "./addresses.ts";
 import { isTooLargeToAnnotate, noteCautions, noteReleases, TOO_LARGE } from "./cautions.ts";
 import { clean } from "./clean.ts";
-import { assemble, type ExportedDocument } from "./commands.ts";
+import { applyCommand, type ExportedDocument } from "./commands.ts";
+import { commentJson } from "./comment.ts";
 import { isStillTerminating, type LastState, revisionBefore } from "./deletion.ts";
 import { whereEarlierIs } from "./earlier.ts";
 import { fieldManagersComment } from "./field-managers.ts";
+import { fileOf } from "./file.ts";
 import { lastAppliedComment } from "./last-applied.ts";
-import { type Notes, someOf, spansNamespaces, type Topic } from "./notes.ts";
+import { checklist, inNamespace, type Notes, someOf, spansNamespaces, type Topic } from "./notes.ts";
 import { byApplyOrder } from "./order.ts";
 import { References } from "./references.ts";
 import type { Timeline } from "./timeline.ts";
@@ -34,12 +37,23 @@ const TERMINATING: Topic = (list) =>
   `Still Terminating in the backup: ${list}. Apply the file only after they are gone from the cluster. ` +
   `Removing a finalizer to get there also deletes the objects that they own.`;
 const ONLY_IF_MISSING: Topic = (list) =>
-  `The commands create these only if the cluster lacks them, and change none that exists: ${list}.`;
+  `These were not selected, so they are in comments. The commands create them only if the cluster lacks them: ${list}.`;
+const ONLY_IF_UNCHANGED: Topic = (list) =>
+  `These were not selected, but were deleted with their owner: ${list}. Each keeps its resourceVersion, so kubectl ` +
+  `creates it, but reports a conflict if the cluster has a newer one. To overwrite that, export it by name.`;
 const ONLY_WHILE_OWN: Topic = (list) =>
-  `The commands change these only if they still belong to the same claim, and remove none of their fields: ${list}.`;
+  `These volumes may belong to another claim by now, so they are in comments: ${list}. The commands create a ` +
+  `missing volume. They change a volume only if it still has the same claim, and remove none of its fields.`;
+export const EXCLUDED = "Secrets are excluded";
 const REASSIGNED = "bound to another claim by now";
 const NO_DEFINITION: Topic = (list) =>
   `The backup has no CustomResourceDefinition for ${list}. The cluster must already serve these resources.`;
+
+/**
+ * Why an object is in the export, which decides whether it may replace an object in the cluster.
+ * `dependent`: an owner took it along. `dependency`: a selected object needs it, and other namespaces may use it.
+ */
+type Role = "selected" | "dependent" | "dependency";
 
 export class Manifest {
   private readonly documents = new Map<string, ExportedDocument>();
@@ -49,6 +63,8 @@ export class Manifest {
   private readonly addresses = new Set<string>();
   private readonly defined = new Set<string>();
   private readonly unreadable = new Set<string>();
+  /** The objects that applying overwrites if the cluster has them. */
+  readonly overwritten: ObjectEntry[] = [];
   private bytes = 0;
 
   constructor(
@@ -83,7 +99,7 @@ export class Manifest {
    * an earlier object contains it.
    * @throws BackupError if it all gets too large
    */
-  add(state: LastState, reading = this.read(state.entry), isNamed = true): void {
+  add(state: LastState, reading = this.read(state.entry), role: Role = "selected"): void {
     const { entry } = state;
     if (this.documents.has(entry.key)) return;
     if (reading.object === undefined) {
@@ -104,33 +120,30 @@ export class Manifest {
     noteCautions(entry, object, isBuiltIn, notes);
     noteLoadBalancer(nameOf(entry), object, notes);
     if (entry.resource === "services") settleAddresses(object, this.addresses, notes);
-    this.addDocument(entry, object, isNamed, notes);
+    this.addDocument(entry, object, role, notes);
     if (!isBuiltIn) this.addDefinition(entry.resource, object.apiVersion);
     if (entry.resource === "persistentvolumeclaims") this.addVolume(object, notes);
   }
 
   /** Adds a cluster-scoped object that the commands create only if the cluster lacks it. */
   addDependency(state: LastState, reading = this.read(state.entry)): void {
-    this.add(state, reading, false);
+    this.add(state, reading, "dependency");
   }
 
-  /** The objects that the commands overwrite if the cluster has them. */
-  get overwritten(): ObjectEntry[] {
-    return [...this.documents.values()].flatMap((one) =>
-      one.isDependency && one.onlyWhileOf === undefined ? [] : one.entry,
-    );
-  }
-
-  /** @param file where the YAML will be saved */
-  report(file: string): ExtractReport {
+  /** @param path where the YAML will be saved @param warnings about the backup, for a reader who has only the file */
+  report(path: string, warnings: readonly string[]): ExtractReport {
     const documents = [...this.documents.values()].sort(
       (a, b) => +b.isDependency - +a.isDependency || byApplyOrder(a.entry, b.entry),
     );
     const entries = documents.map(({ entry }) => entry);
     this.references.note(entries, this.notes);
     noteReleases(this.backup, entries, this.notes);
+    const notes = this.notes.all(spansNamespaces(entries));
+    const command = applyCommand(argument(path));
+    const source = `${basename(this.backup.summary.file.name)}, at revision ${this.timeline.revision}`;
     return {
-      ...assemble(documents, file),
+      yaml: fileOf(documents, { source, command, notes: [...warnings, ...this.lacking(), ...notes] }),
+      commands: documents.length === 0 ? [] : [command],
       objects: entries.map(({ key, resource, namespace, name, record }) => ({
         key,
         resource,
@@ -140,21 +153,37 @@ export class Manifest {
       })),
       leftOut: [...this.leftOut.values()].sort((a, b) => +this.unreadable.has(b.key) - +this.unreadable.has(a.key)),
       unreadable: this.unreadable.size,
-      notes: this.notes.all(spansNamespaces(entries)),
+      notes,
     };
   }
 
-  private addDocument(entry: ObjectEntry, object: KubeObject, isNamed: boolean, notes: Notes): void {
+  private lacking(): string[] {
+    const names = [...this.leftOut.values()]
+      .filter(({ key, reason }) => this.unreadable.has(key) || reason === EXCLUDED)
+      .map((one) => inNamespace(nameOf(one), one.namespace));
+    return names.length === 0
+      ? []
+      : [`This file lacks ${plural(names.length, "unreadable or excluded object")}: ${checklist(names)}.`];
+  }
+
+  private addDocument(entry: ObjectEntry, object: KubeObject, role: Role, notes: Notes): void {
     // Even a selected volume may have been bound to another claim since the backup, so kubectl must not apply it.
-    const onlyWhileOf = isNamed && entry.resource === "persistentvolumes" ? claimOf(object) : undefined;
-    const isDependency = !isNamed || onlyWhileOf !== undefined;
-    if (isDependency) notes.about(isNamed ? ONLY_WHILE_OWN : ONLY_IF_MISSING, nameOf(entry));
-    const comment = isDependency ? "" : fieldManagersComment(entry, object, notes);
-    const applied = isDependency ? "" : lastAppliedComment(entry, object, notes);
+    const onlyWhileOf = role === "selected" && entry.resource === "persistentvolumes" ? claimOf(object) : undefined;
+    const isDependency = role === "dependency" || onlyWhileOf !== undefined;
+    if (isDependency) notes.about(role === "selected" ? ONLY_WHILE_OWN : ONLY_IF_MISSING, nameOf(entry));
+    if (role === "selected") this.overwritten.push(entry);
+    // The patches in the comments have no precondition.
+    const isPatched = role === "selected" && !isDependency;
+    const comment = isPatched ? fieldManagersComment(entry, object, notes) : "";
+    const applied = isPatched ? lastAppliedComment(entry, object, notes) : "";
     clean(entry.resource, object, notes);
-    const undo = this.timeline.isPast && !isDependency ? undoComment(this.backup.objects, entry, object, notes) : "";
-    const yaml = yamlText(object) + undo + applied + comment;
-    if ((this.bytes += yaml.length) > this.bytesMax)
+    if (role === "dependent") {
+      object.metadata.resourceVersion = String(entry.record.revision);
+      notes.about(ONLY_IF_UNCHANGED, nameOf(entry));
+    }
+    const undo = this.timeline.isPast && isPatched ? undoComment(this.backup.objects, entry, object, notes) : "";
+    const text = isDependency ? commentJson(object) : yamlText(object) + undo + applied + comment;
+    if ((this.bytes += text.length) > this.bytesMax)
       throw new BackupError(
         "too-large",
         `the YAML exceeds ${formatBytes(this.bytesMax)}: export fewer objects at once`,
@@ -165,7 +194,7 @@ export class Manifest {
     for (const address of addressesIn(object)) this.addresses.add(address);
     const comments = { hasUndo: undo !== "", hasLastApplied: applied !== "", hasFieldManagers: comment !== "" };
     const releasedFrom = mayBeReleased(entry, object) ? claimOf(object) : undefined;
-    this.documents.set(entry.key, { entry, yaml, isDependency, isTooLarge, onlyWhileOf, releasedFrom, ...comments });
+    this.documents.set(entry.key, { entry, text, isDependency, isTooLarge, onlyWhileOf, releasedFrom, ...comments });
   }
 
   private noteDeletion(state: LastState, notes: Notes): void {
@@ -189,7 +218,7 @@ export class Manifest {
     this.defined.add(resource);
     const then = this.timeline.definition(resource);
     if (then === undefined) return this.notes.about(NO_DEFINITION, resource);
-    // Somebody may apply the whole file. An earlier definition would then remove newer fields from all its objects.
+    // Other namespaces may get their objects back too, and an earlier definition would prune their newer fields.
     const newest = this.timeline.newest(then);
     const isServed = this.backup.objects.resource(resource)!.apiVersions.includes(apiVersion);
     this.addDependency(newest.began === 0 && isServed ? newest : then);

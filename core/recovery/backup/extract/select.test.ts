@@ -113,7 +113,7 @@ describe("a definition", () => {
   });
 
   it("has its first status before a command reads its conditions", async () => {
-    expect((await extract([...existing, ...deletion], byName)).commands.slice(1, 3)).toEqual([
+    expect((await extract([...existing, ...deletion], byName)).steps.slice(1, 3)).toEqual([
       `kubectl wait --for=jsonpath='{.status.acceptedNames.plural}'=widgets crd ${name}`,
       `kubectl wait --for=condition=established crd ${name}`,
     ]);
@@ -184,5 +184,43 @@ describe("what an operator owns", () => {
   it("may be incomplete if objects are unreadable", async () => {
     const { text } = await extract([...writes, [keyOf("Secret", "app/s"), "{broken"]], ceph, { owned: true });
     expect(text).toContain("Not checked whether the exported objects own the unreadable secrets");
+  });
+});
+
+describe("keys from the UI", () => {
+  const writes = [
+    put("Deployment", "app/web"),
+    put("ReplicaSet", "app/web-1", ownedBy("apps/v1", "Deployment", "web")),
+    put("ConfigMap", "app/kube-root-ca.crt"),
+  ];
+  const keys = writes.map(([key]) => String(key));
+  const namespace = put("Namespace", "app", TERMINATING);
+
+  it("that a search found lack what controllers recreate, unless owned objects are included", async () => {
+    const matches = { keys, areMatches: true };
+    expect((await extract(writes, matches)).names).toEqual(["deployments.apps/web"]);
+    expect((await extract(writes, matches, { owned: true })).names).toEqual([
+      "replicasets.apps/web-1",
+      "deployments.apps/web",
+    ]);
+  });
+
+  it("that a search found may be newer than the exported moment", async () => {
+    const later = put("ConfigMap", "app/later");
+    const matches = { keys: [...keys, String(later[0])], areMatches: true };
+    const { names, text } = await extract([...writes, later], matches, { revision: 7 });
+    expect(names).toEqual(["deployments.apps/web"]);
+    expect(text).toContain("do not delete them: configmaps/later.");
+  });
+
+  it("bring the objects of a deleted namespace, but not of an existing namespace", async () => {
+    const selection = { keys: [String(namespace[0])] };
+    expect((await extract([...writes, namespace], selection)).names).toEqual([
+      "namespaces/app",
+      "deployments.apps/web",
+    ]);
+    const existing = await extract(writes, selection);
+    expect(existing.names).toEqual(["namespaces/app"]);
+    expect(existing.text).toContain("do not bring their objects: app.");
   });
 });

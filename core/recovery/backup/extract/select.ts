@@ -26,6 +26,8 @@ const RECREATED: Topic = (list) => `Deleted and created again, and exported as t
 const HAS_OBJECTS: Topic = (list) =>
   `These definitions are not deleted in the backup, so they do not bring their objects: ${list}. ` +
   `To export one with all its objects, give its name as the TYPE, with -A.`;
+const WITHOUT_CONTENTS: Topic = (list) =>
+  `These namespaces are not deleted at this revision, so they do not bring their objects: ${list}.`;
 
 /** Each instance serves one selection. */
 export class Selector {
@@ -46,8 +48,10 @@ export class Selector {
   /** @throws BackupError if what it names is not in the backup */
   async select(selection: ExtractSelection): Promise<Selected> {
     const { summary } = this.timeline.backup;
-    if ("keys" in selection) await this.addKeys(selection.keys, selection.labels);
-    else if (summary.prefixes.length === 0)
+    if ("keys" in selection) {
+      await this.addKeys(selection.keys, selection.labels, selection.areMatches !== true);
+      await this.addContents();
+    } else if (summary.prefixes.length === 0)
       throw new BackupError("not-found", `${summary.file.name} has no Kubernetes objects`);
     else if ("helmRelease" in selection) await this.addRelease(selection.namespace, selection.helmRelease);
     else await this.addObjects(selection);
@@ -188,7 +192,7 @@ export class Selector {
     }
   }
 
-  private async addKeys(keys: readonly string[], labels = ""): Promise<void> {
+  private async addKeys(keys: readonly string[], labels = "", named = true): Promise<void> {
     const { objects, timeline } = this;
     const matches = labelFilter(timeline.backup, labels);
     for (const [index, key] of keys.entries()) {
@@ -197,15 +201,25 @@ export class Selector {
       const before = timeline.revisionOf(namespace, resource);
       const revision = objects.entry(key, before) === undefined ? timeline.revision : before;
       const entry = objects.entry(key, revision);
-      if (entry === undefined) throw timeline.notFound(`the key ${key}`);
-      if (!matches(key, revision)) continue;
+      // A search also finds what was created after the exported moment.
+      if (entry === undefined && !named) await this.addLater([objects.entry(key)!], labels);
+      else if (entry === undefined) throw timeline.notFound(`the key ${key}`);
+      if (entry === undefined || !matches(key, revision)) continue;
       const earlier = beforeRecreation(timeline.backup, entry);
       if (earlier !== undefined)
         this.notes
           .within(namespace)
           .about(RECREATED, `${nameOf(entry)} (--revision ${earlier} exports the earlier one)`);
-      this.candidates.set(key, { entry, revision, named: true });
+      this.candidates.set(key, { entry, revision, named });
     }
+  }
+
+  /** As a deleted definition does, a deleted namespace comes with the objects that it took along. */
+  private async addContents(): Promise<void> {
+    const namespaces = [...this.candidates.values()].filter(({ entry }) => entry.resource === "namespaces");
+    for (const { name } of namespaces.map(({ entry }) => entry))
+      if ((this.timeline.namespace(name)?.began ?? 0) > 0) await this.addAllTypes(name, "");
+      else this.notes.about(WITHOUT_CONTENTS, name);
   }
 
   private noteRecreation(noun: string, state: LastState | undefined): void {

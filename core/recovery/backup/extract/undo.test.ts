@@ -9,7 +9,7 @@ const files = new TestBackups();
 afterAll(() => files.close());
 const extract = extractor(files);
 
-const APPLY = ["kubectl apply -f export.yaml", expect.stringContaining("#last-applied")];
+const APPLY = ['kubectl apply -f - < "$0"', expect.stringContaining("#last-applied")];
 
 /** Exports the first of two writes. */
 async function undo(then: Write, now: Write) {
@@ -20,7 +20,7 @@ async function undo(then: Write, now: Write) {
 
 describe("the patch", () => {
   it("removes added keys, and has the changed values, which are in no command", async () => {
-    const { target, patch, commands, text } = await undo(
+    const { target, patch, steps, text } = await undo(
       put("Secret", "app/a", { data: { same: "cw==", changed: "Z29vZA==" } }),
       put("Secret", "app/a", {
         metadata: { labels: { bad: "yes" } },
@@ -29,8 +29,8 @@ describe("the patch", () => {
     );
     expect(target).toBe("app/secrets/a/");
     expect(patch).toEqual({ metadata: { labels: { bad: null } }, data: { changed: "Z29vZA==", constructor: null } });
-    expect(commands).toEqual([expect.stringContaining("#undo"), ...APPLY]);
-    expect(commands.join()).not.toContain("Z29vZA==");
+    expect(steps).toEqual([expect.stringContaining("#undo"), ...APPLY]);
+    expect(steps.join()).not.toContain("Z29vZA==");
     expect(text).toContain("which kubectl apply alone would keep: secrets/a");
   });
 
@@ -52,8 +52,8 @@ describe("the patch", () => {
     ["a Pod's tolerations", "Pod", "app/a", { spec: { value: "v", tolerations: [{ operator: "Exists" }] } }],
   ])("is not written for %s", async (_, kind, path, now) => {
     const fields = { spec: { value: "v" } };
-    const { patch, commands } = await undo(put(kind, path, fields), put(kind, path, { ...fields, ...now }));
-    expect([patch, commands]).toEqual([undefined, APPLY]);
+    const { patch, steps } = await undo(put(kind, path, fields), put(kind, path, { ...fields, ...now }));
+    expect([patch, steps]).toEqual([undefined, APPLY]);
   });
 
   it("is not written for an object that was deleted", async () => {

@@ -21,9 +21,9 @@ const NOT_UNDONE: Topic = (list) =>
   `These have changed since, and could not be compared with their newest state: ${list}. ` +
   `kubectl apply may keep what was added to them, so check them afterward.`;
 
-/** It skips objects that the cluster lacks. @param file a shell word */
-export function undoCommand(file: string): string {
-  return patchLoop(MARKER, file, `[ -z "$(kubectl get --ignore-not-found -o name ${OBJECT_IN_LOOP})" ] || `);
+/** It skips objects that the cluster lacks. */
+export function undoCommand(): string {
+  return patchLoop(MARKER, `[ -z "$(kubectl get --ignore-not-found -o name ${OBJECT_IN_LOOP})" ] || `);
 }
 
 /** @param cleaned the document's object @returns a line for `undoCommand`, or "" if applying is enough */

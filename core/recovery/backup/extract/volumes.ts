@@ -20,7 +20,7 @@ const NO_POLICY: Topic = (list) =>
   `keeps its policy, and a new one gets Retain.`;
 const RELEASED: Topic = (list) =>
   `A volume that still exists in the cluster as Released keeps its new claim Pending (${list}). ` +
-  `The last commands free such a volume for that claim, and change no other.`;
+  `The commands free such a volume for that claim, and change no other.`;
 export const NO_VOLUME: Topic = (list) =>
   `These claims are exported without their volume, and stay Pending unless you remove their volumeName: ${list}.`;
 

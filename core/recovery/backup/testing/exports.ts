@@ -3,6 +3,7 @@ import { parseAllDocuments } from "yaml";
 import type { ExtractReport, ExtractSelection } from "../../../contract/backups.ts";
 import { nameOf } from "../../findings/format.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
+import { dependenciesIn } from "../extract/file.ts";
 import { type ExtractOptions, extractObjects } from "../extract/index.ts";
 import type { SnapshotOptions, TestBackups, Write } from "./backups.ts";
 import { CLUSTER } from "./writes.ts";
@@ -15,6 +16,11 @@ interface Export extends ExtractReport {
   readonly reasons: Readonly<Record<string, string>>;
   /** the notes, one a line */
   readonly text: string;
+  /** the commands in the file, without its first and last lines, which are always the same */
+  readonly steps: readonly string[];
+  /** what plain `kubectl apply` reads */
+  readonly documents: readonly KubeObject[];
+  /** also one that is in a comment */
   readonly object: (name: string) => KubeObject;
 }
 
@@ -29,13 +35,17 @@ export function extractor(files: TestBackups): Extract {
   return async (writes, selection = APP, options = {}) => {
     const backup = await files.open(files.snapshot([...CLUSTER, ...writes], options));
     const report = await extractObjects(backup, selection, { secrets: true, ...options });
-    const documents = parseAllDocuments(report.yaml).map((document) => document.toJS() as KubeObject);
+    const documents = parseAllDocuments(report.yaml).flatMap(
+      (document) => (document.toJS() as KubeObject | null) ?? [],
+    );
     return {
       ...report,
       names: report.objects.map(nameOf),
       reasons: Object.fromEntries(report.leftOut.map((one) => [nameOf(one), one.reason])),
       text: report.notes.join("\n"),
-      object: (name) => documents.find(({ metadata }) => metadata.name === name)!,
+      steps: report.yaml.match(/(?<=^#run ).*(?= \|\| failed=1$)/gm) ?? [],
+      documents,
+      object: (name) => [...dependenciesIn(report.yaml), ...documents].find(({ metadata }) => metadata.name === name)!,
     };
   };
 }

@@ -6,7 +6,7 @@ import { applyDefaults, type KubeObject, readObject, ShapeError, validate } from
 import { KUBERNETES_YAML, objectValue } from "../../../kubernetes/server/objects/yaml-object.ts";
 import { BUILT_IN, groupVersion } from "../../../kubernetes/server/served-type.ts";
 import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
-import { type Backup, extractObjects } from "../../backup/index.ts";
+import { type Backup, dependenciesIn, extractObjects } from "../../backup/index.ts";
 
 /** The API server refuses to delete the first three, and the cluster does not work without the others. */
 const SYSTEM = /^(default$|kube-|openshift)/;
@@ -108,9 +108,10 @@ async function examine(backup: Backup, name: string, task: Task): Promise<Delete
 }
 
 export function exportedObjects(yaml: string): KubeObject[] {
-  return parseAllDocuments(yaml, KUBERNETES_YAML).flatMap(
+  const applied = parseAllDocuments(yaml, KUBERNETES_YAML).flatMap(
     (document) => (objectValue(document, (words) => new Error(words)) as KubeObject | null) ?? [],
   );
+  return [...dependenciesIn(yaml), ...applied];
 }
 
 /** The lab's API server would reject the object, where the user's would not. @returns "" if it would accept it */

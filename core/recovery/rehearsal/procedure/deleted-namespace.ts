@@ -1,5 +1,5 @@
 /** Brings a namespace back through the API server, without a rollback of etcd. */
-import { commandsForAnyExport } from "../../backup/index.ts";
+import { applyCommand } from "../../backup/index.ts";
 import { code } from "../../../base/text/markdown.ts";
 import { backupName } from "./backup-file.ts";
 import { continued, localPath, on, quote, WORKSTATION_DIRECTORY } from "./shell.ts";
@@ -22,7 +22,6 @@ function extract({ profile, backup, namespace }: ProcedureInput): string {
 export function deletedNamespace(input: ProcedureInput): Step[] {
   const { encrypted } = input.backup;
   const name = `${input.namespace.startsWith("-") ? "-- " : ""}${quote(input.namespace)}`;
-  const { before, apply, after } = commandsForAnyExport(EXPORTED);
   const phase = `kubectl get namespace --ignore-not-found -o 'jsonpath={.status.phase}' ${name}`;
   return [
     {
@@ -38,7 +37,7 @@ export function deletedNamespace(input: ProcedureInput): Step[] {
       ],
       verify: {
         expect:
-          "The kinds that you expect are counted. **Read the notes that the export printed, and review the file.** " +
+          "The kinds that you expect are counted. **Read the notes at the top of the file, and review the objects.** " +
           "Remove what must not run again. Keep the comments, which a later step reads. " +
           "The backup has no volume data.",
         actions: [on(WORKSTATION, `[ -s ${EXPORTED} ]`, `grep '^kind:' ${EXPORTED} | sort | uniq -c`)],
@@ -60,21 +59,16 @@ export function deletedNamespace(input: ProcedureInput): Step[] {
       id: "apply",
       title: "Apply the objects",
       why:
+        "This runs the commands in the file's `#run` comments. " +
         "The rest of the cluster is not rolled back: a CustomResourceDefinition or a volume is created only if the cluster lacks it. " +
-        "A new definition needs a second attempt. " +
-        "The last two commands restore the record of earlier applies, so that your next apply and Helm's next upgrade work as before. " +
-        "If the commands that the export printed have `--server-side`, run those instead.",
-      actions: [on(WORKSTATION, ...before, `${apply} ||\n  { sleep 5 && ${apply}; }`, ...after)],
+        "The commands also restore the record of earlier applies, so that your next apply and Helm's next upgrade work as before.",
+      actions: [on(WORKSTATION, applyCommand(EXPORTED))],
       verify: {
-        expect:
-          "Every object is listed. They have new UIDs, and the notes name the addresses that change. " +
-          "If the export printed commands for `Released` volumes, run them now.",
+        expect: "Every object is listed. They have new UIDs, and the notes name the addresses that change.",
         actions: [on(WORKSTATION, `kubectl get -f ${EXPORTED} -o name`)],
       },
       backOut: {
-        text:
-          "Delete the namespace again, which also deletes its claims. Do not use `kubectl delete -f`: the file can have " +
-          "CustomResourceDefinitions that other namespaces use.",
+        text: "Delete the namespace again, which also deletes its claims.",
         actions: [on(WORKSTATION, `kubectl delete namespace --ignore-not-found ${name}`)],
       },
     },

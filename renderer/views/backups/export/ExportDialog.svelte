@@ -10,7 +10,6 @@
   import type { Inspection } from "../inspection.svelte.ts";
   import Pending from "../Pending.svelte";
   import { Query } from "../query.svelte.ts";
-  import { exportedText } from "../report-text.ts";
   import { backups } from "../store.svelte.ts";
   import { ExportChoice } from "./choice.svelte.ts";
   import ExportPreview from "./ExportPreview.svelte";
@@ -35,8 +34,8 @@
   const query = new Query<BackupExport>();
   let secrets = $state(false);
   let owned = $state(false);
-  let revision = $state(untrack(() => (before === undefined ? null : before.revision - 1)));
-  /** The file's name. The dialog stays open, because its commands are needed next. */
+  let revision = $state(choice.revision);
+  /** The file's name. The dialog stays open, because its command is needed next. */
   let saved = $state("");
   const { selection } = $derived(choice);
   const file = $derived(choice.fileName(name));
@@ -63,10 +62,9 @@
     };
   });
 
-  function save({ notes, text }: BackupExport): void {
+  function save({ text }: BackupExport): void {
     saved = format === "yaml" ? file : SCRIPT_FILE;
-    const content = format === "yaml" ? exportedText({ notes, yaml: text }) : text;
-    download(new Blob([content], { type: "application/octet-stream" }), saved);
+    download(new Blob([text], { type: "application/octet-stream" }), saved);
   }
 </script>
 

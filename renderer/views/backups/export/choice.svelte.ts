@@ -18,16 +18,19 @@ export class ExportChoice {
   readonly before: TimelineRow | undefined;
   /** how many keys without Kubernetes the change deleted, if there were several; otherwise 0 */
   readonly deletedKeys: number = 0;
+  /** the revision with which the dialog begins; null: the newest */
+  readonly revision: number | null = null;
   readonly #search: BackupSearch;
   /** "" unless `keys` is the object that is shown */
   readonly #objectName: string;
 
   /** @param before the change to undo, instead of what the Objects tab shows */
-  constructor({ search, opened, selected, isKubernetes }: Inspection, before?: TimelineRow) {
+  constructor({ search, opened, selected, isKubernetes, contents }: Inspection, before?: TimelineRow) {
     this.#search = search;
     this.before = before;
     if (before !== undefined) {
       this.keys = [before.key];
+      this.revision = before.revision - 1;
       this.#objectName = before.name;
       if (before.resource === "" && before.cascade > 0) this.deletedKeys = 1 + before.cascade;
       this.#undo(before);
@@ -37,9 +40,12 @@ export class ExportChoice {
     const isNamespace = row?.resource === "namespaces";
     this.keys = selected.size > 0 ? [...selected] : row === undefined ? [] : [row.key];
     this.#objectName = this.keys.length === 1 && this.keys[0] === row?.key ? row!.name : "";
+    // A value can be older than the history. It is then also the value at the history's first revision.
+    if (opened?.revision !== undefined && this.keys.includes(opened.row.key))
+      this.revision = Math.max(opened.revision, contents?.backup.compactRevision ?? 0);
     this.namespace = (isNamespace ? row.name : row?.namespace) || (search.namespace ?? "");
     if (search.kind.endsWith("/")) this.prefix = search.kind + (search.namespace ?? "");
-    if (this.keys.length > 0) this.scope = isNamespace && selected.size === 0 ? "namespace" : "keys";
+    if (this.keys.length > 0) this.scope = isNamespace && this.#objectName !== "" ? "namespace" : "keys";
     else if (search.text !== "" || search.show === "deleted") this.scope = "search";
     else if (this.prefix !== "") this.scope = "prefix";
     else if (search.kind === "") this.scope = isKubernetes ? "namespace" : "prefix";
