@@ -137,6 +137,8 @@ export interface KubeadmFacts {
   /** `controlPlaneEndpoint`; "" if the cluster has none */
   readonly endpoint: string;
   readonly certificatesDir: string;
+  /** from the controller managers' pods: the hosts have no ca.key */
+  readonly hasExternalCa: boolean;
 }
 
 /** The user's cluster, as far as the backup and the configuration files show it. */

@@ -1,52 +1,39 @@
 /** The blocks for lost hosts in real bash, with the states that the real hosts' test does not have. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import type { ClusterProfile } from "../../core/contract/rehearsal.ts";
 import { whyNotApplicable } from "../../core/recovery/rehearsal/procedure/index.ts";
 import { runbookText } from "../../core/recovery/rehearsal/runbook/index.ts";
 import { runbookInput } from "./runbook-harness/inputs.ts";
+import {
+  blockOf as blockIn,
+  homeWith,
+  HOST,
+  KUBEADM as kubeadm,
+  paste,
+  removeHomes,
+  WORK,
+} from "./runbook-harness/lost-hosts.ts";
 import { printedBlocks, printedSteps } from "./runbook-harness/markdown-steps.ts";
 
-const kubeadm = { version: "v1.36.8", endpoint: "api.example.com:6443", certificatesDir: "/etc/kubernetes/pki" };
 const runbook = runbookText(runbookInput({ kubeadm }));
 const KEYS = ["ca", "front-proxy-ca", "etcd/ca"]
   .flatMap((name) => [`${name}.crt`, `${name}.key`])
   .concat("sa.key", "sa.pub");
-const WORK = "etcd-recovery/lost-hosts";
-const root = mkdtempSync(join(tmpdir(), "lost-hosts-"));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
+afterAll(removeHomes);
 
 const keysIn = (directory: string, text = "key"): Record<string, string> =>
   Object.fromEntries(KEYS.map((name) => [`${directory}/${name}`, text]));
 
-function homeWith(files: Record<string, string>): string {
-  const home = mkdtempSync(join(root, "home-"));
-  for (const [path, text] of Object.entries({ "snapshot.db": "data", ...files })) {
-    mkdirSync(dirname(join(home, path)), { recursive: true });
-    writeFileSync(join(home, path), text);
-  }
-  return home;
-}
-
-const blockOf = (title: string): string =>
-  printedSteps(runbook, "Lost hosts").find((step) => step.title.startsWith(title))!.actions[0]!.commands;
-
-/** The host's directories are moved into `home`, and no block reaches a network. */
-function paste(home: string, before: string, block: string): string {
-  const moved = block.replace(/\/(?=etc\/kubernetes|var\/(?:backups|lib))/g, `${home}/`);
-  const script = `ssh() { false; }; scp() { false; }; curl() { return 7; }\n${before}\n${moved}`;
-  const env = { PATH: process.env["PATH"], HOME: home };
-  const { stdout, stderr } = spawnSync("bash", ["-c", script], { cwd: home, env, encoding: "utf8" });
-  return stdout + stderr;
-}
+const blockOf = (title: string, text = runbook): string => blockIn(text, title);
 
 it.each<[Partial<ClusterProfile>, string]>([
   [{}, "no readable ConfigMaps"],
   [{ kubeadm: { ...kubeadm, version: "v1.30.2" } }, "1.31 or later"],
   [{ kubeadm: { ...kubeadm, certificatesDir: "/etc/kubernetes/ssl" } }, "certificates in /etc/kubernetes/pki"],
+  [{ kubeadm: { ...kubeadm, hasExternalCa: true } }, "has an external CA"],
   [{ kubeadm, distribution: "systemd" }, "kubeadm with stacked etcd"],
 ])("does not cover %j", (profile, reason) => {
   expect(whyNotApplicable("lost-hosts", runbookInput(profile))).toContain(reason);
@@ -58,6 +45,15 @@ it.each([
   ["api.example.com", "Give its load balancer"],
 ])("says what the endpoint %j means for the workers", (endpoint, text) => {
   expect(runbookText(runbookInput({ kubeadm: { ...kubeadm, endpoint } }))).toContain(text);
+});
+
+it.each([
+  ["3.5.21", 1],
+  ["3.6.4", 2],
+  ["3.6.5", 0],
+  ["3.6", 0],
+])("with etcd %s, says %i times that its image lacks etcdutl", (etcdVersion, times) => {
+  expect(runbookText(runbookInput({ kubeadm, etcdVersion })).split("has no `etcdutl`.**")).toHaveLength(times + 1);
 });
 
 describe.runIf(process.platform === "linux")("in bash (needs Linux)", () => {
@@ -92,7 +88,7 @@ describe.runIf(process.platform === "linux")("in bash (needs Linux)", () => {
     const input = blocks.map(({ commands }) => `false && {\n${commands}\n}\n`).join("");
     const { stderr } = spawnSync("bash", ["--norc", "-i"], {
       input,
-      env: { PATH: process.env["PATH"], HOME: root },
+      env: { PATH: process.env["PATH"], HOME: homeWith({}) },
       encoding: "utf8",
     });
     expect(stderr).not.toMatch(/unexpected|syntax error|event not found/);
@@ -133,7 +129,6 @@ describe.runIf(process.platform === "linux")("in bash (needs Linux)", () => {
   });
 
   describe("on a new host", () => {
-    const HOST = `var/backups/${WORK}`;
     const host = (files: Record<string, string> = {}): string =>
       homeWith({
         [`${HOST}/host`]: "NAME=cp4 ADDRESS=10.0.0.4",
@@ -149,6 +144,25 @@ describe.runIf(process.platform === "linux")("in bash (needs Linux)", () => {
       [`${ADDRESS}; kubeadm() { echo v1.36.1; }; kubelet() { echo Kubernetes v1.37.0; }`, "Install kubeadm"],
     ])("refuses after %s", (before, problem) => {
       expect(paste(host(), before, blockOf("Check each"))).toMatch(new RegExp(`^STOP: .*${problem}.*\n$`));
+    });
+
+    it.each([
+      ["3.5.21", ["etcdctl"], "etcdctl"],
+      ["3.5.21", ["etcdctl", "etcdutl"], "etcdutl"],
+      ["3.6.5", ["etcdctl", "etcdutl"], "etcdutl"],
+      ["3.6.4", ["etcdctl"], undefined],
+    ])("takes from an image of etcd %s with %j the tool %s", (etcdVersion, programs, tool) => {
+      const script = (name: string) => [`image/usr/local/bin/${name}`, `echo ${name} version: ${etcdVersion}`];
+      const home = host({ ...Object.fromEntries(programs.map(script)), "bin/etcdutl": "echo version: 3.4.0" });
+      const before = `${ADDRESS}; PATH=${home}/bin:$PATH; chmod +x bin/etcdutl
+        kubeadm() { case $1 in version) echo v1.36.8;; config) printf '%s\\n' r/pause:3 r/etcd:tag;; esac; }
+        kubelet() { echo Kubernetes v1.36.8; }
+        ctr() { if [ "$4 $5" = 'mount r/etcd:tag' ]; then cp -R ~/image/. "$6"; else rm -r "$6/usr"; fi; }`;
+      const block = blockOf("Check each", runbookText(runbookInput({ kubeadm, etcdVersion })));
+      const printed = paste(home, before, block.replace(" /usr/local/bin/", ` ${home}/bin/`));
+      expect(printed).toMatch(tool ? /^OK\n$/ : /^STOP: .*Install etcdctl and etcdutl 3\.6 from https:.*\n$/);
+      expect(existsSync(join(home, HOST, "checked"))).toBe(tool !== undefined);
+      if (tool) expect(readFileSync(join(home, HOST, "restore-tool"), "utf8")).toBe(`${tool}\n`);
     });
 
     const generated = (flag: string, name = "cp4"): string =>

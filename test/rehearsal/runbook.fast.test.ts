@@ -210,7 +210,12 @@ describe("the runbook", () => {
   });
 
   it("opens with one block, and a table that links to every procedure", () => {
-    const kubeadm = { version: "v1.36.8", endpoint: "api:6443", certificatesDir: "/etc/kubernetes/pki" };
+    const kubeadm = {
+      version: "v1.36.8",
+      endpoint: "api:6443",
+      certificatesDir: "/etc/kubernetes/pki",
+      hasExternalCa: false,
+    };
     const text = runbookText(runbookInput({ kubeadm }));
     const firstScreen = text.slice(0, text.indexOf("## Get etcd's tools"));
     expect(firstScreen.replace(/```[^]*```/, "").split("\n").length).toBeLessThan(

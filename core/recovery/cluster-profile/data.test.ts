@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { afterAll, expect, it } from "vitest";
 import type { Write } from "../backup/testing/backups.ts";
+import { kubeadmConfig, kubeadmNodes, mirrorPod } from "../backup/testing/clusters.ts";
 import { TestProfiles } from "../backup/testing/profiles.ts";
-import { CLUSTER, keyOf } from "../backup/testing/writes.ts";
+import { CLUSTER, keyOf, put } from "../backup/testing/writes.ts";
 import { detectProfile } from "./detect-profile.ts";
 
 const files = new TestProfiles();
@@ -23,6 +24,20 @@ it("has no UID if the namespace is encrypted or missing", async () => {
   const encrypted: Write = [keyOf("Namespace", "kube-system"), "k8s:enc:aescbc:v1:key1:0123456789abcdef"];
   for (const writes of [[...CLUSTER, encrypted], []])
     expect((await files.profileOf(writes, ["a", "b"])).identity).toEqual({ uid: "", memberIds: ["a0", "a1"] });
+});
+
+it.each([
+  ["", true],
+  ["/etc/kubernetes/pki/ca.key", false],
+])("with the signing key %j, the CA is external: %s", async (key, hasExternalCa) => {
+  const writes = [
+    ...CLUSTER,
+    ...kubeadmNodes(["cp1"]),
+    mirrorPod("kube-controller-manager", "cp1", [`--cluster-signing-key-file=${key}`]),
+    kubeadmConfig("kubernetesVersion: v1.36.8\n"),
+    put("ConfigMap", "kube-system/kubelet-config"),
+  ];
+  expect((await files.profileOf(writes, ["cp1"])).kubeadm).toMatchObject({ hasExternalCa });
 });
 
 const patroni = (path: string): Write[] => [

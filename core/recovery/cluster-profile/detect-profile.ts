@@ -1,7 +1,7 @@
 /** Describes the cluster that a backup came from: by --set, then the backup and --config, and then by defaults. */
 import { type ClusterProfile, type Distribution, DISTRIBUTION_NAMES, isVendor } from "../../contract/rehearsal.ts";
 import { at, isPlainObject, textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import { type Backup, detectVendor } from "../backup/index.ts";
+import { type Backup, detectVendor, PkiLayout } from "../backup/index.ts";
 import type { Task } from "../etcd-files/index.ts";
 import { controlPlaneOf, reportOtherClusters } from "./api-servers.ts";
 import { dependentsOf } from "./dependents.ts";
@@ -88,7 +88,7 @@ export async function detectProfile(backup: Backup, options: ProfileOptions = {}
     flags: tuningFlags(evidence),
     controlPlane,
     ...(isVendor(distribution) && { vendor: vendorFactsOf(distribution, evidence, notes) }),
-    ...kubeadmFactsOf(evidence),
+    ...(await kubeadmFactsOf(evidence, options)),
     sources: [...notes.sources],
     conflicts: [...notes.conflicts],
     assumptions: [...notes.assumptions],
@@ -180,7 +180,7 @@ function versionOf(
   return version;
 }
 
-function kubeadmFactsOf({ backup, kubeadm }: Evidence): Pick<ClusterProfile, "kubeadm"> {
+async function kubeadmFactsOf({ backup, kubeadm }: Evidence, task: Task): Promise<Pick<ClusterProfile, "kubeadm">> {
   const version = textAt(kubeadm, "kubernetesVersion");
   const kubelets = backup.objects.list("configmaps", { namespace: "kube-system", name: "kubelet-config" });
   if (!/^v1\.\d+\.\d+/.test(version) || kubelets.length === 0) return {};
@@ -189,6 +189,7 @@ function kubeadmFactsOf({ backup, kubeadm }: Evidence): Pick<ClusterProfile, "ku
       version: printable(version),
       endpoint: printable(textAt(kubeadm, "controlPlaneEndpoint")),
       certificatesDir: printable(textAt(kubeadm, "certificatesDir")) || "/etc/kubernetes/pki",
+      hasExternalCa: (await PkiLayout.read(backup, task)).hasExternalCa,
     },
   };
 }

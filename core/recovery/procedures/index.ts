@@ -16,7 +16,13 @@ export { refuseUnless, restores } from "./guards.ts";
 export { ROLES, type VendorStep, type VendorSteps } from "./vendor-step.ts";
 export { compact, DEFRAGMENT, defragmentOffline, onLocalhost } from "./etcdctl.ts";
 export { restoreCommand } from "./restore-command.ts";
-export { TOOLS_FROM_RUNNING_ETCD, toolsFromImage } from "./tools-from-image.ts";
+export {
+  ETCD_RELEASES_URL,
+  imageLacksEtcdutl,
+  INSTALL_FROM_IMAGE,
+  TOOLS_FROM_RUNNING_ETCD,
+  toolsFromImage,
+} from "./tools-from-image.ts";
 export { journalArguments, type Location, LOCATIONS, POD_LOGS } from "./locations.ts";
 
 // kubeadm and systemd.

@@ -8,7 +8,7 @@ import { UNPACKERS } from "../procedure/backup-file.ts";
 import { minorVersion } from "../procedure/etcd-tools.ts";
 import type { RunbookInput } from "./input.ts";
 import { listOf } from "./steps.ts";
-import { ETCD_RELEASES, hasToolsInImage, TOOLS_LINK } from "./tools.ts";
+import { downloadWarning, ETCD_RELEASES, hasToolsInImage, TOOLS_LINK } from "./tools.ts";
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join("\n");
 const section = (title: string, items: readonly string[]): string[] =>
@@ -22,7 +22,7 @@ function genericNeeds({ profile, backup }: RunbookInput): string[] {
     "Root access with SSH to every host below, in a way that does not depend on this cluster.",
     `On every member's host: ${tool === "etcdctl" ? "`etcdctl`" : "`etcdctl` and `etcdutl`"} ${minor}, from ${ETCD_RELEASES}.` +
       (hasToolsInImage(profile)
-        ? ` **kubeadm does not install these**, but you can ${TOOLS_LINK} from its image.`
+        ? ` **kubeadm does not install these**, but you can ${TOOLS_LINK} from its image.${downloadWarning(profile)}`
         : "") +
       (since === undefined
         ? ""

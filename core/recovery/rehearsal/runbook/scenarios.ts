@@ -3,11 +3,13 @@ import { code, plain } from "../../../base/text/markdown.ts";
 import { type Scenario, SCENARIO_TITLES } from "../../../contract/rehearsal.ts";
 import { backupName } from "../procedure/backup-file.ts";
 import { procedure, whyNotApplicable } from "../procedure/index.ts";
+import { canRestoreWithEtcdctl } from "../procedure/lost-hosts/build.ts";
 import { complications } from "../procedure/lost-hosts/lost-identity.ts";
 import { PREFLIGHT_STEP } from "../procedure/shared-steps.ts";
 import type { RunbookInput } from "./input.ts";
 import { outcome, shortOutcome, stepOutcome } from "./outcome.ts";
 import { actionBlocks, stepBlocks } from "./steps.ts";
+import { downloadWarning } from "./tools.ts";
 
 interface ScenarioSection {
   /** Markdown for a table cell */
@@ -46,7 +48,7 @@ function introduction(scenario: Scenario, input: RunbookInput): string[] {
       return [
         `This builds a control plane on new hosts, which can have other names and addresses. The workers, the kubeconfigs and the service account tokens need no change. **Every write since the backup is lost.** ${otherBackup(input)}`,
         "**Make sure that the lost hosts never start again.** They have the same keys, so they would be a second control plane that your workers trust.",
-        `You need a copy of \`/etc/kubernetes\` from any control-plane host, and empty hosts with a container runtime, \`curl\`, and kubeadm, the kubelet and kubectl ${plain(input.profile.kubeadm!.version)}. The preflight does not apply to new hosts, so this procedure has its own checks.`,
+        `You need a copy of \`/etc/kubernetes\` from any control-plane host, and empty hosts with a container runtime, \`curl\`, and kubeadm, the kubelet and kubectl ${plain(input.profile.kubeadm!.version)}. The preflight does not apply to new hosts, so this procedure has its own checks.${canRestoreWithEtcdctl(input.profile) ? "" : downloadWarning(input.profile)}`,
         ...pause(input),
       ];
     case "lost-quorum":

@@ -3,22 +3,25 @@
  * `init` would replace the configuration of CoreDNS and kube-proxy, and `join` needs a cluster that already works.
  */
 import { code } from "../../../../base/text/markdown.ts";
+import type { ClusterProfile } from "../../../../contract/rehearsal.ts";
 import {
   ETCD_CONTAINER_LOG,
+  ETCD_RELEASES_URL,
+  INSTALL_FROM_IMAGE,
   MANIFESTS,
   PKI,
   refuseUnless,
   restoreCommand,
-  toolsFromImage,
 } from "../../../procedures/index.ts";
 import { minorVersion } from "../etcd-tools.ts";
-import { HOST_DIRECTORY, quote } from "../shell.ts";
+import { chain, HOST_DIRECTORY, quote } from "../shell.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "../step.ts";
 import { COPY_TITLE, eachNewHost, ON_WORKSTATION, oneNewHost } from "./places.ts";
 
 const ETCD_MANIFEST = `${MANIFESTS}/etcd.yaml`;
 const DATA_DIR = `data=$(sed -n 's/^ *- --data-dir=//p' ${ETCD_MANIFEST}) && [ -n "$data" ]`;
 const WAL_DIR = `wal=$(sed -n 's/^ *- --wal-dir=//p' ${ETCD_MANIFEST})`;
+const ETCD_IMAGE = "image=$(kubeadm config images list --config kubeadm.yaml | grep /etcd:)";
 /** These differ between hosts, or are checked on their own. */
 const HOST_FLAGS = "advertise-.*|data-dir|initial-.*|listen-(client|peer)-urls|name";
 
@@ -43,6 +46,16 @@ const CHECK_TITLE = "Check each new host";
 const GENERATE_TITLE = "Put the keys back, and generate the other files";
 const RESTORE_TITLE = "Restore the backup";
 
+/** etcdctl 3.6 no longer restores a snapshot. */
+export const canRestoreWithEtcdctl = (profile: ClusterProfile): boolean => minorVersion(profile) === "3.5";
+
+/** Defines a function that sets `tool` to a program that restores this version, or fails. */
+function findTool(profile: ClusterProfile): string {
+  const tools = canRestoreWithEtcdctl(profile) ? "etcdutl etcdctl" : "etcdutl";
+  const isRight = `$tool version 2> /dev/null | grep -qF ${quote(`version: ${minorVersion(profile)}.`)}`;
+  return `has_tools() {\n  hash -r && command -v etcdctl > /dev/null && for tool in ${tools}; do\n    ${isRight} && return\n  done\n}`;
+}
+
 export function checkHosts(input: ProcedureInput): Step {
   const oldUrls = input.profile.members.flatMap(({ peerUrls }) => peerUrls).map(quote);
   return {
@@ -50,7 +63,8 @@ export function checkHosts(input: ProcedureInput): Step {
     title: CHECK_TITLE,
     why:
       "kubeadm's own checks also pull the images. To go on despite such a check, set `IGNORE` to its name, such as `IGNORE=NumCPU,Swap`. " +
-      "The block also refuses if an old member answers, but it cannot see behind a broken network.",
+      "The block also refuses if an old member answers, but it cannot see behind a broken network. " +
+      "A host without etcd's tools gets them from etcd's image, which needs containerd.",
     actions: eachNewHost(input)(
       refuseUnless('ip -o address | grep -qF " $ADDRESS/"', "This host does not have the address", '"$ADDRESS"'),
       refuseUnless(
@@ -67,7 +81,13 @@ export function checkHosts(input: ProcedureInput): Step {
         '"$version"',
       ),
       `${phase("preflight")} \${IGNORE:+--ignore-preflight-errors=$IGNORE}`,
-      "touch checked",
+      findTool(input.profile),
+      `if ! has_tools; then\n${chain(ETCD_IMAGE, INSTALL_FROM_IMAGE).replace(/^/gm, "  ")} || true\nfi`,
+      refuseUnless(
+        "has_tools",
+        `etcd's image did not provide the tools. Install etcdctl and etcdutl ${minorVersion(input.profile)} from ${ETCD_RELEASES_URL}`,
+      ),
+      'echo "$tool" > restore-tool && touch checked',
     ),
     verify: CHECKS_ITSELF,
     backOut: NOTHING_TO_UNDO,
@@ -136,22 +156,18 @@ export function generate(input: ProcedureInput): Step {
 }
 
 export function restore(input: ProcedureInput): Step {
-  const { profile, backup } = input;
-  const hasTools = `etcdutl version 2> /dev/null | grep -qF ${quote(`version: ${minorVersion(profile)}.`)} && command -v etcdctl`;
+  const { backup } = input;
   return {
     id: "restore",
     title: RESTORE_TITLE,
-    why:
-      "All new hosts restore the same file with the same member list, so they start as one cluster. The revision bump makes the workers discard their caches. " +
-      "A host without etcd's tools gets them from etcd's image, which needs containerd.",
+    why: "All new hosts restore the same file with the same member list, so they start as one cluster. The revision bump makes the workers discard their caches.",
     actions: eachNewHost(input)(
       after("generated", GENERATE_TITLE),
       DATA_DIR,
       refuseUnless('[ ! -e "$data/member" ]', "etcd has data already in", '"$data"'),
-      `if ! { ${hasTools}; }; then\n${toolsFromImage().replace(/^/gm, "  ")}\nfi`,
       `${WAL_DIR} && rm -rf "$data/restored"`,
       restoreCommand({
-        tool: "etcdutl",
+        tool: '"$(cat restore-tool)"',
         snapshot: "snapshot.db",
         dataDir: '"$data/restored" ${wal:+"--wal-dir=$wal"}',
         member: {

@@ -20,6 +20,8 @@ export function whyNoRebuild({ profile, backup }: ProcedureInput): string {
   if (kubeadm === undefined)
     return `the backup has no readable ConfigMaps kubeadm-config and kubelet-config${backup.encrypted ? "; if they are encrypted, add --encryption-config" : ""}`;
   if (kubeadm.certificatesDir !== PKI) return `its procedure is for certificates in ${PKI}`;
+  if (kubeadm.hasExternalCa)
+    return "the cluster has an external CA, which must issue the certificates of new hosts, and its procedure signs them with ca.key";
   return Number(kubeadm.version.split(".")[1]) >= MINOR_MIN
     ? ""
     : `its procedure is for Kubernetes 1.${MINOR_MIN} or later`;

@@ -69,6 +69,7 @@ const LOST_KEY: Complication = {
     {
       text:
         "A backup of etcd has none of these keys. **Each control-plane host had all of them**, so first look for a disk or an image of any such host. " +
+        "**A key that an external CA keeps is not lost**: that CA must issue the new hosts' certificates, which this procedure does not cover. " +
         `The keys that encrypt data at rest cannot be replaced: without them, the encrypted objects are lost.\n\n${CONSEQUENCES}\n\n` +
         `Before "${COPY_TITLE}", set \`NEW_HOSTS\` as that step says, and \`LOST\` to words of the table: \`LOST='sa etcd-ca'\`. ` +
         `The first new host generates these keys, and they replace the copies in ${code(ON_WORKSTATION)}. ` +
@@ -78,8 +79,15 @@ const LOST_KEY: Complication = {
           '[[ "$LOST " =~ ^((ca|sa|etcd-ca|front-proxy-ca)\\ )+$ && $NEW_HOSTS = *=* ]]',
           "Set LOST and NEW_HOSTS first.",
         ),
-        'address=${NEW_HOSTS#*=} && new=$(mktemp -d "$work/new-keys.XXXXXX")',
-        'ssh -n "root@${address%% *}" "keys=\\$(mktemp -d) && for key in $LOST; do\n  kubeadm init phase certs \\$key --cert-dir=\\$keys >&2 || exit\ndone && tar -cf - -C \\$keys . && rm -r \\$keys" > "$new.tar"',
+        'address=${NEW_HOSTS#*=} && address=${address%% *} && new=$(mktemp -d "$work/new-keys.XXXXXX")',
+        // The configuration has the cluster's algorithm. kubeadm refuses --cert-dir beside --config.
+        `printf '%s\\n' 'apiVersion: kubeadm.k8s.io/v1beta4' 'kind: InitConfiguration' \\
+  "localAPIEndpoint: {advertiseAddress: $address}" --- \\
+  "$(grep -v ^certificatesDir: "$work/kubeadm.yaml")" > "$new.yaml"`,
+        `ssh "root@$address" "keys=\\$(mktemp -d) &&
+  { cat && echo certificatesDir: \\$keys/pki; } > \\$keys/kubeadm.yaml && for key in $LOST; do
+    kubeadm init phase certs \\$key --config \\$keys/kubeadm.yaml >&2 || exit
+  done && tar -cf - -C \\$keys/pki . && rm -r \\$keys" < "$new.yaml" > "$new.tar"`,
         'tar -xf "$new.tar" -C "$new"',
         'if [ -e "$new/sa.pub" -a -e "$work/files/pki/sa.pub" ]; then\n  cat "$work/files/pki/sa.pub" >> "$new/sa.pub"\nfi',
         'cp -R "$new/." "$work/files/pki/"',
