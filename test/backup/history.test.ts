@@ -141,7 +141,7 @@ describe.skipIf(!hasRealCluster || !isBuilt(ETCD))(
       expect(code).toBe(1);
       expect(stderr).toMatch(/configmaps\/ancient: unknown.*snapshot/);
       expect(stdout).toContain("name: untouched");
-      expect(stdout).not.toContain("ancient");
+      expect(stdout.match(/.*ancient.*/g)).toEqual([expect.stringMatching(/^# note: This file lacks /)]);
     });
 
     it.each(["configmap/settings", "secret/login", "deployment/web"])(
