@@ -43,7 +43,7 @@ export async function followFix(
     if (skipped.some((start) => start === when || text.startsWith(start))) continue;
     const affected = /every member|restored members/.test(text) ? cluster.members : [member];
     if (command !== "") {
-      const { dataDir } = cluster.members.find(({ name }) => text.includes(`the host of ${name},`)) ?? member;
+      const { dataDir } = cluster.members.find(({ plan }) => text.includes(`the host of ${plan.name},`)) ?? member;
       const walDir = flags.find((flag) => flag.startsWith("--wal-dir="))?.slice("--wal-dir=".length) ?? "WAL_DIR";
       const filled = command.replaceAll("DATA_DIR", dataDir).replaceAll("WAL_DIR", quote(walDir));
       const { code, stdout, stderr } = await inBash(cluster, filled);

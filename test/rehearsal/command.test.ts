@@ -76,8 +76,8 @@ it(
         for (const key of actual.keys()) if (key.startsWith("/quorum-lab/")) actual.delete(key);
         if (scenarios[at]!.scenario === "deleted-namespace") {
           // They came back through the API server, so their UIDs and status are new.
-          const withoutSource = (yaml: string): string => yaml.replace(/^# Exported by .*/, "");
-          expect(withoutSource((await exportOf(restored)).yaml)).toBe(withoutSource(exported.yaml));
+          const withoutNotes = (yaml: string): string => yaml.slice(yaml.indexOf("\n#run "));
+          expect(withoutNotes((await exportOf(restored)).yaml)).toBe(withoutNotes(exported.yaml));
           const isNew = (key: string): boolean =>
             key.includes("/monitoring/") || exported.objects.some((one) => one.key === key);
           for (const values of [expected, actual]) for (const key of values.keys()) if (isNew(key)) values.delete(key);

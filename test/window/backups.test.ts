@@ -156,13 +156,14 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       const matches = await save();
       expect(matches.text).toMatch(/^# {3}sh -c .* plain-objects\.yaml$/m);
 
+      await page.getByRole("combobox", { name: "Namespace" }).selectOption({ index: 0 });
       await find("namespaces legacy", "legacy");
       await part("backup-select").first().click();
       await part("backup-export").click();
       await shows("backup-included", "18 objects in the file");
       await choose("Selected (1)");
       await shows("backup-included", "18 objects in the file");
-      expect((await save()).names).toEqual(matches.names);
+      expect((await save()).names).toEqual(["Namespace/legacy", ...matches.names]);
     });
 
     test("an object is exported at the revision that is shown", async () => {
