@@ -12,9 +12,9 @@ import { blockOf, homeWith, HOST, KUBEADM, paste, removeHomes, WORK } from "./ru
 import { printedBlocks } from "./runbook-harness/markdown-steps.ts";
 
 const files = new TestBackups();
-afterAll(async () => {
+afterAll(() => {
   removeHomes();
-  await files.close();
+  files.close();
 });
 
 describe.each([

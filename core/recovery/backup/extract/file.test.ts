@@ -10,9 +10,9 @@ import { keyOf, put, remove } from "../testing/writes.ts";
 
 const files = new TestBackups();
 const directory = mkdtempSync(join(tmpdir(), "export-"));
-afterAll(async () => {
+afterAll(() => {
   rmSync(directory, { recursive: true });
-  await files.close();
+  files.close();
 });
 const extract = extractor(files);
 
