@@ -16,8 +16,7 @@ const CLAIM = "{.spec.claimRef.namespace}/{.spec.claimRef.name}";
 const PREAMBLE = [
   // Git Bash runs Windows' kubectl, which has no /dev/stdin.
   'case $(uname -s) in MINGW*|MSYS*|CYGWIN*) echo "Nothing was changed. On Windows, run this in WSL." >&2; exit 1;; esac',
-  // A user's kuberc can make every apply server-side, which conflicts with the managers of an object that exists.
-  "export KUBERC=off; failed=0",
+  "failed=0",
 ];
 
 export interface ExportedDocument {
@@ -51,8 +50,10 @@ export function usedDefinitions(documents: readonly ExportedDocument[]): Exporte
 /** As `kubectl apply` does, the script goes on after a failure, and then exits with 1. */
 export function scriptOf(documents: readonly ExportedDocument[]): string[] {
   const applied = documents.filter(({ isDependency }) => !isDependency);
-  // Like client-side apply, it must overwrite an object that still exists. kubectl would read a file's name as CSV.
-  const apply = `kubectl apply${applied.some(({ isTooLarge }) => isTooLarge) ? " --server-side --force-conflicts" : ""} -f -`;
+  // A user's kuberc can make every apply server-side. KUBERC=off would also drop its policy for credential plugins.
+  const isServerSide = applied.some(({ isTooLarge }) => isTooLarge);
+  // Either kind must overwrite an object that still exists. kubectl would read a file's name as CSV.
+  const apply = `kubectl apply --server-side=${isServerSide} --force-conflicts=${isServerSide} -f -`;
   const definitions = usedDefinitions(documents);
   const commands = [
     ...(applied.length < documents.length ? [dependencyCommand()] : []),

@@ -68,22 +68,22 @@ it("begins with its source, its command, its notes and what it lacks", async () 
 });
 
 describe.skipIf(process.platform === "win32")("the command", () => {
-  /** Runs it with a kubectl that prints its first argument and KUBERC. @param failing an argument that fails kubectl */
+  /** Runs it with a kubectl that prints its first argument. @param failing an argument that fails kubectl */
   async function run({ system = "Linux", failing = "none", edit = (yaml: string): string => yaml }) {
     const { yaml, commands } = await extract([put("ConfigMap", "app/a")], APP, { file: "my, file.yaml" });
     writeFileSync(join(directory, "my, file.yaml"), edit(yaml));
     const programs = {
       uname: `echo ${system}`,
-      kubectl: `cat > /dev/null; echo "$1 $KUBERC"; for word; do [ "$word" != ${failing} ] || exit 1; done`,
+      kubectl: `cat > /dev/null; echo "$1"; for word; do [ "$word" != ${failing} ] || exit 1; done`,
     };
     for (const [name, text] of Object.entries(programs))
       writeFileSync(join(directory, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
     const env = { PATH: `${directory}${delimiter}${process.env["PATH"]}` };
     return spawnSync("sh", ["-c", commands[0]!], { cwd: directory, env, encoding: "utf8" });
   }
-  const stdout = "apply off\npatch off\npatch off\n";
+  const stdout = "apply\npatch\npatch\n";
 
-  it("runs each step without the user's kuberc", async () => {
+  it("runs each step", async () => {
     expect(await run({})).toMatchObject({ status: 0, stdout });
   });
 

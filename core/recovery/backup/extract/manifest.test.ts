@@ -131,7 +131,10 @@ describe("the comments that the commands read", () => {
       file: "-my file",
     });
     expect(commands).toEqual([expect.stringMatching(/ '\.\/-my file'$/)]);
-    expect(steps).toEqual(['kubectl apply -f - < "$0"', expect.stringContaining("#last-applied")]);
+    expect(steps).toEqual([
+      'kubectl apply --server-side=false --force-conflicts=false -f - < "$0"',
+      expect.stringContaining("#last-applied"),
+    ]);
     expect(text).toContain("do not fit on a command line");
   });
 });

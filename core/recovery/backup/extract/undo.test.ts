@@ -9,7 +9,10 @@ const files = new TestBackups();
 afterAll(() => files.close());
 const extract = extractor(files);
 
-const APPLY = ['kubectl apply -f - < "$0"', expect.stringContaining("#last-applied")];
+const APPLY = [
+  'kubectl apply --server-side=false --force-conflicts=false -f - < "$0"',
+  expect.stringContaining("#last-applied"),
+];
 
 /** Exports the first of two writes. */
 async function undo(then: Write, now: Write) {
