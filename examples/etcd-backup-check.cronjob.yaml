@@ -37,6 +37,9 @@ spec:
                 - --pki=/var/backups/kubernetes/latest.tar.gz
                 - --metrics-file=/metrics/etcd-backup.prom
               env:
+                # The last good backup is remembered in the metrics file, and here.
+                - name: XDG_DATA_HOME
+                  value: /state
                 - name: XDG_CACHE_HOME
                   value: /cache
               resources:
@@ -61,6 +64,8 @@ spec:
                   readOnly: true
                 - name: metrics
                   mountPath: /metrics
+                - name: state
+                  mountPath: /state
                 - name: cache
                   mountPath: /cache
                 # Compressed backups are unpacked here, one at a time.
@@ -81,6 +86,10 @@ spec:
               hostPath:
                 path: /var/lib/prometheus/node-exporter
                 type: Directory
+            - name: state
+              hostPath:
+                path: /var/lib/etcd-backup-check
+                type: DirectoryOrCreate
             - name: cache
               hostPath:
                 path: /var/cache/etcd-backup-check

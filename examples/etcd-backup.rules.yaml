@@ -43,7 +43,7 @@ groups:
 
       # Other warnings, such as plaintext-secrets, describe the cluster and not its backups.
       - alert: EtcdBackupAnomaly
-        expr: quorum_lab_backup_finding{level="warning", rule=~"failed-backups|cluster|collapse|schedule|revision|object-drop|deltas|unchecked|data-directory|file|startup|pages|digest|v2-keys|partial|contents|system-namespace|decoding|alarms|age|token|encryption-keys|restore|pki|pki-ca|pki-front-proxy-ca|pki-etcd-ca|pki-service-account|pki-encryption|pki-files"} == 1
+        expr: quorum_lab_backup_finding{level="warning", rule=~"failed-backups|cluster|collapse|schedule|revision|object-drop|deltas|unchecked|data-directory|memory|file|startup|pages|digest|v2-keys|partial|contents|system-namespace|decoding|alarms|age|token|encryption-keys|restore|pki|pki-ca|pki-front-proxy-ca|pki-etcd-ca|pki-service-account|pki-encryption|pki-files"} == 1
         labels:
           severity: warning
         annotations:

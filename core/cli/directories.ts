@@ -62,6 +62,11 @@ export function otherApiserver(): { readonly kubeApiserverProgram?: string } {
   return program === "" ? {} : { kubeApiserverProgram: resolve(program) };
 }
 
+/** What `backup check` remembers about each directory of backups. */
+export function rememberedBackupsDirectory(): string {
+  return join(userDataDirectory(), "remembered-backups");
+}
+
 /** The learner's progress file. */
 export function progressFile(): string {
   return join(userDataDirectory(), "drills.json");

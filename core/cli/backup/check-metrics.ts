@@ -1,19 +1,14 @@
 /** `backup check --metrics-file`: the result in Prometheus' text format, for node_exporter's textfile collector. */
-import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
+import { InputError } from "../../base/platform/input-text.ts";
+import { MEBIBYTE, readInputFile } from "../../base/platform/node/input-file.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { REQUIREMENTS, type RequirementResult, SERIES_RESULTS } from "../../contract/backup-series.ts";
 import type { Finding, FindingStatus } from "../../contract/backups.ts";
-import {
-  ALL_RULE_IDS,
-  type Baseline,
-  isMet,
-  type Outcome,
-  parseBaseline,
-  PKI_RULE_IDS,
-} from "../../recovery/backup/index.ts";
+import { ALL_RULE_IDS, isMet, type Outcome, PKI_RULE_IDS, recall, type Recalled } from "../../recovery/backup/index.ts";
 import { isSystemError } from "../../recovery/etcd-files/index.ts";
 import { checkOutputFile, type OutputKind } from "../output-file.ts";
 import { UsageError } from "../syntax/usage-error.ts";
@@ -33,6 +28,8 @@ type Sample = readonly [value: number | boolean | undefined, labels?: Readonly<R
 const PREFIX = "quorum_lab_backup_";
 /** The file is the job's memory too: it belongs to one job, and outlasts an upgrade. Prometheus skips this comment. */
 const BASELINE = "# quorum-lab remembers: ";
+/** No run has found a backup with data. A file without the comment has lost it. */
+const NOTHING = "nothing";
 const OUTPUT: OutputKind = {
   name: "the metrics",
   description: "a metrics file of backup check",
@@ -53,7 +50,16 @@ export function measure(outcome: Outcome, passed: boolean, ignored: readonly str
   };
 }
 
+/** Up to 0.6.0, the comment was left out if there was no baseline. Before 0.6.0, there were no requirements either. */
+function hadComment(text: string): boolean {
+  const hasObjects = /^quorum_lab_backup_newest_objects\{.*\} [1-9]/m.test(text);
+  return text.includes('rule="memory"') || (hasObjects && text.includes(`${PREFIX}requirement_met`));
+}
+
 export class MetricsFile {
+  /** What is written without a baseline. Damage is kept, so that the next run reports it too. */
+  private comment = NOTHING;
+
   /** @param hasPki whether --pki was given @throws UsageError if the file cannot be written, or is something else */
   constructor(
     private readonly path: string,
@@ -64,21 +70,22 @@ export class MetricsFile {
   }
 
   /** What the last run wrote. @throws UsageError if the file cannot be read */
-  baseline(): Baseline | undefined {
+  recall(): Recalled {
+    const text = this.read();
+    const line = text.split("\n").find((one) => one.startsWith(BASELINE));
+    const comment = line?.slice(BASELINE.length) ?? (hadComment(text) ? "lost" : NOTHING);
+    if (comment === NOTHING) return {};
+    const recalled = recall(comment, this.path);
+    if (recalled.damage !== undefined) this.comment = comment;
+    return recalled;
+  }
+
+  private read(): string {
     try {
-      const line = readFileSync(this.path, "utf8")
-        .split("\n")
-        .find((one) => one.startsWith(BASELINE));
-      const baseline = line === undefined ? undefined : parseBaseline(line.slice(BASELINE.length));
-      if (line !== undefined && baseline === undefined)
-        process.stderr.write(
-          `quorum-lab: warning: what the last run wrote to ${plainLine(this.path)} is damaged or from a newer release. This run does not compare with it.\n`,
-        );
-      return baseline;
+      return existsSync(this.path) ? readInputFile(this.path, MEBIBYTE).toString() : "";
     } catch (error) {
-      if (!isSystemError(error)) throw error;
-      if (error.code === "ENOENT") return undefined;
-      throw new UsageError(`cannot read the last run's metrics in ${this.path}: ${goError(error)}`);
+      if (!(error instanceof InputError)) throw error;
+      throw new UsageError(`the metrics file ${error.message}`);
     }
   }
 
@@ -134,7 +141,7 @@ export class MetricsFile {
           ["error", "warning"].map((level): Sample => [has(rule, level), { rule, level }]),
         ),
       ),
-      baseline === undefined ? "" : `${BASELINE}${JSON.stringify(baseline)}\n`,
+      `${BASELINE}${baseline === undefined ? this.comment : JSON.stringify(baseline)}\n`,
     ].join("");
   }
 

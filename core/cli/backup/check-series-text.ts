@@ -24,11 +24,11 @@ const QUESTIONS: Readonly<Record<Requirement, string>> = {
 /** A longer table shows half as many of its newest rows, and up to as many of the older rows with a problem. */
 const ROWS_MAX = 60;
 
-export function requirementsText({ requirements }: Usability): string {
-  return table(
-    requirements.map(({ requirement, result, evidence }) => [QUESTIONS[requirement], result, evidence]),
-    [],
-    2,
+export function requirementsText({ requirements, usable }: Usability): string {
+  const rows = requirements.map(({ requirement, result, evidence }) => [QUESTIONS[requirement], result, evidence]);
+  // An "unknown" has no error among the findings to explain the exit code.
+  return (
+    table(rows, [], 2) + (usable ? "" : "The check fails, because a usable backup must meet all three requirements.\n")
   );
 }
 

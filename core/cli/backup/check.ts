@@ -5,6 +5,7 @@ import {
   ALL_RULE_IDS,
   type CachePlace,
   checkJob,
+  hasPassed,
   type JobOptions,
   type Outcome,
   PkiCopy,
@@ -15,6 +16,7 @@ import { plainJson } from "../../base/text/plain-json.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import { PLATFORMS } from "../../contract/platforms.ts";
 import { thisBuild, versionLine } from "../build-identity.ts";
+import { rememberedBackupsDirectory } from "../directories.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { failureTest, findingsText } from "../findings.ts";
 import { measure, MetricsFile } from "./check-metrics.ts";
@@ -29,7 +31,8 @@ export const check: BackupCommand = {
     const ignored = call.list("ignore").flatMap((rules) => rules.split(","));
     const metricsPath = call.text("metrics-file");
     const metrics = metricsPath === undefined ? undefined : new MetricsFile(metricsPath, call.flag("pki"));
-    const job = { ignored, baseline: metrics?.baseline(), isWatching: metrics !== undefined || call.flag("max-age") };
+    const hasMetricsFile = metrics !== undefined;
+    const job = { ignored, ...metrics?.recall(), hasMetricsFile, isWatching: hasMetricsFile || call.flag("max-age") };
     const outcome = await outcomeOf(call, job).catch((error: unknown) => {
       // The last run's metrics would go on saying that all is in order.
       const nothing = { passed: false, findings: [], requirements: [], results: [], baseline: job.baseline };
@@ -37,12 +40,12 @@ export const check: BackupCommand = {
       throw error;
     });
     const { report } = outcome;
-    const passed = report.restores && !report.findings.some(fails);
+    const passed = hasPassed(outcome, fails);
     const isWritten = metrics?.write(measure(outcome, passed, ignored), Date.now()) ?? true;
     if (call.json) await call.print(`${plainJson(report)}\n`);
     else if ("backups" in report) await call.print(seriesText(report));
     else {
-      const requirements = job.isWatching || outcome.isDirectory ? [requirementsText(report)] : [];
+      const requirements = outcome.isJob ? [requirementsText(report)] : [];
       await call.print(findingsText(report, ...requirements, ...pkiText(report.pki)));
     }
     return passed && isWritten ? 0 : 1;
@@ -67,6 +70,7 @@ async function outcomeOf(call: BackupCall, job: JobOptions): Promise<Outcome> {
       platform,
       pki,
       cache: cachePlace(),
+      memories: rememberedBackupsDirectory(),
     });
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;

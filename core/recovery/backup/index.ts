@@ -18,8 +18,8 @@ export { detectVendor } from "./check/vendor.ts";
 export { PkiCopy } from "./pki/copy.ts";
 export { PKI_RULE_IDS } from "./pki/index.ts";
 export type { CachePlace } from "./series/cache.ts";
-export { type Baseline, parseBaseline } from "./series/baseline.ts";
-export { ALL_RULE_IDS, checkJob, type JobOptions, type Outcome, unreadableOutcome } from "./series/index.ts";
+export { recall, type Recalled } from "./series/baseline.ts";
+export { ALL_RULE_IDS, checkJob, hasPassed, type JobOptions, type Outcome, unreadableOutcome } from "./series/index.ts";
 export { isMet } from "./series/requirements.ts";
 export { operand } from "./series/unchecked.ts";
 

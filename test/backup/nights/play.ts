@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, utimesSync, wri
 import { dirname, join } from "node:path";
 import { seededRandom } from "../../../core/base/platform/random.ts";
 import { measure, MetricsFile } from "../../../core/cli/backup/check-metrics.ts";
-import { checkJob, unreadableOutcome } from "../../../core/recovery/backup/index.ts";
+import { checkJob, hasPassed, unreadableOutcome } from "../../../core/recovery/backup/index.ts";
 import type { TestBackups } from "../../../core/recovery/backup/testing/backups.ts";
 import { night } from "../../../core/recovery/backup/testing/series.ts";
 import { BackupError } from "../../../core/recovery/etcd-files/index.ts";
@@ -142,14 +142,18 @@ export async function play(seed: number, backups: TestBackups): Promise<Played> 
       continue;
     }
     const [now, metrics] = [checkTime(number), new MetricsFile(metricsPath)];
-    const options = { now, maxAgeMs: DAY_MS, baseline: metrics.baseline(), cache };
+    const options = { now, maxAgeMs: DAY_MS, isWatching: true, ...metrics.recall(), cache };
     const outcome = await checkJob(root, options).catch((error: unknown) => {
       if (!(error instanceof BackupError)) throw error;
       return unreadableOutcome(error, options);
     });
     const problems = outcome.report.findings.filter(({ status }) => status === "error" || status === "warning");
     metrics.write(
-      measure(outcome, outcome.report.restores && !problems.some(({ status }) => status === "error"), []),
+      measure(
+        outcome,
+        hasPassed(outcome, ({ status }) => status === "error"),
+        [],
+      ),
       now,
     );
     // The night after a failure still reports it. A faulty file is reported for as long as it could be mistaken for a backup.

@@ -27,7 +27,7 @@ const check: CommandDefinition = {
   synopsis: "FILE",
   summary: "Check whether a backup will restore",
   description: `It says what else must be kept to use the backup, and lists the findings. FILE can be a directory of backups: it then compares them, and shows whether a backup restores, is recent, and has the cluster's data.
-Exits with 0, with 1 if there are errors, and with 2 for wrong usage.`,
+Exits with 1 if there are errors, and with 2 for wrong usage. With a directory, --max-age or --metrics-file, it also exits with 1 unless the backup meets all three requirements.`,
   operands: fileAndConfigPaths,
   options: {
     config: config(
@@ -38,7 +38,10 @@ Exits with 0, with 1 if there are errors, and with 2 for wrong usage.`,
       complete: "files",
       help: "a copy of kubeadm's /etc/kubernetes or of its pki, or an archive of either: check that it has all that a rebuild on new hosts needs",
     },
-    "max-age": { value: "AGE", help: "an older backup is an error; for example 90m, 36h or 2d" },
+    "max-age": {
+      value: "AGE",
+      help: "an older backup is an error; for example 90m or 2d (default: 36h for a directory or with --metrics-file)",
+    },
     "metrics-file": file(
       "also write the result in Prometheus' text format, even if the check fails; the next run compares with it",
     ),

@@ -26,7 +26,7 @@ export interface CheckOptions extends Task {
   readonly platform?: Platform | undefined;
   /** an older backup is an error */
   readonly maxAgeMs?: number | undefined;
-  /** The check watches a job, so a backup without a cluster's data is an error. `maxAgeMs` implies it. */
+  /** The check watches a job, so an old backup is an error, also without `maxAgeMs`. */
   readonly isWatching?: boolean | undefined;
   /** in ms; by default the current time */
   readonly now?: number | undefined;

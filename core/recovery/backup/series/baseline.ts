@@ -4,6 +4,7 @@
  */
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
+import { laterFormat } from "../../../contract/later-format.ts";
 import type { Result } from "../../findings/index.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import { acceptance, collapseError, DROP_THRESHOLD, dropBetween, lossBetween } from "./collapse.ts";
@@ -43,21 +44,33 @@ export function newBaseline(fields: Omit<Baseline, "version">): Baseline {
   return { version: VERSION, ...fields };
 }
 
-/** @returns undefined if the text is damaged, or of another version */
-export function parseBaseline(text: string): Baseline | undefined {
+/** What a file has kept from earlier runs. Both fields are absent if no run has found a backup with data. */
+export interface Recalled {
+  readonly baseline?: Baseline | undefined;
+  /** a sentence that names the file */
+  readonly damage?: string | undefined;
+}
+
+/** @param file names the text's source */
+export function recall(text: string, file: string): Recalled {
+  const damaged = { damage: `the remembered backup in ${file} is damaged` };
   let value: unknown;
   try {
     value = JSON.parse(text);
   } catch {
-    return undefined;
+    return damaged;
   }
+  if (!isPlainObject(value)) return damaged;
+  // `of` says which directory a file is about, and is no part of the baseline.
+  const { of: _, ...fields } = value;
+  const later = laterFormat(fields["version"], VERSION);
+  if (later !== "") return { damage: `${file} ${later}` };
   const isValid =
-    isPlainObject(value) &&
-    value["version"] === VERSION &&
-    typeof value["name"] === "string" &&
-    [value["confirmedMs"], value["firstMs"]].every((one) => Number.isSafeInteger(one)) &&
-    isContents(value["contents"]);
-  return isValid ? (value as unknown as Baseline) : undefined;
+    fields["version"] === VERSION &&
+    typeof fields["name"] === "string" &&
+    [fields["confirmedMs"], fields["firstMs"]].every((one) => Number.isSafeInteger(one)) &&
+    isContents(fields["contents"]);
+  return isValid ? { baseline: fields as unknown as Baseline } : damaged;
 }
 
 function isContents(value: unknown): boolean {

@@ -76,12 +76,18 @@ export class SeriesCache {
   }
 }
 
+function nearestExisting(directory: string): string {
+  return existsSync(directory) || directory === dirname(directory) ? directory : nearestExisting(dirname(directory));
+}
+
+/** With sudo, HOME may be that of another user, who could not delete what root creates there. */
+export function belongsToAnotherUser(directory: string): boolean {
+  return process.getuid?.() === 0 && statSync(nearestExisting(directory)).uid !== 0;
+}
+
 function mayWrite(directory: string, backups: string): boolean {
-  let existing = directory;
-  while (!existsSync(existing) && existing !== dirname(existing)) existing = dirname(existing);
-  // With sudo, HOME may be that of another user, who could not delete what root creates there.
-  if (process.getuid?.() === 0 && statSync(existing).uid !== 0) return false;
-  return !join(realpathSync(existing), sep).startsWith(join(backups, sep));
+  const isAmongBackups = join(realpathSync(nearestExisting(directory)), sep).startsWith(join(backups, sep));
+  return !isAmongBackups && !belongsToAnotherUser(directory);
 }
 
 function attempt<T>(action: () => T): T | undefined {

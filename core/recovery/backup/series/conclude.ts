@@ -32,6 +32,7 @@ export function conclude(
 ): Conclusion {
   const named = own.at(-1)!;
   const results = new Map([...compared, ...run.results]);
+  if (job.memory !== undefined) results.set("memory", job.memory);
   const { problem, kept } = job.baseline === undefined ? {} : compareWithBaseline(job.baseline, named);
   // The directory's own finding has more to say.
   const said = problem && results.get(problem[0])?.status;

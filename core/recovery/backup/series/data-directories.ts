@@ -4,7 +4,7 @@ import { plural } from "../../../base/text/numbers.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
 import type { SeriesReport } from "../../../contract/backup-series.ts";
 import { listNames } from "../../etcd-files/index.ts";
-import { DAY_MS, type Result } from "../../findings/index.ts";
+import type { Result } from "../../findings/index.ts";
 import { duration } from "../check/rules/age.ts";
 import type { Job } from "./job.ts";
 import { SUBJECTS } from "./requirements.ts";
@@ -30,15 +30,14 @@ export function backupsBeside(
   dataDirectory: string,
   { items, own }: Series,
   report: SeriesReport,
-  { now, maxAgeMs }: Job,
+  { now, ignored }: Job,
 ): Result {
   const newest = own.at(-1);
   const problems = report.findings.filter(
     ({ rule, status }) =>
       SUBJECTS[rule as keyof typeof SUBJECTS] !== "cluster" && (status === "error" || status === "warning"),
   );
-  const fails = newest === undefined || problems.some(({ status }) => status === "error");
-  const isStale = maxAgeMs === undefined && newest !== undefined && now - newest.taken.ms > DAY_MS;
+  const fails = !report.usable || problems.some(({ rule, status }) => status === "error" && !ignored.includes(rule));
   const state =
     newest === undefined
       ? "No backup among them can be recommended."
@@ -47,8 +46,7 @@ export function backupsBeside(
   // Such a directory would stand for the data directory again.
   const isMixed = dirname(name) === "." || `${dataDirectory}/`.startsWith(`${dirname(name)}/`);
   return {
-    // Without --max-age, the exit code is about the data directory alone.
-    status: fails && maxAgeMs !== undefined ? "error" : fails || isStale || problems.length > 0 ? "warning" : "info",
+    status: fails ? "error" : problems.length > 0 ? "warning" : "info",
     message: `The verdict is about the data directory ${visibleWord(join(root, dataDirectory))}, which is no backup while its member runs. There ${items.length === 1 ? "is" : "are"} also ${plural(items.length, "backup")}. ${state}`,
     evidence: problems.map(({ rule, message }) => `${rule}: ${message}`),
     fix: isMixed

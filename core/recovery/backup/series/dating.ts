@@ -2,9 +2,9 @@
 import { visibleWord } from "../../../base/text/shell-quote.ts";
 import type { BackupTime } from "../../../contract/backup-series.ts";
 import { HOUR_MS, type Result } from "../../findings/index.ts";
-import { NO_TIMESTAMPS } from "../check/rules/age.ts";
+import { DEFAULT_MAX_AGE_MS, NO_TIMESTAMPS } from "../check/rules/age.ts";
 import { type Baseline, baselineText } from "./baseline.ts";
-import { DEFAULT_MAX_AGE_MS, type Job } from "./job.ts";
+import type { Job } from "./job.ts";
 import type { Restorable } from "./series.ts";
 
 /** Without Kubernetes, an etcd may be written to only once a day. A nightly job can start a little early. */
@@ -60,6 +60,6 @@ export const UNKNOWN_AGE: Result = {
   status: "warning",
   message:
     "The backup's age is unknown: all files were modified within an hour, as after a copy, and neither their names nor their data have a date.",
-  fix: "Put the date into the names, or keep the files' times when you copy them (cp -p, rsync -t). With --metrics-file, the next run dates a backup that has a new revision.",
+  fix: "Put the date into the names, or keep the files' times when you copy them (cp -p, rsync -t). The next run dates a backup that has a new revision.",
   caveat: "its age is unknown",
 };

@@ -49,6 +49,7 @@ describe("the backup that is named", () => {
       "deltas",
       "unchecked",
       "data-directory",
+      "memory",
     ]);
     expect(report.backups[1]).toEqual({
       ...{ name: "etcd-9.db", result: "restores", detail: "", takenAt: "2030-01-09T02:00:00Z", timeSource: "data" },
@@ -162,7 +163,7 @@ describe("another cluster's backup", () => {
   it("includes those of the same members after they lost their data, however many", async () => {
     const empty = readFileSync(await series.snapshot([]));
     const report = await check({ ...(await series.nights([8])), "etcd-9.db": at(empty, 9), "etcd-10.db": at(empty) });
-    expect(report).toMatchObject({ named: "etcd-8.db", problems: ["cluster error"] });
+    expect(report).toMatchObject({ named: "etcd-8.db", problems: ["cluster error", "age error"] });
   });
 
   it.each([
@@ -187,7 +188,7 @@ describe("comparing the backups", () => {
   });
 
   it("fails if the job has stopped, unless --max-age allows the delay", async () => {
-    expect((await check(week, { now: morning(11) })).problems).toEqual(["schedule error"]);
+    expect((await check(week, { now: morning(11) })).problems).toEqual(["schedule error", "age error"]);
     expect((await check(week, { now: morning(11), maxAgeMs: 3 * DAY_MS })).problems).toEqual(["schedule warning"]);
   });
 
@@ -324,8 +325,8 @@ describe("a data directory among the backups", () => {
 
   it.each<[string, DatedFiles, number | undefined, string]>([
     ["a fresh snapshot", { "etcd.db": tenth }, DAY_MS, "info"],
-    ["a stale snapshot", { "etcd.db": week["etcd-6.db"]! }, undefined, "warning"],
-    ["a failed snapshot", { "etcd.db": "" }, undefined, "warning"],
+    ["a stale snapshot", { "etcd.db": week["etcd-6.db"]! }, undefined, "error"],
+    ["a failed snapshot", { "etcd.db": "" }, undefined, "error"],
     ["a failed snapshot", { "etcd.db": "" }, DAY_MS, "error"],
     ["a failed newest snapshot", { ...week, "etcd-10.db": "" }, 2 * DAY_MS, "error"],
   ])("reports %s in it (%#)", async (_, files, maxAgeMs, status) => {
@@ -379,7 +380,7 @@ describe("a wrong clock", () => {
     });
     const { rules } = await check(root, later);
     expect(rules["age"]).toMatchObject({ status: "error", message: expect.stringContaining("is in the future") });
-    expect((await check(root)).problems).toEqual(["age warning"]);
+    expect((await check(root)).problems).toEqual(["age error"]);
   });
 });
 
@@ -419,7 +420,7 @@ describe("the cache", () => {
       open(path.endsWith("-9.db") ? rotten : path, options),
     );
     const report = await reading(root);
-    expect(report).toMatchObject({ named: "etcd-8.db", problems: ["failed-backups error"] });
+    expect(report).toMatchObject({ named: "etcd-8.db", problems: ["failed-backups error", "age error"] });
     expect(report.backups.map((row) => "rememberedFrom" in row)).toEqual([false, false, true, true]);
   });
 

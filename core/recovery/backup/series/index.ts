@@ -2,20 +2,22 @@
 import { stat } from "node:fs/promises";
 import { basename } from "node:path";
 import type { SeriesReport, SeriesRow, Usability } from "../../../contract/backup-series.ts";
-import type { CheckReport, UnreadableReport } from "../../../contract/backups.ts";
+import type { CheckReport, Finding, UnreadableReport } from "../../../contract/backups.ts";
 import type { BackupError } from "../../etcd-files/index.ts";
 import { bySeverity, findingsOf, type Result } from "../../findings/index.ts";
 import type { BackupOptions } from "../backup.ts";
+import { hasDate } from "../check/file-time.ts";
 import { RULE_IDS, unreadableReport } from "../check/index.ts";
 import { type CheckOptions, configOf } from "../check/prepare.ts";
 import { PKI_RULE_IDS } from "../pki/index.ts";
-import type { Baseline } from "./baseline.ts";
+import type { Baseline, Recalled } from "./baseline.ts";
 import { type CachePlace, SeriesCache } from "./cache.ts";
 import { conclude } from "./conclude.ts";
 import { backupsBeside } from "./data-directories.ts";
 import { examine } from "./facts.ts";
 import type { Job } from "./job.ts";
 import { listBackups, type Listing } from "./listing.ts";
+import { damagedMemory, DirectoryMemory, unwritableMemory } from "./memory.ts";
 import { readSeries } from "./reading.ts";
 import { seriesReport, withUnchecked } from "./report.ts";
 import { withoutBackup } from "./requirements.ts";
@@ -23,8 +25,13 @@ import { otherFiles, SERIES_RULE_IDS } from "./rules.ts";
 
 export const ALL_RULE_IDS: readonly string[] = [...SERIES_RULE_IDS, ...RULE_IDS, ...PKI_RULE_IDS];
 
+/** `Recalled` is what the job's metrics file has kept. */
 export interface JobOptions
-  extends BackupOptions, CheckOptions, Partial<Pick<Job, "ignored" | "acceptBeforeMs" | "baseline">> {
+  extends BackupOptions, CheckOptions, Recalled, Partial<Pick<Job, "ignored" | "acceptBeforeMs">> {
+  /** where the baselines of directories are kept; without it, none is read or written */
+  readonly memories?: string | undefined;
+  /** whether the caller stores the outcome's baseline in a metrics file */
+  readonly hasMetricsFile?: boolean | undefined;
   /** without it, every backup is read */
   readonly cache?: CachePlace | undefined;
 }
@@ -41,15 +48,14 @@ export interface Outcome {
     | undefined;
   /** for the next run */
   readonly baseline: Baseline | undefined;
-  /** whether the input is a directory of backups, and not a file or a data directory */
-  readonly isDirectory: boolean;
+  /** whether the backup must be usable: for a directory of backups, or with `isWatching` */
+  readonly isJob: boolean;
 }
 
 /** @throws BackupError if the input or one of `configPaths` cannot be read; the signal's reason */
 export async function checkJob(path: string, options: JobOptions = {}): Promise<Outcome> {
-  const job = jobOf(options);
   if (path === "-" || (await stat(path).catch(() => undefined))?.isDirectory() !== true)
-    return checkOne(path, undefined, options, job);
+    return withMemory(undefined, options, (job) => checkOne(path, undefined, options, job));
   const { prefix, platform, configPaths, token, encryptionConfig } = options;
   const cache = new SeriesCache(options.cache, path, { prefix, platform, configPaths }, [token, encryptionConfig]);
   const listing = await listBackups(path, {
@@ -57,7 +63,53 @@ export async function checkJob(path: string, options: JobOptions = {}): Promise<
     knownContent: (name, signature) => cache.get(name, signature)?.content,
     onContent: (name, signature, content) => cache.update(name, { signature, content }),
   });
-  if (listing?.isSeries !== true) return checkOne(path, listing, options, job);
+  const ofBackups = listing !== undefined && holdsBackups(listing) ? listing : undefined;
+  const { memories } = options;
+  const memory = ofBackups && memories !== undefined ? new DirectoryMemory(memories, path, prefix) : undefined;
+  return withMemory(memory, options, (job) =>
+    ofBackups?.isSeries === true
+      ? checkSeries(path, ofBackups, cache, options, job)
+      : checkOne(path, ofBackups, options, job),
+  );
+}
+
+/** A data directory, or its parent, is checked like a named file, unless it is a dated copy or has backups beside it. */
+function holdsBackups({ isSeries, standsFor }: Listing): boolean {
+  return isSeries || standsFor === undefined || hasDate(standsFor);
+}
+
+/** The metrics file comes first, because two jobs can read different clusters from one path in turn. */
+async function withMemory(
+  memory: DirectoryMemory | undefined,
+  options: JobOptions,
+  check: (job: Job) => Promise<Outcome>,
+): Promise<Outcome> {
+  const { now = Date.now(), maxAgeMs, ignored = [], acceptBeforeMs } = options;
+  const copies: Recalled[] = [options, memory?.read() ?? {}];
+  const known = copies.find(({ baseline }) => baseline !== undefined)?.baseline;
+  const damages = copies.flatMap(({ damage }) => damage ?? []);
+  const outcome = await check({
+    ...{ now, maxAgeMs, ignored, acceptBeforeMs },
+    baseline: known !== undefined && known.firstMs < (acceptBeforeMs ?? 0) ? undefined : known,
+    memory: damages.length === 0 ? undefined : damagedMemory(damages, known !== undefined),
+  });
+  // The present backup may be from after a loss, so it replaces a lost baseline only if the user accepts it.
+  if (damages.length > 0 && known === undefined && !ignored.includes("memory"))
+    return { ...outcome, baseline: undefined };
+  const problem = (outcome.baseline && memory?.write(outcome.baseline)) ?? "";
+  if (problem === "" || options.hasMetricsFile === true) return outcome;
+  const others = outcome.report.findings.filter(({ rule }) => rule !== "memory");
+  const findings = [...findingsOf([["memory", unwritableMemory(problem)]]), ...others];
+  return { ...outcome, report: { ...outcome.report, findings } as Outcome["report"] };
+}
+
+async function checkSeries(
+  path: string,
+  listing: Listing,
+  cache: SeriesCache,
+  options: JobOptions,
+  job: Job,
+): Promise<Outcome> {
   const { standsFor } = listing;
   // A pipe can be read only once, and the check of the data directory needs it.
   const config = standsFor === undefined ? await configOf(options) : undefined;
@@ -70,7 +122,7 @@ export async function checkJob(path: string, options: JobOptions = {}): Promise<
   const again = named && pki && (await examine(named.path, { ...each, pki, now: job.now, fileTime: named.written }));
   const { report, taken, baseline } = seriesReport(path, listing, series, again?.run ?? run, job);
   const newest = named && { ...named.contents, bytes: named.bytes, takenMs: taken?.ms };
-  const outcome = { report, results: report.backups.map(({ result }) => result), newest, baseline, isDirectory: true };
+  const outcome = { report, results: report.backups.map(({ result }) => result), newest, baseline, isJob: true };
   if (standsFor === undefined) return outcome;
   // The metrics are those of the backups, because a running member's data directory is always fresh.
   const own = (await examine(path, options)).run.report;
@@ -82,6 +134,11 @@ export async function checkJob(path: string, options: JobOptions = {}): Promise<
   return { ...outcome, report: { ...own, findings: findings.sort(bySeverity), usable, requirements }, beside: report };
 }
 
+/** The exit code, and the metric `check_success`. @param fails whether a finding fails the check */
+export function hasPassed({ report, isJob }: Outcome, fails: (finding: Finding) => boolean): boolean {
+  return report.restores && (report.usable || !isJob) && !report.findings.some(fails);
+}
+
 /** The outcome for input that `checkJob` could not read. */
 export function unreadableOutcome(error: BackupError, options: JobOptions): Outcome {
   const report = unreadableReport(error);
@@ -90,27 +147,19 @@ export function unreadableOutcome(error: BackupError, options: JobOptions): Outc
     report: { ...report, ...withoutBackup(report.verdict, result) },
     results: [],
     baseline: options.baseline,
-    isDirectory: false,
+    isJob: options.isWatching === true,
   };
 }
 
-function jobOf({ now = Date.now(), maxAgeMs, ignored = [], acceptBeforeMs, baseline }: JobOptions): Job {
-  const isAccepted = baseline !== undefined && baseline.firstMs < (acceptBeforeMs ?? 0);
-  return { now, maxAgeMs, ignored, acceptBeforeMs, baseline: isAccepted ? undefined : baseline };
-}
-
-/** @param listing of the directory that `path` names, if it does */
+/** @param listing of the directory of backups that `path` names, if it does */
 async function checkOne(path: string, listing: Listing | undefined, options: JobOptions, job: Job): Promise<Outcome> {
-  const isDirectory = listing?.backups.length === 1;
-  const { run, facts } = await examine(path, {
-    ...options,
-    now: job.now,
-    isWatching: options.isWatching === true || isDirectory,
-  });
+  const isDirectory = listing !== undefined;
+  const isJob = options.isWatching === true || isDirectory;
+  const { run, facts } = await examine(path, { ...options, now: job.now, isWatching: isJob });
   const { contents, dataMs } = facts;
   if (contents === undefined) {
     const report = { ...run.report, ...withoutBackup(run.report.verdict, "no") };
-    return { report, results: ["fails"], baseline: job.baseline, isDirectory };
+    return { report, results: ["fails"], baseline: job.baseline, isJob };
   }
   const { bytes, modifiedAt } = run.report.backup.file;
   const written = run.context.fileTime ?? { ms: job.now, source: "mtime" };
@@ -132,6 +181,6 @@ async function checkOne(path: string, listing: Listing | undefined, options: Job
     results: ["restores"],
     newest: { ...contents, bytes, takenMs: taken?.ms },
     baseline,
-    isDirectory,
+    isJob,
   };
 }

@@ -1,9 +1,6 @@
 /** What the user asks of a check, and what its earlier runs have found. */
-import { HOUR_MS } from "../../findings/index.ts";
+import type { Result } from "../../findings/index.ts";
 import type { Baseline } from "./baseline.ts";
-
-/** Without --max-age, a backup is recent up to this age, as in the example alerts. It does not change the exit code. */
-export const DEFAULT_MAX_AGE_MS = 36 * HOUR_MS;
 
 export interface Job {
   readonly now: number;
@@ -13,4 +10,6 @@ export interface Job {
   /** Backups from before this time are not compared with later backups. */
   readonly acceptBeforeMs: number | undefined;
   readonly baseline: Baseline | undefined;
+  /** the result of the rule `memory`, if what earlier runs stored is damaged */
+  readonly memory: Result | undefined;
 }

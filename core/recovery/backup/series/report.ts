@@ -5,6 +5,8 @@ import type { BackupTime, SeriesReport, SeriesRow, UncheckedFile } from "../../.
 import { findingsOf } from "../../findings/index.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { RuleRun } from "../check/index.ts";
+import { type Baseline, newBaseline } from "./baseline.ts";
+import { lossBetween } from "./collapse.ts";
 import { conclude, type Conclusion } from "./conclude.ts";
 import { uncountedDirectories } from "./data-directories.ts";
 import type { Job } from "./job.ts";
@@ -29,13 +31,14 @@ export function seriesReport(
   const rows = (taken?: BackupTime): SeriesRow[] =>
     series.items.map((item) => rowOf(item === named && taken ? { ...item, taken } : item, series)).reverse();
   if (named === undefined || run === undefined) {
+    if (job.memory !== undefined) results.set("memory", job.memory);
     const verdict = whyNoneIsNamed(series);
     const usability = withoutBackup(verdict, series.items.every(({ state }) => state === "fails") ? "no" : "unknown");
     const report = { restores: false, verdict, keep: [], findings: findingsOf(results), ...usability };
     return {
       report: { ...withUnchecked(report, listing), backups: rows(), skipped },
       taken: undefined,
-      baseline: job.baseline,
+      baseline: job.baseline ?? oldestCluster(series, job),
     };
   }
   const { report, taken, baseline } = conclude(run, series.own, results, job, series.isCollapsed);
@@ -51,6 +54,19 @@ export function seriesReport(
     taken,
     baseline,
   };
+}
+
+/** A wipe gives Kubernetes a new UID. Unless the earlier cluster is remembered, the new one passes after retention. */
+function oldestCluster({ items, clusters }: Series, { now }: Job): Baseline | undefined {
+  const compared = new Set<Item>(clusters.flat());
+  const first = items.find((item) => compared.has(item) && hasData(item));
+  const good = clusters
+    .find((cluster) => cluster.some((item) => item === first))
+    ?.findLast(({ contents }) => lossBetween(first!.contents!, contents, false) === "");
+  if (good === undefined) return undefined;
+  const { name, contents, taken } = good;
+  const dating = { firstMs: Math.floor(taken.ms), isDated: taken.source !== "mtime", isLabel: false };
+  return newBaseline({ name, contents, confirmedMs: now, ...dating });
 }
 
 export function withUnchecked<Report extends { readonly verdict: string }>(

@@ -10,10 +10,10 @@ import {
 import type { BackupSummary } from "../../../contract/backups.ts";
 import type { Result } from "../../findings/index.ts";
 import type { RuleId } from "../check/index.ts";
-import { duration } from "../check/rules/age.ts";
+import { DEFAULT_MAX_AGE_MS, duration } from "../check/rules/age.ts";
 import type { PkiRuleId } from "../pki/index.ts";
 import { baselineText } from "./baseline.ts";
-import { DEFAULT_MAX_AGE_MS, type Job } from "./job.ts";
+import type { Job } from "./job.ts";
 import type { SeriesRuleId } from "./rules.ts";
 import type { Restorable } from "./series.ts";
 
@@ -31,6 +31,7 @@ export const SUBJECTS: Readonly<Record<RuleId | SeriesRuleId | PkiRuleId, Requir
   deltas: "job",
   unchecked: "job",
   "data-directory": "job",
+  memory: "cluster-data",
   file: "restores",
   startup: "restores",
   pages: "restores",
@@ -130,7 +131,8 @@ function recent({ results, takenMs }: Evidence, { now, maxAgeMs, ignored }: Job)
   const { message } = results.get("age")!;
   if (takenMs === undefined) return { result: "unknown", evidence: message };
   if (maxAgeMs !== undefined || now - takenMs <= DEFAULT_MAX_AGE_MS) return { result: "yes", evidence: message };
-  const evidence = `${message} Without --max-age, the limit is ${duration(DEFAULT_MAX_AGE_MS)}, and does not change the exit code.`;
+  // Only a named file gets here. For a job, the rule `age` objects.
+  const evidence = `${message} Without --max-age, the limit is ${duration(DEFAULT_MAX_AGE_MS)}, but a named file may be older and still pass.`;
   return { result: ignored.includes("age") ? "accepted" : "no", evidence };
 }
 

@@ -34,7 +34,7 @@ const COMPARISONS = {
   revision,
   "object-drop": objectDrop,
 } satisfies Readonly<Record<string, (series: Series, job: Job) => Result>>;
-const OTHER_RULE_IDS = ["deltas", "unchecked", "data-directory"] as const;
+const OTHER_RULE_IDS = ["deltas", "unchecked", "data-directory", "memory"] as const;
 
 export type SeriesRuleId = keyof typeof COMPARISONS | (typeof OTHER_RULE_IDS)[number];
 export const SERIES_RULE_IDS: readonly string[] = [...Object.keys(COMPARISONS), ...OTHER_RULE_IDS];

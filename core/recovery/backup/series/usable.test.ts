@@ -6,8 +6,8 @@ import { FILES_MAX } from "../../etcd-files/input/members.ts";
 import { DAY_MS, HOUR_MS } from "../../findings/thresholds.ts";
 import type { Write } from "../testing/backups.ts";
 import { type DatedFiles, morning, night, TestSeries } from "../testing/series.ts";
-import { parseBaseline } from "./baseline.ts";
-import { checkJob, type JobOptions } from "./index.ts";
+import { recall } from "./baseline.ts";
+import { checkJob, hasPassed, type JobOptions } from "./index.ts";
 
 const series = new TestSeries();
 afterAll(() => series.close());
@@ -21,7 +21,8 @@ async function check(files: DatedFiles | string, options: JobOptions = {}) {
   return {
     ...report,
     root,
-    baseline: outcome.baseline && parseBaseline(JSON.stringify(outcome.baseline)),
+    passed: hasPassed(outcome, ({ rule, status }) => status === "error" && options.ignored?.includes(rule) !== true),
+    baseline: outcome.baseline && recall(JSON.stringify(outcome.baseline), "a.prom").baseline,
     takenMs: outcome.newest?.takenMs,
     named: report.newest?.slice(root.length + 1),
     results: report.requirements.map(({ result }) => result).join(" "),
@@ -59,9 +60,26 @@ it("shows the evidence for each requirement", async () => {
   });
 });
 
-it("calls an old backup not recent without --max-age, but reports no error", async () => {
-  const report = await check({ "etcd.db": on(7, (await series.nightly(7))[0]) }, { maxAgeMs: undefined });
-  expect([report.usable, report.results, report.problems]).toEqual([false, "yes no yes", []]);
+describe("without --max-age", () => {
+  it.each([[[7]], [[6, 7]]])("a directory with the nights %j fails, and the error names the limit", async (days) => {
+    const report = await check(await series.nights(days), { maxAgeMs: undefined });
+    expect(report).toMatchObject({ passed: false, results: "yes no yes", problems: ["age error"] });
+    expect(report.rules["age"]!.message).toMatch(/The default limit is 36h; --max-age sets another limit\.$/);
+    expect((await check(report.root, { maxAgeMs: 4 * DAY_MS })).passed).toBe(true);
+  });
+
+  it("a named old file passes, unless a job watches it", async () => {
+    const file = join(series.write(await series.nights([7])), "etcd-7.db");
+    expect(await check(file, { maxAgeMs: undefined })).toMatchObject({ passed: true, usable: false, problems: [] });
+    expect(await check(file, { maxAgeMs: undefined, isWatching: true })).toMatchObject({ passed: false });
+  });
+
+  it("a directory fails if its only backup is an old, dated copy of a data directory", async () => {
+    const database = (await series.nightly(7))[0].subarray(0, -32);
+    const passes = async (name: string): Promise<boolean> =>
+      (await check({ [`${name}/member/snap/db`]: database }, { maxAgeMs: undefined })).passed;
+    expect([await passes("2030-01-07"), await passes("etcd")]).toEqual([false, true]);
+  });
 });
 
 describe("a snapshot without the cluster's data", () => {
@@ -71,7 +89,7 @@ describe("a snapshot without the cluster's data", () => {
     ["is empty", []],
     ["has only events", [event, ["compact_rev_key", "1"]]],
     ["has only the API server's compact_rev_key", [event, [event[0], null], ["compact_rev_key", "1"]]],
-  ])("is an error in a job, and a warning in a single check, if it %s", async (lack, writes) => {
+  ])("is an error in every form, if it %s", async (lack, writes) => {
     const files = { "snapshot.db": await of(writes) };
     for (const report of [
       await check(files, { maxAgeMs: undefined }),
@@ -81,7 +99,7 @@ describe("a snapshot without the cluster's data", () => {
       expect(report.verdict).toContain(`but it ${lack}`);
     }
     const file = join(series.write(files), "snapshot.db");
-    expect((await check(file, { maxAgeMs: undefined })).problems).toEqual(["contents warning"]);
+    expect((await check(file, { maxAgeMs: undefined })).problems).toEqual(["contents error"]);
     expect(await check(file, { ignored: ["contents"] })).toMatchObject({ usable: true, results: "yes yes accepted" });
   });
 });
@@ -185,7 +203,7 @@ describe("the age of a backup without Kubernetes", () => {
 
   it("is unknown if all files were copied together, until a later run finds a new revision", async () => {
     const first = await check({ a: on(9, await full(8)), b: on(9, await full(9)) }, { now: morning(9) });
-    expect([first.results, first.problems]).toEqual(["yes unknown yes", ["age warning"]]);
+    expect([first.passed, first.results, first.problems]).toEqual([false, "yes unknown yes", ["age warning"]]);
     const { baseline } = first;
     expect((await check(first.root, { baseline, now: morning(9) + HOUR_MS })).results).toBe("yes unknown yes");
     expect((await check({ a: await full(9), b: await full(10) }, { baseline })).usable).toBe(true);
@@ -318,5 +336,5 @@ it("checks one backup among thousands of other files", async () => {
 });
 
 it.each(["", "{}", "null", '{"version":2}', '{"version":1,"contents":{}}'])("does not take %j for a baseline", (text) =>
-  expect(parseBaseline(text)).toBeUndefined(),
+  expect(recall(text, "a.prom")).toEqual({ damage: expect.stringContaining("a.prom") }),
 );

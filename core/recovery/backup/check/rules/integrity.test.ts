@@ -49,8 +49,8 @@ describe("a healthy backup", () => {
     expect(rules["restore"]?.fix).toMatch(/it'\\''s a copy' --data-dir=NEW_DIRECTORY .*--skip-hash-check/);
   });
 
-  it("is suspect if it is empty", async () => {
-    expect((await checks.check(checks.snapshot([]))).rules["contents"]?.status).toBe("warning");
+  it("fails if it is empty", async () => {
+    expect((await checks.check(checks.snapshot([]))).rules["contents"]?.status).toBe("error");
   });
 
   it("stops when it is canceled", async () => {

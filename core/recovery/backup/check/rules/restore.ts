@@ -17,7 +17,7 @@ export function contents(context: CheckContext): Result {
   const lack = lackOfData(context);
   if (lack !== "")
     return {
-      status: context.isWatching ? "error" : "warning",
+      status: "error",
       message: `The backup ${lack}: it has ${keys}.`,
       fix: "If you expect this, add --ignore contents. Otherwise make sure that the backup job connects to the right etcd: etcdctl endpoint status -w table",
       caveat: `it ${lack}`,
