@@ -2,6 +2,7 @@
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { rootIn } from "../base/platform/confinement/server-process.ts";
 import { UiSettingsFile } from "../lab/ui-server/ui-settings.ts";
 
 /**
@@ -19,6 +20,8 @@ function home(): string {
 /** The application directory of this user, by the convention of the operating system. */
 export function userDataDirectory(): string {
   const { env, platform } = process;
+  // A lab's host is always Linux, and the variables are those of the real computer.
+  if (rootIn(env) !== undefined) return join(home(), ".local", "share", "quorum-lab");
   const base =
     platform === "darwin"
       ? join(home(), "Library", "Application Support")

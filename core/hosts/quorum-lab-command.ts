@@ -45,6 +45,7 @@ function devicesOf(io: ProgramIo): Mount[] {
 function settingsOf(io: ProgramIo): ShellSettings {
   const isTerminal = { stdin: io.stdinIsTerminal, stdout: io.stdout.isTerminal, stderr: io.stderr.isTerminal };
   return {
+    home: io.env["HOME"] || "/",
     temporaryDirectory: io.env["TMPDIR"] || "/tmp",
     terminals: (["stdin", "stdout", "stderr"] as const).filter((stream) => isTerminal[stream]),
   };

@@ -1,6 +1,6 @@
 /** `quorum-lab backup check` as a nightly job: its text, its metrics, and the files in examples/. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
@@ -94,9 +94,10 @@ describe("a stopped job", () => {
     expect(advised.stdout).toContain("The backup is 5d1h old");
     const plain = await check(root, "--json");
     expect([plain.code, JSON.parse(plain.stdout)]).toMatchObject([
-      0,
-      { restores: true, backup: { revision: 20, file: { kind: "data-directory" } } },
+      1,
+      { restores: true, usable: false, backup: { revision: 20, file: { kind: "data-directory" } } },
     ]);
+    expect((await check(join(root, "member"))).code).toBe(0);
   });
 
   it("is not hidden by an object that is dated later than a single file", async () => {
@@ -109,6 +110,14 @@ describe("a stopped job", () => {
 });
 
 describe("a job that remembers", () => {
+  it("needs no metrics file and no cache for a directory", async () => {
+    const root = series.write({ "snapshot.db": older });
+    expect((await check(root)).code).toBe(0);
+    series.write({ "snapshot.db": await series.bytes({ at: takenMs, revision: 5, uid: "new" }) }, root);
+    rmSync(env.XDG_CACHE_HOME, { recursive: true, force: true });
+    expect(await check(root)).toMatchObject({ code: 1, stdout: expect.stringContaining("ERROR cluster") as string });
+  });
+
   it("reports a rebuilt cluster across a failed run, until the printed option is added", async () => {
     const root = series.write({ "snapshot.db": older });
     const job = [join(root, "snapshot.db"), "--metrics-file", join(newDirectory(), "a.prom")];

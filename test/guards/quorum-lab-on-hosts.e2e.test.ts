@@ -32,6 +32,8 @@ const LINES = {
   found: "quorum-lab diagnose",
   salvaged:
     "ln -s /var/lib/etcd data; quorum-lab salvage data -o 'a b.db' && gzip < 'a b.db' | quorum-lab backup check -",
+  remembered: `mkdir nightly; cp 'a b.db' nightly; quorum-lab backup check nightly > /dev/null &&
+    cat ~/.local/share/quorum-lab/remembered-backups/*`,
   outsideLogs: `mkdir logs; ln -s ${outside}/etcd.log logs/a.log; ln -s ${UP}${outside} logs/b
     quorum-lab diagnose logs logs/a.log ${outside}/etcd.log ${UP}${outside}/etcd.log`,
   outsideData: `mkdir -p d/member/snap e/member; ln -s ${UP}${outside}/db d/member/snap/db; ln -s ${UP}${outside} e/member/snap
@@ -91,6 +93,10 @@ describe.skipIf(missing.length > 0)(`quorum-lab on a host${needs}`, { timeout: 1
       /\nRead: \/var\/lib\/etcd\/member\nNot read: journalctl -u etcd: on a lab's host, pipe it/,
     );
     expect(said.found).toMatch(/\/var\/lib\/etcd: etcd will start[^]*exit 0\n$/);
+  });
+
+  it("remembers a directory of backups in the home directory of the host's user", () => {
+    expect(said.remembered).toMatch(/"directory":"\/root\/nightly"[^]*exit 0\n$/);
   });
 
   it("salvages and checks with the host's paths, and shows no real one", () => {

@@ -161,7 +161,7 @@ describe.skipIf(!canUseSets)("data stored by ecb14fef (Linux; npm run build)", {
   });
 
   it("the check of a directory of backups, its fields and its metrics", async () => {
-    const report = await json("backup check backups --json --metrics-file nightly.prom");
+    const report = await json("backup check backups --max-age 36500d --json --metrics-file nightly.prom");
     expect(report).toMatchObject({
       restores: true,
       newest: "backups/second.db.gz",

@@ -17,12 +17,17 @@ export function modules(): [id: string, exports: unknown][] {
   if (root === undefined) throw new Error("only a lab starts this program");
   enterRoot(process.env);
   Owners.inherit(process.env);
-  const { temporaryDirectory, terminals } = JSON.parse(process.env[SHELL_VARIABLE]!) as ShellSettings;
+  const { home, temporaryDirectory, terminals } = JSON.parse(process.env[SHELL_VARIABLE]!) as ShellSettings;
   process.cwd = () => root.cwd;
   process.getuid = () => currentUser().uid;
   for (const stream of terminals) process[stream].isTTY = true;
   const fs = hostFs({ real: translatorOf(process.env)!, shown: pathMappingUnder(root.root).shown });
-  const replaced = { fs, "fs/promises": fs.promises, path: posix, os: { ...os, tmpdir: () => temporaryDirectory } };
+  const replaced = {
+    fs,
+    "fs/promises": fs.promises,
+    path: posix,
+    os: { ...os, homedir: () => home, tmpdir: () => temporaryDirectory },
+  };
   return Object.entries(replaced).flatMap(([id, exports]): [string, unknown][] => [
     [id, exports],
     [`node:${id}`, exports],

@@ -2,7 +2,8 @@
 export const SHELL_VARIABLE = "QUORUM_LAB_SHELL";
 
 export interface ShellSettings {
-  /** on the host */
+  /** both on the host */
+  readonly home: string;
   readonly temporaryDirectory: string;
   /** the streams that lead to the lab's terminal; the process itself has only pipes */
   readonly terminals: readonly ("stdin" | "stdout" | "stderr")[];
