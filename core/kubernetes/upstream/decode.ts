@@ -6,6 +6,7 @@ import { define, type Message } from "../schema/table/define.ts";
 import { cborValue, isCbor } from "./cbor.ts";
 import type { ClusterApis } from "./cluster-apis.ts";
 import { decodeCompiled, type FieldFilter } from "./compiled/decoder.ts";
+import { decompress } from "./compression.ts";
 import { OBJECT_META, typesOf, upstreamMessage } from "./types.ts";
 
 export interface DecodedValue {
@@ -61,12 +62,13 @@ function isDeeperThan(levels: number, value: unknown): boolean {
 }
 
 /**
- * Decodes protobuf, JSON or CBOR.
+ * Decodes protobuf, JSON or CBOR, also if it is compressed.
  * @param cluster the one that stored it; by default, empty fields are those of the newest Kubernetes
  * @param needs the fields that it rejects may be missing from the object; problems in them are still reported
  * @throws DecodeError, whose `expected` never quotes the value
  */
-export function decodeUpstream(value: Buffer, cluster?: ClusterApis, needs?: FieldFilter): DecodedValue {
+export function decodeUpstream(stored: Buffer, cluster?: ClusterApis, needs?: FieldFilter): DecodedValue {
+  const value = decompress(stored);
   const decoded = decodeValue(value, cluster, needs);
   // Each level takes at least one byte.
   if (value.length > DEPTH_MAX && isDeeperThan(DEPTH_MAX, decoded.object))

@@ -4,6 +4,7 @@ import { upstreamResources } from "../../kubernetes/upstream/index.ts";
 import { typeName } from "../../kubernetes/server/served-type.ts";
 import { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { BackupError } from "./backup-error.ts";
+import { isKubernetesEncoding } from "./database/read-record.ts";
 import type { RecordIndex } from "./database/record-index.ts";
 
 /** OpenShift stores its own kinds under a second prefix. */
@@ -21,7 +22,7 @@ function findClusters(records: RecordIndex): string[][] {
     const known = WELL_KNOWN.find(
       (prefix) => key[prefix.length] === "/" && !found.has(prefix) && key.startsWith(prefix),
     );
-    if (known !== undefined && /^(protobuf|k8s:)/.test(records.at(key)!.encoding)) found.add(known);
+    if (known !== undefined && isKubernetesEncoding(records.at(key)!.encoding)) found.add(known);
     const marker = MARKERS.find((one) => key.endsWith(one));
     if (marker === undefined || records.at(key)!.encoding === "other") continue;
     const prefix = key.slice(0, -marker.length);

@@ -37,7 +37,16 @@ export { decompressZstd } from "./input/zstd.ts";
 export { type BackupDatabase, openDatabase } from "./database/index.ts";
 export { type BucketEntries, type EtcdMetadata, readMetadata, type StoredMember } from "./database/metadata.ts";
 export { Names, RecordIndex, type StoredRecord } from "./database/record-index.ts";
-export { encodingOf, isEncrypted, isUnknown, keyText, UNKNOWN, UNKNOWN_OR_ABSENT } from "./database/read-record.ts";
+export {
+  encodingOf,
+  isEncrypted,
+  isKubernetesEncoding,
+  isUnknown,
+  keyText,
+  UNKNOWN,
+  UNKNOWN_OR_ABSENT,
+} from "./database/read-record.ts";
+export { type Digest, digestOf } from "./database/digest.ts";
 export { encodePartialMark, type PartialMark, readPartialMark } from "./database/partial-mark.ts";
 export { ClusterKeys } from "./cluster-keys.ts";
 

@@ -10,7 +10,7 @@ export interface BackupSource {
   /** about what was added to a data directory's database, a sentence each */
   readonly warnings: readonly string[];
   /** Set if the database is the result of a salvage. After `certainUntil`, its records may have wrong revisions. */
-  readonly salvage?: { readonly exact: boolean; readonly certainUntil: number };
+  readonly salvage?: { readonly complete: boolean; readonly certainUntil: number };
 }
 
 /** @throws BackupError, or the signal's reason */

@@ -9,6 +9,7 @@ import {
   type ClusterApis,
   clusterApis,
   decodeUpstream,
+  decompress,
   type FieldFilter,
   upstreamResources,
 } from "../../../kubernetes/upstream/index.ts";
@@ -135,11 +136,18 @@ export class ObjectStore {
     throw new BackupError("not-found", `revision ${revision} ${why}: it has revisions ${range}`);
   }
 
-  /** @returns the decrypted value, or why it is not known or cannot be decrypted */
+  /** @returns the decrypted and decompressed value, or why it is not known or cannot be decrypted */
   plainValue(record: StoredRecord): Buffer | Unavailable {
     if (isUnknown(record)) return { unavailable: this.whyUnknown(record) };
     const value = this.database.value(record);
-    return isEncrypted(record) ? this.keyring.decrypt(record.key, record.encoding, value) : value;
+    const plain = isEncrypted(record) ? this.keyring.decrypt(record.key, record.encoding, value) : value;
+    try {
+      return isUnavailable(plain) ? plain : decompress(plain);
+    } catch (error) {
+      if (!(error instanceof DecodeError)) throw error;
+      // It is shown as stored, and `readStored` says what is wrong with it.
+      return plain;
+    }
   }
 
   /** The object in the version in which it is stored, without a resourceVersion. */

@@ -6,7 +6,7 @@ import type { SavedFile } from "./copy.ts";
 import { type FileCheck, unusable } from "./file-check.ts";
 import { dayOf, expiryOf, isSameKey, publicHalf } from "./pem.ts";
 
-/** From kubernetes v1.36, pkg/kubeapiserver/options and k8s.io/apiserver/pkg/server/options. */
+/** From pkg/kubeapiserver/options of kubernetes v1.36, and pkg/server/options of k8s.io/apiserver v0.38. */
 const CONFIGURATION_FLAGS = [
   "admission-control-config-file",
   "audit-policy-file",
@@ -17,6 +17,7 @@ const CONFIGURATION_FLAGS = [
   "authorization-policy-file",
   "authorization-webhook-config-file",
   "egress-selector-config-file",
+  "storage-compression-config",
   "tls-sni-cert-key",
   "token-auth-file",
   "tracing-config-file",

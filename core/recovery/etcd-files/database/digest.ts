@@ -4,10 +4,12 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { threadFile } from "../../../base/platform/node/thread-files.ts";
 import { DIGEST_BYTES, hasDigest } from "../../../base/platform/snapshot-digest.ts";
+import type { Task } from "../task.ts";
 import type { PageFile } from "./page-file.ts";
 
 /** Below this size, starting a thread takes longer than hashing. */
 const THREAD_BYTES_MIN = 8 * 1024 * 1024;
+const PROGRESS_MS = 100;
 
 export interface Digest {
   readonly status: "valid" | "invalid" | "none" | "unverified";
@@ -27,6 +29,18 @@ export interface DigestCheck {
   progress(): number;
   /** Must have finished before the file is closed. */
   stop(): Promise<unknown>;
+}
+
+/** For a caller that has nothing else to do meanwhile. @throws the signal's reason */
+export async function digestOf(file: PageFile, task: Task): Promise<Digest> {
+  const check = startDigestCheck(file, {});
+  try {
+    const report = (): void =>
+      task.onProgress?.({ phase: "reading", done: check.progress() * file.bytes, total: file.bytes });
+    return await waitFor(check.result, task, report);
+  } finally {
+    await check.stop();
+  }
 }
 
 /** A large file is hashed in a thread while the caller reads its pages. */
@@ -55,4 +69,13 @@ export function startDigestCheck(file: PageFile, options: DigestOptions): Digest
   // The caller awaits it only after reading the pages.
   result.catch(() => {});
   return { result, progress: () => hashed[0]! / bytes, stop: () => worker.terminate() };
+}
+
+/** Waits for the digest, and meanwhile reports progress and stays cancelable. */
+export function waitFor(digest: Promise<Digest>, { signal }: Task, report: () => void): Promise<Digest> {
+  let timer: NodeJS.Timeout;
+  return new Promise<Digest>((resolve, reject) => {
+    timer = setInterval(() => (signal?.aborted === true ? reject(signal.reason) : report()), PROGRESS_MS);
+    digest.then(resolve, reject);
+  }).finally(() => clearInterval(timer));
 }

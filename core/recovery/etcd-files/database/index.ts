@@ -2,14 +2,12 @@
 import { DIGEST_BYTES } from "../../../base/platform/snapshot-digest.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Task } from "../task.ts";
-import { type Digest, type DigestCheck, type DigestOptions, startDigestCheck } from "./digest.ts";
+import { type Digest, type DigestCheck, type DigestOptions, startDigestCheck, waitFor } from "./digest.ts";
 import { LEASE_FIELD_BYTES, leaseIn } from "./key-value.ts";
 import { PageFile } from "./page-file.ts";
 import { type PartialMark, readPartialMark } from "./partial-mark.ts";
 import type { StoredRecord } from "./record-index.ts";
 import { type Scan, scanDatabase } from "./scan.ts";
-
-const PROGRESS_MS = 100;
 
 export interface BackupDatabase extends Scan {
   readonly digest: Digest;
@@ -66,13 +64,4 @@ export async function openDatabase(path: string, task: Task & DigestOptions = {}
     file.close();
     throw error;
   }
-}
-
-/** Waits for the digest, and meanwhile reports progress and stays cancelable. */
-function waitFor(digest: Promise<Digest>, { signal }: Task, report: () => void): Promise<Digest> {
-  let timer: NodeJS.Timeout;
-  return new Promise<Digest>((resolve, reject) => {
-    timer = setInterval(() => (signal?.aborted === true ? reject(signal.reason) : report()), PROGRESS_MS);
-    digest.then(resolve, reject);
-  }).finally(() => clearInterval(timer));
 }

@@ -2,6 +2,7 @@
 import { isUtf8 } from "node:buffer";
 import { ELEMENT_BYTES } from "../../../etcd/bbolt/page.ts";
 import { isRevision, isTombstone, mainOf } from "../../../etcd/mvcc/revision.ts";
+import { isCompressed } from "../../../kubernetes/upstream/index.ts";
 import { KeyValueFields } from "./key-value.ts";
 import type { StoredRecord } from "./record-index.ts";
 import type { Leaf } from "./tree-walk.ts";
@@ -74,10 +75,16 @@ export function encodingOf(data: Buffer, start = 0, end = data.length): string {
   if (length > 0 && data[start] === 0x7b) return "json";
   // CBOR's self-described tag
   if (length > 2 && data[start] === 0xd9 && data[start + 1] === 0xd9 && data[start + 2] === 0xf7) return "cbor";
+  if (isCompressed(data, start, end)) return "compressed";
   if (length < 4 || data[start] !== 0x6b || data[start + 1] !== 0x38 || data[start + 2] !== 0x73) return "other";
   if (data[start + 3] === 0) return "protobuf";
   const head = data.toString("latin1", start, start + Math.min(length, ENCRYPTED_PREFIX_BYTES_MAX));
   return ENCRYPTED_PREFIX.exec(head)?.[0] ?? "other";
+}
+
+/** Other programs write JSON and CBOR too. */
+export function isKubernetesEncoding(encoding: string): boolean {
+  return encoding === "protobuf" || encoding === "compressed" || isEncrypted({ encoding });
 }
 
 export function isEncrypted(record: Pick<StoredRecord, "encoding">): boolean {

@@ -13,8 +13,8 @@ export interface StoredRecord {
   readonly deleted: boolean;
   readonly leased: boolean;
   /**
-   * By the value's first bytes: "protobuf" (Kubernetes' envelope), "json", "cbor", "other", or for an encrypted value
-   * its whole prefix, such as "k8s:enc:aescbc:v1:key1:". See also `isUnknown`.
+   * By the value's first bytes: "protobuf" (Kubernetes' envelope), "json", "cbor", "compressed", "other", or for an
+   * encrypted value its whole prefix, such as "k8s:enc:aescbc:v1:key1:". See also `isUnknown`.
    */
   readonly encoding: string;
   /** in the file; it means nothing if the record is an `addition` */

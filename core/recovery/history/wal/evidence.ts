@@ -3,7 +3,7 @@ import { crc32 } from "node:zlib";
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { expectedRevision, operationsOf } from "../../data-directory/index.ts";
-import { type BackupDatabase, encodingOf, isEncrypted, keyText } from "../../etcd-files/index.ts";
+import { type BackupDatabase, encodingOf, isKubernetesEncoding, keyText } from "../../etcd-files/index.ts";
 
 /** A map with an element for each revision would take several times the memory of these pages. */
 const PAGE_REVISIONS = 256;
@@ -127,8 +127,7 @@ export class Evidence {
       compares,
     } = operationsOf(request);
     const encoding = first === undefined ? "" : encodingOf(first.value);
-    const isOfKubernetes =
-      this.expectationOf(request) !== undefined && (encoding === "protobuf" || isEncrypted({ encoding }));
+    const isOfKubernetes = this.expectationOf(request) !== undefined && isKubernetesEncoding(encoding);
     return compares.length === 0 || isOfKubernetes ? this.revisionOf(entry) : undefined;
   }
 

@@ -7,7 +7,7 @@ import type { CheckContext } from "../context.ts";
 interface Outcome {
   decoded: number;
   encrypted: number;
-  readonly failed: { readonly key: string; readonly text: string }[];
+  readonly failed: { readonly resource: string; readonly text: string }[];
   /** a line for each resource that has fields or a format that this program does not know */
   readonly unknown: Map<string, string>;
 }
@@ -35,8 +35,8 @@ export async function decoding(context: CheckContext): Promise<Result | undefine
       message: `${formatCount(failed.length)} of ${plural(inventory.objects, "object")} cannot be decoded.`,
       evidence: [...failed.map(({ text }) => text), ...notes],
       fix:
-        "Use another backup, or after the restore delete each one and create it again: " +
-        `etcdctl del ${argument(failed[0]!.key)}`,
+        "Keep these objects, because your API server may read what this program cannot. " +
+        `If it fails to list them, look for an intact version in another backup. To try: kubectl get ${argument(failed[0]!.resource)} -A`,
       caveat: `${plural(failed.length, "object")} cannot be decoded`,
     };
   if (notes.length > 0)
@@ -71,12 +71,13 @@ async function decode({ objects, inventory, task }: CheckContext, records: Itera
     } else if (reading.reason === "encrypted") undecrypted.push({ key, group });
     else if (objects.resource(resource)?.origin === "unknown")
       outcome.unknown.set(resource, `${key} is in an unknown format`);
-    else outcome.failed.push({ key, text: `${objectText(name)} is ${reading.problem}` });
+    else outcome.failed.push({ resource, text: `${objectText(name)} is ${reading.problem}` });
   }
   // A key that decrypts no value is the wrong key, which has its own rule.
   for (const { key, group } of undecrypted) {
-    const text = `${objectText(objects.layout.locate(key))} does not decrypt with the key that decrypts the others`;
-    if (working.has(group)) outcome.failed.push({ key, text });
+    const name = objects.layout.locate(key);
+    const text = `${objectText(name)} does not decrypt with the key that decrypts the others`;
+    if (working.has(group)) outcome.failed.push({ resource: name.resource, text });
     else outcome.encrypted++;
   }
   return outcome;
