@@ -1,6 +1,9 @@
-import { readFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
+import { PutRequest } from "../../../../base/proto/gen/etcdserverpb.ts";
+import { KeyValue } from "../../../../base/proto/gen/mvccpb.ts";
+import { logOf, writeDirectory } from "../../../salvage/testing/directories.ts";
 import { FIXTURES, type Write } from "../../testing/backups.ts";
 import { bootstrapRecord, node, TestChecks } from "../testing/checks.ts";
 import { bootstrapWith, configOf, configText, encrypted, IDENTITY, keyOf, provider, secret } from "../testing/keys.ts";
@@ -30,6 +33,33 @@ describe("plaintext-secrets", () => {
       status: "warning",
       evidence: ["only in the history: default/a"],
     });
+  });
+
+  it("finds a Secret that is only in a free page", async () => {
+    const [key, value] = secret("a").map((part) => Buffer.from(part as string));
+    const record = KeyValue.encode(KeyValue.create({ key, value, createRevision: 32, modRevision: 300, version: 2 }));
+    const database = readFileSync(await checks.cluster([encrypted(secret("a"))])).subarray(0, -32);
+    // The search reads a MiB at a time.
+    const padded = Buffer.concat([database], 1024 * 1024 - 12);
+    const { rules } = await checks.check(checks.file(Buffer.concat([padded, record], 2 * 1024 * 1024)));
+    expect(rules["plaintext-secrets"]).toMatchObject({ status: "warning", evidence: ["in free pages: default/a"] });
+  });
+
+  it.each([
+    [secret("a"), { status: "warning", evidence: ["in the WAL: default/a"] }],
+    [encrypted(secret("a")), { status: "passed", message: "Every Secret is encrypted (1)." }],
+  ])("reads the WAL of a data directory (%#)", async ([key, value], finding) => {
+    const path = mkdtempSync(join(checks.directory, "member-"));
+    const request = {
+      put: PutRequest.create({ key: Buffer.from(key as string), value: Buffer.from(value as string) }),
+    };
+    await writeDirectory(path, { segments: [logOf([request])] });
+    mkdirSync(join(path, "member/snap"), { recursive: true });
+    writeFileSync(
+      join(path, "member/snap/db"),
+      readFileSync(await checks.cluster([encrypted(secret("a"))])).subarray(0, -32),
+    );
+    expect((await checks.check(path)).rules["plaintext-secrets"]).toMatchObject(finding);
   });
 });
 

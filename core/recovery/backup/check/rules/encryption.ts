@@ -3,42 +3,61 @@ import { formatCount, plural } from "../../../../base/text/numbers.ts";
 import { notChecked, objectText, type Result } from "../../../findings/index.ts";
 import { ALREADY_COMPACTED, compactAndDefragment } from "../commands.ts";
 import type { CheckContext } from "../context.ts";
+import { findLeftoverSecrets } from "../leftover-secrets.ts";
 
 const TOKEN_PATH = "/var/lib/rancher/{k3s,rke2}/server/token";
 const EXAMPLES = 3;
 
-export function plaintextSecrets({ inventory, objects, backup }: CheckContext): Result | undefined {
-  const { plainSecrets: live, plainSecretsInHistory: past, resources } = inventory;
+export async function plaintextSecrets(context: CheckContext): Promise<Result | undefined> {
+  const { inventory, objects, backup, task } = context;
   if (inventory.objects === 0) return undefined;
-  const all = resources.get("secrets")?.count ?? 0;
-  if (live.length + past.length === 0)
+  const nameOf = (key: string): string => objectText({ ...objects.layout.locate(key), resource: "" });
+  const [live, past] = [inventory.plainSecrets.map(nameOf), inventory.plainSecretsInHistory.map(nameOf)];
+  const all = inventory.resources.get("secrets")?.count ?? 0;
+  const warning = (message: string, evidence: string[], remedy: string): Result => ({
+    status: "warning",
+    message: `Anyone who has this file can read ${message}.`,
+    evidence,
+    threshold: "none in plain text (CIS Kubernetes Benchmark 1.2.27)",
+    fix: `Store the backup encrypted. ${remedy}`,
+  });
+  const inHistory = examples("only in the history", past);
+  if (live.length > 0) {
+    const rewrite = "kubectl get secrets -A -o json | kubectl replace -f -";
+    return warning(
+      `${live.length < all ? `${formatCount(live.length)} of ` : ""}its ${plural(all, "Secret")}`,
+      [...examples("in plain text", live), ...inHistory],
+      live.length < all
+        ? `Encrypt those that were written before encryption was enabled: ${rewrite}`
+        : `To encrypt Secrets, give the API server an --encryption-provider-config, then run: ${rewrite}`,
+    );
+  }
+  const { inDatabase, inWal, isComplete } = await findLeftoverSecrets(backup, task);
+  const earlier = new Set([...past, ...inDatabase, ...inWal]);
+  if (earlier.size === 0 && !isComplete) return notChecked("Secrets", "a data directory whose files can all be read");
+  if (earlier.size === 0)
     return {
       status: "passed",
       message: all === 0 ? "There are no Secrets." : `Every Secret is encrypted (${formatCount(all)}).`,
     };
-  const examples = (label: string, keys: readonly string[]): string[] => {
-    const names = keys.slice(0, EXAMPLES).map((key) => objectText({ ...objects.layout.locate(key), resource: "" }));
-    const more = keys.length > EXAMPLES ? ` and ${formatCount(keys.length - EXAMPLES)} more` : "";
-    return keys.length === 0 ? [] : [`${label}: ${names.join(", ")}${more}`];
-  };
-  const part = live.length < all ? `${formatCount(live.length)} of ` : "";
-  const rewrite = "kubectl get secrets -A -o json | kubectl replace -f -";
-  const remedy =
-    live.length === 0
-      ? `To keep them out of later backups (${ALREADY_COMPACTED}): ${compactAndDefragment(backup.summary.revision)}`
-      : live.length < all
-        ? `Encrypt those that were written before encryption was enabled: ${rewrite}`
-        : `To encrypt Secrets, give the API server an --encryption-provider-config, then run: ${rewrite}`;
-  return {
-    status: "warning",
-    message:
-      live.length > 0
-        ? `Anyone who has this file can read ${part}its ${plural(all, "Secret")}.`
-        : `Anyone who has this file can read earlier values of ${plural(past.length, "Secret")} in its history.`,
-    evidence: [...examples("in plain text", live), ...examples("only in the history", past)],
-    threshold: "none in plain text (CIS Kubernetes Benchmark 1.2.27)",
-    fix: `Store the backup encrypted. ${remedy}`,
-  };
+  const inRecords = new Set(past);
+  const freed = inDatabase.filter((name) => !inRecords.has(name));
+  const remedies = [
+    ...(inWal.length > 0 ? ["A snapshot has no WAL, so back up snapshots instead of the data directory."] : []),
+    ...(past.length + freed.length > 0
+      ? [`To keep them out of later backups (${ALREADY_COMPACTED}): ${compactAndDefragment(backup.summary.revision)}`]
+      : []),
+  ];
+  return warning(
+    `earlier values of ${plural(earlier.size, "Secret")}`,
+    [...inHistory, ...examples("in free pages", freed), ...examples("in the WAL", inWal)],
+    remedies.join(" "),
+  );
+}
+
+function examples(label: string, names: readonly string[]): string[] {
+  const more = names.length > EXAMPLES ? ` and ${formatCount(names.length - EXAMPLES)} more` : "";
+  return names.length === 0 ? [] : [`${label}: ${names.slice(0, EXAMPLES).join(", ")}${more}`];
 }
 
 export function token({ backup }: CheckContext): Result | undefined {
