@@ -1,18 +1,18 @@
-/** etcd releases with known bugs, from etcd's changelogs and announcements. */
+/** etcd releases with known bugs, from etcd's changelogs and announcements, and from the differences between its releases. */
 import { plural } from "../../base/text/numbers.ts";
 import { notChecked, type Result } from "./result.ts";
 
 interface Bug {
   readonly text: string;
-  /** by minor version, the first patch without it; the changelogs of the others have no such fix */
+  /** by minor version, the first patch without it; the other versions have no such fix */
   readonly fixedIn: Readonly<Record<string, number>>;
   /** whether it loses or corrupts stored data */
   readonly data: boolean;
 }
 
-/** When the table was last compared with CHANGELOG/ of etcd-io/etcd, and the newest patch of each version there. */
-const TABLE_DATE = "2026-08-20";
-const NEWEST: Readonly<Record<string, number>> = { "3.4": 45, "3.5": 33, "3.6": 14, "3.7": 1 };
+/** When the table was last compared with etcd's releases, and the newest patch of each version then. */
+const TABLE_DATE = "2027-01-05";
+const NEWEST: Readonly<Record<string, number>> = { "3.4": 45, "3.5": 37, "3.6": 18, "3.7": 5 };
 
 /** The fixes for lost or corrupt data, wrong reads and watches, and access without permission. */
 const BUGS: readonly Bug[] = [
@@ -28,6 +28,17 @@ const BUGS: readonly Bug[] = [
     fixedIn: { "3.4": 38, "3.5": 23, "3.6": 5 },
     data: true,
   },
+  {
+    text: "a snapshot from the leader can vanish in a crash",
+    fixedIn: { "3.5": 35, "3.6": 15, "3.7": 2 },
+    data: true,
+  },
+  {
+    text: "a crash after a defragmentation can bring back the old database, without later writes",
+    fixedIn: { "3.5": 37, "3.6": 18, "3.7": 5 },
+    data: true,
+  },
+  { text: "a member panics on v2 entries that 3.5 left in its WAL", fixedIn: { "3.7": 4 }, data: false },
   { text: "removed members can return after the upgrade to 3.6", fixedIn: { "3.5": 26 }, data: false },
   { text: "reads can be stale after the process was paused", fixedIn: { "3.4": 42, "3.5": 28, "3.6": 9 }, data: false },
   { text: "a watch from the compacted revision can miss a deletion", fixedIn: { "3.4": 36, "3.5": 18 }, data: false },
@@ -52,9 +63,10 @@ const BUGS: readonly Bug[] = [
     fixedIn: { "3.5": 33, "3.6": 14, "3.7": 1 },
     data: false,
   },
+  { text: "writes can bypass authorization after an alarm was raised", fixedIn: { "3.5": 36 }, data: false },
 ];
 const UNSUPPORTED = /^3\.[0-4]$/;
-const THRESHOLD = `the releases that fix them (etcd's changelogs as of ${TABLE_DATE})`;
+const THRESHOLD = `the releases that fix them (etcd's changelogs and source as of ${TABLE_DATE})`;
 
 /** @returns undefined if this minor version is still supported */
 export function endOfSupport(minor: string, evidence: string): Result | undefined {
@@ -73,7 +85,7 @@ export function knownBugs(version: string, source: string): Result {
   const patch = Number(version.slice(minor.length + 1));
   const bugs = BUGS.filter(({ fixedIn }) => patch < (fixedIn[minor] ?? 0));
   const subject = `etcd ${version} (${source})`;
-  if (!UNSUPPORTED.test(minor) && !(minor in NEWEST))
+  if (patch > (NEWEST[minor] ?? (UNSUPPORTED.test(minor) ? Infinity : -1)))
     return notChecked(`Known bugs of ${subject}`, `a newer table than that of ${TABLE_DATE}`);
   if (bugs.length === 0)
     return (

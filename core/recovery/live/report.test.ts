@@ -45,6 +45,11 @@ function expiring(days: number, lifetimeDays = 365): Observation {
   return observation(all(), { certificates: [{ source: "https://m1.test:2379", pem }] });
 }
 
+it("does not pass a release that is newer than the table of bugs", () => {
+  const { findings } = reportOf(third({ version: "3.6.99" }));
+  expect(findings.find(({ rule }) => rule === "version")?.status).toBe("not-checked");
+});
+
 it("passes every rule on a healthy cluster", () => {
   const { available, verdict, findings, members } = reportOf(expiring(31));
   expect(findings.map(({ rule, status }) => [rule, status])).toEqual(RULE_IDS.map((rule) => [rule, "passed"]));

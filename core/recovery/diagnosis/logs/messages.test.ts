@@ -29,6 +29,8 @@ const SAMPLES: Partial<Record<ProblemId | SymptomId, string[]>> = {
     "wal: max entry size limit exceeded",
     "cannot use none as id",
     "state.commit 5 is out of range [9, 9]",
+    "adjusted commit index is ahead of the last WAL entry",
+    "discovery failed | adjusted commit index 27 exceeds the last WAL entry index 12",
   ],
   "wal-missing": ["failed to open WAL | wal: file not found"],
   "wal-repaired": ["repaired WAL | wal: max entry size limit exceeded"],

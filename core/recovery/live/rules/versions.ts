@@ -49,7 +49,13 @@ export function version(cluster: Cluster): Result {
     const release = RELEASE.exec(one)?.[0];
     return release === undefined ? [] : [knownBugs(release, names)];
   });
-  // The oldest version is not always the worst: 3.4.40 has no data bug, and 3.5.2 has.
+  // The oldest version is not always the worst: 3.4.40 has no data bug in the table, and 3.5.2 has.
   const having = (wanted: Result["status"]): Result | undefined => results.find(({ status }) => status === wanted);
-  return having("warning") ?? having("info") ?? results[0] ?? notChecked("Known bugs", "a release of etcd 3");
+  return (
+    having("warning") ??
+    having("info") ??
+    having("not-checked") ??
+    results[0] ??
+    notChecked("Known bugs", "a release of etcd 3")
+  );
 }

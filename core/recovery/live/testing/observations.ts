@@ -48,7 +48,7 @@ export function answer(n: number, status: Partial<Status> = {}, changes: Partial
       clusterId: "b53df222fb56feae",
       memberId: `a${n}`,
       leaderId: "a1",
-      version: "3.6.17",
+      version: "3.6.18",
       isLearner: false,
       term: 2,
       revision: 90_000,

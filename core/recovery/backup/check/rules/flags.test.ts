@@ -15,7 +15,7 @@ const KUBEADM = [
   "--client-cert-auth=true",
   "--peer-client-cert-auth=true",
 ];
-const specOf = (flags: readonly string[], tag = "3.6.14-0", name = "etcd") => ({
+const specOf = (flags: readonly string[], tag = "3.6.18-0", name = "etcd") => ({
   containers: [{ name, image: `registry.example.com:5000/${name}:${tag}`, command: [name, ...flags] }],
 });
 const manifest = (...args: Parameters<typeof specOf>): string =>
@@ -180,14 +180,18 @@ describe("the forms of --config", () => {
 
 describe("version", () => {
   it.each([
-    ["3.5.2-0", "warning", "5 known bugs that can lose or corrupt data"],
-    ["v3.5.22-k3s1-build20250101", "warning", "1 known bug that"],
-    ["3.6.5-0", "info", "none that affects stored data"],
+    ["3.5.2-0", "warning", "7 known bugs that can lose or corrupt data"],
+    ["v3.5.22-k3s1-build20250101", "warning", "3 known bugs that"],
+    ["3.6.14-0", "warning", "2 known bugs that"],
     ["3.4.45", "info", "no longer supported"],
     ["3.4.3", "warning", "6 known bugs that"],
-    ["3.5.28", "info", "3 known bugs"],
-    ["3.7.0", "info", "1 known bug"],
-    ["3.5.33", "passed", "as of 2026-08-20"],
+    ["3.5.35", "warning", "1 known bug that"],
+    ["3.7.4", "warning", "1 known bug that"],
+    ["3.5.37", "passed", "as of 2027-01-05"],
+    ["3.6.18", "passed", "as of 2027-01-05"],
+    ["3.7.5", "passed", "as of 2027-01-05"],
+    ["3.6.19", "not-checked", "a newer table"],
+    ["3.3.27", "info", "no longer supported"],
     ["3.8.0", "not-checked", "a newer table"],
     ["latest", "not-checked", "needs --config"],
   ])("%s gives %s", async (tag, status, text) => {
@@ -198,13 +202,15 @@ describe("version", () => {
   it.each([
     ["3.4.3", "defragmentation can corrupt a member; fixed in 3.4.4", "3.4.45"],
     ["3.4.30", "reads can be stale after the process was paused; fixed in 3.4.42", "3.4.45"],
-    ["3.5.21", "a put in a transaction can bypass authorization; fixed in 3.5.30", "3.5.33"],
-    ["3.6.9", "a put in a transaction can bypass authorization; fixed in 3.6.11", "3.6.14"],
+    ["3.5.21", "a put in a transaction can bypass authorization; fixed in 3.5.30", "3.5.37"],
+    ["3.6.9", "a put in a transaction can bypass authorization; fixed in 3.6.11", "3.6.18"],
+    ["3.7.1", "a snapshot from the leader can vanish in a crash; fixed in 3.7.2", "3.7.5"],
+    ["3.7.3", "a member panics on v2 entries that 3.5 left in its WAL; fixed in 3.7.4", "3.7.5"],
   ])("for %s lists that %s, and advises %s", async (tag, bug, release) => {
     const { evidence, fix, threshold } = (await rulesFor({ "etcd.yaml": manifest([], tag) }))["version"]!;
     expect(evidence).toContain(bug);
     expect(fix).toContain(`Upgrade to ${release} or later`);
-    expect(threshold).toContain("as of 2026-08-20");
+    expect(threshold).toContain("as of 2027-01-05");
   });
 
   it("comes with the flags from a mirror pod, but not from another pod", async () => {

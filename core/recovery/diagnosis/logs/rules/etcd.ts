@@ -75,6 +75,18 @@ const FILES = [
   // The WAL has no metadata. etcd 3.7 then crashes with only a nil pointer.
   message("wal-corrupt", "restarting local member", { with: /"local-member-id": ?"0"/ }),
   message("wal-corrupt", "state.commit 1 is out of range"),
+  // Since 3.5.36, 3.6.17 and 3.7.4.
+  message(
+    "wal-corrupt",
+    [
+      "adjusted commit index is ahead of the last WAL entry",
+      "adjusted commit index 1 exceeds the last WAL entry index",
+    ],
+    {
+      summary:
+        "etcd refuses --force-new-cluster, because the write-ahead log (WAL) ends before the database's last entry. Remove that flag.",
+    },
+  ),
   message("wal-corrupt", ["proto: Record:", "discovery failed: proto:", "etcdmain: proto:"]),
   message("wal-corrupt", ["wal: slice bounds out of range", "wal: conflicting metadata", "wal: snapshot not found"]),
   message("wal-corrupt", ["failed to read WAL", "failed to repair WAL", "read wal error", "WAL error * be repaired"]),
