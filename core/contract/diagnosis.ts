@@ -146,9 +146,11 @@ export interface DoubtfulKey {
 }
 
 export interface SalvageReport {
-  /** one line, which begins with "Exact up to revision N" or "Partial" */
+  /** one line, which begins with "Exact up to revision N", "Complete up to revision N, but not verified" or "Partial" */
   readonly verdict: string;
-  /** Keys, values, revisions, users, roles and leases are those of the cluster at `revision`. */
+  /** Nothing is known to be missing or in doubt up to `revision`. */
+  readonly complete: boolean;
+  /** It is complete, and a checksum or a second copy has confirmed its values, users, roles and leases. */
   readonly exact: boolean;
   readonly revision: number;
   readonly keys: number;

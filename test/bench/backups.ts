@@ -102,7 +102,7 @@ async function measureSalvage(watch: Stopwatch, store: LargeStore, size: string)
   const salvaged = join(watch.directory, "salvaged.db");
   const restoreMs = await timeRestore(watch, store);
   const args = ["salvage", store.dataDirectory, "-o", salvaged, "--json"];
-  const prints = new RegExp(`^(?=.*"exact": true).*"revision": ${store.revision}\\b`, "s");
+  const prints = new RegExp(`^(?=.*"complete": true).*"revision": ${store.revision}\\b`, "s");
   await watch.measure(`salvage, ${size}`, { args, prints }, restoreMs);
   rmSync(salvaged);
 }

@@ -107,7 +107,7 @@ test.skipIf(!newest.installed)(
       "after the restore",
     );
     const inputs = [{ path: member.dataDir }, { path: join(cwd, "it's.db") }];
-    expect(await salvage(inputs, { path: join(cwd, "assumed.db") })).toMatchObject({ exact: false, missing: [] });
+    expect(await salvage(inputs, { path: join(cwd, "assumed.db") })).toMatchObject({ complete: false, missing: [] });
   },
 );
 
@@ -148,7 +148,7 @@ test.skipIf(!hasRealCluster)(
       expect(await backup("extract", "services")).toContain("tier: front");
       const report = await salvage([{ path: member.dataDir }], { path: join(cluster.directory, "salvaged.db") });
       expect(report).toMatchObject({
-        exact: true,
+        complete: true,
         next: [{}, { text: expect.stringContaining(BUMP_FLAGS) as string }, {}],
       });
       rmSync(member.dataDir, { recursive: true });
@@ -163,8 +163,8 @@ test.skipIf(!hasRealCluster)(
     await cluster.restart(async (member) => {
       rmSync(databasePath(member.dataDir));
       const inputs = [{ path: member.dataDir }, { path: join(cluster.directory, "salvaged.db") }];
-      const { exact, warnings, file } = await salvage(inputs, { path: join(cluster.directory, "assumed.db") });
-      expect([exact, warnings[1]]).toEqual([false, expect.stringContaining("used --bump-revision 1000000000,")]);
+      const { complete, warnings, file } = await salvage(inputs, { path: join(cluster.directory, "assumed.db") });
+      expect([complete, warnings[1]]).toEqual([false, expect.stringContaining("used --bump-revision 1000000000,")]);
       rmSync(member.dataDir, { recursive: true });
       await restore(newest, file, member, BUMP_FLAGS.split(" "));
     });

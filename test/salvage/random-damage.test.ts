@@ -42,8 +42,8 @@ interface Salvaged {
 }
 
 const recordings = new Map<object, Promise<Prepared>>();
-const results = { exact: 0, partial: 0, refused: 0, "no risk, and checked": 0 };
-const rollbacks = { exact: 0, partial: 0, refused: 0 };
+const results = { complete: 0, partial: 0, refused: 0, "no risk, and checked": 0 };
+const rollbacks = { complete: 0, partial: 0, refused: 0 };
 
 afterAll(async () => {
   for (const recording of recordings.values()) await (await recording).cluster.end();
@@ -115,9 +115,9 @@ class Trial {
   async checkSalvage(alone: ReadonlyMap<DamagedMember, Salvaged>, hasOneHistory: boolean): Promise<void> {
     const { expect, story } = this;
     const { report } = (await this.salvage(this.inputs, "all.db")) ?? {};
-    results[report === undefined ? "refused" : report.exact ? "exact" : "partial"]++;
+    results[report === undefined ? "refused" : report.complete ? "complete" : "partial"]++;
     // A whole database is enough, however old it is.
-    if (hasOneHistory && !/db: (?!stale$)/m.test(story)) expect(report?.exact, story).toBe(true);
+    if (hasOneHistory && !/db: (?!stale$)/m.test(story)) expect(report?.complete, story).toBe(true);
     if (report === undefined)
       return void (
         hasOneHistory &&
@@ -147,7 +147,8 @@ class Trial {
         one.writes.filter((write) => current.has(write) && !found.has(write)),
         name,
       ).toEqual([]);
-      if (hasOneHistory && one.report.exact) expect(report.revision, name).toBeGreaterThanOrEqual(one.report.revision);
+      if (hasOneHistory && one.report.complete)
+        expect(report.revision, name).toBeGreaterThanOrEqual(one.report.revision);
     }
   }
 
@@ -157,7 +158,7 @@ class Trial {
     const last = Math.max(2, ...incident.members.map(({ withWholeWal }) => withWholeWal?.revision ?? 150));
     const revision = last - random.below(random.below(2) === 0 ? last - 1 : Math.min(last - 1, 20));
     const { report } = (await this.salvage(this.inputs, "earlier.db", revision)) ?? {};
-    rollbacks[report === undefined ? "refused" : report.exact ? "exact" : "partial"]++;
+    rollbacks[report === undefined ? "refused" : report.complete ? "complete" : "partial"]++;
     if (report === undefined) return;
     const { kvs, settings } = await contentOf(report.file);
     const found = this.histories.map((history) => differences(history, report, kvs, settings));

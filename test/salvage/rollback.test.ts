@@ -74,7 +74,7 @@ for (const version of REAL_VERSIONS)
     expect(byTime.revision).toBeLessThanOrEqual(renewals[8]!);
     for (const report of [byRevision, byTime]) {
       const laterRevisions = history.changes.at(-1)!.modRevision - report.revision;
-      expect(report).toMatchObject({ exact: true, missing: [], rollback: { laterRevisions } });
+      expect(report).toMatchObject({ complete: true, missing: [], rollback: { laterRevisions } });
       expect(report.sources[0]).toContain("older.db");
       // The advice is to bump, which the pinned release of 3.4 cannot do.
       const isBumped = report === byTime && version.minor !== "3.4";
@@ -106,7 +106,7 @@ for (const version of REAL_VERSIONS)
     truncateSync(filesOf(join(cwd, "m1"), "wal")[0]!, 1024 * 1024);
     await run("tar", ["-cf", "m1.tar", "m1"], { cwd });
     const archived = await salvage("broken", "m1.tar", "--at", timeOf(8.5), "-o", "archived.db");
-    expect(archived).toMatchObject({ exact: true, revision: byTime.revision });
+    expect(archived).toMatchObject({ complete: true, revision: byTime.revision });
   });
 
 test.each([

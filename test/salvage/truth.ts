@@ -20,7 +20,7 @@ export function differences(
 ): string[] {
   return [
     ...unreportedDifferences(history.changes, kvs, report),
-    ...(report.exact && !hadSettings(history, report.revision, settings) ? ["users, roles or leases"] : []),
+    ...(report.complete && !hadSettings(history, report.revision, settings) ? ["users, roles or leases"] : []),
   ];
 }
 
@@ -52,7 +52,7 @@ function unreportedDifferences(
   const brief = (pair: KeyValue | undefined): string =>
     pair === undefined ? "nothing" : `version ${pair.version} at ${pair.modRevision}`;
   return [...new Set([...lastChanges.keys(), ...found.keys()])]
-    .filter((key) => text(lastChanges.get(key)) !== text(found.get(key)) && (report.exact || !isReported(key)))
+    .filter((key) => text(lastChanges.get(key)) !== text(found.get(key)) && (report.complete || !isReported(key)))
     .map((key) => `${key}: ${brief(found.get(key))}, not ${brief(lastChanges.get(key))}`);
 }
 

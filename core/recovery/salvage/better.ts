@@ -1,15 +1,17 @@
-/** Which of two results is the better: the newer, and among equally new ones, an exact one. */
+/** Which of two results is the better: the newer, and among equally new ones, a complete one. */
 import type { Outcome } from "./replay/run-plan.ts";
 
-type Result = Pick<Outcome, "exact" | "index" | "revision" | "guessedAfter" | "lost">;
+type Result = Pick<Outcome, "complete" | "index" | "revision" | "guessedAfter" | "lost">;
 
 /** @param isSameLog whether their indexes can be compared */
 export function isBetter(outcome: Result, best: Result, isSameLog: boolean): boolean {
-  if (outcome.exact && !best.exact && outcome.index >= best.index) return true;
+  if (outcome.complete && !best.complete && outcome.index >= best.index) return true;
   if (isSameLog && guessesLess(outcome, best)) return true;
   if (isSameLog && guessesLess(best, outcome)) return false;
   return (
-    (outcome.revision - best.revision || Number(outcome.exact) - Number(best.exact) || outcome.index - best.index) > 0
+    (outcome.revision - best.revision ||
+      Number(outcome.complete) - Number(best.complete) ||
+      outcome.index - best.index) > 0
   );
 }
 

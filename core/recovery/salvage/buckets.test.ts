@@ -82,9 +82,9 @@ const DAMAGE: [string, (plan: DirectoryPlan) => Promise<string>][] = [
   ["the page of the users is lost", (plan) => changed(plan, "$filler3", zeroPage)],
 ];
 
-function expectRepaired({ exact, auth, ttls }: Salvaged): void {
+function expectRepaired({ complete, auth, ttls }: Salvaged): void {
   const users = auth.users();
-  expect({ exact, users: users.size, ttls }).toEqual({ exact: true, users: 21, ttls: { 1: 7777, 3: 3600 } });
+  expect({ complete, users: users.size, ttls }).toEqual({ complete: true, users: 21, ttls: { 1: 7777, 3: 3600 } });
   expect(users.get("alice")).toMatchObject({ roles: ["reader"], password: Buffer.from(hashOf("new")) });
   expect(users.get("filler3")!.password.toString()).toBe(hashOf("filler3"));
   expect(auth.roles().get("reader")!.keyPermission).toEqual([perm]);
@@ -107,9 +107,9 @@ describe.each(DAMAGE)("%s", (_, damaged) => {
 describe("without a WAL", () => {
   const whole = { commits: [log] };
 
-  test("one database is exact, and the report says what is not verified", async () => {
-    const { exact, warnings } = await workspace.salvage(whole);
-    expect([exact, ...warnings.map((text) => text.split(":")[0])]).toEqual([
+  test("one database is complete, and the report says what is not verified", async () => {
+    const { complete, warnings } = await workspace.salvage(whole);
+    expect([complete, ...warnings.map((text) => text.split(":")[0])]).toEqual([
       true,
       "The users and roles are not fully verified",
       "The leases are not fully verified",
@@ -119,13 +119,13 @@ describe("without a WAL", () => {
 
   test.each([DAMAGE[5]!, DAMAGE[7]!])("two members outvote a third, and one cannot: %s", async (_, damaged) => {
     const path = await damaged({});
-    expect((await workspace.salvage(path, whole)).exact).toBe(false);
+    expect((await workspace.salvage(path, whole)).complete).toBe(false);
     expectRepaired(await workspace.salvage(path, whole, whole));
   });
 
   test("members may have hashed a password with different salts", async () => {
     const withSalt = (salt: string): DirectoryPlan => ({ commits: [logOf([addUser("a", hashOf(salt)), put("a")])] });
-    expect((await workspace.salvage(withSalt("x"), withSalt("y"))).text).toMatch(/^Exact[^]*not fully verified/);
+    expect((await workspace.salvage(withSalt("x"), withSalt("y"))).text).toMatch(/^Complete[^]*not fully verified/);
   });
 });
 
@@ -149,8 +149,8 @@ test("requests that failed are no sign of damage", async () => {
     { authUserDelete: { name: "root" }, header: RequestHeader.create({ username: "root" }) },
   ]);
   for (const wal of [all, all.slice(1)]) {
-    const { exact, text } = await workspace.salvage({ commits: [all], segments: [wal] });
-    expect([exact, text.includes("Repaired")]).toEqual([true, false]);
+    const { complete, text } = await workspace.salvage({ commits: [all], segments: [wal] });
+    expect([complete, text.includes("Repaired")]).toEqual([true, false]);
   }
 });
 
@@ -167,7 +167,7 @@ test("a changed bit that enables auth or raises its revision does not silently r
     const report = await workspace.salvage(
       await changed(plan, text, (bytes, at) => flip(bytes, at + text.length - 1 + last)),
     );
-    expect(report).toMatchObject({ exact: false, values: { later: "value of later" } });
+    expect(report).toMatchObject({ complete: false, values: { later: "value of later" } });
   }
 });
 
@@ -175,8 +175,11 @@ test("a password that etcd 3.4 logged is compared with its hash", async () => {
   const segments = [logOf([{ authUserAdd: pb.AuthUserAddRequest.create({ name: "a", password: "right" }) }, put("a")])];
   for (const password of ["right", "stale"]) {
     const stored = bcrypt.hashSync(password, 4);
-    const { exact, auth } = await workspace.salvage({ commits: [logOf([addUser("a", stored), put("a")])], segments });
+    const { complete, auth } = await workspace.salvage({
+      commits: [logOf([addUser("a", stored), put("a")])],
+      segments,
+    });
     const hash = auth.users().get("a")!.password.toString();
-    expect([exact, hash === stored, bcrypt.compareSync("right", hash)]).toEqual([true, password === "right", true]);
+    expect([complete, hash === stored, bcrypt.compareSync("right", hash)]).toEqual([true, password === "right", true]);
   }
 });

@@ -47,7 +47,7 @@ class Finder {
 
   constructor(
     private readonly members: readonly Member[],
-    private readonly context: Omit<AuditContext, "peers">,
+    private readonly context: Omit<AuditContext, "peers" | "isConfirmed">,
   ) {}
 
   async treesOf(owner: Owner): Promise<Candidate[]> {
@@ -123,7 +123,16 @@ class Finder {
     const others = this.members.filter(
       (one) => one !== member && (id === undefined || one.wal.scan.metadata?.memberId !== id),
     );
-    return audit(tree, { ...this.context, peers: others.flatMap(({ databases }) => databases[0]?.peerTree ?? []) });
+    const peers = others.flatMap(({ databases: [first] }) => (first?.tree === undefined ? [] : first));
+    const all = this.members.flatMap(({ databases }) => databases);
+    const sealed = new Set(all.flatMap(({ file, digest }) => (digest === "valid" ? file : [])));
+    return audit(tree, {
+      ...this.context,
+      peers: peers.map(({ peerTree }) => peerTree!),
+      // A record that was taken from a peer is equal to itself.
+      isConfirmed: (file, votes) =>
+        sealed.has(file) || votes.some((vote, at) => vote === "equal" && peers[at]!.file !== file),
+    });
   }
 
   private async loosePages(file: PageFile): Promise<LoosePages> {

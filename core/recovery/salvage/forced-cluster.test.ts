@@ -35,7 +35,7 @@ describe("a write that was applied, and then dropped from the WAL", () => {
     ["no database", {}],
   ])("is partial with %s, and is kept because later transactions count it", async (_, plan) => {
     const report = await workspace.salvage({ ...plan, segments });
-    expect(report).toMatchObject({ exact: false, revision: 7, values, lostRevisions: [{ from: 4, to: 7 }] });
+    expect(report).toMatchObject({ complete: false, revision: 7, values, lostRevisions: [{ from: 4, to: 7 }] });
     expect(report.doubtfulKeys.map(({ key }) => key)).toContain("last");
     expect(report.text).toMatch(/--force-new-cluster replaced the entries from 7 on.* has 1 of their 1 writes/);
   });
@@ -46,7 +46,7 @@ describe("a write that was applied, and then dropped from the WAL", () => {
     ["at the end", applied.length],
   ])("is confirmed by the member's database from %s", async (_, index) => {
     expect(await workspace.salvage({ commits: [applied.slice(0, index)], segments })).toMatchObject({
-      exact: true,
+      complete: true,
       revision: 7,
       values,
     });
@@ -55,23 +55,23 @@ describe("a write that was applied, and then dropped from the WAL", () => {
   test("is replayed to repair an earlier record, and the later records confirm it", async () => {
     const path = await workspace.directory({ commits: [applied], segments });
     overwrite(join(path, "member/snap/db"), "value of other", (bytes, at) => (bytes[at]! ^= 1));
-    expect(await workspace.salvage(path)).toMatchObject({ exact: true, revision: 7, values });
+    expect(await workspace.salvage(path)).toMatchObject({ complete: true, revision: 7, values });
   });
 
   test("is not confirmed by another member's database", async () => {
-    expect(await workspace.salvage({ segments }, { commits: [old] })).toMatchObject({ exact: false, values });
+    expect(await workspace.salvage({ segments }, { commits: [old] })).toMatchObject({ complete: false, values });
   });
 
   test.each([
     ["the dropped entry", "value of last"],
     ["the first removal", "\x08\x00\x10\x01\x18\x02"],
-  ])("is not crossed as exact if damage hides %s", async (_, text) => {
+  ])("is not crossed as complete if damage hides %s", async (_, text) => {
     const path = await workspace.directory({ segments: [common, segments[0]!.slice(common.length)] });
     const wal = join(path, "member/wal");
     overwrite(join(wal, readdirSync(wal)[1]!), text, (bytes, at) => (bytes[at + 1]! ^= 4));
-    const { exact, revision } = await workspace.salvage(path);
-    expect({ exact, revision }).toEqual(
-      text === "value of last" ? { exact: false, revision: 6 } : { exact: true, revision: 3 },
+    const { complete, revision } = await workspace.salvage(path);
+    expect({ complete, revision }).toEqual(
+      text === "value of last" ? { complete: false, revision: 6 } : { complete: true, revision: 3 },
     );
   });
 });
@@ -84,7 +84,7 @@ describe("a dropped write that no file decides", () => {
 
   test.each([2, 5])("is named, if the member was forced in term %i", async (term) => {
     const report = await workspace.salvage({ segments: walOf([put("last")], forced(common, later, term)) });
-    expect(report).toMatchObject({ exact: false, doubtfulKeys: [{ key: "d" }, { key: "last", doubt: "missing" }] });
+    expect(report).toMatchObject({ complete: false, doubtfulKeys: [{ key: "d" }, { key: "last", doubt: "missing" }] });
   });
 
   test("is found in a cluster of one, which has no member to remove", async () => {
@@ -103,7 +103,7 @@ describe("a dropped write that no file decides", () => {
     const [grant, log] = [{ leaseGrant: { ID: 1n, TTL: 60 } }, forced(common, later)];
     const commits = [[...extended(common, 2, [grant]), ...log.slice(common.length + 1)]];
     expect(await workspace.salvage({ commits, segments: walOf([grant], log) })).toMatchObject({
-      exact: true,
+      complete: true,
       ttls: { 1: 60 },
     });
   });
@@ -111,7 +111,7 @@ describe("a dropped write that no file decides", () => {
   test("stays out if the database shows that it was not applied", async () => {
     const log = forced(common, later);
     const report = await workspace.salvage({ commits: [log.slice(0, -3)], segments: walOf([put("last")], log) });
-    expect(report).toMatchObject({ exact: true, keys: 6 });
+    expect(report).toMatchObject({ complete: true, keys: 6 });
   });
 
   test("does not exist if nothing was dropped, or if the release first raises the commit index", async () => {
@@ -123,7 +123,7 @@ describe("a dropped write that no file decides", () => {
       segments: [extended(raised, 2, [put("uncommitted")]), forced(raised, later).slice(raised.length)],
       state: { commit: common.length },
     });
-    const hasAll = { exact: true, values: { d: "value of d" } };
+    const hasAll = { complete: true, values: { d: "value of d" } };
     expect(await workspace.salvage(path, { commits: [forced(raised, later).slice(0, 9)] })).toMatchObject(hasAll);
     expect(await workspace.salvage({ segments: [forced(common, later)] })).toMatchObject(hasAll);
     expect(await workspace.salvage({ segments: walOf([put("last")], forced(recent, later), recent) })).toMatchObject(

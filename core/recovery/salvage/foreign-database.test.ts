@@ -16,7 +16,7 @@ test.each<[string, DirectoryPlan]>([
   ["is ahead of the WAL", { ...restored, commits: [old] }],
   ["has another term", { ...restored, commits: [extended(logOf([]), 3, [put("old0")])] }],
   ["has other writes at its index", { restored: true, segments: [logOf(writes("new", 9))], commits: [old] }],
-])("a database from before a restore is not exact beside the restored WAL: it %s", async (_, plan) => {
+])("a database from before a restore is not complete beside the restored WAL: it %s", async (_, plan) => {
   const { text, values } = await workspace.salvage(plan);
   expect(text).toMatch(/^Partial[^]*Affected: new0, new1[^]*probably from before a restore/);
   expect(["old0" in values, "new0" in values]).toEqual([true, false]);
@@ -25,14 +25,14 @@ test.each<[string, DirectoryPlan]>([
 test.each<[string, Entry[]]>([
   ["a start with an empty directory", logOf(writes("new", 2))],
   ["a forced new cluster", extended(old.slice(0, 4), 3, writes("new", 2))],
-])("a database that was copied back after %s is not exact either", async (_, wal) => {
+])("a database that was copied back after %s is not complete either", async (_, wal) => {
   const { text } = await workspace.salvage({ commits: [old], segments: [wal] });
   expect(text).toMatch(/^Partial: 6 keys[^]*Left out 2 later writes.*Affected: new0, new1/);
 });
 
-test("a database stays exact beside an older copy of its WAL, whose writes it has compacted", async () => {
+test("a database stays complete beside an older copy of its WAL, whose writes it has compacted", async () => {
   const log = logOf([put("a", "1"), put("a", "2"), put("a", "3"), put("b"), compact(5)]);
-  expect((await workspace.salvage({ commits: [log], segments: [log.slice(0, 4)] })).exact).toBe(true);
+  expect((await workspace.salvage({ commits: [log], segments: [log.slice(0, 4)] })).complete).toBe(true);
 });
 
 test("a database from before a restore gives way to the restored snapshot", async () => {
@@ -43,5 +43,5 @@ test("a database from before a restore gives way to the restored snapshot", asyn
 
 test("the database that the restore wrote is continued by the WAL", async () => {
   const commits = [old.map((entry) => ({ ...entry, term: 1, index: 1 }))];
-  expect(await workspace.salvage({ ...restored, commits })).toMatchObject({ exact: true, keys: 8 });
+  expect(await workspace.salvage({ ...restored, commits })).toMatchObject({ complete: true, keys: 8 });
 });

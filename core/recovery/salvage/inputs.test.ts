@@ -66,17 +66,17 @@ describe("the lost revisions of a compacted database", () => {
 
   test("are taken from an older snapshot, as doubtful keys", async () => {
     expect((await salvaged(member([]))).keys).toBe(39);
-    const { exact, keys, doubtfulKeys, text } = await salvaged(member([]), older());
-    expect([exact, keys]).toEqual([false, 43]);
+    const { complete, keys, doubtfulKeys, text } = await salvaged(member([]), older());
+    expect([complete, keys]).toEqual([false, 43]);
     expect(doubtfulKeys).toMatchObject(["k10", "k11", "k8", "k9"].map((key) => ({ key, doubt: "back-from-deletion" })));
     expect(text).toContain("Took the last known state of 4 keys from");
   });
 
-  test("are exact with a snapshot that reaches the compacted revision", async () => {
+  test("are complete with a snapshot that reaches the compacted revision", async () => {
     const snapshot = directory({ commits: [extended(log, 2, [remove("k9"), put("later")])] });
-    const { exact, live, file } = await salvaged(member([remove("k9")]), snapshot);
-    expect([exact, live.length, live.includes("k9")]).toEqual([true, 42, false]);
-    expect((await salvaged(file)).exact).toBe(true);
+    const { complete, live, file } = await salvaged(member([remove("k9")]), snapshot);
+    expect([complete, live.length, live.includes("k9")]).toEqual([true, 42, false]);
+    expect((await salvaged(file)).complete).toBe(true);
   });
 
   const deletion = pb.RequestOp.create({ requestDeleteRange: remove("k9").deleteRange! });
@@ -161,14 +161,14 @@ describe("a partial snapshot", () => {
       expect.stringContaining("partial result of a salvage"),
     ]);
     const again = await salvaged(copy);
-    expect(again).toMatchObject({ exact: false, lostRevisions, keys: 36 });
+    expect(again).toMatchObject({ complete: false, lostRevisions, keys: 36 });
     expect(again.warnings[0]).toContain("is the partial result of an earlier salvage");
   });
 
   test("gives way to an intact member, and is completed from a damaged one", async () => {
     const { file } = await partial();
-    expect(await salvaged(file, directory({ commits: [compacted] }))).toMatchObject({ exact: true, keys: 40 });
-    expect(await salvaged(file, directory({ commits: [compacted] }, 24))).toMatchObject({ exact: false, keys: 40 });
+    expect(await salvaged(file, directory({ commits: [compacted] }))).toMatchObject({ complete: true, keys: 40 });
+    expect(await salvaged(file, directory({ commits: [compacted] }, 24))).toMatchObject({ complete: false, keys: 40 });
   });
 
   test.each([
@@ -178,11 +178,11 @@ describe("a partial snapshot", () => {
   ])("stays partial if %s in its mark becomes %s", async (before, after, message) => {
     const { file } = await partial();
     overwrite(file, before, (bytes, at) => bytes.write(after, at));
-    const { exact, lostRevisions, text } = await salvaged(file);
-    expect([exact, lostRevisions, text]).toEqual([false, [{ from: 1 }], expect.stringContaining(message)]);
+    const { complete, lostRevisions, text } = await salvaged(file);
+    expect([complete, lostRevisions, text]).toEqual([false, [{ from: 1 }], expect.stringContaining(message)]);
   });
 
-  test("differs from an exact one, which has nothing after its last page but the digest", async () => {
+  test("differs from a complete result, which has nothing after its last page but the digest", async () => {
     const { database } = await backups.open((await salvaged(directory({ commits: [log] }))).file);
     expect([database.partial, database.fileBytes - database.bytes]).toEqual([undefined, 32]);
   });
@@ -236,7 +236,7 @@ describe("files beside the data", () => {
       expect(next[0]!.text).toContain("To use an unread WAL file");
       if (at > 0) continue;
       renameSync(broken, broken.replace(/\.broken$/, ""));
-      expect(await salvaged(path)).toMatchObject({ exact: true, keys: 18, unusedFiles: [] });
+      expect(await salvaged(path)).toMatchObject({ complete: true, keys: 18, unusedFiles: [] });
     }
   });
 });

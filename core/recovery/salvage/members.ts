@@ -1,6 +1,6 @@
 /** Reads what each member has: its WAL, and the current tree of its database. */
 import { goError } from "../../base/platform/errno-text.ts";
-import { BackupError, type MemberFiles, PageFile, type Task } from "../etcd-files/index.ts";
+import { BackupError, type Digest, digestOf, type MemberFiles, PageFile, type Task } from "../etcd-files/index.ts";
 import { scanWal, WalReader } from "../data-directory/index.ts";
 import { readTree, type Tree } from "./database/tree.ts";
 
@@ -9,6 +9,8 @@ export interface MemberDatabase {
   readonly name: string;
   readonly path: string;
   readonly file: PageFile;
+  /** Only a snapshot has a digest. */
+  readonly digest: Digest["status"];
   /** undefined if the list of buckets is lost */
   readonly tree: Tree | undefined;
   /** The same tree with its own page buffer, to be read side by side with another. */
@@ -76,6 +78,7 @@ async function readDatabase(
     name,
     path,
     file,
+    digest: (await digestOf(file, task)).status,
     tree,
     get peerTree(): Tree | undefined {
       return tree && { ...tree, slices: tree.slices.map((slice) => ({ ...slice, file: second })) };

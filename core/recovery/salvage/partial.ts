@@ -5,9 +5,12 @@ import type { Member } from "./members.ts";
 import { type Ranges, union } from "./ranges.ts";
 import type { Outcome } from "./replay/run-plan.ts";
 
-/** @returns undefined for an exact result */
-export function markFor({ keys }: Outcome, { exact, lostRevisions, warnings }: SalvageReport): PartialMark | undefined {
-  return exact ? undefined : { lostRevisions, doubtfulKeys: [...keys], warnings };
+/** @returns undefined for a complete result */
+export function markFor(
+  { keys }: Outcome,
+  { complete, lostRevisions, warnings }: SalvageReport,
+): PartialMark | undefined {
+  return complete ? undefined : { lostRevisions, doubtfulKeys: [...keys], warnings };
 }
 
 export function markOf(member: Member | undefined): PartialMark | undefined {
@@ -20,7 +23,7 @@ export function withEarlierDoubts(outcome: Outcome): Outcome {
   const mark = markOf(outcome.plan.base?.member);
   if (mark === undefined) return outcome;
   const lost = union([...outcome.lost, ...mark.lostRevisions.map(({ from, to = Infinity }) => ({ from, to }))]);
-  return { ...outcome, exact: false, lost, keys: new Map([...outcome.keys, ...mark.doubtfulKeys]) };
+  return { ...outcome, complete: false, lost, keys: new Map([...outcome.keys, ...mark.doubtfulKeys]) };
 }
 
 /** A wrong guess adds a revision, so the cluster's own writes with these numbers may come after the last entry. */

@@ -97,8 +97,8 @@ test.each(ROWS)("the plans for $given", async ({ files, changed, plans }) => {
 test("a change of roles does not hide that the records end long before the database's index", async () => {
   const withRole = extended(log, 2, [{ authRoleAdd: { name: "reader" } }]);
   const segments = [withRole.slice(11)];
-  expect(await workspace.salvage({ commits: [withRole], segments })).toMatchObject({ exact: true, keys: 18 });
+  expect(await workspace.salvage({ commits: [withRole], segments })).toMatchObject({ complete: true, keys: 18 });
   // As if the root page of the keys were stale.
   const stale = [...entries(1, 10), withRole.at(-1)!];
-  expect(await workspace.salvage({ commits: [stale], segments })).toMatchObject({ exact: false, keys: 8 });
+  expect(await workspace.salvage({ commits: [stale], segments })).toMatchObject({ complete: false, keys: 8 });
 });

@@ -104,7 +104,7 @@ function mayDescendFrom(database: Tree, snapshot: Tree): boolean {
   return true;
 }
 
-/** Those that can be exact come first, and among them those that reach furthest. */
+/** Those that can be complete come first, and among them those that reach furthest. */
 export function ranked(plans: readonly Plan[]): Plan[] {
   return plans
     .map((plan) => ({ plan, damage: damageOf(plan) }))
@@ -112,7 +112,7 @@ export function ranked(plans: readonly Plan[]): Plan[] {
     .map(({ plan }) => plan);
 }
 
-/** Roughly how many revisions a plan leaves in doubt; 0 if it can be exact. */
+/** Roughly how many revisions a plan leaves in doubt; 0 if it can be complete. */
 export function damageOf({ flaws, base, start }: Plan): number {
   const revisions = flaws.reduce((sum, { from, to }) => sum + Math.max(1, Math.min(to, start.revision) - from + 1), 0);
   return revisions + (base?.tree.buckets.damaged.size ?? 0);

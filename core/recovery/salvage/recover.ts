@@ -1,4 +1,4 @@
-/** Makes the best database that some members' files allow: the newest, and among equally new ones, an exact one. */
+/** Makes the best database that some members' files allow: the newest, and among equally new ones, a complete one. */
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { BackupError, type MemberFiles, type Task } from "../etcd-files/index.ts";
@@ -63,7 +63,7 @@ async function recoverAll(read: readonly Member[], directory: string, options: R
   }
   const { best, members, mismatch } = await runMembers(read, directory, options);
   if (best === undefined) throw nothingLeft(members, mismatch);
-  if (best.exact || members.length === 1) return { ...best, members, mismatch, contributions: [] };
+  if (best.complete || members.length === 1) return { ...best, members, mismatch, contributions: [] };
   const alone = async (member: Member): Promise<Outcome | undefined> =>
     (await runMembers([read[members.indexOf(member)]!], await mkdtemp(join(directory, "alone-")), options)).best;
   const { outcome, contributions } = await mergeInputs(best, members, alone, options);
@@ -107,7 +107,7 @@ async function historyOf(members: readonly Member[], task: Task): Promise<Histor
   return { members, log, candidates: await findCandidates(members, log, task) };
 }
 
-/** A snapshot is assumed to be the restored one only if the restored members' own files give no exact result. */
+/** A snapshot is assumed to be the restored one only if the restored members' own files give no complete result. */
 async function runHistories(
   histories: readonly History[],
   directory: string,
@@ -118,7 +118,7 @@ async function runHistories(
     directory,
     options,
   );
-  if (known.best?.exact === true && known.best.plan.base?.member.restore !== "before") return known;
+  if (known.best?.complete === true && known.best.plan.base?.member.restore !== "before") return known;
   const assumed = await runBest(restorePlansOf(histories), directory, options);
   const isUsed = assumed.best !== undefined && assumed.best.revision >= (known.best?.revision ?? 0);
   return { best: isUsed ? assumed.best : known.best, mismatch: known.mismatch || assumed.mismatch };
@@ -154,13 +154,18 @@ async function runBest(
 function canImprove({ base, reach }: Plan, damage: number, best: Outcome): boolean {
   // The older meta page lacks only the last commit, which is not worth a partial result.
   const isLastCommit = best.plan.base?.meta === "older" && best.plan.base.database === base?.database;
-  if (best.exact && damage > 0 && isLastCommit && reach <= Math.max(best.plan.reach, base.tree.metadata.appliedIndex))
+  if (
+    best.complete &&
+    damage > 0 &&
+    isLastCommit &&
+    reach <= Math.max(best.plan.reach, base.tree.metadata.appliedIndex)
+  )
     return false;
   if (reach > best.plan.reach || (base !== undefined && revisionOf(base.tree) > best.revision)) return true;
   // Another database may have the key about which the best plan had to guess.
   if (best.guessedAfter !== undefined && reach >= best.index) return true;
-  // The best plan has stopped at an entry before a database's index, or has turned out not to be exact.
-  return (base?.tree.index ?? 0) > best.index || (damage === 0 && !best.exact && reach >= best.index);
+  // The best plan has stopped at an entry before a database's index, or has turned out not to be complete.
+  return (base?.tree.index ?? 0) > best.index || (damage === 0 && !best.complete && reach >= best.index);
 }
 
 function nothingLeft(members: readonly Member[], mismatch: string): BackupError {

@@ -32,25 +32,25 @@ describe("a transaction that reads a future revision", () => {
     ],
     ["a client has read a later key at the replay's revision", [refused, ...later, update("c", 4, "new")]],
   ])("is certain if %s", async (_, requests) => {
-    expect(await workspace.salvage({ segments: [logOf(requests)] })).toMatchObject({ exact: true, warnings: [] });
+    expect(await workspace.salvage({ segments: [logOf(requests)] })).toMatchObject({ complete: true, warnings: [] });
   });
 
   test("is certain if the database has applied it, and has no revision for it", async () => {
     const log = logOf([put("a"), refused]);
-    expect(await workspace.salvage({ commits: [log], segments: [log] })).toMatchObject({ exact: true, keys: 1 });
+    expect(await workspace.salvage({ commits: [log], segments: [log] })).toMatchObject({ complete: true, keys: 1 });
   });
 
   test.each<[string, Request[]]>([
     ["a revision that the replay lacks", [put("c"), update("c", 3, "new")]],
     ["a revision that the key's previous write may have had", [put("c", "1"), put("c", "2"), update("c", 3, "new")]],
   ])("stays a guess if a client expects %s", async (_, requests) => {
-    expect((await workspace.salvage({ segments: [logOf([refused, ...requests])] })).exact).toBe(false);
+    expect((await workspace.salvage({ segments: [logOf([refused, ...requests])] })).complete).toBe(false);
   });
 });
 
 test("a transaction that expects a revision that the cluster never had is an ordinary conflict", async () => {
   const segments = [logOf([put("a", "old"), update("a", 900, "new"), put("b")])];
-  expect(await workspace.salvage({ segments })).toMatchObject({ exact: true, values: { a: "old" } });
+  expect(await workspace.salvage({ segments })).toMatchObject({ complete: true, values: { a: "old" } });
 });
 
 describe("a permission with an empty key", () => {
@@ -58,22 +58,22 @@ describe("a permission with an empty key", () => {
   const grants = [{ authRoleAdd: { name: "all" } }, { authRoleGrantPermission: { name: "all", perm } }];
 
   test.each([
-    { minor: 4, permissions: 1, exact: false },
-    { minor: 5, permissions: 0, exact: false },
-    { minor: 6, permissions: 0, exact: true },
-  ])("is replayed as etcd 3.$minor most likely did", async ({ minor, permissions, exact }) => {
+    { minor: 4, permissions: 1, complete: false },
+    { minor: 5, permissions: 0, complete: false },
+    { minor: 6, permissions: 0, complete: true },
+  ])("is replayed as etcd 3.$minor most likely did", async ({ minor, permissions, complete }) => {
     const report = await workspace.salvage({ segments: [logOf([version(minor), ...grants])] });
     expect(report.auth.roles().get("all")!.keyPermission).toHaveLength(permissions);
-    expect([report.exact, report.text.includes("(entry 5): it grants a permission")]).toEqual([exact, !exact]);
+    expect([report.complete, report.text.includes("(entry 5): it grants a permission")]).toEqual([complete, !complete]);
   });
 
   test.each([
     { applied: 4, permissions: 1 },
     { applied: 6, permissions: 0 },
-  ])("is exact if a database shows the result: $permissions", async ({ applied, permissions }) => {
+  ])("is complete if a database shows the result: $permissions", async ({ applied, permissions }) => {
     const logWith = (minor: number): ReturnType<typeof logOf> =>
       logOf([version(minor), ...grants, version(4), put("a")]);
-    const { exact, auth } = await workspace.salvage({ commits: [logWith(applied)], segments: [logWith(4)] });
-    expect([exact, auth.roles().get("all")!.keyPermission.length]).toEqual([true, permissions]);
+    const { complete, auth } = await workspace.salvage({ commits: [logWith(applied)], segments: [logWith(4)] });
+    expect([complete, auth.roles().get("all")!.keyPermission.length]).toEqual([true, permissions]);
   });
 });

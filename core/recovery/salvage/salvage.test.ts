@@ -88,7 +88,7 @@ describe("the WAL", () => {
   test("is replayed across segments, on a stale database or on none", async () => {
     for (const plan of [{ commits: [log.slice(0, 8)] }, {}])
       expect(await salvaged({ ...plan, segments })).toMatchObject({
-        exact: true,
+        complete: true,
         revision: 41,
         keys: 40,
         missing: [],
@@ -112,8 +112,8 @@ describe("the WAL", () => {
     const { damage, runs } = await scanWal(new Map(segmentsOf(a)));
     expect(damage).toMatchObject([{ kind: "corrupt", resumed: true, before: { last: { index: 22 } } }]);
     expect(runs.map(({ first }) => first)).toEqual([1, 24]);
-    expect(await salvaged(a)).toMatchObject({ exact: true, keys: 20 });
-    expect(await salvaged(a, b)).toMatchObject({ exact: true, keys: 40 });
+    expect(await salvaged(a)).toMatchObject({ complete: true, keys: 20 });
+    expect(await salvaged(a, b)).toMatchObject({ complete: true, keys: 40 });
   });
 
   test("is not enough by itself if the cluster had data before it", async () => {
@@ -131,7 +131,7 @@ describe("the WAL", () => {
 
   test("continues a snapshot that is given beside it", async () => {
     const snapshot = (await salvaged({ segments: [log.slice(0, 20)] })).file;
-    expect(await salvaged({ segments: [log.slice(9)] }, snapshot)).toMatchObject({ exact: true, keys: 40 });
+    expect(await salvaged({ segments: [log.slice(9)] }, snapshot)).toMatchObject({ complete: true, keys: 40 });
   });
 
   test("is not applied to the database of another cluster", async () => {
@@ -154,7 +154,7 @@ describe("a WAL that begins after a restore", () => {
   const restored = { segments: [later], restored: true };
   const old = { commits: [logOf(puts(40), 3)] };
 
-  test("is not exact if etcd has replayed it on an empty database", async () => {
+  test("is not complete if etcd has replayed it on an empty database", async () => {
     expect((await salvaged({ ...restored, commits: [later] })).text).toMatch(
       /^Partial: 2 keys[^]*add the snapshot that was restored/,
     );
@@ -163,7 +163,7 @@ describe("a WAL that begins after a restore", () => {
   test("is replayed on a snapshot, with the new members, and the assumptions are named", async () => {
     for (const plan of [{ state: { commit: 1 } }, { commits: [later] }]) {
       const report = await salvaged({ ...restored, ...plan }, old);
-      expect(report).toMatchObject({ exact: false, keys: 41, revision: 44, missing: [] });
+      expect(report).toMatchObject({ complete: false, keys: 41, revision: 44, missing: [] });
       expect(report.warnings.join()).toMatch(/^Assumed that .* is the snapshot.*did not use --bump-revision/);
     }
   });
@@ -171,7 +171,7 @@ describe("a WAL that begins after a restore", () => {
   test.each([0, 5, 1_000_000_000])("keeps Kubernetes' transactions after a bump of %i", async (bump) => {
     const writes = [update("k0", 2, "first"), update("k0", 42 + bump, "second"), update("k0", 42 + bump, "conflict")];
     const report = await salvaged({ restored: true, segments: [logOf(writes)] }, old);
-    expect(report).toMatchObject({ exact: false, revision: 43 + bump, values: { k0: "second" } });
+    expect(report).toMatchObject({ complete: false, revision: 43 + bump, values: { k0: "second" } });
     expect(report.text.includes(`used --bump-revision ${bump},`)).toBe(bump > 0);
   });
 
@@ -183,7 +183,7 @@ describe("a WAL that begins after a restore", () => {
     ]);
   });
 
-  test("is exact with its database or a later snapshot, and lacks no entry from before the restore", async () => {
+  test("is complete with its database or a later snapshot, and lacks no entry from before the restore", async () => {
     const assumed = await backups.open((await salvaged(restored, old)).file);
     // A snapshot of the running cluster has only the database's pages, and so no mark of a partial salvage.
     const file = backups.file(readFileSync(assumed.input.databasePath).subarray(0, assumed.database.bytes));
@@ -193,7 +193,7 @@ describe("a WAL that begins after a restore", () => {
       [path, old],
       [restored, file],
     ])
-      expect(await salvaged(...inputs)).toMatchObject({ exact: true, keys: 41, missing: [] });
+      expect(await salvaged(...inputs)).toMatchObject({ complete: true, keys: 41, missing: [] });
   });
 });
 
@@ -253,15 +253,15 @@ describe("members", () => {
     const [a, b] = [await directory({ commits: [log] }), await directory({ commits: [log] })];
     overwrite(databaseOf(a), "<10>", zeroPage);
     overwrite(databaseOf(b), "<25>", zeroPage);
-    expect(await salvaged(a, b)).toMatchObject({ exact: true, keys: 40 });
+    expect(await salvaged(a, b)).toMatchObject({ complete: true, keys: 40 });
   });
 
   test("outvote a changed value, and two of them cannot", async () => {
     const path = await directory({ commits: [log] });
     overwrite(databaseOf(path), "<10>", flip);
     expect((await salvaged(path, { commits: [log] })).doubtfulKeys).toMatchObject([{ key: "k10", doubt: "altered" }]);
-    const { exact, values } = await salvaged(path, { commits: [log] }, { commits: [log] });
-    expect([exact, values["k10"]!.slice(0, 4)]).toEqual([true, "<10>"]);
+    const { complete, values } = await salvaged(path, { commits: [log] }, { commits: [log] });
+    expect([complete, values["k10"]!.slice(0, 4)]).toEqual([true, "<10>"]);
   });
 });
 
@@ -270,41 +270,41 @@ describe("a database", () => {
     const path = await directory({ commits: [log] });
     overwrite(databaseOf(path), "<10>", zeroPage);
     const report = await salvaged(databaseOf(path));
-    expect(report).toMatchObject({ exact: false, keys: 36, lostRevisions: [{ from: 10, to: 13 }] });
+    expect(report).toMatchObject({ complete: false, keys: 36, lostRevisions: [{ from: 10, to: 13 }] });
     expect(report.text).toMatch(/^Partial: [^]*written or deleted at revisions 10 to 13 may be missing/);
   });
 
   test.each([zeroPage, flip])("is repaired from a purged WAL: %o", async (change) => {
     const path = await directory({ commits: [log], segments: [log.slice(9)] });
     overwrite(databaseOf(path), "<20>", change);
-    const { exact, values } = await salvaged(path);
-    expect([exact, values["k20"]!.slice(0, 4)]).toEqual([true, "<20>"]);
+    const { complete, values } = await salvaged(path);
+    expect([complete, values["k20"]!.slice(0, 4)]).toEqual([true, "<20>"]);
   });
 
   test("whose index is ahead of its records gets the writes between them", async () => {
     const commits = [[...log.slice(0, 20), { ...log[24]!, data: undefined }]];
-    expect(await salvaged({ commits, segments: [log.slice(9)] })).toMatchObject({ exact: true, keys: 40 });
+    expect(await salvaged({ commits, segments: [log.slice(9)] })).toMatchObject({ complete: true, keys: 40 });
   });
 
   test("whose records are ahead of its index does not get those writes a second time", async () => {
     const all = extended(log.slice(0, 20), 2, [{ authRoleAdd: { name: "a" } }, put("x"), put("y"), put("z")]);
     const commits = [[...all.slice(0, 23), { ...all[20]!, data: undefined }]];
-    expect(await salvaged({ commits, segments: [all.slice(9)] })).toMatchObject({ exact: true, revision: 22 });
+    expect(await salvaged({ commits, segments: [all.slice(9)] })).toMatchObject({ complete: true, revision: 22 });
   });
 
   test("falls back to its older meta page", async () => {
     const path = await directory({ commits: [log.slice(0, 30), log.slice(30)] });
     overwrite(databaseOf(path), "<33>", zeroPage);
     const { text } = await salvaged(databaseOf(path));
-    expect(text).toMatch(/^Exact up to revision 29: [^]*older meta page[^]*reached revision 41/);
+    expect(text).toMatch(/^Complete up to revision 29, but not verified: [^]*older meta page[^]*reached revision 41/);
   });
 
-  test("is exact if only its unused end is cut off", async () => {
+  test("is complete if only its unused end is cut off", async () => {
     const bytes = readFileSync(databaseOf(await directory({ commits: [log] })));
-    expect((await salvaged(backups.file(Buffer.concat([bytes, Buffer.alloc(1_000_001)])))).exact).toBe(true);
+    expect((await salvaged(backups.file(Buffer.concat([bytes, Buffer.alloc(1_000_001)])))).complete).toBe(true);
   });
 
-  test("is not exact if a stale root page ends before the compacted revision", async () => {
+  test("is not complete if a stale root page ends before the compacted revision", async () => {
     const path = databaseOf(await directory({ commits: [log, extended(log, 2, [compact(41)]).slice(-1)] }));
     const [file, bytes] = [new PageFile(path), readFileSync(path)];
     const { page } = bucketRoots(new TreeWalk(file), file.meta!.root).get("key") as { page: number };
@@ -312,12 +312,12 @@ describe("a database", () => {
     const leaf = Math.floor(bytes.indexOf("<0>") / PAGE) * PAGE;
     // All but the page's ID.
     bytes.copy(bytes, page * PAGE + 8, leaf + 8, leaf + PAGE);
-    expect(await salvaged(backups.file(bytes))).toMatchObject({ exact: false, keys: 40 });
+    expect(await salvaged(backups.file(bytes))).toMatchObject({ complete: false, keys: 40 });
   });
 
   test("is found without its meta pages", async () => {
     const bytes = readFileSync(databaseOf(await directory({ commits: [log] }))).fill(0, 0, 2 * PAGE);
-    expect(await salvaged(backups.file(bytes))).toMatchObject({ exact: true, keys: 40 });
+    expect(await salvaged(backups.file(bytes))).toMatchObject({ complete: true, keys: 40 });
     await expect(salvaged(backups.file("some text"))).rejects.toThrow("no readable record");
   });
 
@@ -326,10 +326,10 @@ describe("a database", () => {
     const path = await directory({
       commits: [logOf([put("/registry/configmaps/shop/big", value), put("zeros", Buffer.alloc(9000))])],
     });
-    expect((await salvaged(path)).exact).toBe(true);
+    expect((await salvaged(path)).complete).toBe(true);
     overwrite(databaseOf(path), "<middle>", zeroPage);
     expect(await salvaged(path)).toMatchObject({
-      exact: false,
+      complete: false,
       doubtfulKeys: [{ object: "configmaps shop/big", doubt: "altered" }],
     });
   });
@@ -337,7 +337,7 @@ describe("a database", () => {
   test.each(["plain", "encrypted", "plain-etcd34", "kubeadm-etcd35"] as const)(
     "of a real cluster shows no false damage: %s",
     async (name) => {
-      expect(await salvaged(backups.fixture(name))).toMatchObject({ exact: true, doubtfulKeys: [] });
+      expect(await salvaged(backups.fixture(name))).toMatchObject({ complete: true, doubtfulKeys: [] });
     },
   );
 
@@ -360,7 +360,7 @@ describe("alarms", () => {
     const all = extended(log, 2, [alarm(NOSPACE), put("refused"), alarm(NOSPACE, false), put("b"), alarm(NOSPACE)]);
     for (const applied of [40, 44, 45, 47]) {
       const { text } = await salvaged({ commits: [all.slice(0, applied)], segments: [all.slice(9)] });
-      expect(text).toMatch(/^Exact up to revision 42: 41 keys[^]*Cleared the NOSPACE alarm/);
+      expect(text).toMatch(/^Complete up to revision 42, but not verified: 41 keys[^]*Cleared the NOSPACE alarm/);
     }
   });
 
@@ -368,12 +368,12 @@ describe("alarms", () => {
     const requestTxn = pb.TxnRequest.create({ success: [putOp(put("nested").put!)] });
     const txn = pb.TxnRequest.create({ success: [pb.RequestOp.create({ requestTxn })] });
     expect(await salvaged({ segments: [logOf([alarm(NOSPACE), { txn }])] })).toMatchObject({
-      exact: false,
+      complete: false,
       doubtfulKeys: [{ key: "nested", doubt: "missing" }],
     });
   });
 
-  test("keep a corrupt member's database from being called exact", async () => {
+  test("keep a corrupt member's database from being called complete", async () => {
     expect((await salvaged({ commits: [extended(log, 2, [alarm(CORRUPT)])] })).text).toMatch(
       /^Partial[^]*A CORRUPT alarm/,
     );

@@ -7,7 +7,7 @@ export const salvage: CommandDefinition = {
   synopsis: "DIRECTORY... -o FILE",
   summary: "Make a snapshot from damaged data directories, or of a past time",
   description: `Takes the data directories of one cluster's stopped members, archives of them, or a database file, and changes none.
-The first line says whether the snapshot is exact or partial. Exits with 0 if it was written, with 1 if not, and with 2
+The first line says whether the snapshot is exact, complete but not verified, or partial. Exits with 0 if it was written, with 1 if not, and with 2
 for wrong usage.
 With --revision or --at, it writes the snapshot of an earlier moment. Add an older snapshot that the WAL reaches back to.`,
   operands: { min: 1, max: Infinity, expected: "at least one DIRECTORY", complete: ["files"] },

@@ -82,7 +82,7 @@ describe("a database without its meta pages", () => {
   test("is salvaged together with its own history", async () => {
     const paths = await restored([40, 40, 40]);
     zeroMetaPages(paths[2]!);
-    expect(await workspace.salvage(...paths)).toMatchObject({ exact: true, keys: 48 });
+    expect(await workspace.salvage(...paths)).toMatchObject({ complete: true, keys: 48 });
   });
 });
 

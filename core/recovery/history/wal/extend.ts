@@ -60,7 +60,7 @@ class Extension {
   async addLastWrites(): Promise<boolean> {
     const { source, options } = this;
     const { database, input } = source;
-    if (source.salvage !== undefined || !this.hasWal) return source.salvage?.exact ?? true;
+    if (source.salvage !== undefined || !this.hasWal) return source.salvage?.complete ?? true;
     const isDamaged = database.damage.length > 0;
     let isSuspect = !isDamaged && !(await isConsistent(database, options));
     if (!isDamaged && !isSuspect) {
@@ -80,7 +80,7 @@ class Extension {
     this.scanned = undefined;
     this.certainUntil = salvaged.salvage.certainUntil;
     this.opened.push({ close: () => closeSource(salvaged) });
-    return salvaged.salvage.exact;
+    return salvaged.salvage.complete;
   }
 
   async addEarlier(isWhole: boolean, older: BackupSource | undefined): Promise<Reach> {

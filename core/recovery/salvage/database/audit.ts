@@ -7,7 +7,7 @@ import { ALL_REVISIONS, complement, FIRST_WRITE, only, type Ranges, union, withi
 import { endsLeafInOverflow, fillsPage, looksDamaged } from "./damaged-values.ts";
 import { HistoryCheck } from "./history-check.ts";
 import { type Anchor, LogCheck, type RecordName } from "./log-check.ts";
-import { PeerCheck } from "./peer-check.ts";
+import { type Comparison, PeerCheck } from "./peer-check.ts";
 import { type LeafRecord, recordsOf, type Slice } from "./slices.ts";
 import { lastRecordOf, type Tree } from "./tree.ts";
 
@@ -19,8 +19,8 @@ export interface AuditedTree extends Tree {
   readonly obsolete: readonly RecordName[];
   /** as in `HistoryCheck` */
   readonly breaks: ReadonlyMap<string, readonly number[]>;
-  /** the number of values that neither the log nor another member has */
-  readonly unverified: number;
+  /** the revision of each value that no checksum and no second copy confirms */
+  readonly unverified: readonly number[];
 }
 
 export interface AuditContext {
@@ -28,6 +28,8 @@ export interface AuditContext {
   readonly puts: LoggedPuts;
   /** of the other members; each must read its file through a PageFile of its own */
   readonly peers: readonly Tree[];
+  /** Whether a file's digest confirms its records, or a peer other than that file has the same record. */
+  readonly isConfirmed?: (file: Slice["file"], votes: readonly Comparison[]) => boolean;
   readonly task: Task;
 }
 
@@ -50,12 +52,14 @@ class Checks {
   private readonly obsolete: RecordName[] = [];
   /** the unverified values that a stale page could have changed unnoticed */
   private readonly large: RecordName[] = [];
-  private unverified = 0;
+  private readonly unverified: number[] = [];
+  private readonly isConfirmed: AuditContext["isConfirmed"];
 
   constructor(
     private readonly tree: Tree,
-    { log, puts, peers }: AuditContext,
+    { log, puts, peers, isConfirmed }: AuditContext,
   ) {
+    this.isConfirmed = isConfirmed;
     this.history = new HistoryCheck(tree);
     this.log = new LogCheck(log, puts, tree.index);
     this.peers = peers.map((peer) => new PeerCheck(tree, peer));
@@ -70,8 +74,8 @@ class Checks {
     const [isLogged, isShared] = [!deleted && this.log.add(record), votes.includes("equal")];
     if (!deleted && revision <= this.tree.compacted && (slice.loose || (votes.includes("absent") && !isShared)))
       this.obsolete.push(name());
+    if (!deleted && !isLogged && this.isConfirmed?.(slice.file, votes) !== true) this.unverified.push(revision);
     if (isLogged || isShared) return;
-    if (!deleted) this.unverified++;
     if (votes.includes("different") || votes.includes("other-key") || looksDamaged(record)) this.altered.push(name());
     // Without the tree above a leaf, nothing shows whether pages there are stale.
     else if (fillsPage(record, slice.file.pageSize)) (slice.loose ? this.altered : this.large).push(name());

@@ -1,5 +1,5 @@
 /** Signs that a part of a value did not reach the disk. bbolt has no checksums, so its page still looks valid. */
-import { encodingOf } from "../../etcd-files/index.ts";
+import { encodingOf, isKubernetesEncoding } from "../../etcd-files/index.ts";
 import { endOf, type LeafRecord } from "./slices.ts";
 
 const SECTOR_BYTES = 512;
@@ -24,7 +24,7 @@ function hasZeroedSector({ page, at, pair }: LeafRecord): boolean {
   for (let sector = start - (start % SECTOR_BYTES) + SECTOR_BYTES; sector < end; sector += SECTOR_BYTES) {
     if (data[sector] !== 0 || !isZero(data.subarray(sector, sector + SECTOR_BYTES))) continue;
     // Kubernetes' protobuf always ends with a zero, and one of 256 encrypted values does.
-    if (end - sector === 1 && pair.value.toString("latin1", 0, 3) === "k8s") return false;
+    if (end - sector === 1 && isKubernetesEncoding(encodingOf(pair.value))) return false;
     // A value of only zeros, which begins in an intact sector.
     return !(isZero(pair.value) && pair.value.length > 0 && pair.value.byteOffset - data.byteOffset < sector - 8);
   }

@@ -3,7 +3,7 @@ import { BUCKET_FLAG, Page } from "../../../etcd/bbolt/page.ts";
 import {
   checkpoint,
   encodingOf,
-  isEncrypted,
+  isKubernetesEncoding,
   type PageFile,
   type Task,
   type TreeRoot,
@@ -71,7 +71,7 @@ function rootsIn(page: Page): Map<string, TreeRoot> {
 
 function isOfKubernetes({ pair }: LeafRecord): boolean {
   const encoding = encodingOf(pair.value);
-  if (encoding === "protobuf" || isEncrypted({ encoding })) return true;
+  if (isKubernetesEncoding(encoding)) return true;
   return encoding !== "other" && pair.key.toString("latin1").startsWith("/registry/");
 }
 

@@ -42,7 +42,7 @@ export async function mergeInputs(
       [outcome, other] = [{ ...other, plan: { ...other.plan, history } }, outcome];
     }
     // A database that has lost the restored keys has its writes at other revisions than the cluster had.
-    const isUseful = !outcome.exact && !other.concerns.includes("restore-lost");
+    const isUseful = !outcome.complete && !other.concerns.includes("restore-lost");
     const merged = isUseful ? await merger.merge(outcome, other, isRelated(member)) : undefined;
     await rm(other.path);
     if (merged === undefined) continue;

@@ -85,7 +85,7 @@ async function replayedCopy(member: MemberFiles, options: InputOptions): Promise
       const input = await openInput(recovery.path, { ...options, name: member.name });
       const file = { ...input.file, kind: "data-directory" } as const;
       const database = await openDatabase(recovery.path, options);
-      const salvage = { exact: isExact(recovery), certainUntil: recovery.guessedAfter ?? Infinity };
+      const salvage = { complete: isComplete(recovery), certainUntil: recovery.guessedAfter ?? Infinity };
       return { input: { ...input, file, member, close: () => scratch.close() }, database, warnings, salvage };
     });
   } catch (cause) {
@@ -95,14 +95,15 @@ async function replayedCopy(member: MemberFiles, options: InputOptions): Promise
 }
 
 /** A database that its own WAL does not continue may have a stale page that passes all other checks. */
-const isExact = ({ exact, mismatch, plan }: Recovery): boolean => exact && (mismatch === "" || plan.replay !== "none");
+const isComplete = ({ complete, mismatch, plan }: Recovery): boolean =>
+  complete && (mismatch === "" || plan.replay !== "none");
 
 async function warningsOf(recovery: Recovery, name: string, options: InputOptions): Promise<string[]> {
   const { uncommittedWrites, members } = recovery;
   const warnings = await unappliedWrites(recovery, (key) => keyText(keyBytes(key)), options);
   const problem = endProblem(members[0]!, recovery.index);
   if (problem !== "") warnings.unshift(problem);
-  if (!isExact(recovery))
+  if (!isComplete(recovery))
     warnings.push(
       `${name} is damaged. Objects may be missing, outdated or back from deletion; quorum-lab salvage says which.`,
     );

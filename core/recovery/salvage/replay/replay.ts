@@ -3,7 +3,7 @@ import { type InternalRaftRequest, RequestHeader } from "../../../base/proto/gen
 import { type Event, Event_EventType } from "../../../base/proto/gen/mvccpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
-import { encodingOf } from "../../etcd-files/index.ts";
+import { encodingOf, isKubernetesEncoding } from "../../etcd-files/index.ts";
 import { revisionOf } from "../database/tree.ts";
 import { changesData } from "../log/cuts.ts";
 import {
@@ -225,6 +225,6 @@ function nameOf({ index }: Entry, { txn, put, leaseRevoke }: InternalRaftRequest
 /** A new WAL can begin beside an old database. Kubernetes then expects revisions that the log has not written. */
 function refuseEarlierData(request: InternalRaftRequest, { puts }: Operations, revision: number): void {
   const expected = expectedRevision(request)?.revision ?? 0;
-  if (expected > revision && puts.some(({ value }) => encodingOf(value) === "protobuf"))
+  if (expected > revision && puts.some(({ value }) => isKubernetesEncoding(encodingOf(value))))
     throw new MismatchError(`the WAL expects revision ${expected} before it has written it`);
 }

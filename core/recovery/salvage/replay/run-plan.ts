@@ -48,7 +48,7 @@ export interface Outcome extends Progress {
   readonly plan: Plan;
   readonly path: string;
   readonly revision: number;
-  readonly exact: boolean;
+  readonly complete: boolean;
   /** these three are as in `Doubts` */
   readonly keys: ReadonlyMap<string, Doubt>;
   readonly lost: Ranges;
@@ -89,7 +89,7 @@ export async function runPlanUntil(
   // An alarm is raised some time after the data has begun to differ.
   if (!whole.concerns.includes("corrupt-alarm") || stopped.concerns.includes("corrupt-alarm"))
     return { whole, stopped };
-  return { whole, stopped: { ...stopped, exact: false, concerns: [...stopped.concerns, "corrupt-alarm"] } };
+  return { whole, stopped: { ...stopped, complete: false, concerns: [...stopped.concerns, "corrupt-alarm"] } };
 }
 
 interface Run extends Outcome {
@@ -163,7 +163,7 @@ async function replayOn(
   };
   const concerns = (Object.keys(found) as Concern[]).filter((concern) => found[concern]);
   const { keys, lost, guessedAfter } = doubts;
-  const [revision, exact] = [
+  const [revision, complete] = [
     machine.store.revision(),
     doubts.isEmpty && concerns.length === 0 && plan.replay !== "restore",
   ];
@@ -174,7 +174,7 @@ async function replayOn(
     plan,
     path: machine.backend.path,
     revision,
-    exact,
+    complete,
     keys,
     lost,
     guessedAfter,

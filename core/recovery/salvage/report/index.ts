@@ -12,6 +12,7 @@ import { missingAfter } from "./missing.ts";
 import { leftOutText, restoreStep, saferStep } from "./rollback.ts";
 import { sourcesOf } from "./sources.ts";
 import { unusedFiles, unusedSteps } from "./unused.ts";
+import { isVerified } from "./verification.ts";
 import { warningsOf } from "./warnings.ts";
 
 const BUMP_ADVICE = ` Kubernetes may have seen later revisions, so restore with ${BUMP_FLAGS}.`;
@@ -54,7 +55,8 @@ export async function reportOf(recovery: Recovery, file: string, inputs: Inputs,
   );
   return {
     verdict: verdictOf(recovery, keys, missing.length > 0, unused),
-    exact: recovery.exact,
+    complete: recovery.complete,
+    exact: recovery.complete && isVerified(recovery),
     revision,
     keys,
     etcdVersion,
@@ -79,19 +81,20 @@ function earlierWarnings({ plan: { base } }: Recovery): string[] {
   ];
 }
 
-function verdictOf(
-  { exact, revision, keys: doubtful, lost, plan, concerns, rollback }: Recovery,
-  keys: number,
-  lacksLater: boolean,
-  unused: readonly string[],
-): string {
+function verdictOf(recovery: Recovery, keys: number, lacksLater: boolean, unused: readonly string[]): string {
+  const { complete, revision, keys: doubtful, lost, plan, concerns, rollback } = recovery;
   const unread = unused.length > 0 ? ["Files beside the data were not read, and may have other writes."] : [];
   const leftOut = rollback === undefined ? [] : [leftOutText(rollback)];
-  if (exact) {
+  if (complete) {
     const later =
       [...leftOut, ...(lacksLater ? ["Later writes may be missing."] : []), ...unread].join(" ") ||
       "The files show no later write.";
-    return `Exact up to revision ${revision}: ${plural(keys, "key")}. ${later}`;
+    if (isVerified(recovery)) return `Exact up to revision ${revision}: ${plural(keys, "key")}. ${later}`;
+    const altered =
+      plan.base?.database.digest === "invalid"
+        ? ` The SHA-256 of ${plan.base.member.name} does not match, so any value may be altered.`
+        : "";
+    return `Complete up to revision ${revision}, but not verified: ${plural(keys, "key")}.${altered} ${later}`;
   }
   const doubts = [
     ...(concerns.includes("restore-lost")

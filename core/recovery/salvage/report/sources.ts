@@ -5,15 +5,11 @@ import { type Candidate, nameOfTree } from "../candidates.ts";
 import { within } from "../ranges.ts";
 import type { Recovery } from "../recover.ts";
 import { revisionsText } from "./lists.ts";
+import { unverifiedValues } from "./verification.ts";
 
-export function sourcesOf({
-  plan: { base, start },
-  index,
-  wals,
-  members,
-  clearedAlarms,
-  contributions,
-}: Recovery): string[] {
+export function sourcesOf(recovery: Recovery): string[] {
+  const { plan, index, wals, members, clearedAlarms, contributions } = recovery;
+  const { base, start } = plan;
   const sources =
     base === undefined
       ? ["Started from an empty database, because the WAL begins with the cluster's first entry."]
@@ -29,9 +25,10 @@ export function sourcesOf({
   }
   for (const type of new Set(clearedAlarms.map(({ alarm }) => alarm)))
     sources.push(`Cleared the ${type === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE"} alarm.`);
-  if (base !== undefined && base.tree.unverified > 0)
+  const unverified = unverifiedValues(recovery);
+  if (unverified > 0)
     sources.push(
-      `No WAL or other member has a second copy of ${plural(base.tree.unverified, "value")}. bbolt has no checksums, so changed bytes there can go unnoticed.`,
+      `No WAL or other member has a second copy of ${plural(unverified, "value")}. bbolt has no checksums, so changed bytes there can go unnoticed. Another member's data directory can confirm them.`,
     );
   return sources;
 }

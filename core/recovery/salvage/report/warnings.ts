@@ -6,6 +6,7 @@ import type { Recovery } from "../recover.ts";
 import { ASSUMED_TTL_SECONDS } from "../replay/leases.ts";
 import type { Concern } from "../replay/run-plan.ts";
 import { revisionsText, shortList } from "./lists.ts";
+import { isUnverified } from "./verification.ts";
 
 const CONCERNS: Readonly<Record<Concern, string>> = {
   "restore-lost":
@@ -31,15 +32,16 @@ function assumptionsOf({ base, bump }: Plan): string[] {
 }
 
 /** The concerns cover the buckets that are damaged. */
-function bucketWarnings({ buckets, concerns, guessedGrants }: Recovery): string[] {
+function bucketWarnings(recovery: Recovery): string[] {
+  const { buckets, concerns, guessedGrants } = recovery;
   const warnings: string[] = [];
   for (const [kind, subject] of [
     ["auth", "users and roles"],
     ["leases", "leases"],
   ] as const) {
-    const { state, repairedFrom } = buckets[kind];
+    const { repairedFrom } = buckets[kind];
     if (repairedFrom !== undefined) warnings.push(`Repaired the ${subject} from ${repairedFrom}.`);
-    if (state === "unverified" && !concerns.includes(kind))
+    if (isUnverified(recovery, kind) && !concerns.includes(kind))
       warnings.push(
         `The ${subject} are not fully verified: no WAL has all their changes, and no other database confirms them. Changed bytes or a stale page there can go unnoticed.`,
       );

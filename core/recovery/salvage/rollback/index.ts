@@ -30,7 +30,7 @@ export async function rollBack(
   let mismatch = "";
   for (const [at, plan] of plansFor(histories, revision).entries()) {
     const isDone = done.has(plan.base ?? plan.history) && !addsToEarlierPlans(plan, revision);
-    const isNeedless = best !== undefined && (best.exact || plan.start.revision > revision);
+    const isNeedless = best !== undefined && (best.complete || plan.start.revision > revision);
     // Only its replay shows how far a restore has bumped the revision of a member that has lost its database.
     if (isDone || (isNeedless && plan.replay !== "restore")) continue;
     const path = join(directory, `${plan.replay}-${at}.db`);
@@ -94,7 +94,7 @@ function addsToEarlierPlans({ replay, start }: Plan, revision: number): boolean 
 function hasFewerDoubts(one: Outcome, other: Outcome): boolean {
   const differenceIn = (count: (outcome: Outcome) => number): number => count(one) - count(other);
   return (
-    (differenceIn(({ exact }) => Number(!exact)) ||
+    (differenceIn(({ complete }) => Number(!complete)) ||
       differenceIn(({ plan }) => Number(plan.replay === "restore" || plan.isForeign === true)) ||
       differenceIn(({ guessedAfter }) => Number(guessedAfter !== undefined)) ||
       differenceIn(({ lost, keys, concerns }) => lost.length + keys.size + concerns.length)) < 0

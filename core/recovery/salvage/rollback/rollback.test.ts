@@ -27,8 +27,8 @@ const addRole = (name: string): Request => ({ authRoleAdd: { name } });
 const alarm = (type: number): Request => ({
   alarm: pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.ACTIVATE, memberID: 1n, alarm: type }),
 });
-const stateOf = ({ exact, revision, values, ttls, auth }: Salvaged): object => ({
-  exact,
+const stateOf = ({ complete, revision, values, ttls, auth }: Salvaged): object => ({
+  complete,
   revision,
   values,
   ttls,
@@ -52,7 +52,7 @@ const log = logOf([
   remove("a"), // 15, 9
 ]);
 const AT_7 = {
-  exact: true,
+  complete: true,
   revision: 7,
   values: { a: "<6>", c: "<4>", d: "<5>" },
   ttls: { 1: 111, 2: 222 },
@@ -78,8 +78,8 @@ describe("the state just after a revision's write", () => {
 
   test("has the index of that write, so that the WAL continues it", async () => {
     const { file } = await workspace.salvageAt(7, purged(log));
-    const { exact, revision, ttls } = await workspace.salvage(file, { segments: [log.slice(5)] });
-    expect([exact, revision, ttls]).toEqual([true, 9, { 1: 111, 3: 333 }]);
+    const { complete, revision, ttls } = await workspace.salvage(file, { segments: [log.slice(5)] });
+    expect([complete, revision, ttls]).toEqual([true, 9, { 1: 111, 3: 333 }]);
   });
 
   test("lacks a role that was added before the next write, if any input shows the earlier state", async () => {
@@ -95,7 +95,7 @@ describe("the state just after a revision's write", () => {
     const at7 = (type: number): Promise<Salvaged> => workspace.salvageAt(7, purged(extended(log, 2, [alarm(type)])));
     const withoutLeases = logOf([put("a"), put("b"), put("c"), alarm(pb.AlarmType.NOSPACE)]);
     const full = await workspace.salvageAt(3, { commits: [withoutLeases], segments: [withoutLeases] });
-    expect([full.exact, full.keys, full.text.includes("NOSPACE")]).toEqual([true, 2, false]);
+    expect([full.complete, full.keys, full.text.includes("NOSPACE")]).toEqual([true, 2, false]);
     expect((await at7(pb.AlarmType.CORRUPT)).text).toMatch(/^Partial[^]*A CORRUPT alarm says/);
   });
 });
@@ -104,8 +104,11 @@ describe("a lease that was granted before the WAL and revoked after the revision
   const entries = extended(log, 2, [revoke(1n)]);
 
   test("makes a later database's result partial", async () => {
-    const { exact, warnings } = await workspace.salvageAt(7, purged(entries));
-    expect([exact, warnings[0]]).toEqual([false, expect.stringContaining("Leases may be missing, have another TTL")]);
+    const { complete, warnings } = await workspace.salvageAt(7, purged(entries));
+    expect([complete, warnings[0]]).toEqual([
+      false,
+      expect.stringContaining("Leases may be missing, have another TTL"),
+    ]);
   });
 
   test("comes from an older snapshot", async () => {
@@ -117,15 +120,17 @@ test("a damaged snapshot gives a partial result, and takes no later value from a
   const entries = extended(log, 2, [put("d", "<later>"), compact(10)]);
   const older = await workspace.directory({ commits: [logOf([put("z", "z".repeat(2000))])] });
   overwrite(join(older, "member/snap/db"), "z".repeat(1500), (bytes, at) => bytes.fill(0, at, at + 1500));
-  const { exact, values } = await workspace.salvageAt(2, older, purged(entries));
-  expect([exact, Object.keys(values)]).toEqual([false, ["z"]]);
+  const { complete, values } = await workspace.salvageAt(2, older, purged(entries));
+  expect([complete, Object.keys(values)]).toEqual([false, ["z"]]);
 });
 
 describe("the report", () => {
   test("counts the later revisions, and does not call them missing", async () => {
     const [member, older] = [await workspace.directory(purged(compacted)), await workspace.directory(snapshot(7))];
     const { verdict, missing, warnings, rollback, next, text } = await workspace.salvageAt(7, member, older);
-    expect(verdict).toBe("Exact up to revision 7: 3 keys. Left out 4 later revisions, up to 11, as requested.");
+    expect(verdict).toBe(
+      "Complete up to revision 7, but not verified: 3 keys. Left out 4 later revisions, up to 11, as requested.",
+    );
     expect([missing, warnings, rollback]).toEqual([[], [], { laterRevisions: 4 }]);
     expect(next[0]).toEqual({
       text: expect.stringContaining("the world outside etcd does not roll back") as string,
@@ -228,7 +233,7 @@ test("a guess makes the result partial only if it comes before the revision", as
   const read = pb.RequestOp.create({ requestRange: pb.RangeRequest.create({ key: Buffer.from("a"), revision: 99 }) });
   const refused = { txn: pb.TxnRequest.create({ success: [read, putOp(put("refused").put!)] }) };
   const files = { segments: [logOf([put("a"), refused, put("b"), put("c")])] };
-  expect([(await workspace.salvageAt(2, files)).exact, (await workspace.salvageAt(3, files)).exact]).toEqual([
+  expect([(await workspace.salvageAt(2, files)).complete, (await workspace.salvageAt(3, files)).complete]).toEqual([
     true,
     false,
   ]);
@@ -241,6 +246,6 @@ test("it refuses a database whose last records are lost, because later writes wo
     bytes.fill(0, at - (at % 4096), at - (at % 4096) + 4096),
   );
   const newest = await workspace.salvage(path);
-  expect([newest.exact, newest.revision < 41, newest.values["k39"]]).toEqual([false, true, expect.any(String)]);
+  expect([newest.complete, newest.revision < 41, newest.values["k39"]]).toEqual([false, true, expect.any(String)]);
   await expect(workspace.salvageAt(newest.revision, path)).rejects.toThrow("no input reaches revision");
 });
