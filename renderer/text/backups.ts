@@ -322,7 +322,7 @@ export const backupsText = {
   },
   restores: (restores: boolean) => (restores ? "will restore" : "will not restore"),
   damaged:
-    "This file is damaged. Only what can still be read is shown: objects may be missing or outdated, and lost pages count as free.",
+    "This file is damaged. Only what can still be read is shown: objects may be missing, outdated or altered, and lost pages count as free.",
   errors: (n: number) => plural(n, "error"),
   warnings: (n: number) => plural(n, "warning"),
   check,

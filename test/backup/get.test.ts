@@ -6,9 +6,7 @@ import { afterAll, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { FIXTURES, TestBackups, type Write } from "../../core/recovery/backup/testing/backups.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
-import { quorumLabSync } from "../shell/quorum-lab.ts";
-
-const UNVERIFIED = "The SHA-256 digest was not verified. To verify it, add --verify-digest.\n";
+import { quorumLab, quorumLabSync } from "../shell/quorum-lab.ts";
 
 const configMap = (name: string, data: object = {}): Write => [
   `/registry/configmaps/default/${name}`,
@@ -92,20 +90,48 @@ describe("quorum-lab backup get", { timeout: 120_000 }, () => {
     expect(get(encrypted, "cm --revision 2").stderr).toContain("revision 2 has been compacted");
   });
 
-  it("verifies the digest only on request, and always reports a corrupt page", async () => {
+  it("prints no value of a snapshot whose digest does not match, unless it is told to", async () => {
     const { valueOffset } = (await backups.open(plain)).database.records.at("/registry/configmaps/shop/settings")!;
     const bytes = readFileSync(plain);
-    expect(get(backups.file(bytes.subarray(0, -32)), "ns shop").stderr).toBe("");
+    expect(get(backups.file(bytes.subarray(0, -32)), "ns shop")).toMatchObject({ status: 0, stderr: "" });
     bytes[valueOffset + 100]! ^= 1;
     const altered = backups.file(bytes);
-    expect(get(altered, "ns shop")).toMatchObject({ status: 0, stderr: UNVERIFIED });
-    expect(get(altered, "ns shop --verify-digest")).toMatchObject({
+    expect(get(altered, "ns shop")).toMatchObject({
       status: 1,
-      stderr: expect.stringMatching(/^warning: .* its SHA-256 does not match.*\n$/),
+      stdout: "",
+      stderr: expect.stringMatching(/its SHA-256 does not match.* --verify-digest=false\.\n$/),
     });
-    expect(get(backups.file(bytes.subarray(0, -32)), "ns shop --verify-digest").stderr).toContain("none was verified");
+    expect(get(altered, "ns shop --verify-digest=false")).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining("shop"),
+      stderr: `warning: the SHA-256 of ${altered} was not verified.\n`,
+    });
+    expect(get(altered, "ns shop --verify-digest=no").status).toBe(2);
     const page = valueOffset - (valueOffset % 4096);
-    expect(get(backups.file(bytes.fill(0, page, page + 4096)), "ns shop").stderr).toMatch(/is damaged: .*page \d+/);
+    expect(get(backups.file(bytes.fill(0, page, page + 4096)), "ns shop --verify-digest=false")).toMatchObject({
+      status: 1,
+      stdout: expect.stringContaining("shop"),
+      stderr: expect.stringMatching(/is damaged: .*page \d+/),
+    });
+  });
+
+  it.each([
+    "get FILE /registry/secrets",
+    "serve FILE",
+    "diff FILE FILE",
+    "history FILE",
+    "extract FILE -n shop",
+    "extract FILE /registry/ranges",
+    "undo FILE --change 2",
+  ])("like get, %s refuses a wrong digest", async (line) => {
+    const bytes = readFileSync(plain);
+    bytes[bytes.indexOf("made-up-shop")]! ^= 1;
+    const args = line.split(" ").map((word) => (word === "FILE" ? backups.file(bytes) : word));
+    expect(await quorumLab(["backup", ...args])).toMatchObject({
+      code: 1,
+      stdout: "",
+      stderr: expect.stringContaining("its SHA-256 does not match"),
+    });
   });
 
   it("says where else to look when it finds nothing", () => {
@@ -113,7 +139,6 @@ describe("quorum-lab backup get", { timeout: 120_000 }, () => {
       status: 0,
       stdout: "",
       stderr:
-        UNVERIFIED +
         "No resources found in default namespace.\nThe backup has 24 objects of that type in the namespaces " +
         "monitoring, payments, shop, staging: use -n NAMESPACE or -A.\n",
     });
@@ -156,7 +181,7 @@ describe("quorum-lab backup get", { timeout: 120_000 }, () => {
     expect(get(encrypted, "secrets -A -l a=b").stderr).toContain("the selector cannot be applied");
     expect(get(encrypted, "secret db-password -n shop -o yaml")).toMatchObject({ status: 1, stdout: "" });
     const opened = get(encrypted, "secrets -A -o json --encryption-config", join(FIXTURES, "encryption.yaml"));
-    expect(opened).toMatchObject({ status: 0, stderr: UNVERIFIED });
+    expect(opened).toMatchObject({ status: 0, stderr: "" });
     expect(items(opened)).toHaveLength(names.stdout.split("\n").length - 1);
   });
 

@@ -62,11 +62,11 @@ describe("quorum-lab backup serve", { timeout: 180_000 }, () => {
   });
 
   it.each([false, true])("says if the digest was not verified (--verify-digest: %s)", async (verify) => {
-    const server = serve(...(verify ? ["--verify-digest"] : []));
+    const server = serve(...(verify ? [] : ["--verify-digest=false"]));
     await expect.poll(() => server.stderr, PATIENCE).toContain("Serving");
     server.child.kill();
     await server.ended;
-    expect(server.stderr.includes("digest was not verified")).toBe(!verify);
+    expect(server.stderr.includes("was not verified")).toBe(!verify);
   });
 
   it.skipIf(process.platform === "win32")("exits with 0 at Ctrl-C and removes its kubeconfig (signals)", async () => {

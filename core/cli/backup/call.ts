@@ -6,7 +6,7 @@ import { goError } from "../../base/platform/errno-text.ts";
 import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import type { CommandInput } from "../syntax/input.ts";
+import { booleanOf, type CommandInput } from "../syntax/input.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, OpenOptions } from "./command.ts";
@@ -69,14 +69,28 @@ export class ProcessCall implements BackupCall {
 
   async open(path: string, { quiet = false, ...options }: OpenOptions = {}): Promise<Backup> {
     if (path === "") throw new UsageError("FILE is empty; was no backup found?");
-    const backup = await Backup.open(path, { ...this.backupOptions(), ...options });
+    const verifyDigest = booleanOf("verify-digest", this.text("verify-digest") ?? "true");
+    const backup = await Backup.open(path, { ...this.backupOptions(), ...options, verifyDigest });
     this.opened.push(backup);
+    const { digest, file } = backup.summary;
+    // Nothing shows which value has changed, so none of them can be trusted.
+    if (digest === "invalid" && this.printsValues)
+      throw new BackupError(
+        "damaged",
+        `${file.name} is damaged: its SHA-256 does not match, so any value may be altered. Use another backup. To read this file anyway, add --verify-digest=false.`,
+      );
     if (!quiet) for (const warning of await backup.warnings()) this.note(`warning: ${warning}`);
-    if (backup.summary.digest === "unverified")
-      this.note("The SHA-256 digest was not verified. To verify it, add --verify-digest.");
-    else if (backup.summary.digest === "none" && this.flag("verify-digest"))
-      this.note("warning: it has no SHA-256 digest, so none was verified.");
+    if (digest === "unverified") this.note(`warning: the SHA-256 of ${file.name} was not verified.`);
     return backup;
+  }
+
+  /** Whether the command has printed values of a damaged file, which a script must not take for good values. */
+  get hasUsedDamagedFile(): boolean {
+    return this.printsValues && this.opened.some(({ summary }) => summary.damaged);
+  }
+
+  private get printsValues(): boolean {
+    return "verify-digest" in this.input.command.options;
   }
 
   private readText(path: string): string {

@@ -13,10 +13,7 @@ export interface BackupCommand {
   readonly failureCode?: number;
 }
 
-export type OpenOptions = Pick<
-  BackupOptions,
-  "verifyDigest" | "withWal" | "extendHistory" | "olderSnapshot" | "withCompacted"
-> & {
+export type OpenOptions = Pick<BackupOptions, "withWal" | "extendHistory" | "olderSnapshot" | "withCompacted"> & {
   readonly quiet?: boolean;
 };
 
@@ -35,7 +32,7 @@ export interface BackupCall {
   /** The task, the keys and the prefix, for a command that opens and closes many backups. @throws BackupError */
   backupOptions(): BackupOptions;
   /**
-   * Opens a backup, which is closed when the command ends.
+   * Opens a backup, which is closed when the command ends. A command that prints values refuses a wrong digest.
    * @param options `quiet`: do not print its warnings, such as that it is damaged
    */
   open(path: string, options?: OpenOptions): Promise<Backup>;

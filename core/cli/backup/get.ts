@@ -12,7 +12,6 @@ export const get: BackupCommand = {
     const [file = "", ...args] = call.input.operands;
     const given = getOptions(call);
     const { backup, revision } = await openAtMoment(call, file, {
-      verifyDigest: call.flag("verify-digest"),
       withWal: true,
       withHistory: call.flag("deleted"),
       withCompacted: call.flag("deleted"),
@@ -25,6 +24,6 @@ export const get: BackupCommand = {
     if (byKey) await getKeys(call, backup, args, options, problems);
     const complete = byKey ? problems.unreadable === 0 : await getObjects(call, backup, args, options, problems);
     for (const sentence of problems.sentences()) call.note(`warning: ${sentence}`);
-    return complete && backup.summary.digest !== "invalid" ? 0 : 1;
+    return complete ? 0 : 1;
   },
 };

@@ -33,7 +33,7 @@ export async function runCommand(command: BackupCommand, input: CommandInput, si
   let outputClosed = false;
   process.stdout.once("error", () => (outputClosed = true));
   try {
-    return await command.run(call);
+    return (await command.run(call)) || Number(call.hasUsedDamagedFile);
   } catch (error) {
     close();
     // as if SIGPIPE, SIGINT or SIGTERM had ended it

@@ -17,7 +17,7 @@ export const serve: BackupCommand = {
     if (port !== undefined && port > PORT_MAX) throw new UsageError(`--port must be at most ${PORT_MAX}`);
     const path = call.text("kubeconfig");
     if (path === "") throw new UsageError("--kubeconfig takes the name of a file");
-    const { backup, revision } = await openAtMoment(call, file, { verifyDigest: call.flag("verify-digest") });
+    const { backup, revision } = await openAtMoment(call, file);
     const server = await serveBackup(backup, {
       port,
       revision,

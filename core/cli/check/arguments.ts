@@ -1,7 +1,7 @@
 /** The command line of `quorum-lab check`, with etcdctl's connection flags and their environment variables. */
 import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
 import type { ETCDCTL_OPTIONS } from "../syntax/commands/check.ts";
-import type { CommandInput } from "../syntax/input.ts";
+import { booleanOf, type CommandInput } from "../syntax/input.ts";
 import type { Finding } from "../../contract/backups.ts";
 import { type Platform, PLATFORMS } from "../../contract/platforms.ts";
 import { endpointProblem, type LiveOptions, metricsUrlProblem, RULE_IDS } from "../../recovery/live/index.ts";
@@ -83,8 +83,9 @@ function tlsOf(setting: Setting): TlsInfo | undefined {
   const files = { trustedCaFile: setting("cacert"), certFile: setting("cert"), keyFile: setting("key") };
   if ((files.certFile === "") !== (files.keyFile === ""))
     throw new UsageError("--cert and --key must be given together");
-  const insecureSkipVerify = booleanOf(setting, "insecure-skip-tls-verify", "false");
-  const isPlain = booleanOf(setting, "insecure-transport", "true") && Object.values(files).join("") === "";
+  const insecureSkipVerify = booleanOf("insecure-skip-tls-verify", setting("insecure-skip-tls-verify") || "false");
+  const isPlain =
+    booleanOf("insecure-transport", setting("insecure-transport") || "true") && Object.values(files).join("") === "";
   return isPlain && !insecureSkipVerify ? undefined : { ...noTls, ...files, insecureSkipVerify };
 }
 
@@ -95,12 +96,6 @@ function userOf(user: string, password: string): CheckArguments["user"] {
   return colon < 0
     ? { name: user, password: undefined }
     : { name: user.slice(0, colon), password: user.slice(colon + 1) };
-}
-
-function booleanOf(setting: Setting, name: EtcdctlOption, initial: string): boolean {
-  const value = setting(name) || initial;
-  if (!/^(1|t|true|0|f|false)$/i.test(value)) throw new UsageError(`--${name} takes true or false`);
-  return /^[1t]/i.test(value);
 }
 
 function timeoutOf(setting: Setting, name: EtcdctlOption, initial: string): number {

@@ -10,6 +10,12 @@ export interface GivenOption {
   readonly position: number;
 }
 
+/** The value of a `goBoolean` option. @throws UsageError */
+export function booleanOf(option: string, value: string): boolean {
+  if (!/^(1|t|true|0|f|false)$/i.test(value)) throw new UsageError(`--${option} takes true or false`);
+  return /^[1t]/i.test(value);
+}
+
 export class CommandInput {
   /**
    * @param options the command's own options, in the order given

@@ -71,7 +71,14 @@ const size: CommandDefinition = {
   examples: ["backup size snapshot.db --top 5"],
 };
 
-const verifyDigest = { help: "verify the snapshot's SHA-256 digest first, and warn if it does not match" };
+/** For the commands that print values. */
+const READING: Options = {
+  "verify-digest": {
+    goBoolean: true,
+    help: "with =false, do not verify the snapshot's SHA-256 digest, and read it even if values may be altered",
+  },
+  ...COMMON,
+};
 
 const get: CommandDefinition = {
   name: "backup get",
@@ -96,8 +103,7 @@ Exits with 1 if a NAME is not found, or if an object cannot be printed as YAML o
     "no-headers": { help: "omit the table's header" },
     "show-labels": { help: "add a column of labels" },
     "show-managed-fields": { help: "keep managedFields in YAML and JSON" },
-    "verify-digest": verifyDigest,
-    ...COMMON,
+    ...READING,
   },
   examples: [
     "backup get snapshot.db pods -A",
@@ -131,7 +137,7 @@ With a NAME, it shows each version as a diff, and the command that undoes that c
     expand: { help: "also list the changes that followed from an entry, such as the deletions in a namespace" },
     diff: { help: "show the diff of every change" },
     "older-snapshot": olderSnapshot,
-    ...COMMON,
+    ...READING,
   },
   examples: ["backup history snapshot.db -n shop", "backup history snapshot.db configmaps --diff"],
 };
@@ -160,7 +166,7 @@ Exits with 1 if an object is missing from the plan because it cannot be decrypte
     },
     output: { ...file("the script (default: undo-REVISION.sh)"), short: "o" },
     "older-snapshot": olderSnapshot,
-    ...COMMON,
+    ...READING,
   },
   examples: ["backup undo snapshot.db --change 2880", "backup undo snapshot.db --change 2870..2890 -n legacy"],
 };
@@ -184,7 +190,7 @@ Exits with 1 if an object is missing because it cannot be decrypted or decoded, 
     "include-owned": { help: "also objects that have an owner, and all that the selected objects own" },
     ...MOMENT,
     "no-secrets": { help: "leave out Secrets; by default their values are in the YAML" },
-    ...COMMON,
+    ...READING,
   },
   examples: [
     "backup extract snapshot.db -n shop > shop.yaml",
@@ -198,7 +204,7 @@ const diff: CommandDefinition = {
   synopsis: "OLD [NEW]",
   summary: "Show what a restore of OLD would lose",
   description:
-    "It lists the objects that were added, removed and changed, with a YAML diff of the changed ones. Leases and events are only counted, and the values of Secrets are masked. Exits with 0 whether or not they differ.",
+    "It lists the objects that were added, removed and changed, with a YAML diff of the changed ones. Leases and events are only counted, and the values of Secrets are masked. Differences do not change the exit code.",
   operands: {
     min: 1,
     max: 2,
@@ -215,7 +221,7 @@ const diff: CommandDefinition = {
     },
     at: { ...MOMENT["at"]!, multiple: true },
     "older-snapshot": olderSnapshot,
-    ...COMMON,
+    ...READING,
   },
   examples: ["backup diff snapshot.db later.db --summary"],
 };
@@ -231,8 +237,7 @@ const serve: CommandDefinition = {
     port: { value: "N", help: "the port (default: any free one)" },
     kubeconfig: file("write the kubeconfig to a new file instead, which is removed at exit"),
     ...MOMENT,
-    "verify-digest": verifyDigest,
-    ...COMMON,
+    ...READING,
   },
   examples: ["backup serve snapshot.db --kubeconfig backup.kubeconfig"],
 };

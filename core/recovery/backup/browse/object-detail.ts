@@ -12,6 +12,7 @@ import { textOf } from "../objects/value-text.ts";
 /** A lease that was never compacted has millions of revisions. */
 const HISTORY_MAX = 5000;
 const HEX_BYTES_MAX = 64 * 1024;
+const MAY_BE_ALTERED = "The file's SHA-256 does not match, so this value may be altered.";
 
 type Value = Pick<BackupObjectDetail, "text" | "masked" | "problems">;
 
@@ -37,7 +38,8 @@ export function describeObject(
     }
     history.push({ revision: record.revision, deleted: record.deleted, bytes: knownBytes(record) });
   }
-  return { history, revision: entry.record.revision, text, masked, problems: [...problems, ...omitted] };
+  const altered = backup.summary.digest === "invalid" ? [MAY_BE_ALTERED] : [];
+  return { history, revision: entry.record.revision, text, masked, problems: [...altered, ...problems, ...omitted] };
 }
 
 /** null if the value is in none of the inputs */
