@@ -105,15 +105,15 @@ function verdictOf(cluster: Cluster, findings: readonly Finding[]): string {
   // No number of failures is tolerated by members with different data.
   if (errors.some(({ rule }) => rule === "data")) return `Unhealthy. ${errors[0]!.message}`;
   if (errors.length > 0) return `Unhealthy. ${[...new Set([errors[0]!.message, majority.message])].join(" ")}`;
+  const gaps = gapsOf(cluster, findings);
+  const unchecked = gaps.length > 0 ? ` Not checked: ${gaps.join(", ")}.` : "";
   if (warnings.length > 0) {
     const rules = warnings.map(({ rule }) => rule).join(", ");
-    return `Available, with ${plural(warnings.length, "warning")} (${rules}). ${majority.message}`;
+    return `Available, with ${plural(warnings.length, "warning")} (${rules}). ${majority.message}${unchecked}`;
   }
-  const gaps = gapsOf(cluster, findings);
   const reliesOnLinks = findings.some(({ rule, status }) => rule === "peer-links" && status === "passed");
   const caveat = reliesOnLinks ? ` ${LINKS_ARE_LATE}` : "";
   if (majority.status === "passed" && gaps.length === 0) return `Healthy. ${majority.message}${caveat}`;
-  const unchecked = gaps.length > 0 ? ` Not checked: ${gaps.join(", ")}.` : "";
   return `Healthy as far as checked. ${majority.message}${unchecked}${caveat}`;
 }
 
