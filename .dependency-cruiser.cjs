@@ -113,7 +113,7 @@ const may = {
     "base/probe",
     "base/proto",
   ],
-  "kubernetes/upstream": ["kubernetes/schema", "kubernetes/server", "base/proto"],
+  "kubernetes/upstream": ["kubernetes/schema", "kubernetes/server", "base/proto", "base/platform"],
   "kubernetes/client": ["kubernetes/server", "kubernetes/schema", "base/tls", "base/platform"],
   "kubernetes/controllers": [
     "kubernetes/client",

@@ -55,7 +55,7 @@ export default defineConfig({
     },
     // The Node flags of tools/test.mjs.
     execArgv: process.execArgv,
-    setupFiles: ["seed-properties", "no-open-lab", "own-data"].map((name) => here(`runner/${name}.ts`)),
+    setupFiles: [here("runner/seed-properties.ts"), here("runner/no-open-lab.ts"), here("runner/own-data.ts")],
     // For `it.concurrent`.
     maxConcurrency: 3,
     // Generous, for busy computers: no test measures speed.

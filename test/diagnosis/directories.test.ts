@@ -219,6 +219,8 @@ for (const version of REAL_VERSIONS.filter(({ minor }) => ALL_FIXES || minor ===
       expect((JSON.parse(checked.stdout) as CheckReport).verdict).toMatch(verdict);
       expect([checked.code, checked.stdout.includes("force-new-cluster")]).toEqual([code, false]);
       const [salvage] = /quorum-lab salvage .*? -o salvaged\.db/.exec(checked.stdout)!;
-      expect((await inBash(cluster, salvage)).stdout).toMatch(/^Exact up to revision 71/);
+      // The values after the bad record are only in the database.
+      const first = title === "bad WAL record" ? /^Complete up to revision 71, but not/ : /^Exact up to revision 71/;
+      expect((await inBash(cluster, salvage)).stdout).toMatch(first);
     });
   });

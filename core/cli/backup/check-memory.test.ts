@@ -36,7 +36,7 @@ class Job {
     const all = { now: morning(10), memories: this.memories, ignored, ...metrics?.recall(), ...options };
     const outcome = await checkJob(this.root, all);
     const passed = hasPassed(outcome, ({ rule, status }) => status === "error" && !ignored.includes(rule));
-    metrics?.write(measure(outcome, passed, ignored), all.now);
+    metrics?.write(measure(outcome, passed, ignored), morning(10));
     const { requirements, findings } = outcome.report;
     const problems = findings.filter(({ status }) => status === "error" || status === "warning");
     const answer = `${passed ? "passes" : "fails"}: ${requirements[2]!.result}`;

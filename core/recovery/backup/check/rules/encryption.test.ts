@@ -36,7 +36,7 @@ describe("plaintext-secrets", () => {
   });
 
   it("finds a Secret that is only in a free page", async () => {
-    const [key, value] = secret("a").map((part) => Buffer.from(part as string));
+    const [key, value] = secret("a").map((part) => Buffer.from(part as string)) as [Buffer, Buffer];
     const record = KeyValue.encode(KeyValue.create({ key, value, createRevision: 32, modRevision: 300, version: 2 }));
     const database = readFileSync(await checks.cluster([encrypted(secret("a"))])).subarray(0, -32);
     // The search reads a MiB at a time.
