@@ -73,12 +73,7 @@ export class ProcessCall implements BackupCall {
     const backup = await Backup.open(path, { ...this.backupOptions(), ...options, verifyDigest });
     this.opened.push(backup);
     const { digest, file } = backup.summary;
-    // Nothing shows which value has changed, so none of them can be trusted.
-    if (digest === "invalid" && this.printsValues)
-      throw new BackupError(
-        "damaged",
-        `${file.name} is damaged: its SHA-256 does not match, so any value may be altered. Use another backup. To read this file anyway, add --verify-digest=false.`,
-      );
+    if (this.printsValues) backup.refuseWrongDigest();
     if (!quiet) for (const warning of await backup.warnings()) this.note(`warning: ${warning}`);
     if (digest === "unverified") this.note(`warning: the SHA-256 of ${file.name} was not verified.`);
     return backup;

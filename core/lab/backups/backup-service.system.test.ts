@@ -175,6 +175,23 @@ describe("reading", WAIT, () => {
     });
   });
 
+  it("exports and undoes nothing from a snapshot whose digest does not match", async () => {
+    begin();
+    const bytes = readFileSync(
+      await library.files.snapshot([
+        ["a", "password"],
+        ["a", "other"],
+      ]),
+    );
+    bytes[bytes.indexOf("password")]! ^= 1;
+    const id = open(library.files.file(bytes, "flipped.db"));
+    const refusal = "flipped.db is damaged: its SHA-256 does not match";
+    await expect(library.call("backups.extract", { id, selection: { keys: ["a"] }, secrets: false })).rejects.toThrow(
+      refusal,
+    );
+    await expect(library.call("backups.undo", { id, revision: 3, force: [] })).rejects.toThrow(refusal);
+  });
+
   it("reads no values from a file that has changed since it was opened", async () => {
     begin();
     const path = await library.files.snapshot([["a", "1"]]);

@@ -74,6 +74,7 @@ export class ReaderBackups {
     },
     "backups.undo": async ({ id, revision, force }, task) => {
       const { backup } = this.find(id).unchanged().contents;
+      backup.refuseWrongDigest();
       const { plan, script } = await undoChanges(backup, { revisions: [revision] }, { ...task, force });
       return { plan: { ...plan, warnings: [...(await backup.warnings()), ...plan.warnings] }, script };
     },
@@ -84,6 +85,7 @@ export class ReaderBackups {
     },
     "backups.extract": async ({ id, selection, ...options }, task) => {
       const { contents } = this.find(id).unchanged();
+      contents.backup.refuseWrongDigest();
       const selected = await contents.resolve(selection, task);
       return { report: await exportOf(contents.backup, selected, { ...options, ...task }) };
     },

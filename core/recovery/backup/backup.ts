@@ -127,6 +127,15 @@ export class Backup {
       : "An earlier state needs a snapshot from that time.";
   }
 
+  /** Nothing shows which value has changed, so none of them can be trusted. @throws BackupError */
+  refuseWrongDigest(): void {
+    if (this.summary.digest !== "invalid") return;
+    throw new BackupError(
+      "damaged",
+      `${this.summary.file.name} is damaged: its SHA-256 does not match, so any value may be altered. Use another backup. To read this file anyway, add --verify-digest=false on the command line.`,
+    );
+  }
+
   /** @throws BackupError for a revision outside the history */
   checkRevision(revision: number): void {
     try {
