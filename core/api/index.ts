@@ -26,6 +26,8 @@ export const startCluster: StartCluster = async ({
       spawnMember: spawnNodeMember,
       etcdProgram: etcdProgram(),
       literalAddresses: true,
+      // The API server calls the test's webhooks.
+      connectsAnywhere: true,
       // There is no terminal.
       programs: {},
     });

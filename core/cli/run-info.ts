@@ -15,8 +15,8 @@ import {
   userDataDirectory,
 } from "./directories.ts";
 
-/** The variables that replace a program on the hosts. Others are left out, because they can hold secrets. */
-const VARIABLES = ["KUBE_APISERVER", "QUORUM_LAB_KUBECTL"];
+/** The variables that change what the hosts run or reach. Others are left out, because they can hold secrets. */
+const VARIABLES = ["KUBE_APISERVER", "QUORUM_LAB_ALLOW", "QUORUM_LAB_KUBECTL"];
 
 export function runInfo({ json, library }: InfoArguments, build: BuildIdentity): number {
   const info = {

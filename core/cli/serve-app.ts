@@ -46,7 +46,8 @@ export async function serveApp(
       if (first.backup !== undefined) url.searchParams.set("backup", manager.backups.openInPlace(first.backup));
       if (first.class !== undefined) url.searchParams.set("class", first.class);
       process.stdout.write(`Quorum Lab: ${url.href}\n`);
-      for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.outsideUrl}\n`);
+      for (const { name, configuredUrl } of lab.hosts)
+        if (configuredUrl !== undefined) process.stdout.write(`${name}\t${configuredUrl}\n`);
       for (const { at, leadsTo } of lab.published) process.stdout.write(`${leadsTo}\tpublished at ${at}\n`);
       for (const notice of lab.notices) process.stderr.write(`quorum-lab: ${notice}\n`);
       if (args.open) openBrowser(url.href);

@@ -31,6 +31,7 @@ import { asUser, currentUser, ROOT } from "../base/platform/permissions/user.ts"
 import type { Owners } from "../base/platform/permissions/owners.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../base/platform/etcd-versions.ts";
 import { isPathConflict } from "../base/platform/node/path-conflicts.ts";
+import { mapUrl } from "./native-addresses.ts";
 import { BANNER, KERNEL, logKernelMessage } from "../userland/kernel/log.ts";
 import { staticHostname } from "../userland/kernel/hostname.ts";
 import type { ProcDirectory } from "../userland/kernel/proc-directory.ts";
@@ -174,6 +175,14 @@ export class SimulatedHost implements ShellHost {
   get outsideUrl(): string {
     const { host, port } = this.addressBook.resolve({ host: this.address, port: this.options.own.clientPort });
     return `http${this.clientAccess.tls === undefined ? "" : "s"}://${host}:${port}`;
+  }
+
+  /** Where the member's next start will serve programs outside the lab; undefined if the host has no such member. */
+  get configuredUrl(): string | undefined {
+    if (!this.services.has(this.etcdUnit) && this.kubeadm?.manifests.find("etcd") === undefined) return undefined;
+    const urls = this.unitSettings().get("listen-client-urls")?.split(",");
+    const real = urls?.flatMap((url) => mapUrl(url, (address) => this.addressBook.resolve(address)) ?? []);
+    return real === undefined || real.includes(this.outsideUrl) ? this.outsideUrl : real[0];
   }
 
   /** Whether the member has a leader and serves linearizable reads to the lab. */

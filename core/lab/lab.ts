@@ -19,6 +19,7 @@ import { assemble, type LabParts } from "./startup/lab-parts.ts";
 import { type PublishedPort, PublishedPorts } from "./published-ports.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 import { confine } from "../base/platform/confinement/roots.ts";
+import { destination } from "../base/platform/confinement/sockets.ts";
 
 const POLL_MS = 50;
 const CLOSE_GRACE_MS = 3000;
@@ -97,7 +98,7 @@ export class Lab implements LabBackend {
   /** @throws CommandError "unknown-host"; a system error if it cannot listen */
   async publish(ports: readonly PublishedPort[]): Promise<void> {
     for (const port of ports) {
-      const target = this.machine(port.host).addressBook.resolve({ host: port.host, port: port.hostPort });
+      const target = destination(this.machine(port.host).addressBook, { host: port.host, port: port.hostPort });
       this.published.push({ at: await this.ports.open(port, target), leadsTo: `${port.host}:${port.hostPort}` });
     }
   }

@@ -1,4 +1,5 @@
 import { connect, createServer, type Server, type Socket } from "node:net";
+import { plainAddressBook } from "../base/platform/address-book.ts";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { PublishedPorts, readPublishedPort } from "./published-ports.ts";
 
@@ -47,7 +48,10 @@ describe("a published port", () => {
 
   const dial = (at: string): Socket => connect({ host: "127.0.0.1", port: Number(at.split(":")[1]) });
   const open = (port: number): Promise<string> =>
-    ports.open({ address: "127.0.0.1", port: 0, host: "m1", hostPort: port }, { host: "127.0.0.1", port });
+    ports.open(
+      { address: "127.0.0.1", port: 0, host: "m1", hostPort: port },
+      { host: "127.0.0.1", port, book: plainAddressBook },
+    );
 
   test("forwards data in both directions until each side has finished", async () => {
     const visitor = dial(await open(memberPort));

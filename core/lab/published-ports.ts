@@ -2,8 +2,8 @@
  * Forwards ports of the user's computer to a lab's hosts, on explicit request; a lab itself listens only on loopback.
  * Traffic is passed through unchanged, so that remote clients talk to the member itself.
  */
-import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
-import type { Address } from "../base/platform/address-book.ts";
+import { type AddressInfo, createServer, type Server, type Socket } from "node:net";
+import { connect, type Destination } from "../base/platform/confinement/sockets.ts";
 
 export interface PublishedPort {
   /** a local address; undefined for all addresses */
@@ -30,7 +30,7 @@ export class PublishedPorts {
   private readonly sockets = new Set<Socket>();
 
   /** @returns the listen address @throws a system error if it cannot listen */
-  open({ address, port }: PublishedPort, target: Address): Promise<string> {
+  open({ address, port }: PublishedPort, target: Destination): Promise<string> {
     const server = createServer({ allowHalfOpen: true }, (visitor) => this.passOn(visitor, target));
     this.servers.push(server);
     return new Promise((resolve, reject) => {
@@ -47,8 +47,8 @@ export class PublishedPorts {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  private passOn(visitor: Socket, { host, port }: Address): void {
-    const member = connect({ host, port, allowHalfOpen: true });
+  private passOn(visitor: Socket, target: Destination): void {
+    const member = connect({ ...target, allowHalfOpen: true });
     for (const [socket, other] of [
       [visitor, member],
       [member, visitor],

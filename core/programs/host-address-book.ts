@@ -11,6 +11,7 @@ import { AddressRegister } from "../base/platform/node/address-register.ts";
 import { HostNames } from "./host-names.ts";
 import { hostStoredAddresses } from "./host-stored-addresses.ts";
 import { translatorOf } from "../base/platform/confinement/server-process.ts";
+import { LabNetwork } from "../base/platform/confinement/lab-network.ts";
 
 /** includes "*", which some programs use for all addresses */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
@@ -31,7 +32,18 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
   };
   const onMachine = (at: Address): Address =>
     host.folded === true && (at.host === own || others.has(at.host)) ? mapToLoopback(at) : at;
-  const resolve = (address: Address): Address => (address.port === 0 ? inLab(address) : onMachine(inLab(address)));
+  const isLabAddress = (address: string): boolean =>
+    address === own ||
+    (host.folded === true && address === "127.0.0.1") ||
+    (own !== "127.0.0.1" && subnetOf(address) === subnetOf(own ?? ""));
+  const network = host.network && new LabNetwork(host.network, isLabAddress);
+  const resolve = (address: Address): Address => {
+    if (address.port === 0) return inLab(address);
+    // With a port that the user has allowed, loopback means the computer.
+    if (ownNames.has(address.host) && network?.allows(address) === true)
+      return { host: address.host.includes(":") ? "::1" : "127.0.0.1", port: address.port };
+    return onMachine(inLab(address));
+  };
   // The lab's subnet stands for a real network, on which a host has only its own address.
   const isLoopback = (address: string): boolean =>
     /^127(\.\d{1,3}){3}$/.test(address) &&
@@ -43,6 +55,7 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
     ...(register !== undefined && {
       stored: hostStoredAddresses({ resolve }, Object.keys(roots), new AddressRegister(register)),
     }),
+    ...(network && { network }),
     names,
     listenAt(address) {
       const at = inLab(address);

@@ -14,6 +14,15 @@ const BYPASSES = [
   'export const fs = process.getBuiltinModule("fs");',
   'export { connect } from "node:net";',
   'export { connect } from "node:tls";',
+  'export { request } from "node:http";',
+  'export { get } from "https";',
+  'export { Agent } from "node:https";',
+  'export * as http from "node:http";',
+  'export { lookup } from "node:dns/promises";',
+  'export { createSocket } from "node:dgram";',
+  'export { WebSocket } from "ws";',
+  'export const page = fetch("/");',
+  'export const page = globalThis.fetch("/");',
   'export { spawn } from "node:child_process";',
   'export { nodeDisk } from "../base/platform/node/disk.ts";',
   'export { replaceFile } from "../base/platform/node/replace-file.ts";',
@@ -31,6 +40,9 @@ const STARTS = [
   'export * as threads from "worker_threads";',
   'export const processes = await import("node:child_process");',
   'export const processes = process.getBuiltinModule("child_process");',
+  'export { connect } from "node:net";',
+  'export { request } from "node:https";',
+  'export const page = fetch("/");',
 ];
 
 type Source = readonly [path: string, text: string];
@@ -70,7 +82,7 @@ it.each([
   "recovery/backup",
   "recovery/diagnosis",
   "cli/backup",
-])("the linter refuses threads and child processes in core/%s", (name) => {
+])("the linter refuses threads, child processes and connections in core/%s", (name) => {
   // After a move, the rule would cover nothing.
   expect(existsSync(join(project, "core", name))).toBe(true);
   const allowed = 'export { readFileSync } from "node:fs";';
@@ -82,4 +94,9 @@ it.each([
   ["core/recovery/diagnosis/host/host.ts", EXEC_FILE],
 ])("the linter allows %s only its own exception", (path, allowed) => {
   expect([THREAD, EXEC_FILE, SPAWN].flatMap((text) => accepted([[path, text]]))).toEqual([allowed]);
+});
+
+it("the linter refuses connections in a file that may start programs", () => {
+  const connections = ['export { connect } from "node:net";', 'export { request } from "node:http";'];
+  expect(accepted(filesIn("hosts/real-etcd", [...connections, SPAWN]))).toEqual([SPAWN]);
 });

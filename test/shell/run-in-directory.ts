@@ -1,7 +1,7 @@
 /** Runs one of our programs in a real directory. The commands that it spawns run as real processes. */
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
-import { plainAddressBook } from "../../core/base/platform/address-book.ts";
+import { loopbackBook } from "../../core/userland/testing/loopback-book.ts";
 import type { ChildStreams, Program, ProgramOutput } from "../../core/programs/program.ts";
 
 export interface Outcome {
@@ -65,7 +65,7 @@ export async function runInDirectory(program: Program, argv: readonly string[], 
     stdout,
     stderr,
     path: (name) => resolve(directory, name),
-    addressBook: plainAddressBook,
+    addressBook: loopbackBook,
     signal: place.signal ?? new AbortController().signal,
     spawn: run,
   });

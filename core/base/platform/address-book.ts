@@ -26,6 +26,24 @@ export interface AddressBook {
   socket?(path: string): string;
   /** Consult this before dialing an address that was read from etcd. Absent outside a lab. */
   readonly stored?: StoredAddresses;
+  /** Limits the connections that `confinement/sockets.ts` opens. Absent outside a lab, and in the test API's clusters. */
+  readonly network?: ConfinedNetwork;
+}
+
+export interface NetworkSettings {
+  /** the real path of the directory with the records of `confinement/listeners.ts` */
+  readonly listeners: string;
+  /** HOST:PORT of each address outside the lab that the user allows */
+  readonly allowed: readonly string[];
+}
+
+export interface ConfinedNetwork {
+  /** @param place a real address @returns the error of a connection to it; undefined if the connection is allowed */
+  refusal(place: Address): NodeJS.ErrnoException | undefined;
+  /** Whether the user has allowed this name, on any port. */
+  allowsName(name: string): boolean;
+  /** Records that a process of the lab listens on a real address. @returns a function that removes the record */
+  listens(place: Address, pid: number): () => void;
 }
 
 /** Tells the lab which program is at the near end of a connection to an API server. */

@@ -1,12 +1,13 @@
 /** An HTTPS agent that verifies the server's certificate as Go does, using the clock of the client's host. */
-import { Agent, type AgentOptions, type RequestOptions } from "node:https";
+import type { AgentOptions, RequestOptions } from "node:https";
 import { type ConnectionOptions, type TLSSocket, checkServerIdentity } from "node:tls";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import { keyExchangeGroups } from "./key-exchange.ts";
 import { processTime } from "../platform/node/process-time.ts";
-import { connectTls } from "../platform/confinement/sockets.ts";
+import { connectTls, type TlsOptions } from "../platform/confinement/sockets.ts";
+import { SecureAgent } from "../platform/confinement/http.ts";
 
-export class HttpsAgent extends Agent {
+export class HttpsAgent extends SecureAgent {
   /** @param authorities the CA certificates (PEM) that the requests or the context use */
   constructor(
     private readonly authorities: string | Buffer | undefined,
@@ -18,7 +19,7 @@ export class HttpsAgent extends Agent {
 
   /** Sessions are never resumed, because Node would then skip hostname verification. */
   override createConnection(request: RequestOptions): TLSSocket {
-    const options = request as ConnectionOptions;
+    const options = request as TlsOptions;
     const socket = connectTls({ ecdhCurve: keyExchangeGroups(), ...options, rejectUnauthorized: false });
     if (options.rejectUnauthorized === false) return socket;
     // in the same turn in which Node would reject it, before any of the request is sent

@@ -1,29 +1,28 @@
 /** Checks a peer's address against the SANs of its certificate, resolving DNS names (listener_tls.go, checkCertSAN). */
-import { lookup, reverse } from "node:dns/promises";
-import type { HostAddressBook } from "../platform/address-book.ts";
+import { type HostAddressBook, plainAddressBook } from "../platform/address-book.ts";
+import { lookup, reverse } from "../platform/confinement/dns.ts";
 import { type CertificateNames, hostnameProblem } from "./certificate-names.ts";
 
 /**
- * @param among queries DNS, even in a lab, because its hosts can dial names that the computer resolves
+ * @param among queries DNS
  * @returns undefined if the address matches; otherwise etcd's error message
  */
 export async function hostProblem(
   names: CertificateNames,
   remoteAddress: string,
-  book?: HostAddressBook,
+  book: HostAddressBook = plainAddressBook,
   among = isAmong,
 ): Promise<string | undefined> {
   const { dnsNames, ipAddresses } = names;
   if (ipAddresses.length === 0 && dnsNames.length === 0) return undefined;
   const address = /^::ffff:([\d.]+)$/i.exec(remoteAddress)?.[1] ?? remoteAddress;
-  if (book !== undefined && namesInLab(address, book).some((name) => hostnameProblem(names, name) === undefined))
-    return undefined;
+  if (namesInLab(address, book).some((name) => hostnameProblem(names, name) === undefined)) return undefined;
   if (ipAddresses.length > 0) {
     const problem = hostnameProblem(names, address);
     if (problem === undefined) return undefined;
     if (dnsNames.length === 0) return problem;
   }
-  const { found, error } = await among(address, dnsNames);
+  const { found, error } = await among(address, dnsNames, book);
   if (found) return undefined;
   return `tls: ${JSON.stringify(address)} does not match any of DNSNames [${dnsNames.map((name) => JSON.stringify(name)).join(" ")}]${error === undefined ? "" : ` (${error})`}`;
 }
@@ -39,6 +38,7 @@ function namesInLab(address: string, book: HostAddressBook): readonly string[] {
 async function isAmong(
   address: string,
   dnsNames: readonly string[],
+  book: HostAddressBook,
 ): Promise<{ readonly found: boolean; readonly error: string | undefined }> {
   const wildcards = dnsNames.filter((name) => name.startsWith("*.")).map((name) => name.slice(1));
   const names = dnsNames.filter((name) => !name.startsWith("*."));
@@ -46,14 +46,13 @@ async function isAmong(
   // forward lookups first: they need no reverse zone, which many systems lack
   for (const name of names) {
     try {
-      if ((await lookup(name, { all: true })).some((one) => one.address === address))
-        return { found: true, error: undefined };
+      if ((await lookup(name, book)).some((one) => one.address === address)) return { found: true, error: undefined };
     } catch (failure) {
       error = `lookup ${name}: ${(failure as NodeJS.ErrnoException).code === "ENOTFOUND" ? "no such host" : (failure as Error).message}`;
     }
   }
   try {
-    for (const name of (await reverse(address)).map((one) => one.replace(/\.$/, ""))) {
+    for (const name of (await reverse(address, book)).map((one) => one.replace(/\.$/, ""))) {
       if (names.includes(name) || wildcards.some((wildcard) => name.endsWith(wildcard)))
         return { found: true, error: undefined };
     }

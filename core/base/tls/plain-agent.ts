@@ -1,6 +1,7 @@
 /** An HTTP agent that connects through system sockets or through a network that the caller provides. */
-import { Agent, type AgentOptions, type ClientRequestArgs } from "node:http";
+import type { Agent, AgentOptions, ClientRequestArgs } from "node:http";
 import type { Duplex } from "node:stream";
+import { PlainAgent } from "../platform/confinement/http.ts";
 
 export interface Destination {
   readonly host: string;
@@ -12,7 +13,7 @@ export interface Destination {
 /** Opens a connection that emits "connect" or "error". A simulated network provides its own. */
 export type Connect = (destination: Destination) => Duplex;
 
-class ConnectingAgent extends Agent {
+class ConnectingAgent extends PlainAgent {
   constructor(
     private readonly connect: Connect,
     private readonly settings: AgentOptions,
@@ -28,5 +29,5 @@ class ConnectingAgent extends Agent {
 
 /** @param connect defaults to system sockets */
 export function plainAgent(options: AgentOptions, connect?: Connect): Agent {
-  return connect === undefined ? new Agent(options) : new ConnectingAgent(connect, options);
+  return connect === undefined ? new PlainAgent(options) : new ConnectingAgent(connect, options);
 }

@@ -2,11 +2,11 @@
  * An agent for https URLs that connects through a TlsDialer, which does the verification and produces the error
  * messages.
  */
-import { Agent, type AgentOptions, type ClientRequestArgs } from "node:http";
-import type { NetConnectOpts } from "node:net";
+import type { AgentOptions, ClientRequestArgs } from "node:http";
 import type { Duplex } from "node:stream";
 import type { TlsDialer } from "./tls-dial.ts";
-import { connect } from "../platform/confinement/sockets.ts";
+import { connect, type ConnectOptions } from "../platform/confinement/sockets.ts";
+import { PlainAgent } from "../platform/confinement/http.ts";
 
 /** Request options that the agent reads in addition to Node's. */
 export interface SecureTarget {
@@ -20,7 +20,7 @@ const HANDSHAKE_MS = 10_000;
 
 type Created = (error: Error | null, socket?: Duplex) => void;
 
-export class TlsAgent extends Agent {
+export class TlsAgent extends PlainAgent {
   constructor(
     private readonly dialer: TlsDialer,
     options: AgentOptions,
@@ -30,7 +30,7 @@ export class TlsAgent extends Agent {
 
   // Node calls this for each new connection; the socket is passed to `created` later
   override createConnection(options: ClientRequestArgs & SecureTarget, created: Created): undefined {
-    const raw = connect(options as NetConnectOpts);
+    const raw = connect(options as ConnectOptions);
     const fail = (error: Error): void => {
       raw.destroy();
       created(error);

@@ -1,7 +1,8 @@
 /** Finds out whether a member trusts a CA, by connecting with a certificate from that CA. */
 import { once } from "node:events";
-import { get } from "node:http";
 import type { AddressBook } from "../../base/platform/address-book.ts";
+import { destination } from "../../base/platform/confinement/sockets.ts";
+import { request as httpRequest } from "../../base/platform/confinement/http.ts";
 import { type CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
@@ -33,13 +34,13 @@ export async function trustsCa(
 ): Promise<boolean> {
   const { hostname, port } = new URL(url);
   const target: SecureTarget = { verifiedHost: hostname };
-  const request = get({
-    ...book.resolve({ host: hostname, port: Number(port) }),
+  const request = httpRequest({
+    ...destination(book, { host: hostname, port: Number(port) }),
     ...target,
     path: "/version",
     agent: new TlsAgent(dialerWith(ca, now), {}),
     signal: AbortSignal.timeout(RESPONSE_MS),
-  });
+  }).end();
   request.on("error", () => undefined);
   try {
     await once(request, "response");

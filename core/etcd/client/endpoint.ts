@@ -1,9 +1,8 @@
 /** Parses etcd client endpoints: `https://host:port`, `http://...`, bare `host:port` or `unix:path`. */
 import { goError } from "../../base/platform/errno-text.ts";
-import { type NetConnectOpts } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { tlsErrorText } from "../../base/tls/tls-errors.ts";
-import { socketPathOf } from "../../base/platform/confinement/sockets.ts";
+import { type ConnectOptions, destination, socketPathOf } from "../../base/platform/confinement/sockets.ts";
 
 type Address = { readonly host: string; readonly port: number } | { readonly path: string };
 
@@ -59,11 +58,10 @@ function flawOf(address: string): string {
     : `lookup ${address.slice(0, address.lastIndexOf(":"))}: no such host`;
 }
 
-/** Options for net.connect, with the address resolved through the address book. */
-export function dialOptions(target: Address, book: AddressBook): NetConnectOpts {
+/** Options for `connect`, with the address resolved through the address book. */
+export function dialOptions(target: Address, book: AddressBook): ConnectOptions {
   if ("path" in target) return { path: socketPathOf(target.path, book) };
-  const { host, port } = book.resolve(target);
-  return { host, port, noDelay: true };
+  return { ...destination(book, target), noDelay: true };
 }
 
 /** grpc-go's message for a connection on which no HTTP/2 server responded. */

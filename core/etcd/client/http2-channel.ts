@@ -3,7 +3,7 @@
  * the next call after a disconnect. A call never waits beyond its deadline. Transport errors use grpc-go's messages,
  * because tools print them.
  */
-import type { NetConnectOpts, Socket } from "node:net";
+import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type Address, type AddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
 import type { Pairs } from "../../base/h2/hpack-encoder.ts";
@@ -26,7 +26,7 @@ import {
   parseEndpoint,
   prefaceFailure,
 } from "./endpoint.ts";
-import { connect as connectSocket } from "../../base/platform/confinement/sockets.ts";
+import { connect as connectSocket, type ConnectOptions } from "../../base/platform/confinement/sockets.ts";
 
 export interface ChannelOptions {
   readonly addressBook?: AddressBook;
@@ -73,7 +73,7 @@ let readMemory: Buffer | undefined;
  * Connects a socket that reuses one read buffer, so each chunk is valid only until the next read. A snapshot would
  * otherwise leave thousands of buffers to the garbage collector.
  */
-function connectLending(address: NetConnectOpts): Socket {
+function connectLending(address: ConnectOptions): Socket {
   const buffer = (readMemory ??= Buffer.allocUnsafeSlow(READ_BYTES));
   const callback = (count: number): boolean => {
     socket.emit("data", buffer.subarray(0, count));

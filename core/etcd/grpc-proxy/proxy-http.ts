@@ -2,8 +2,8 @@
  * The proxy's HTTP/1.1 endpoints (etcd server/proxy/grpcproxy: health.go, metrics.go): a member's /metrics, /health (a
  * read from the members) and /proxy/health (a read and a watch through the proxy's own address).
  */
-import { type IncomingMessage, request as httpRequest } from "node:http";
-import { type AgentOptions, request as httpsRequest } from "node:https";
+import type { IncomingMessage } from "node:http";
+import type { AgentOptions } from "node:https";
 import { parseEndpoint } from "../client/endpoint.ts";
 import type { CallOptions, Channel } from "../client/index.ts";
 import { Code, EtcdError, goErrorText, StatusError } from "../../base/proto/errors.ts";
@@ -19,7 +19,8 @@ import { allowMethod, answer, errorText, type HttpExchange } from "../rpc/http/r
 import type { Http1Server } from "../rpc/http/http1-server.ts";
 import type { Log } from "../server/log.ts";
 import type { Kv } from "./kv.ts";
-import { overSocket } from "../../base/platform/confinement/sockets.ts";
+import { destination, overSocket } from "../../base/platform/confinement/sockets.ts";
+import { request as httpRequest, SecureAgent } from "../../base/platform/confinement/http.ts";
 
 /** Health check timeouts, ms. */
 const GET_MS = 1000;
@@ -110,10 +111,10 @@ export function addMemberMetrics(http: Http1Server, endpoint: string, tls: Agent
     const at =
       "path" in target
         ? overSocket(target.path, book)
-        : { ...book.resolve(target), headers: { host: `${target.host}:${target.port}` }, servername: target.host };
+        : { ...destination(book, target), headers: { host: `${target.host}:${target.port}` }, servername: target.host };
     const options = { ...at, path: "/metrics", timeout: METRICS_MS, signal: exchange.signal };
     return new Promise<void>((resolve) => {
-      const asked = secure ? httpsRequest({ ...options, ...tls }) : httpRequest(options);
+      const asked = httpRequest(secure ? { ...options, agent: new SecureAgent(tls) } : options);
       exchange.response.once("close", resolve);
       asked.once("timeout", () => asked.destroy(new Error("i/o timeout")));
       asked.once("error", failed);

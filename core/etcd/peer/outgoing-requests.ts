@@ -1,11 +1,5 @@
 /** Outgoing requests to peers: headers, address resolution, TLS, timeouts and status codes (rafthttp/util.go). */
-import {
-  type Agent,
-  type ClientRequest,
-  type IncomingMessage,
-  type RequestOptions,
-  request as httpRequest,
-} from "node:http";
+import type { Agent, ClientRequest, IncomingMessage } from "node:http";
 import type { Timer } from "../../base/platform/clock.ts";
 import { plainAgent } from "../../base/tls/plain-agent.ts";
 import { refusedRequest } from "../../base/tls/refused-request.ts";
@@ -16,7 +10,8 @@ import { tlsErrorText } from "../../base/tls/tls-errors.ts";
 import type { PeerContext } from "./peer-context.ts";
 import { CLUSTER_ID_MISMATCH, header, INCOMPATIBLE_VERSION, requestHeaders } from "./peer-headers.ts";
 import type { TransportOptions } from "./transport.ts";
-import { overSocket } from "../../base/platform/confinement/sockets.ts";
+import { destination, overSocket } from "../../base/platform/confinement/sockets.ts";
+import { request as httpRequest, type RequestOptions } from "../../base/platform/confinement/http.ts";
 
 export type PeerErrorCode =
   | "peer.cut"
@@ -90,8 +85,7 @@ export function openRequest(
   if (refusal !== undefined) return refusedRequest(new PeerError("peer.refused", refusal));
   const secure = url.protocol === "https:" || url.protocol === "unixs:";
   const written = { host: bareHost(url), port: Number(url.port || (secure ? 443 : 80)) };
-  const address = options.addressBook.resolve(written);
-  let place: RequestOptions = { host: address.host, port: address.port };
+  let place: RequestOptions = destination(options.addressBook, written);
   try {
     if (url.protocol.startsWith("unix")) place = overSocket(`${url.host}${url.pathname}`, options.addressBook);
   } catch (error) {

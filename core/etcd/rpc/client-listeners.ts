@@ -85,11 +85,13 @@ export class ClientListener {
   ): Promise<ClientListener> {
     const listener = new ClientListener(targets[0]!, traffic, targets, options);
     const { at } = listener.target;
+    const book = options.addressBook ?? plainAddressBook;
     try {
       await listener.port.listen(
         "path" in at
-          ? freeSocket(at.path, options.addressBook ?? plainAddressBook)
+          ? freeSocket(at.path, book)
           : { ...socketAddress(at), ...(options.reusePort === true ? { reusePort: true } : {}) },
+        book,
       );
     } catch (error) {
       throw listenFailure(error as NodeJS.ErrnoException, listener.target.written, "path" in at ? "unix" : "tcp");

@@ -6,6 +6,8 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { TLSSocket } from "node:tls";
+import { openToLab } from "../../base/platform/confinement/sockets.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { TlsAcceptor } from "../../base/tls/tls-acceptor.ts";
 import { PREFACE } from "../../base/h2/protocol.ts";
 
@@ -65,10 +67,11 @@ export class ClientPort {
   /** @throws the system's error, such as EADDRINUSE */
   listen(
     target: { readonly host?: string; readonly port: number; readonly reusePort?: boolean } | { readonly path: string },
+    book: AddressBook,
   ): Promise<void> {
     return new Promise((resolve, reject) => {
       this.server.once("error", reject);
-      this.server.listen(target, () => {
+      openToLab(this.server, book).listen(target, () => {
         this.server.removeListener("error", reject);
         resolve();
       });

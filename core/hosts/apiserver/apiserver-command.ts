@@ -4,7 +4,8 @@
  * own API server, which resolves them in the host's address book. An external binary, such as the upstream
  * kube-apiserver, has no address book and gets resolved URLs.
  */
-import type { AddressBook, HostAddressBook } from "../../base/platform/address-book.ts";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { NativeAddresses } from "../native-addresses.ts";
 import type { HostFiles } from "../../userland/world.ts";
 
 /** kube-apiserver flags whose value is a path. */
@@ -68,35 +69,44 @@ function bound(host: string, book: HostAddressBook, isOurs: boolean): string {
   }
 }
 
-function dialled(urls: string, book: AddressBook): string {
-  return urls.replace(
-    /(https?:\/\/)([^:/,;]+):(\d+)\/?(?=[,;]|$)/g,
-    (_, scheme: string, host: string, port: string) => {
-      const real = book.resolve({ host, port: Number(port) });
-      return `${scheme}${real.host}:${real.port}`;
-    },
-  );
+/** @param urls a list, in which an override begins with GROUP/RESOURCE# */
+function dialled(urls: string, addresses: NativeAddresses): string {
+  return urls.replace(/([^,;#]*#)?([^,;]+)/g, (_, resource: string | undefined, url: string) => {
+    const real = addresses.toDial(url);
+    if (real === undefined)
+      throw new ApiserverAddressError(
+        `cannot connect to ${url}: in a lab, an upstream kube-apiserver uses only HOST:PORT and HTTP or HTTPS URLs`,
+      );
+    return `${resource ?? ""}${real}`;
+  });
+}
+
+export class ApiserverAddressError extends Error {
+  override readonly name = "ApiserverAddressError";
 }
 
 /**
  * @param args the arguments, without the program name
  * @param cwd as the host sees it
- * @param book the host's address book
+ * @param addresses receives the addresses that an external binary will connect to
  * @param isOurs the program uses the address book itself
+ * @throws ApiserverAddressError
  */
 export function realApiserverArgs(
   args: readonly string[],
   tree: HostFiles,
   cwd: string,
-  book: HostAddressBook,
+  addresses: NativeAddresses,
   isOurs: boolean,
 ): string[] {
+  const { book } = addresses;
   const real: string[] = [];
   const output = new Set<string>();
   for (let at = 0; at < args.length; at++) {
     const word = args[at]!;
-    const match = /^--([a-z0-9-]+)(?:=(.*))?$/s.exec(word);
-    const name = match?.[1] ?? "";
+    const match = /^--([a-z0-9_-]+)(?:=(.*))?$/s.exec(word);
+    // Kubernetes' programs accept underscores in place of dashes.
+    const name = (isOurs ? match?.[1] : match?.[1]!.replaceAll("_", "-")) ?? "";
     output.add(name);
     const servers = (name === "etcd-servers" || name === "etcd-servers-overrides") && !isOurs;
     if (!PATH_FLAGS.has(name) && name !== "bind-address" && !servers) {
@@ -105,7 +115,7 @@ export function realApiserverArgs(
     }
     const value = match?.[2] ?? args[++at];
     if (value === undefined) real.push(word);
-    else if (servers) real.push(`--${name}=${dialled(value, book)}`);
+    else if (servers) real.push(`--${name}=${dialled(value, addresses)}`);
     else if (name === "bind-address") real.push(`--${name}=${bound(value, book, isOurs)}`);
     // certificate,key:names
     else if (name === "tls-sni-cert-key")

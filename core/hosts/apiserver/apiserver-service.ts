@@ -1,16 +1,19 @@
 /** A kube-apiserver process on a host, started by the service manager, the kubelet or a user in a shell. */
+import { basename } from "node:path";
 import type { ApiserverHello, ApiserverMessage, ApiserverOrder } from "../../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../../base/probe/channel.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
+import { ELECTED_PORTS } from "../control-plane/elected-component.ts";
+import { NativeAddresses, recordListeners } from "../native-addresses.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { APISERVER_PORT } from "../addresses.ts";
 import { LineSplitter } from "../units/lines.ts";
-import type { MemberProcess, SpawnMember } from "../member/member-process.ts";
+import { type MemberProcess, refusedProcess, type SpawnMember } from "../member/member-process.ts";
 import { Termination } from "../member/termination.ts";
 import { serverEnvironment } from "../member/server-environment.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
-import { realApiserverArgs } from "./apiserver-command.ts";
+import { ApiserverAddressError, realApiserverArgs } from "./apiserver-command.ts";
 
 export interface ApiserverStart {
   /** dist/bin/kube-apiserver, or any kube-apiserver */
@@ -37,6 +40,36 @@ export interface ApiserverStart {
  */
 export const LISTENING_MESSAGE = "Serving securely on";
 
+/** The upstream scheduler and controller manager are started in the same way. */
+const DEFAULT_PORTS: Readonly<Record<string, number>> = ELECTED_PORTS;
+
+function lastValue(args: readonly string[], flag: string): string | undefined {
+  const at = args.findLastIndex((word) => word === `--${flag}` || word.startsWith(`--${flag}=`));
+  return at < 0 ? undefined : (/=(.*)$/.exec(args[at]!)?.[1] ?? args[at + 1]);
+}
+
+function spawnApiserver(start: ApiserverStart): MemberProcess<ApiserverOrder, ApiserverMessage> {
+  const { program, tree, cwd, book, isOurs } = start;
+  const addresses = new NativeAddresses(book);
+  let args: string[];
+  try {
+    args = realApiserverArgs(start.args, tree, cwd, addresses, isOurs);
+  } catch (error) {
+    if (error instanceof ApiserverAddressError) return refusedProcess(error.message);
+    throw error;
+  }
+  const host = lastValue(args, "bind-address");
+  const port = Number(lastValue(args, "secure-port") ?? DEFAULT_PORTS[basename(program)] ?? APISERVER_PORT);
+  if (!isOurs && host !== undefined && Number.isInteger(port) && port > 0 && port < 65_536)
+    addresses.listensOn({ host, port });
+  const { refusal, listeners } = addresses.check();
+  if (refusal !== undefined) return refusedProcess(refusal);
+  const env = serverEnvironment(start.environment, start);
+  const child = start.spawnMember<ApiserverOrder, ApiserverMessage>({ program, args, env, cwd: tree.real(cwd) });
+  recordListeners(child, listeners, book);
+  return child;
+}
+
 export class ApiserverService implements RunningService {
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceExit>;
@@ -47,12 +80,7 @@ export class ApiserverService implements RunningService {
   private readonly termination: Termination;
 
   constructor(private readonly start: ApiserverStart) {
-    this.process = start.spawnMember<ApiserverOrder, ApiserverMessage>({
-      program: start.program,
-      args: realApiserverArgs(start.args, start.tree, start.cwd, start.book, start.isOurs),
-      env: serverEnvironment(start.environment, start),
-      cwd: start.tree.real(start.cwd),
-    });
+    this.process = spawnApiserver(start);
     this.ready = new Promise((resolve) => {
       const serves = (): void => {
         this.isReady = true;
@@ -90,9 +118,7 @@ export class ApiserverService implements RunningService {
 
   /** The ports it listens on. */
   get ports(): readonly number[] {
-    const at = this.start.args.findIndex((word) => /^--secure-port(=|$)/.test(word));
-    const value = at < 0 ? undefined : (/=(.*)$/.exec(this.start.args[at]!)?.[1] ?? this.start.args[at + 1]);
-    const port = value === undefined ? APISERVER_PORT : Number(value);
+    const port = Number(lastValue(this.start.args, "secure-port") ?? APISERVER_PORT);
     return this.isReady && Number.isInteger(port) ? [port] : [];
   }
 

@@ -29,6 +29,7 @@ import { componentFlags, durationFlag, parsedFlag, StartupError } from "./flags.
 import { withConfiguration } from "./scheduler-configuration.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 import { readFileSync } from "../../base/platform/confinement/fs.ts";
+import { openToLab } from "../../base/platform/confinement/sockets.ts";
 
 export const ELECTED_PORTS = { "kube-scheduler": 10_259, "kube-controller-manager": 10_257 } as const;
 export type ElectedName = keyof typeof ELECTED_PORTS;
@@ -259,7 +260,7 @@ export class ElectedComponent implements RunningService {
     });
     this.server.on("error", () => failed("address already in use")).unref();
     try {
-      this.server.listen(this.options.book.listenAt({ host, port }), () =>
+      openToLab(this.server, this.options.book).listen(this.options.book.listenAt({ host, port }), () =>
         this.log.plain("I", "secure_serving.go:213", `Serving securely on ${host}:${port}`),
       );
     } catch {

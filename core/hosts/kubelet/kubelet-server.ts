@@ -19,6 +19,7 @@ import type { Klog } from "./klog.ts";
 import type { KeyPair } from "./certificate-request.ts";
 import type { PodTokens } from "./pod-tokens.ts";
 import { existsSync, readFileSync } from "../../base/platform/confinement/fs.ts";
+import { openToLab } from "../../base/platform/confinement/sockets.ts";
 
 export interface KubeletServerOptions {
   readonly pair: KeyPair;
@@ -92,7 +93,7 @@ export class KubeletServer {
     });
     this.server.on("error", (error) => log.error("server.go:245", "Failed to listen and serve", error.message));
     const { host, port } = book.listenAt({ host: address, port: KUBELET_PORT });
-    this.server.listen(port, host, () =>
+    openToLab(this.server, book).listen(port, host, () =>
       log.info("server.go:180", "Starting to listen", { address, port: KUBELET_PORT }),
     );
     // Do not keep the process alive after the lab closes.

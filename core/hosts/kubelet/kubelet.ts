@@ -26,6 +26,7 @@ import { type KubeletSettings, kubeletSettings } from "./settings.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { openToLab } from "../../base/platform/confinement/sockets.ts";
 import type { ContainerControl } from "../../userland/containers.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
@@ -146,7 +147,7 @@ export class Kubelet implements RunningService {
     this.health = createServer((_, response) =>
       this.suspension.run(() => response.setHeader("connection", "close").end("ok")),
     ).unref();
-    this.health
+    openToLab(this.health, book)
       .on("error", (error) => log.error("server.go:950", "Failed to start healthz server", error.message))
       .listen(book.listenAt({ host: "127.0.0.1", port: HEALTH_PORT }));
     if (directory === "")
@@ -179,7 +180,7 @@ export class Kubelet implements RunningService {
     this.server?.close();
     this.server =
       pair === undefined
-        ? refuseHandshakes(options.book.listenAt({ host: options.address, port: KUBELET_PORT }), log)
+        ? refuseHandshakes(options.book.listenAt({ host: options.address, port: KUBELET_PORT }), options.book, log)
         : new KubeletServer({
             ...options,
             pair,

@@ -1,19 +1,28 @@
 /** Performs a kubelet probe from a host: an HTTP request without certificate verification, or a TCP connection. */
-import { Agent as HttpAgent, get as getHttp } from "node:http";
-import { Agent as HttpsAgent, get as getHttps } from "node:https";
+import type { Agent } from "node:http";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import type { ProbeResult } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
-import { connect } from "../../base/platform/confinement/sockets.ts";
+import { connect, type Destination, destination } from "../../base/platform/confinement/sockets.ts";
+import { PlainAgent, request as httpRequest, SecureAgent } from "../../base/platform/confinement/http.ts";
 
 const BODY_CHARS_MAX = 1024;
 /**
  * The real kubelet reconnects for each probe. Here all hosts share one computer, where the new connections would be
- * most of an idle lab's load.
+ * most of an idle lab's load. Each address book has its own connections, so that no lab gets those of another lab.
  */
-const kept = { plain: new HttpAgent({ keepAlive: true }), secure: new HttpsAgent({ keepAlive: true }) };
+const kept = new WeakMap<AddressBook, Readonly<Record<"plain" | "secure", Agent>>>();
+
+function agentOf(book: AddressBook, isSecure: boolean): Agent {
+  const agents = kept.get(book) ?? {
+    plain: new PlainAgent({ keepAlive: true }),
+    secure: new SecureAgent({ keepAlive: true, rejectUnauthorized: false }),
+  };
+  kept.set(book, agents);
+  return isSecure ? agents.secure : agents.plain;
+}
 
 /** The target of a probe. */
 type Target = Pick<Probe, "way" | "scheme" | "host" | "port" | "path">;
@@ -23,7 +32,7 @@ export function probeFrom(
   release: string,
 ): (probe: Target, timeoutMs: number) => Promise<ProbeResult> {
   return (probe, timeoutMs) => {
-    const at = book.resolve({ host: probe.host, port: probe.port });
+    const at = destination(book, { host: probe.host, port: probe.port });
     if (probe.way === "http") return httpProbe(probe, at, timeoutMs, `kube-probe/1.${kubernetesMinor(release)}`);
     if (probe.way === "tcp") return tcpProbe(probe, at, timeoutMs);
     // exec and gRPC probes always succeed: the lab's images do not use them.
@@ -32,26 +41,18 @@ export function probeFrom(
 }
 
 /** Any status from 200 to 399 is a success (pkg/probe/http). */
-function httpProbe(
-  probe: Target,
-  at: { readonly host: string; readonly port: number },
-  timeoutMs: number,
-  userAgent: string,
-): Promise<ProbeResult> {
+function httpProbe(probe: Target, at: Destination, timeoutMs: number, userAgent: string): Promise<ProbeResult> {
   const url = `${probe.scheme.toLowerCase()}://${probe.host}:${probe.port}${probe.path}`;
   const options = {
-    host: at.host,
-    port: at.port,
+    ...at,
+    agent: agentOf(at.book, probe.scheme === "HTTPS"),
     path: probe.path,
     timeout: timeoutMs,
     headers: { host: `${probe.host}:${probe.port}`, "user-agent": userAgent },
   };
   return new Promise((resolve) => {
     const fail = (why: string): void => resolve({ ok: false, output: `Get ${JSON.stringify(url)}: ${why}` });
-    const request =
-      probe.scheme === "HTTPS"
-        ? getHttps({ ...options, agent: kept.secure, rejectUnauthorized: false })
-        : getHttp({ ...options, agent: kept.plain });
+    const request = httpRequest(options).end();
     request.on("response", (response) => {
       const code = response.statusCode ?? 0;
       let text = "";
@@ -82,11 +83,7 @@ function httpProbe(
   });
 }
 
-function tcpProbe(
-  probe: Target,
-  at: { readonly host: string; readonly port: number },
-  timeoutMs: number,
-): Promise<ProbeResult> {
+function tcpProbe(probe: Target, at: Destination, timeoutMs: number): Promise<ProbeResult> {
   return new Promise((resolve) => {
     const socket = connect(at);
     const finish = (answer: ProbeResult): void => {

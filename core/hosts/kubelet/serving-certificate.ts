@@ -4,7 +4,7 @@
  */
 import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
-import type { Address } from "../../base/platform/address-book.ts";
+import type { Address, AddressBook } from "../../base/platform/address-book.ts";
 import { ALERT, plainAlert } from "../../base/tls/alert.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { readPair, TlsError } from "../../base/tls/tls-info.ts";
@@ -13,6 +13,7 @@ import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
 import type { Klog } from "./klog.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
+import { openToLab } from "../../base/platform/confinement/sockets.ts";
 
 export const KUBELET_SERVER = "/var/lib/kubelet/pki/kubelet-server-current.pem";
 const SELF_SIGNED = "/var/lib/kubelet/pki/kubelet";
@@ -60,7 +61,7 @@ export function selfSignedPair(tree: FileTree, node: string, address: string, no
 }
 
 /** Listens, and answers each ClientHello with the alert that Go sends when it has no certificate. */
-export function refuseHandshakes(at: Address, log: Klog): { close(): void } {
+export function refuseHandshakes(at: Address, book: AddressBook, log: Klog): { close(): void } {
   const sockets = new Set<Socket>();
   const server = createServer((socket) => {
     sockets.add(socket.once("close", () => sockets.delete(socket)));
@@ -76,7 +77,7 @@ export function refuseHandshakes(at: Address, log: Klog): { close(): void } {
     });
   });
   server.on("error", (error) => log.error("server.go:245", "Failed to listen and serve", error.message));
-  server.listen(at.port, at.host).unref();
+  openToLab(server, book).listen(at.port, at.host).unref();
   return {
     close: () => {
       server.close();

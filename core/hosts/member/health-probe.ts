@@ -2,8 +2,9 @@
  * Checks a member's /health endpoint over HTTP: true if it has a leader and serves linearizable reads. Works with any
  * etcd.
  */
-import { Agent, get } from "node:http";
 import type { AddressBook } from "../../base/platform/address-book.ts";
+import { destination } from "../../base/platform/confinement/sockets.ts";
+import { PlainAgent, request as httpRequest } from "../../base/platform/confinement/http.ts";
 import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
 import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 
@@ -30,18 +31,18 @@ export function pageOf(
 ): Promise<string | undefined> {
   if (!URL.canParse(clientUrl)) return Promise.resolve(undefined);
   const url = new URL(clientUrl);
-  const agent = tls === undefined ? new Agent() : new TlsAgent(tls, {});
+  const agent = tls === undefined ? new PlainAgent() : new TlsAgent(tls, {});
   const target: SecureTarget = { verifiedHost: url.hostname, handshakeMs: timeoutMs };
   return new Promise((resolve) => {
     const options = {
-      ...book.resolve({ host: url.hostname, port: Number(url.port) }),
+      ...destination(book, { host: url.hostname, port: Number(url.port) }),
       path,
       timeout: timeoutMs,
       agent,
       headers: { connection: "close" },
       ...target,
     };
-    const request = get(options, (response) => {
+    const request = httpRequest(options, (response) => {
       let text = "";
       response.setEncoding("utf8");
       response.on("data", (part: string) => {
@@ -52,5 +53,6 @@ export function pageOf(
     });
     request.on("timeout", () => request.destroy());
     request.on("error", () => resolve(undefined));
+    request.end();
   });
 }

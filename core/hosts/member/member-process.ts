@@ -71,6 +71,18 @@ export const spawnNodeMember: SpawnMember = <Order, Word>(options: MemberSpawn):
   return new ChildMember(child);
 };
 
+/** Behaves like a process that prints an error and exits, so that the reason reaches the journal and the UI. */
+export function refusedProcess<Order, Word>(reason: string): MemberProcess<Order, Word> {
+  return {
+    pid: undefined,
+    send: () => undefined,
+    onWord: () => undefined,
+    onOutput: (listener) => queueMicrotask(() => listener(Buffer.from(`lab: ${reason}\n`), "err")),
+    onExit: (listener) => void setImmediate(() => listener(1, null)),
+    kill: () => false,
+  };
+}
+
 /** Signals that have no effect on a running process. */
 const IGNORED_SIGNALS: ReadonlySet<string> = new Set([
   "SIGCONT",

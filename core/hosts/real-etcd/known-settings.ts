@@ -11,6 +11,7 @@ export type Kind =
   | "path"
   | "dial"
   | "listen"
+  | "dns-domain"
   /** NAME=URL,... */
   | "members"
   | "auth-token"
@@ -41,7 +42,7 @@ export const SERVER_FLAGS = settings({
     backend-bbolt-freelist-type bcrypt-cost bootstrap-defrag-threshold-megabytes cipher-suites
     client-cert-allowed-hostname compact-hash-check-time compaction-batch-limit compaction-sleep-interval
     corrupt-check-time cors discovery-dial-timeout discovery-fallback discovery-keepalive-time
-    discovery-keepalive-timeout discovery-password discovery-request-timeout discovery-srv discovery-srv-name
+    discovery-keepalive-timeout discovery-password discovery-request-timeout discovery-srv-name
     discovery-token discovery-user distributed-tracing-instance-id distributed-tracing-sampling-rate
     distributed-tracing-service-name downgrade-check-time election-timeout
     experimental-bootstrap-defrag-threshold-megabytes experimental-compact-hash-check-time
@@ -64,6 +65,7 @@ export const SERVER_FLAGS = settings({
     experimental-distributed-tracing-address initial-advertise-peer-urls`,
   listen: "listen-client-http-urls listen-client-urls listen-metrics-urls listen-peer-urls",
   members: "initial-cluster",
+  "dns-domain": "discovery-srv",
   "auth-token": "auth-token",
   "config-file": "config-file",
   "log-outputs": "log-outputs",

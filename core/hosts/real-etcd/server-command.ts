@@ -4,8 +4,9 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Address, HostAddressBook } from "../../base/platform/address-book.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { NativeAddresses } from "../native-addresses.ts";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { type Config, type EtcdCommand, isConfig } from "../member/etcd-command.ts";
@@ -19,6 +20,7 @@ import {
 } from "./known-settings.ts";
 import { RealEtcdError } from "./releases.ts";
 import {
+  checkedListeners,
   checkedPath,
   DEFAULT_CLIENT_URL,
   DEFAULT_PEER_URL,
@@ -40,7 +42,13 @@ export interface ServerPlace {
   readonly configCopy: string;
 }
 
+interface Translation extends ServerPlace {
+  readonly addresses: NativeAddresses;
+}
+
 export interface RealServerCommand extends EtcdCommand {
+  /** real addresses */
+  readonly listeners: readonly Address[];
   /** a line for each variable and key that is not passed */
   readonly notices: readonly string[];
 }
@@ -53,8 +61,9 @@ const ROTATION_KEYS = /^(?:compress|localtime|maxage|maxbackups|maxsize)$/i;
 export function realServerCommand(
   args: readonly string[],
   env: Readonly<Record<string, string>>,
-  place: ServerPlace,
+  server: ServerPlace,
 ): RealServerCommand {
+  const place: Translation = { ...server, addresses: new NativeAddresses(server.book) };
   const given = new Map<string, string>();
   const notices: string[] = [];
   const translate = (flag: string, value: string): string => {
@@ -69,7 +78,8 @@ export function realServerCommand(
   const config = given.get("config-file") || undefined;
   if (config === undefined)
     for (const [flag, value] of defaultsFor(given)) words.push(`--${flag}=${translate(flag, value)}`);
-  return { args: words, env: environment.env, config, notices: [...environment.notices, ...notices] };
+  const listeners = checkedListeners(place.addresses);
+  return { args: words, env: environment.env, config, listeners, notices: [...environment.notices, ...notices] };
 }
 
 /** The messages begin as those of etcd do. */
@@ -107,7 +117,7 @@ function defaultsFor(given: ReadonlyMap<string, unknown>): [string, string][] {
   return defaults.flatMap(([flag, value, applies]) => (applies && !has(flag) ? [[flag, value]] : []));
 }
 
-function translated(kind: Kind, value: string, place: ServerPlace): string {
+function translated(kind: Kind, value: string, place: Translation): string {
   if (value === "") return value;
   const each = (translate: (item: string) => string): string => value.split(",").map(translate).join(",");
   switch (kind) {
@@ -117,11 +127,13 @@ function translated(kind: Kind, value: string, place: ServerPlace): string {
     case "path":
       return realPath(value, place);
     case "dial":
-      return urlsToDial(value, place.book);
+      return urlsToDial(value, place.addresses);
     case "members":
-      return membersToDial(value, place.book);
+      return membersToDial(value, place.addresses);
     case "listen":
-      return urlsToListenOn(value, place.book);
+      return urlsToListenOn(value, place.addresses);
+    case "dns-domain":
+      throw new RealEtcdError(`cannot look up the SRV records of ${value}: a lab has no DNS`);
     case "log-outputs":
       return each((output) => logOutput(output.trim(), place));
     case "auth-token":
@@ -174,7 +186,7 @@ function logRotation(json: string): string {
 }
 
 /** Real etcd never reads the host's own file, because it may understand what the lab has not translated. */
-function writeConfig(name: string, place: ServerPlace, notices: string[]): string {
+function writeConfig(name: string, place: Translation, notices: string[]): string {
   let parsed: unknown;
   try {
     parsed = parseEtcdYaml(decodeYaml(readFileSync(place.tree.real(name, place.cwd)))) ?? {};

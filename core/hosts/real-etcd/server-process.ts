@@ -1,9 +1,10 @@
 /** Starts real etcd on a host. */
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { recordListeners } from "../native-addresses.ts";
 import type { MemberMessage } from "../../base/probe/channel.ts";
 import { hostAddressBook } from "../../programs/host-address-book.ts";
 import type { EtcdStart, SpawnedEtcd } from "../member/etcd-service.ts";
-import type { MemberProcess } from "../member/member-process.ts";
+import { type MemberProcess, refusedProcess } from "../member/member-process.ts";
 import { LineSplitter } from "../units/lines.ts";
 import { type HostReleases, programOf, RealEtcdError } from "./releases.ts";
 import { realServerCommand } from "./server-command.ts";
@@ -18,13 +19,20 @@ export function spawnRealEtcd(start: EtcdStart, releases: HostReleases, root: st
   try {
     const program = programOf(releases, "etcd", environment[VERSION_VARIABLE] ?? releases.installed.version);
     const book = hostAddressBook(start.addresses);
-    const { config, notices, ...command } = realServerCommand(args, environment, { tree, root, cwd, book, configCopy });
+    const { config, notices, listeners, ...command } = realServerCommand(args, environment, {
+      tree,
+      root,
+      cwd,
+      book,
+      configCopy,
+    });
     const child = start.spawnMember({ program, ...command, cwd: tree.real(cwd) });
     child.onExit(killWithLab(child.pid));
+    recordListeners(child, listeners, book);
     return { process: withoutChannel(child, start, notices), program, config };
   } catch (error) {
     if (!(error instanceof RealEtcdError)) throw error;
-    return { process: refused(`lab: ${error.message}\n`), program: start.program, config: undefined };
+    return { process: refusedProcess(error.message), program: start.program, config: undefined };
   }
 }
 
@@ -55,17 +63,5 @@ function withoutChannel(child: MemberProcess, { clock }: EtcdStart, notices: rea
     },
     onExit: (listener) => child.onExit(listener),
     kill: (signal) => child.kill(signal),
-  };
-}
-
-/** Behaves like a process that prints an error and exits, so that the reason reaches the journal and the UI. */
-function refused(message: string): MemberProcess {
-  return {
-    pid: undefined,
-    send: () => undefined,
-    onWord: () => undefined,
-    onOutput: (listener) => queueMicrotask(() => listener(Buffer.from(message), "err")),
-    onExit: (listener) => void setImmediate(() => listener(1, null)),
-    kill: () => false,
   };
 }

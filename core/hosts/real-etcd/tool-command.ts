@@ -6,6 +6,7 @@ import type { ProgramIo } from "../../programs/program.ts";
 import type { ForegroundCommand } from "../foreground-process.ts";
 import { TOOL_FLAGS, TOOL_VARIABLES } from "./known-settings.ts";
 import {
+  checkedListeners,
   checkedPath,
   DEFAULT_PEER_URL,
   membersToDial,
@@ -13,6 +14,7 @@ import {
   realEnvironment,
   urlsToDial,
 } from "./translation.ts";
+import { NativeAddresses } from "../native-addresses.ts";
 
 export type RealTool = "etcdctl" | "etcdutl";
 
@@ -64,21 +66,24 @@ export function realToolCommand(tool: RealTool, io: Line): ToolCommand | string 
   if (tool === "etcdutl" && (group === "backup" || group === "check")) add("data-dir", "");
   // `snapshot save` writes to NAME.part first, and a WAL is created as NAME.tmp.
   const path = (name: string, suffix = ".part"): string => checkedPath(io.path(name), io.path("/"), suffix);
+  const addresses = new NativeAddresses(io.addressBook);
   const translate = (flag: string, value: string): string => {
     if (value === "")
       return tool === "etcdutl" && group !== "snapshot" && /^(?:backup|data)-dir$/.test(flag) ? path(".") : value;
     const kind = TOOL_VARIABLES.get(flag);
     if (kind === "path") return path(value, ".tmp");
-    if (kind === "members") return membersToDial(value, io.addressBook);
-    return kind === "dial" ? urlsToDial(value, io.addressBook) : value;
+    if (kind === "members") return membersToDial(value, addresses);
+    return kind === "dial" ? urlsToDial(value, addresses) : value;
   };
   const firstFile = group === "snapshot" ? 2 : group === "hashkv" ? 1 : Infinity;
   const real = words.map((word, at) => (at >= firstFile ? path(word) : word));
   const cut = real.findIndex((word) => word.startsWith("-"));
   const written = flags.map(([name, value = "true"]) => `${dashed(name)}=${translate(name, value)}`);
+  const environment = realEnvironment(io.env, `${tool.toUpperCase()}_`, TOOL_VARIABLES, translate);
+  checkedListeners(addresses);
   return {
     args: cut < 0 ? [...real, ...written] : [...real.slice(0, cut), ...written, "--", ...real.slice(cut)],
-    ...realEnvironment(io.env, `${tool.toUpperCase()}_`, TOOL_VARIABLES, translate),
+    ...environment,
     readsInput:
       group === "txn" ||
       (group === "put" && words.length === 2 && !has("ignore-value")) ||

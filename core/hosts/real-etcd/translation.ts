@@ -1,7 +1,8 @@
 /** Translates the addresses and paths of a host for real programs, which know nothing about the lab. */
 import { lstatSync, readdirSync } from "node:fs";
 import { join, sep } from "node:path";
-import type { Address, HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Address } from "../../base/platform/address-book.ts";
+import { mapUrl, type NativeAddresses } from "../native-addresses.ts";
 import type { Settings } from "./known-settings.ts";
 import { RealEtcdError } from "./releases.ts";
 
@@ -9,25 +10,13 @@ import { RealEtcdError } from "./releases.ts";
 export const DEFAULT_CLIENT_URL = "http://localhost:2379";
 export const DEFAULT_PEER_URL = "http://localhost:2380";
 
-const URL_PARTS = /^(https?:\/\/)?(\[[\da-f:.]*\]|[\w.-]*)(?::(\d+))?(\/[\w./~-]*)?$/i;
-
-/** @returns undefined unless it is an HTTP URL, or a host and port. A URL without a port stays as it is. */
-function mapUrl(url: string, map: (address: Address) => Address): string | undefined {
-  const [, scheme = "", host, port, path = "/"] = URL_PARTS.exec(url.trim()) ?? [];
-  // gRPC takes unix:2379 for a socket file.
-  if (host === undefined || /^unix(?:s|-abstract)?$/i.test(host) || (scheme === "" && path !== "/")) return undefined;
-  if (port === undefined) return url.trim();
-  const real = map({ host, port: Number(port) });
-  return `${scheme}${real.host}:${real.port}${path === "/" ? "" : path}`;
-}
-
 /**
  * @param urls a comma-separated list
  * @throws RealEtcdError for other kinds of address, such as a Unix socket, whose path would be one of the computer's
  */
-export function urlsToDial(urls: string, book: HostAddressBook): string {
+export function urlsToDial(urls: string, addresses: NativeAddresses): string {
   const real = urls.split(",").map((url) => {
-    const mapped = mapUrl(url, (address) => book.resolve(address));
+    const mapped = addresses.toDial(url);
     if (mapped === undefined)
       throw new RealEtcdError(
         `cannot connect to ${url}: in a lab, real etcd uses only HOST:PORT and HTTP or HTTPS URLs`,
@@ -38,20 +27,22 @@ export function urlsToDial(urls: string, book: HostAddressBook): string {
 }
 
 /** The value of --initial-cluster. @throws RealEtcdError */
-export function membersToDial(members: string, book: HostAddressBook): string {
+export function membersToDial(members: string, addresses: NativeAddresses): string {
   // A name may contain any character but "," and "=".
-  return members.replace(/=([^,]*)/g, (_, url: string) => `=${urlsToDial(url, book)}`);
+  return members.replace(/=([^,]*)/g, (_, url: string) => `=${urlsToDial(url, addresses)}`);
 }
 
 /** @throws RealEtcdError unless each is an HTTP URL with an address of this host */
-export function urlsToListenOn(urls: string, book: HostAddressBook): string {
+export function urlsToListenOn(urls: string, addresses: NativeAddresses): string {
   if (urls === "") return urls;
+  const { book } = addresses;
   const own = book.listenAt({ host: "", port: 0 }).host;
   const real = urls.split(",").map((url) => {
     const refusal = new RealEtcdError(`cannot listen on ${url}: real etcd listens only on its host's address, ${own}`);
     const mapped = mapUrl(url, (address) => {
       const at = book.resolve(address);
       if (at.host !== own) throw refusal;
+      addresses.listensOn(at);
       return at;
     });
     if (mapped === undefined || !/:\d+$/.test(mapped)) throw refusal;
@@ -59,6 +50,13 @@ export function urlsToListenOn(urls: string, book: HostAddressBook): string {
   });
   // The host's address and 127.0.0.1 are the same address, which can be bound only once.
   return [...new Set(real)].join(",");
+}
+
+/** @returns the addresses on which the program will listen @throws RealEtcdError if it would connect outside the lab */
+export function checkedListeners(addresses: NativeAddresses): readonly Address[] {
+  const { refusal, listeners } = addresses.check();
+  if (refusal !== undefined) throw new RealEtcdError(refusal);
+  return listeners;
 }
 
 /**

@@ -3,13 +3,15 @@
  * throw ApiError.
  */
 import type { ClientRequest, IncomingMessage } from "node:http";
-import { type Agent, request } from "node:https";
+import type { Agent } from "node:https";
 import { isIP } from "node:net";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { checkServerIdentity, createSecureContext } from "node:tls";
 import type { Address, AddressBook } from "../../base/platform/address-book.ts";
 import type { Suspension } from "../../base/platform/suspension.ts";
+import { destination } from "../../base/platform/confinement/sockets.ts";
+import { request } from "../../base/platform/confinement/http.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 import { keyExchangeGroups } from "../../base/tls/key-exchange.ts";
@@ -148,7 +150,7 @@ export class KubeClient {
     const bearer = as?.token ?? token;
     const { address } = this;
     const sent = request({
-      ...this.book.resolve(address),
+      ...destination(this.book, address),
       method,
       path,
       timeout,

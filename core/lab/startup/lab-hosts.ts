@@ -34,6 +34,7 @@ import type { ProcessState } from "../../contract/state.ts";
 import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
 import { type LabRelease, releasesOf } from "../../hosts/real-etcd/releases.ts";
+import type { NetworkSettings } from "../../base/platform/address-book.ts";
 import { unconfined } from "../../base/platform/confinement/roots.ts";
 
 export interface HostsOptions {
@@ -45,6 +46,7 @@ export interface HostsOptions {
   readonly plan: readonly HostAddress[];
   /** the addresses are virtual, and exist only in the hosts' address books */
   readonly folded: boolean;
+  readonly network?: NetworkSettings;
   /** addresses that the lab has had */
   readonly original: readonly HostAddress[];
   /** the move from the addresses that the lab had when it was last open; undefined for a new lab */
@@ -159,6 +161,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
         ...hostAddresses(own.host, plan, original),
         roots,
         register,
+        ...(options.network && { network: options.network }),
         folded: options.folded,
         ...(zone !== "" && { zone }),
       },

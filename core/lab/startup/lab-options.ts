@@ -25,6 +25,8 @@ export interface LabOptions {
   readonly otherBlocks?: ReadonlySet<number>;
   /** the lab's URLs must work literally, for programs that do not use an address book */
   readonly literalAddresses?: boolean;
+  /** its programs may connect to any address; only for a lab that runs no script */
+  readonly connectsAnywhere?: boolean;
   /** local ports to forward to the hosts while the lab is open */
   readonly published?: readonly PublishedPort[];
   /** called for every command line in any of the lab's shells */

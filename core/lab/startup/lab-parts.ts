@@ -35,6 +35,7 @@ import { routeHostEvents } from "./host-events.ts";
 import type { LabDirectory } from "./lab-directory.ts";
 import { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";
+import { setUpNetwork } from "./network-setup.ts";
 import { shellWorld } from "./shell-world.ts";
 import { StateKeeper } from "./state-keeper.ts";
 import { RealMemberPoller } from "../real-etcd/member-poller.ts";
@@ -66,6 +67,7 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
   const furnish = (replaced: readonly ReplacedFile[]): LabHosts =>
     new LabHosts({
       ...options,
+      ...setUpNetwork(options),
       shape,
       plan: plan.hosts,
       folded: plan.folded,

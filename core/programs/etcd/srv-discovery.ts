@@ -3,8 +3,8 @@
  * `_etcd-server-ssl._tcp.DOMAIN` and `_etcd-server._tcp.DOMAIN`. A record that resolves to one of this member's
  * advertised addresses is this member; the others are named by number.
  */
-import { lookup, resolveSrv } from "node:dns/promises";
 import type { AddressBook } from "../../base/platform/address-book.ts";
+import { lookupOne, resolveSrv } from "../../base/platform/confinement/dns.ts";
 import { addressOf } from "./values.ts";
 import type { ZapLog } from "./log.ts";
 
@@ -25,12 +25,8 @@ export interface SrvResolver {
 /** The system's DNS. */
 export function systemResolver(book: AddressBook): SrvResolver {
   return {
-    srv: resolveSrv,
-    async address(host) {
-      const name = book.resolve({ host, port: 0 }).host;
-      const { address } = await lookup(name, { family: 4 }).catch(() => lookup(name));
-      return address;
-    },
+    srv: (name) => resolveSrv(name, book),
+    address: (host) => lookupOne(book.resolve({ host, port: 0 }).host, book),
   };
 }
 

@@ -3,14 +3,7 @@
  * HTTP/1.1 to one endpoint, through a proxy if one is set. It follows up to ten redirects and limits the size of
  * response bodies.
  */
-import {
-  Agent,
-  type ClientRequest,
-  type IncomingMessage,
-  type RequestOptions,
-  STATUS_CODES,
-  request as httpRequest,
-} from "node:http";
+import { type ClientRequest, type IncomingMessage, STATUS_CODES } from "node:http";
 import type { Socket } from "node:net";
 import { posix } from "node:path";
 import type { Duplex } from "node:stream";
@@ -20,7 +13,8 @@ import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { noTls } from "../../base/tls/tls-info.ts";
 import { tlsErrorText } from "../../base/tls/tls-errors.ts";
-import { connect } from "../../base/platform/confinement/sockets.ts";
+import { connect, type Destination, destination } from "../../base/platform/confinement/sockets.ts";
+import { PlainAgent, request as httpRequest, type RequestOptions } from "../../base/platform/confinement/http.ts";
 
 export interface V2Node {
   readonly key: string;
@@ -170,7 +164,7 @@ export class V2KeysClient {
     const { proxy } = this.options;
     try {
       if (proxy === undefined) {
-        const agent = secure ? new TlsAgent(this.dialer, { keepAlive: false }) : new Agent({ keepAlive: false });
+        const agent = secure ? new TlsAgent(this.dialer, { keepAlive: false }) : new PlainAgent({ keepAlive: false });
         return await exchange(
           {
             ...this.addressOf(url),
@@ -203,9 +197,9 @@ export class V2KeysClient {
     }
   }
 
-  private addressOf(url: URL): { readonly host: string; readonly port: number } {
+  private addressOf(url: URL): Destination {
     const port = url.port === "" ? (url.protocol === "https:" ? 443 : 80) : Number(url.port);
-    return this.options.addressBook.resolve({ host: bare(url.hostname), port });
+    return destination(this.options.addressBook, { host: bare(url.hostname), port });
   }
 
   /** A connection to the proxy itself. */

@@ -1,9 +1,9 @@
 /**
  * --discovery-srv: endpoints from DNS, `_etcd-client-ssl._tcp` and `_etcd-client._tcp` of a domain (client/pkg/srv).
  */
-import { getServers, resolveSrv } from "node:dns/promises";
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
+import { getServers, resolveSrv } from "../../base/platform/confinement/dns.ts";
 
 interface DiscoveryFlags {
   string(name: string): string;
@@ -13,7 +13,7 @@ interface DiscoveryFlags {
 /** @returns undefined if no domain is given or it has no usable endpoint @throws ExitError with Go's message */
 export async function discoveredEndpoints(
   flags: DiscoveryFlags,
-  io: Pick<ProgramIo, "stderr">,
+  io: Pick<ProgramIo, "stderr" | "addressBook">,
   lookup?: typeof resolveSrv,
 ): Promise<readonly string[] | undefined> {
   const domain = flags.string("discovery-srv");
@@ -28,7 +28,7 @@ export async function discoveredEndpoints(
   ] as const) {
     const name = `_${service}._tcp.${domain}`;
     try {
-      const records = await ask(name);
+      const records = await ask(name, io.addressBook);
       // Go's order, but deterministic: no random choice among equal priorities
       records.sort((a, b) => a.priority - b.priority || b.weight - a.weight);
       endpoints.push(...records.map((record) => `${scheme}://${record.name.replace(/\.$/, "")}:${record.port}`));

@@ -1,11 +1,12 @@
 /** Determines the enabled admission plugins, and calls webhooks. */
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
-import { request } from "node:https";
 import { isIP } from "node:net";
 import { json } from "node:stream/consumers";
 import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
+import { destination } from "../../base/platform/confinement/sockets.ts";
+import { request } from "../../base/platform/confinement/http.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 import {
@@ -56,7 +57,7 @@ export function webhookCaller(book: AddressBook): AdmissionDependencies["post"] 
     try {
       const address = { host: hostname, port: Number(port || 443) };
       const sent = request({
-        ...book.resolve(address),
+        ...destination(book, address),
         method: "POST",
         path: pathname + search,
         headers: { host, "content-type": "application/json" },

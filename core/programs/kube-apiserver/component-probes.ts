@@ -2,13 +2,14 @@
  * Health probes for the control-plane components: a read for etcd, and HTTP requests to the kubeadm ports for the
  * others.
  */
-import { get } from "node:https";
 import type { ComponentHealth, Components } from "../../kubernetes/server/registry/component-statuses.ts";
 import { EtcdHealth } from "../../kubernetes/server/http/health.ts";
 import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { Settings } from "./settings.ts";
 import type { AddressBook } from "../../base/platform/address-book.ts";
+import { destination } from "../../base/platform/confinement/sockets.ts";
+import { request as httpRequest, SecureAgent } from "../../base/platform/confinement/http.ts";
 
 const TIMEOUT_MS = 20_000;
 const FINE: ComponentHealth = { status: "True", message: "ok" };
@@ -17,11 +18,11 @@ const FINE: ComponentHealth = { status: "True", message: "ok" };
 function page(port: number, book: AddressBook): Promise<ComponentHealth> {
   const url = `https://127.0.0.1:${port}/healthz`;
   return new Promise((resolve) => {
-    const request = get(
+    const request = httpRequest(
       {
-        ...book.resolve({ host: "127.0.0.1", port }),
+        ...destination(book, { host: "127.0.0.1", port }),
         path: "/healthz",
-        rejectUnauthorized: false,
+        agent: new SecureAgent({ rejectUnauthorized: false }),
         timeout: TIMEOUT_MS,
       },
       (response) => {
@@ -30,6 +31,7 @@ function page(port: number, book: AddressBook): Promise<ComponentHealth> {
         response.on("end", () => resolve({ status: response.statusCode === 200 ? "True" : "False", message }));
       },
     );
+    request.end();
     request.on("timeout", () => request.destroy(new Error("context deadline exceeded")));
     request.on("error", (error: NodeJS.ErrnoException) =>
       resolve({

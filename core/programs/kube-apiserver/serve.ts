@@ -25,6 +25,7 @@ import { followServingFiles } from "./serving-files.ts";
 import { type Settings } from "./settings.ts";
 import { reachEtcd } from "./reach-etcd.ts";
 import type { SecureContextOptions } from "node:tls";
+import { openToLab } from "../../base/platform/confinement/sockets.ts";
 import { createApi } from "./create-api.ts";
 import { createHandler, type ServerState } from "./create-handler.ts";
 
@@ -169,6 +170,7 @@ function logStartup(settings: Settings, log: Log): void {
 async function listen(server: Server, settings: Settings, io: ProgramIo, log: Log): Promise<boolean> {
   try {
     const place = io.addressBook.listenAt({ host: settings.bind.address, port: settings.bind.port });
+    openToLab(server, io.addressBook);
     await new Promise<void>((resolve, reject) => server.once("error", reject).listen(place.port, place.host, resolve));
     return true;
   } catch (error) {

@@ -9,7 +9,7 @@ import { type ClusterConfiguration, CRI_SOCKET, type NodeConfiguration, type Pla
 import { COMPONENTS, manifestPath } from "./files/manifests.ts";
 import { failureText, isFailure, KubeadmError, type KubeadmHost } from "./host.ts";
 import { plainGet } from "./plain-http.ts";
-import { connect } from "../../base/platform/confinement/sockets.ts";
+import { connect, destination } from "../../base/platform/confinement/sockets.ts";
 
 export interface Check {
   readonly name: string;
@@ -35,7 +35,7 @@ export const fileAbsent = (path: string): Check => ({
 const portFree = (port: number): Check => ({
   name: `Port-${port}`,
   async look({ io }) {
-    const socket = connect(io.addressBook.resolve({ host: "127.0.0.1", port }));
+    const socket = connect(destination(io.addressBook, { host: "127.0.0.1", port }));
     return once(socket, "connect")
       .then(
         () => `Port ${port} is in use`,

@@ -7,7 +7,6 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Program } from "../../programs/program.ts";
-import { plainAddressBook } from "../../base/platform/address-book.ts";
 import { CapturingTerminal } from "../terminal.ts";
 import { procDirectoryOf } from "../process-list.ts";
 import { ShellSession } from "../shell-session.ts";
@@ -25,6 +24,7 @@ import { openOwners } from "../../hosts/files/host-owners.ts";
 import { ETCD_VERSION } from "../../base/platform/etcd-versions.ts";
 import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
 import { confine } from "../../base/platform/confinement/roots.ts";
+import { loopbackBook } from "./loopback-book.ts";
 
 export interface SmallWorld extends ShellWorld {
   readonly directory: string;
@@ -109,7 +109,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       clientUrl: `http://127.0.1.${at + 1}:2379`,
       bootedAt: Date.now(),
       files,
-      addressBook: plainAddressBook,
+      addressBook: loopbackBook,
       services: {
         list: () => [...units.keys()].map(describe),
         status: (unit) => describe(find(unit)),

@@ -1,12 +1,13 @@
 /** One HTTP or HTTPS request from one lab host to another. Nothing outside the lab is reachable. */
-import { isInLab } from "./dial.ts";
-import { type IncomingMessage, request as plainRequest } from "node:http";
-import { request as tlsRequest } from "node:https";
+import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { basename } from "node:path";
 import { checkServerIdentity, type ConnectionOptions, type TLSSocket } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
+import { destination } from "../../base/platform/confinement/sockets.ts";
+import { request as httpRequest } from "../../base/platform/confinement/http.ts";
+import { OutsideLabError } from "../../base/platform/confinement/lab-network.ts";
 import { STRICTER_THAN_GO } from "../../base/tls/chain-problem.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 import { opensslAlert } from "../../base/tls/openssl-alerts.ts";
@@ -63,8 +64,6 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
     throw new WebError(1, `Protocol "${url.protocol.slice(0, -1)}" not supported or disabled in libcurl`);
   const name = url.hostname.replace(/^\[|\]$/g, "");
   const port = Number(url.port || (secure ? "443" : "80"));
-  const place = book.resolve({ host: request.host, port });
-  if (!isInLab(place)) throw new WebError(6, `Could not resolve host: ${name}`);
   const headers: Record<string, string | string[]> = {
     host: url.host,
     "user-agent": `curl/${CURL_VERSION}`,
@@ -76,19 +75,17 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
     else headers[header.toLowerCase()] = value;
   }
   const options = {
-    host: place.host,
-    port: place.port,
+    ...destination(book, { host: request.host, port }),
     path: `${url.pathname}${url.search}`,
     method: request.method,
     headers,
-    agent: false as const,
     signal: request.signal,
   };
   return new Promise((resolve, reject) => {
     const ca =
       secure && request.ca !== "" ? fileOf(request.ca, 77, "error setting certificate verify locations") : undefined;
     const sent = secure
-      ? tlsRequest({
+      ? httpRequest({
           ...options,
           agent: new OpensslAgent(ca, {}, request.now),
           rejectUnauthorized: !request.insecure,
@@ -101,7 +98,7 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
             key: fileOf(request.key || request.cert, 58, "unable to set private key file"),
           }),
         })
-      : plainRequest(options);
+      : httpRequest(options);
     sent.once("socket", (socket) => book.observer?.opened(socket));
     let answer: IncomingMessage | undefined;
     const limit = (ms: number, words: string): (() => void) => {
@@ -147,6 +144,9 @@ const VERIFY: Readonly<Record<string, string>> = {
 
 function failure(error: NodeJS.ErrnoException, host: string, port: number): WebError {
   const code = error.code ?? "";
+  if (code === "ENOTFOUND") return new WebError(6, `Could not resolve host: ${host}`);
+  if (error instanceof OutsideLabError)
+    return new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: ${error.message}`);
   if (code === "ECONNREFUSED")
     return new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: Could not connect to server`);
   if (VERIFY[code] !== undefined) return new WebError(60, `SSL certificate problem: ${VERIFY[code]}`);

@@ -1,14 +1,60 @@
-/** `node:net` and `node:tls`, with Unix sockets confined to the hosts as files are (`roots.ts`). */
+/**
+ * `node:net` and `node:tls`, confined to a lab. Unix sockets are confined to the hosts as files are (`roots.ts`). A TCP
+ * connection needs the address book of its program, which knows the lab's listeners (`lab-network.ts`).
+ */
 import { realpathSync } from "node:fs";
 import net from "node:net";
 import { relative } from "node:path";
+import type { Duplex } from "node:stream";
 import tls from "node:tls";
-import type { AddressBook } from "../address-book.ts";
+import type { Address, AddressBook } from "../address-book.ts";
 import { rmSync } from "./fs.ts";
 import { confinedPath, isConfined } from "./roots.ts";
 
 /** The size of `sun_path`, less its NUL. Older Node versions truncate a longer path, which then names another file. */
 const PATH_BYTES_MAX = process.platform === "linux" ? 107 : 103;
+
+export interface WithBook {
+  readonly book: AddressBook;
+}
+
+/** A real address, and the address book of the program that connects to it. */
+export type Destination = Address & WithBook;
+export type ConnectOptions = (net.TcpNetConnectOpts & WithBook) | net.IpcNetConnectOpts;
+export type TlsOptions = tls.ConnectionOptions & (WithBook | { readonly path: string } | { readonly socket: Duplex });
+
+/** @param address as the program names it */
+export function destination(book: AddressBook, address: Address): Destination {
+  return { ...book.resolve(address), book };
+}
+
+/** A refused connection fails as an unknown name does: with an "error" event, before a packet is sent. */
+function confinedTcp<Options extends Pick<tls.ConnectionOptions, "host" | "port">>(options: Options): Options {
+  const { book, host, port } = options as Options & WithBook;
+  const refusal = book.network?.refusal({ host: host || "localhost", port: Number(port) });
+  if (refusal === undefined) return options;
+  const lookup: net.LookupFunction = (_name, _options, done) => void setImmediate(done, refusal, []);
+  return { ...options, host: "refused.invalid", lookup };
+}
+
+/** Lets the lab's programs connect to this server whenever it listens. Call it before `listen`. */
+export function openToLab<Server extends net.Server>(server: Server, { network }: AddressBook): Server {
+  if (network === undefined) return server;
+  let withdraw: (() => void) | undefined;
+  server.prependListener("listening", () => {
+    const at = server.address();
+    if (at !== null && typeof at === "object")
+      withdraw = network.listens({ host: at.address, port: at.port }, process.pid);
+  });
+  // The "close" event waits for all connections to end, but another program can take the port at once.
+  const close = server.close.bind(server);
+  server.close = (callback) => {
+    withdraw?.();
+    withdraw = undefined;
+    return close(callback);
+  };
+  return server;
+}
 
 /** The real path of a Unix socket that a URL or an endpoint names. */
 export function socketPathOf(written: string, book: AddressBook): string {
@@ -26,9 +72,10 @@ function confinedSocket(path: string, call: string): string {
   throw Object.assign(new Error(`ENAMETOOLONG: name too long, ${call} '${path}'`), { code: "ENAMETOOLONG" });
 }
 
-/** A refused path is reported as an "error" event, like any other failure to connect. */
-export function connect(options: net.NetConnectOpts): net.Socket {
-  if (!("path" in options) || typeof options.path !== "string") return net.connect(options);
+/** A refused path or address is reported as an "error" event, like any other failure to connect. */
+export function connect(options: ConnectOptions): net.Socket {
+  if (!("path" in options) || typeof options.path !== "string")
+    return net.connect(confinedTcp(options as net.TcpNetConnectOpts));
   let path: string;
   try {
     path = confinedSocket(options.path, "connect");
@@ -39,9 +86,10 @@ export function connect(options: net.NetConnectOpts): net.Socket {
 }
 
 /** @throws EACCES, ENAMETOOLONG */
-export function connectTls(options: tls.ConnectionOptions): tls.TLSSocket {
+export function connectTls(options: TlsOptions): tls.TLSSocket {
   const { path } = options;
-  return tls.connect(typeof path === "string" ? { ...options, path: confinedSocket(path, "connect") } : options);
+  if (typeof path === "string") return tls.connect({ ...options, path: confinedSocket(path, "connect") });
+  return tls.connect(options.socket === undefined ? confinedTcp(options) : options);
 }
 
 /** The request options of `node:http` that select a Unix socket. @throws EACCES, ENAMETOOLONG */

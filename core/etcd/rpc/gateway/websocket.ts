@@ -4,7 +4,7 @@
  * complete. A token is passed as the second value of Sec-WebSocket-Protocol ("Bearer, TOKEN") or as the cookie "token".
  */
 import type { IncomingMessage } from "node:http";
-import { type RawData, WebSocket, WebSocketServer } from "ws";
+import { type RawData, type WebSocket, WebSocketServer } from "ws";
 import type { Upgrade } from "../http/reply.ts";
 import type { Gateway, GatewayReply } from "./gateway.ts";
 
@@ -111,8 +111,8 @@ function replyTo(client: WebSocket): GatewayReply {
     begin: () => undefined,
     async write(text) {
       for (const line of text.split("\n"))
-        if (line !== "" && client.readyState === WebSocket.OPEN) await sent(client, line);
-      while (client.readyState === WebSocket.OPEN && client.bufferedAmount > SENDING_BYTES_MAX)
+        if (line !== "" && client.readyState === client.OPEN) await sent(client, line);
+      while (client.readyState === client.OPEN && client.bufferedAmount > SENDING_BYTES_MAX)
         await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     },
     end: () => undefined,

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { connect as connectTcp, createServer as createTcp } from "node:net";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { plainAddressBook } from "../../../base/platform/address-book.ts";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { connect } from "../../client/index.ts";
 import { Code, EtcdError, StatusError } from "../../../base/proto/errors.ts";
@@ -114,7 +115,7 @@ beforeEach(async () => {
     http2: (socket) => server.accept(socket),
     http1: (socket) => http.emit("connection", socket),
   });
-  await port.listen({ host: "127.0.0.1", port: 0 });
+  await port.listen({ host: "127.0.0.1", port: 0 }, plainAddressBook);
   url = `http://127.0.0.1:${port.port}`;
 });
 afterEach(async () => {

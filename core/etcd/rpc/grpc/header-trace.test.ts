@@ -1,6 +1,7 @@
 /** Tests the header trace of GODEBUG=http2debug=2. */
 import { connect } from "node:http2";
 import { once } from "node:events";
+import { plainAddressBook } from "../../../base/platform/address-book.ts";
 import { afterEach, expect, it, vi } from "vitest";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { ClientPort } from "../client-port.ts";
@@ -21,7 +22,7 @@ it("GODEBUG=http2debug=2 logs a client's header fields in Go's format", async ()
     ...headerTrace({ GODEBUG: "x=1,http2debug=2" }),
   });
   const port = new ClientPort({ http2: (socket) => server.accept(socket), http1: (socket) => void socket.destroy() });
-  await port.listen({ host: "127.0.0.1", port: 0 });
+  await port.listen({ host: "127.0.0.1", port: 0 }, plainAddressBook);
   const client = connect(`http://127.0.0.1:${port.port}`);
   const request = client.request({
     ":authority": "localhost:2379",

@@ -2,8 +2,9 @@
  * Passes non-gRPC HTTP/2 requests to the same port's HTTP/1.1 server over an in-memory connection. Over TLS, etcd
  * serves its gateway, health checks and metrics with both protocols (server/embed/serve.go, grpcHandlerFunc).
  */
-import { type ClientRequest, type IncomingMessage, request as httpRequest } from "node:http";
+import type { ClientRequest, IncomingMessage } from "node:http";
 import { Duplex } from "node:stream";
+import { request as httpRequest } from "../../../base/platform/confinement/http.ts";
 import type { HttpAccept } from "./grpc-server-options.ts";
 
 export interface BridgedRequest {

@@ -14,7 +14,7 @@ import { TlsAcceptor, mustHavePair } from "../../../base/tls/tls-acceptor.ts";
 import { type TlsInfo, isEmpty } from "../../../base/tls/tls-info.ts";
 import { type Log, silentLog } from "../log.ts";
 import { handoffServer } from "../../../base/platform/node/handoff-server.ts";
-import { freeSocket } from "../../../base/platform/confinement/sockets.ts";
+import { freeSocket, openToLab } from "../../../base/platform/confinement/sockets.ts";
 
 type PeerHandler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -83,7 +83,7 @@ export class PeerPort {
         const gate = secure && tls !== undefined ? this.gate(tls, addressBook, log) : undefined;
         if (url.startsWith("unix")) {
           const path = url.slice(url.indexOf("://") + 3);
-          await this.bind(freeSocket(path, addressBook), gate, path);
+          await this.bind(freeSocket(path, addressBook), gate, path, addressBook);
           continue;
         }
         const name = hostname.replace(/^\[(.*)\]$/, "$1");
@@ -93,7 +93,7 @@ export class PeerPort {
           host,
         );
         if (places.has(at, name)) continue;
-        await this.bind(reusePort ? { ...socketAddress(at), reusePort } : socketAddress(at), gate, host);
+        await this.bind(reusePort ? { ...socketAddress(at), reusePort } : socketAddress(at), gate, host, addressBook);
       }
     } catch (error) {
       log.error("creating peer listener failed", { error });
@@ -141,12 +141,13 @@ export class PeerPort {
     target: ListenOptions & { readonly reusePort?: boolean },
     gate: TlsAcceptor | undefined,
     written: string,
+    book: HostAddressBook,
   ): Promise<void> {
     const server = createNetServer({ noDelay: true }, (socket) => {
       if (gate === undefined) this.take(socket);
       else gate.accept(socket);
     });
-    this.servers.push(server);
+    this.servers.push(openToLab(server, book));
     return new Promise((resolve, reject) => {
       server.once("error", (error) => reject(listenFailure(error, written, "path" in target ? "unix" : "tcp")));
       server.listen(target, () => {

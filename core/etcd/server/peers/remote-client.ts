@@ -2,7 +2,7 @@
  * HTTP client for peer endpoints such as /members, /version and /leases (etcd server/etcdserver/cluster_util.go).
  * Bodies are bounded, redirects are not followed, and every request has a deadline.
  */
-import { type Agent, type RequestOptions, request as httpRequest } from "node:http";
+import type { Agent } from "node:http";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
 import type { Clock } from "../../../base/platform/clock.ts";
 import { type Connect, plainAgent } from "../../../base/tls/plain-agent.ts";
@@ -10,7 +10,8 @@ import { type SecureTarget, TlsAgent } from "../../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { noTls } from "../../../base/tls/tls-info.ts";
 import { tlsErrorText } from "../../../base/tls/tls-errors.ts";
-import { overSocket } from "../../../base/platform/confinement/sockets.ts";
+import { destination, overSocket } from "../../../base/platform/confinement/sockets.ts";
+import { request as httpRequest, type RequestOptions } from "../../../base/platform/confinement/http.ts";
 
 export interface RemoteResponse {
   readonly status: number;
@@ -82,13 +83,13 @@ export class RemoteClient {
     const unix = target.protocol.startsWith("unix");
     const port = target.port === "" ? (secure ? 443 : 80) : Number(target.port);
     const host = target.hostname.replace(/^\[(.*)\]$/, "$1");
-    const address = this.parts.addressBook.resolve({ host, port });
+    const address = destination(this.parts.addressBook, { host, port });
     const headers: Record<string, string> = { host: target.host, ...options.headers };
     if (options.body !== undefined) headers["content-length"] = String(options.body.length);
     const send = (): Promise<RemoteResponse> =>
       this.send(
         {
-          ...(unix ? overSocket(target.host, this.parts.addressBook) : { host: address.host, port: address.port }),
+          ...(unix ? overSocket(target.host, this.parts.addressBook) : address),
           path: target.pathname + target.search,
           headers,
           agent: secure ? this.secure : this.plain,

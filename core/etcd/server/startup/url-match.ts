@@ -3,9 +3,9 @@
  * failed lookup is retried every second until the deadline, because DNS may come up after the members when a whole site
  * starts.
  */
-import { lookup } from "node:dns/promises";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
 import type { Clock } from "../../../base/platform/clock.ts";
+import { lookupOne } from "../../../base/platform/confinement/dns.ts";
 import type { Log } from "../log.ts";
 
 export interface UrlMatchParts {
@@ -58,7 +58,7 @@ async function resolve(url: string, { addressBook, clock, log }: UrlMatchParts, 
   const address = addressBook.resolve({ host: name, port: port === "" ? 80 : Number(port) });
   for (;;) {
     try {
-      const { address: ip } = await lookup(address.host, { family: 4 }).catch(() => lookup(address.host));
+      const ip = await lookupOne(address.host, addressBook);
       const found = `${ip.includes(":") ? `[${ip}]` : ip}:${address.port}`;
       log.info("resolved URL Host", { url, host, "resolved-addr": found });
       return `${protocol}//${found}`;

@@ -5,7 +5,7 @@
 import type { Duplex } from "node:stream";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
 import { serveSpdy } from "./spdy.ts";
-import { connect } from "../../../base/platform/confinement/sockets.ts";
+import { connect, destination } from "../../../base/platform/confinement/sockets.ts";
 
 export const PORT_FORWARD = "portforward.k8s.io";
 
@@ -19,7 +19,7 @@ export function servePortForward(transport: Duplex, book: AddressBook, pod: stri
     forFailures.delete(request);
     const port = Number(headers.get("port"));
     if (!Number.isInteger(port) || port < 1 || port > 65_535) return void stream.destroy();
-    const socket = connect({ ...book.resolve({ host: "127.0.0.1", port }), allowHalfOpen: true, noDelay: true });
+    const socket = connect({ ...destination(book, { host: "127.0.0.1", port }), allowHalfOpen: true, noDelay: true });
     socket.on("error", ({ code }: NodeJS.ErrnoException) => {
       const dial = `failed to connect to localhost:${port} inside namespace "${pod}", IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused`;
       if (code === "ECONNREFUSED")

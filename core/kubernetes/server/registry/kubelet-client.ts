@@ -6,6 +6,8 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type ConnectionOptions, checkServerIdentity, type TLSSocket } from "node:tls";
 import type { Address, AddressBook } from "../../../base/platform/address-book.ts";
+import { destination } from "../../../base/platform/confinement/sockets.ts";
+import { request as httpRequest } from "../../../base/platform/confinement/http.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { ApiError, badRequest, internal, internalError } from "../api-error.ts";
 import { isPlainObject, listAt, numberAt, textAt } from "../objects/kube-object.ts";
@@ -69,12 +71,16 @@ export class KubeletClient {
   /** Proxies a request without an upgrade, such as for logs, and its response. @throws ApiError 500 */
   async pass(place: KubeletLocation, response: ServerResponse): Promise<void> {
     const url = `https://${at(place)}${place.path}`;
-    const { request } = await import("node:https");
-    const { host: hostname, port } = this.book.resolve(place);
     await new Promise<void>((resolve, reject) => {
-      const asked = request(
-        url,
-        { ...this.tls(place), agent: new HttpsAgent(this.credentials.ca), hostname, port, timeout: DIAL_MS },
+      const { pathname, search } = new URL(url);
+      const asked = httpRequest(
+        {
+          ...destination(this.book, place),
+          ...this.tls(place),
+          path: pathname + search,
+          agent: new HttpsAgent(this.credentials.ca),
+          timeout: DIAL_MS,
+        },
         (answer: IncomingMessage) => {
           const code = answer.statusCode ?? 502;
           if (code < 200 || code > 206) {
@@ -103,7 +109,7 @@ export class KubeletClient {
   async join(place: KubeletLocation, request: IncomingMessage, head: Buffer): Promise<void> {
     const kubelet = await new Promise<TLSSocket>((resolve, reject) => {
       const made = new HttpsAgent(this.credentials.ca).createConnection({
-        ...this.book.resolve({ host: place.host, port: place.port }),
+        ...destination(this.book, { host: place.host, port: place.port }),
         ...this.tls(place),
       });
       made.once("secureConnect", () => void (made.destroyed || resolve(made)));

@@ -2,7 +2,6 @@
  * `etcd gateway start`: a TCP proxy that distributes connections across the reachable endpoints (etcd
  * server/etcdmain/gateway.go, server/proxy/tcpproxy). It does not inspect the traffic, so TLS passes through.
  */
-import { lookup } from "node:dns/promises";
 import { createServer, isIP, type Socket } from "node:net";
 import type { AddressBook, HostAddressBook } from "../../../base/platform/address-book.ts";
 import { listenFailure, listenAddressFor, socketAddress } from "../../../base/platform/listening.ts";
@@ -13,7 +12,8 @@ import { notifySystemd } from "../notify-systemd.ts";
 import { systemResolver } from "../srv-discovery.ts";
 import { type ProxyCommand, ProxyFailure } from "./proxy-command.ts";
 import { srvClients } from "./srv-clients.ts";
-import { connect } from "../../../base/platform/confinement/sockets.ts";
+import { connect, destination, openToLab } from "../../../base/platform/confinement/sockets.ts";
+import { lookup } from "../../../base/platform/confinement/dns.ts";
 
 const flags: readonly FlagDefinition[] = [
   { name: "listen-addr", kind: "string", default: "127.0.0.1:23790", usage: "address to listen on" },
@@ -110,7 +110,9 @@ export class Gateway {
   listen(address: { readonly host: string; readonly port: number }): Promise<number> {
     return new Promise((resolve, reject) => {
       this.server.once("error", reject);
-      this.server.listen(socketAddress(address), () => resolve((this.server.address() as { port: number }).port));
+      openToLab(this.server, this.book).listen(socketAddress(address), () =>
+        resolve((this.server.address() as { port: number }).port),
+      );
     });
   }
 
@@ -134,7 +136,7 @@ export class Gateway {
   }
 
   private dial({ host, port }: Remote): Socket {
-    return connect({ ...this.book.resolve({ host: host === "" ? "127.0.0.1" : host, port }), noDelay: true });
+    return connect({ ...destination(this.book, { host: host === "" ? "127.0.0.1" : host, port }), noDelay: true });
   }
 
   /** Retries the failed endpoints. */
@@ -269,7 +271,7 @@ async function addressesOf(host: string, book: AddressBook, failure: string): Pr
   const name = book.resolve({ host, port: 0 }).host;
   if (isIP(name) !== 0) return [name];
   try {
-    return (await lookup(name, { all: true })).map(({ address }) => address);
+    return (await lookup(name, book)).map(({ address }) => address);
   } catch (error) {
     throw new ProxyFailure(`${failure}: ${host}`, { cause: error });
   }

@@ -2,13 +2,13 @@
  * `--discovery-srv` for the proxies: finds client endpoints in DNS SRV records (etcd client/pkg/srv, GetClient;
  * server/etcdmain/util.go).
  */
-import { getServers } from "node:dns";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
 import { readCaFile, TlsError } from "../../../base/tls/tls-info.ts";
 import type { ZapLog } from "../log.ts";
 import type { SrvRecord, SrvResolver } from "../srv-discovery.ts";
 import { ProxyFailure } from "./proxy-command.ts";
-import { connect } from "../../../base/platform/confinement/sockets.ts";
+import { connect, destination } from "../../../base/platform/confinement/sockets.ts";
+import { getServers } from "../../../base/platform/confinement/dns.ts";
 
 export interface SrvClientQuery {
   /** "" disables discovery */
@@ -106,7 +106,7 @@ function problemOf(caFile: string): string | undefined {
 function dialFails({ name, port }: SrvClient, book: AddressBook): Promise<string | undefined> {
   const host = name.replace(/\.$/, "");
   return new Promise((resolve) => {
-    const socket = connect({ ...book.resolve({ host, port }), timeout: DIAL_MS });
+    const socket = connect({ ...destination(book, { host, port }), timeout: DIAL_MS });
     const end = (problem: string | undefined): void => {
       socket.destroy();
       resolve(problem);

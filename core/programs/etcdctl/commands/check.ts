@@ -2,8 +2,13 @@
  * check perf and check datascale: generate load; perf runs for a minute and compares the results with etcdctl's
  * thresholds.
  */
+import { once } from "node:events";
+import type { IncomingMessage } from "node:http";
+import { text } from "node:stream/consumers";
 import { randomBytes } from "node:crypto";
 import { largest } from "../../../base/platform/long-lists.ts";
+import { destination } from "../../../base/platform/confinement/sockets.ts";
+import { request } from "../../../base/platform/confinement/http.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
@@ -185,9 +190,12 @@ async function residentBytes(connection: Connection): Promise<number> {
   const url = new URL(
     connection.endpoints[0]!.includes("://") ? connection.endpoints[0]! : `http://${connection.endpoints[0]}`,
   );
-  const { host, port } = connection.io.addressBook.resolve({ host: url.hostname, port: Number(url.port || 2379) });
-  const text = await (await fetch(`http://${host}:${port}/metrics`)).text();
-  const match = /^process_resident_memory_bytes (\S+)$/m.exec(text);
+  const place = destination(connection.io.addressBook, {
+    host: url.hostname.replace(/^\[|\]$/g, ""),
+    port: Number(url.port || 2379),
+  });
+  const [response] = (await once(request({ ...place, path: "/metrics" }).end(), "response")) as [IncomingMessage];
+  const match = /^process_resident_memory_bytes (\S+)$/m.exec(await text(response));
   if (match === null)
     throw new ExitError(Exit.Error, "FAIL: Could not read process_resident_memory_bytes before the put operations.");
   return Number(match[1]);

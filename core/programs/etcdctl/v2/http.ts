@@ -1,11 +1,13 @@
 /** The HTTP client of etcdctl's v2 commands. It tries the endpoints in turn and reports errors with etcd's messages. */
-import { type IncomingMessage, type RequestOptions, request, STATUS_CODES } from "node:http";
+import { type IncomingMessage, STATUS_CODES } from "node:http";
 import { type SecureTarget, TlsAgent } from "../../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { noTls } from "../../../base/tls/tls-info.ts";
 import { tlsErrorText } from "../../../base/tls/tls-errors.ts";
 import type { ProgramIo } from "../../program.ts";
 import { memberRefusal } from "../../../base/platform/stored-addresses.ts";
+import { destination } from "../../../base/platform/confinement/sockets.ts";
+import { request, type RequestOptions } from "../../../base/platform/confinement/http.ts";
 
 export interface V2Node {
   readonly key?: string;
@@ -205,7 +207,10 @@ export class V2Client {
     if (refusal !== undefined) return Promise.reject(new Error(refusal));
     const url = new URL(endpoint.includes("://") ? endpoint : `http://${endpoint}`);
     const secure = url.protocol === "https:";
-    const address = this.io.addressBook.resolve({ host: url.hostname, port: Number(url.port || (secure ? 443 : 80)) });
+    const address = destination(this.io.addressBook, {
+      host: url.hostname,
+      port: Number(url.port || (secure ? 443 : 80)),
+    });
     const target: RequestOptions & SecureTarget = {
       ...address,
       method,

@@ -5,10 +5,11 @@
 import { releaseIn, userAgentOf } from "../../../base/platform/kubernetes-versions.ts";
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { randomUUID } from "node:crypto";
-import { Agent as HttpAgent, request as httpRequest, type IncomingMessage } from "node:http";
-import { request as httpsRequest } from "node:https";
+import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
+import { destination } from "../../../base/platform/confinement/sockets.ts";
+import { PlainAgent, request } from "../../../base/platform/confinement/http.ts";
 import type { ProgramIo } from "../../program.ts";
 import { ConnectionError, KubectlError, type Status, statusOf, StatusError } from "../failures.ts";
 import { isPlainObject, type Json } from "../objects/json.ts";
@@ -38,7 +39,7 @@ export interface Streamed {
 const BODY_BYTES_MAX = 256 * 1024 * 1024;
 
 export class ApiClient {
-  private readonly agent: HttpAgent;
+  private readonly agent: PlainAgent;
   private readonly url: URL;
   readonly warned = new Set<string>();
   /** headers with the command name and one session ID for all its requests, unless the user disabled them */
@@ -66,7 +67,7 @@ export class ApiClient {
     this.agent =
       this.url.protocol === "https:"
         ? new HttpsAgent(target.ca, { keepAlive: true, maxSockets: 16 }, () => hostTime(io))
-        : new HttpAgent({ keepAlive: true, maxSockets: 16 });
+        : new PlainAgent({ keepAlive: true, maxSockets: 16 });
   }
 
   close(): void {
@@ -162,7 +163,7 @@ export class ApiClient {
     const asURL = new URL(shown);
     const host = asURL.hostname.replace(/^\[|\]$/g, "");
     const secure = asURL.protocol === "https:";
-    const place = io.addressBook.resolve({ host, port: Number(asURL.port) || (secure ? 443 : 80) });
+    const place = destination(io.addressBook, { host, port: Number(asURL.port) || (secure ? 443 : 80) });
     const body = asked.raw ?? (asked.body === undefined ? undefined : Buffer.from(goJson(asked.body)));
     const headers: Record<string, string | string[]> = {
       Accept: asked.accept ?? "application/json",
@@ -198,14 +199,12 @@ export class ApiClient {
         };
     const started = performance.now();
     return new Promise((resolve, reject) => {
-      const make = secure ? httpsRequest : httpRequest;
       let sent;
       let answered = false;
       try {
-        sent = make(
+        sent = request(
           {
-            host: place.host,
-            port: place.port,
+            ...place,
             path: asURL.pathname + asURL.search,
             method,
             headers,

@@ -2,6 +2,7 @@
  * Rewrites a command line from a lab host for the installed kubectl. Every flag becomes one argument, `--name=value`,
  * so kubectl cannot split the line differently and take an unchecked argument for a flag.
  */
+import type { Address, AddressBook } from "../../../base/platform/address-book.ts";
 import { FlagError, FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";
 import { GLOBAL } from "../global-flags.ts";
@@ -41,6 +42,9 @@ export function delegateCommand(verb: string, argv: readonly string[], io: Progr
   const bindsUsers = /^(?:create (?:cluster)?rolebinding|set subject)$/.test(`${verb} ${subcommand}`);
   const connects = ([name]: Flag): boolean => CONNECTING.has(name) && !(name === "user" && bindsUsers);
   const target = targetFor(typed.flags.filter(connects), io);
+  const refusal =
+    verb === "kustomize" ? undefined : io.addressBook.network?.refusal(serverPlace(target, io.addressBook));
+  if (refusal !== undefined && refusal.code !== "ECONNREFUSED") throw new CannotDelegateError(refusal.message);
 
   const files = new CopiedFiles(io);
   const isRecursive = typed.flags.some(([name]) => name === "recursive");
@@ -60,6 +64,15 @@ export function delegateCommand(verb: string, argv: readonly string[], io: Progr
   // Not for -i: no lab container reads stdin, and input consumed for it would be missing from the next command.
   const readsInput = own.some((word) => /(?:^|[=,])-(?:$|,)/.test(word));
   return { words: [verb, ...own, ...rest], target, files, readsInput };
+}
+
+/** The server's real address. */
+export function serverPlace({ server }: Target, book: AddressBook): Address {
+  const { hostname, port, protocol } = new URL(server);
+  return book.resolve({
+    host: hostname.replace(/^\[|\]$/g, ""),
+    port: Number(port) || (protocol === "https:" ? 443 : 80),
+  });
 }
 
 const wordOf = ([name, value]: Flag): string => `--${name}=${value}`;

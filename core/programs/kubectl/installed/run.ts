@@ -2,14 +2,16 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import type { Address } from "../../../base/platform/address-book.ts";
 import { feed, pass } from "../../child-streams.ts";
 import type { ProgramIo } from "../../program.ts";
 import type { Target } from "../connection/target.ts";
-import type { DelegatedCommand } from "./command-line.ts";
+import { type DelegatedCommand, serverPlace } from "./command-line.ts";
 import { COPIES, type CopiedFiles } from "./files.ts";
+import { ReportedListeners } from "./listening.ts";
 
 /** None of the user's variables: they lead to the user's clusters and programs, and --from-env-file can read them. */
 function environmentIn(directory: string): NodeJS.ProcessEnv {
@@ -44,7 +46,7 @@ export async function runInstalled(
 ): Promise<number> {
   const directory = realpathSync.native(mkdtempSync(join(tmpdir(), "quorum-lab-kubectl-")));
   try {
-    const server = target && kubeconfigOf(target, io);
+    const server = target && (await kubeconfigOf(target, io));
     try {
       writeFileSync(join(directory, "config"), JSON.stringify(server?.config ?? {}), { mode: 0o600 });
       writeCopies(files, directory);
@@ -54,6 +56,7 @@ export async function runInstalled(
     }
     const child = spawn(program, words, { cwd: directory, env: environmentIn(directory), windowsHide: true });
     const exited = server && io.addressBook.observer?.delegated(server.place);
+    const listeners = new ReportedListeners(words, child.pid, io.addressBook);
     const end = (): void => void child.kill("SIGKILL");
     io.signal.addEventListener("abort", end, { once: true });
     if (io.signal.aborted) end();
@@ -69,7 +72,7 @@ export async function runInstalled(
     try {
       const [[code]] = await Promise.all([
         once(child, "close"),
-        pass(child.stdout, io.stdout, (data) => data),
+        pass(child.stdout, io.stdout, (data) => (listeners.read(data), data)),
         pass(child.stderr, io.stderr, shown),
       ]);
       return (code as number | null) ?? 1;
@@ -80,6 +83,7 @@ export async function runInstalled(
       return 126;
     } finally {
       io.signal.removeEventListener("abort", end);
+      listeners.close();
       exited?.();
     }
   } finally {
@@ -87,16 +91,27 @@ export async function runInstalled(
   }
 }
 
+async function closedPort(): Promise<Address> {
+  const host = "127.0.0.1";
+  const server = createServer().listen(0, host);
+  await once(server, "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return { host, port };
+}
+
 /** Has the server's address on the local computer, and the host's name for it to verify its certificate. */
-function kubeconfigOf(
+async function kubeconfigOf(
   target: Target,
   { addressBook }: ProgramIo,
-): { readonly config: object; readonly place: Address; readonly dialled: string; readonly written: string } {
+): Promise<{ readonly config: object; readonly place: Address; readonly dialled: string; readonly written: string }> {
   const url = new URL(target.server);
   const isSecure = url.protocol === "https:";
   const host = url.hostname.replace(/^\[|\]$/g, "");
-  const place = addressBook.resolve({ host, port: Number(url.port) || (isSecure ? 443 : 80) });
-  const dialled = `${place.host.includes(":") ? `[${place.host}]` : place.host}:${place.port}`;
+  const place = serverPlace(target, addressBook);
+  // Many commands need no server, so kubectl still runs. It finds a closed port, whatever listens on the real port.
+  const given = addressBook.network?.refusal(place) === undefined ? place : await closedPort();
+  const dialled = `${given.host.includes(":") ? `[${given.host}]` : given.host}:${given.port}`;
   const [, username, password] = /^([^:]*):(.*)$/s.exec(Buffer.from(target.basic, "base64").toString("utf8")) ?? [];
   const cluster = {
     server: `${url.protocol}//${dialled}${url.pathname.replace(/\/$/, "")}`,

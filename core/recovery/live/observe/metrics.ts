@@ -1,9 +1,9 @@
 /** Fetches a member's /metrics, and reads the few series that the rules use. */
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
-import { connect } from "node:net";
 import { addAbortSignal } from "node:stream";
 import { plainAddressBook } from "../../../base/platform/address-book.ts";
+import { connect } from "../../../base/platform/confinement/sockets.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import type { TlsInfo } from "../../../base/tls/tls-info.ts";
 import { dialOptions, type Endpoint, parseEndpoint } from "../../../etcd/client/endpoint.ts";

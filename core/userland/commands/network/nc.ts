@@ -2,7 +2,7 @@
 import type { Socket } from "node:net";
 import { resolveHost } from "../../resolve-host.ts";
 import { pause } from "../../../base/platform/pause.ts";
-import { dial, dialError, isInLab } from "../../web/dial.ts";
+import { dial, dialError } from "../../web/dial.ts";
 import type { Commands } from "../command.ts";
 import { isCut } from "../shared/fault-effects.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
@@ -66,7 +66,12 @@ async function nc(call: Tool): Promise<number> {
   if (host === undefined || ports.length === 0)
     throw new ToolError("usage: nc [-dNvz] [-w timeout] destination port...");
   if (!/^\d*\.?\d+$/.test(call.value("w") ?? "0")) throw new ToolError(`timeout invalid: ${call.value("w")!}`);
-  if (!isInLab(io.addressBook.resolve({ host, port: 0 })) && call.shell.world.host(host) === undefined)
+  const name = io.addressBook.resolve({ host, port: 0 }).host;
+  if (
+    call.shell.world.host(host) === undefined &&
+    io.addressBook.network?.refusal({ host: name, port: 0 })?.code === "ENOTFOUND" &&
+    !io.addressBook.network.allowsName(name)
+  )
     throw new ToolError(`getaddrinfo for host "${host}" port ${ports[0]!}: Name or service not known`);
   const waitMs = Math.min(2 ** 31 - 1, Math.round(Number(call.value("w") ?? 0) * 1000));
   const report = (line: string): void => void (call.has("v") && !io.signal.aborted && io.stderr.write(`${line}\n`));

@@ -12,7 +12,7 @@ import { type Call, readInput } from "./call.ts";
 import { certificateOf, signingRequestOf } from "./credentials.ts";
 import { CfsslError } from "./errors.ts";
 import { HOST, hostText, hostsIn, valuesOf } from "./names.ts";
-import { connectTls } from "../../../base/platform/confinement/sockets.ts";
+import { connectTls, destination } from "../../../base/platform/confinement/sockets.ts";
 
 const DIAL_MS = 10_000;
 
@@ -120,7 +120,7 @@ async function shownBy(io: ProgramIo, domain: string): Promise<X509Certificate> 
   const [, host = domain, port = "443"] = /^\[?(.*?)\]?:(\d+)$/.exec(domain) ?? [];
   try {
     const socket = connectTls({
-      ...io.addressBook.resolve({ host, port: Number(port) }),
+      ...destination(io.addressBook, { host, port: Number(port) }),
       servername: isIP(host) === 0 ? host : "",
       rejectUnauthorized: false,
     });

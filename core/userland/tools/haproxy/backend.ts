@@ -5,10 +5,11 @@ import { setTimeout as pause } from "node:timers/promises";
 import type { Address, AddressBook } from "../../../base/platform/address-book.ts";
 import type { Suspension } from "../../../base/platform/suspension.ts";
 import type { Proxy, Server } from "./configuration.ts";
-import { connect, connectTls } from "../../../base/platform/confinement/sockets.ts";
+import { connect, connectTls, destination } from "../../../base/platform/confinement/sockets.ts";
+import { OutsideLabError } from "../../../base/platform/confinement/lab-network.ts";
 
 export function dial(book: AddressBook, address: Address): Socket {
-  const socket = connect(book.resolve(address)).on("error", () => undefined);
+  const socket = connect(destination(book, address)).on("error", () => undefined);
   book.dialled?.(socket, address);
   return socket;
 }
@@ -84,7 +85,11 @@ export class Backend {
       return [passed, `Layer7 ${passed ? "check passed" : "wrong status"}, code: ${code}`];
     } catch (error) {
       const problem =
-        (error as NodeJS.ErrnoException).code === "EHOSTUNREACH" ? "No route to host" : "Connection refused";
+        error instanceof OutsideLabError
+          ? error.message
+          : (error as NodeJS.ErrnoException).code === "EHOSTUNREACH"
+            ? "No route to host"
+            : "Connection refused";
       return [
         false,
         signal.aborted

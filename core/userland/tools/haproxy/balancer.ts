@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
 import { Suspension } from "../../../base/platform/suspension.ts";
+import { openToLab } from "../../../base/platform/confinement/sockets.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Backend, dial } from "./backend.ts";
 import { backendOf, type Proxy } from "./configuration.ts";
@@ -70,7 +71,7 @@ export class Balancer {
           return upstream;
         }).catch(() => client.destroy()),
     );
-    this.listeners.push(listener);
+    this.listeners.push(openToLab(listener, this.addressBook));
     await once(listener.listen(this.addressBook.listenAt({ host: host || "*", port })), "listening");
   }
 

@@ -10,7 +10,7 @@ import { fileError } from "../../../base/platform/errno-text.ts";
 import { PURPOSE, STRICTER_THAN_GO, chainProblem, peerChain, presentedChain } from "../../../base/tls/chain-problem.ts";
 import { hostTime } from "../../../programs/host-time.ts";
 import { isPlainTextAnswer, opensslAlert } from "../../../base/tls/openssl-alerts.ts";
-import { connectTls } from "../../../base/platform/confinement/sockets.ts";
+import { connectTls, destination } from "../../../base/platform/confinement/sockets.ts";
 
 const CODES: Readonly<Record<string, string>> = {
   "": "0 (ok)",
@@ -32,7 +32,7 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
   const target = options.value("connect") ?? options.words[0] ?? "localhost:4433";
   const [, host = "", port = ""] = /^\[?(.*?)\]?:(\d+)$/.exec(target) ?? [];
   if (host === "") throw new OpensslError(`s_client: -connect argument or target parameter malformed or ambiguous`);
-  const place = io.addressBook.resolve({ host, port: Number(port) });
+  const place = destination(io.addressBook, { host, port: Number(port) });
   const file = (name: string): Buffer | undefined => {
     const path = options.value(name) ?? (name === "CAfile" ? systemCaBundle(io) : undefined);
     if (path === undefined) return undefined;

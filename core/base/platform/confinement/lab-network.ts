@@ -1,0 +1,62 @@
+/**
+ * Decides which TCP addresses the programs of a lab may connect to: those on which the same lab listens, and those that
+ * the user allows. The decision is made for the real address, after all translation. Any other spelling of an address
+ * matches no listener, so it is refused without being parsed or resolved.
+ */
+import { isIP } from "node:net";
+import type { Address, ConfinedNetwork, NetworkSettings } from "../address-book.ts";
+import { addressKey, ALLOW_VARIABLE } from "./allowed-addresses.ts";
+import { Listeners } from "./listeners.ts";
+
+export class OutsideLabError extends Error {
+  override readonly name = "OutsideLabError";
+  readonly code = "lab.outside";
+
+  constructor(place: Address) {
+    const key = addressKey(place);
+    super(`${key} is outside this lab. To allow it, start Quorum Lab with ${ALLOW_VARIABLE}=${key}`);
+  }
+}
+
+export function unknownName(name: string): NodeJS.ErrnoException {
+  return Object.assign(new Error(`getaddrinfo ENOTFOUND ${name}`), { code: "ENOTFOUND", syscall: "getaddrinfo" });
+}
+
+export class LabNetwork implements ConfinedNetwork {
+  private readonly listeners: Listeners;
+  private readonly allowed: ReadonlySet<string>;
+
+  /** @param isLabAddress whether a real IP address is in the lab's network */
+  constructor(
+    settings: NetworkSettings,
+    private readonly isLabAddress: (address: string) => boolean,
+  ) {
+    this.listeners = new Listeners(settings.listeners);
+    this.allowed = new Set(settings.allowed);
+  }
+
+  allows(address: Address): boolean {
+    return this.allowed.size > 0 && this.allowed.has(addressKey(address));
+  }
+
+  allowsName(name: string): boolean {
+    return [...this.allowed].some((key) => key.startsWith(`${name.toLowerCase()}:`));
+  }
+
+  refusal(place: Address): NodeJS.ErrnoException | undefined {
+    if (this.allows(place)) return undefined;
+    const { host, port } = place;
+    const isAddress = isIP(host) !== 0;
+    if (isAddress && this.listeners.has(place)) return undefined;
+    if (isAddress && this.isLabAddress(host)) {
+      const details = { code: "ECONNREFUSED", syscall: "connect", address: host, port };
+      return Object.assign(new Error(`connect ECONNREFUSED ${host}:${port}`), details);
+    }
+    // A name without a domain is most likely a mistyped name of a host.
+    return /^[a-z][\w-]*$/i.test(host) ? unknownName(host) : new OutsideLabError(place);
+  }
+
+  listens(place: Address, pid: number): () => void {
+    return this.listeners.add(place, pid);
+  }
+}
