@@ -18,8 +18,11 @@ const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
 
 const subnetOf = (address: string): string => address.slice(0, address.lastIndexOf("."));
 
-/** Resolves as `HostAddresses` says: loopback means the host itself, names are looked up, ports are mapped. */
-export function hostAddressBook(host: HostAddresses): HostAddressBook {
+/**
+ * Resolves as `HostAddresses` says: loopback means the host itself, names are looked up, ports are mapped.
+ * @param onOutside as for `LabNetwork`
+ */
+export function hostAddressBook(host: HostAddresses, onOutside?: (message: string) => void): HostAddressBook {
   const own = host.hosts[host.self];
   const others = new Set(Object.values(host.hosts).filter((address) => address !== own));
   const names = new HostNames(host);
@@ -36,7 +39,7 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
     address === own ||
     (host.folded === true && address === "127.0.0.1") ||
     (own !== "127.0.0.1" && subnetOf(address) === subnetOf(own ?? ""));
-  const network = host.network && new LabNetwork(host.network, isLabAddress);
+  const network = host.network && new LabNetwork(host.network, isLabAddress, onOutside);
   const resolve = (address: Address): Address => {
     if (address.port === 0) return inLab(address);
     // With a port that the user has allowed, loopback means the computer.
@@ -82,5 +85,7 @@ export function hostOf(env: Readonly<Record<string, string | undefined>>): HostA
 export function addressBookOf(env: Readonly<Record<string, string | undefined>>): HostAddressBook {
   const host = hostOf(env);
   const socket = translatorOf(env);
-  return host === undefined ? plainAddressBook : { ...hostAddressBook(host), ...(socket && { socket }) };
+  // Like the real programs, the servers often log only a timeout.
+  const explain = (message: string): void => void process.stderr.write(`lab: ${message}\n`);
+  return host === undefined ? plainAddressBook : { ...hostAddressBook(host, explain), ...(socket && { socket }) };
 }

@@ -5,6 +5,7 @@ import { type RequestOptions, createServer, get } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { plainAddressBook } from "../platform/address-book.ts";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { dialErrorText } from "./dial-errors.ts";
 import { HttpsAgent } from "./https-agent.ts";
@@ -32,6 +33,7 @@ describe.skipIf(!hasOpenssl)(`HTTPS with Go's certificate verification (${needsO
       host: "127.0.0.1",
       port: (server.address() as AddressInfo).port,
       ca,
+      book: plainAddressBook,
       agent: new HttpsAgent(ca),
       ...options,
     };

@@ -25,11 +25,16 @@ export function unknownName(name: string): NodeJS.ErrnoException {
 export class LabNetwork implements ConfinedNetwork {
   private readonly listeners: Listeners;
   private readonly allowed: ReadonlySet<string>;
+  private readonly reported = new Set<string>();
 
-  /** @param isLabAddress whether a real IP address is in the lab's network */
+  /**
+   * @param isLabAddress whether a real IP address is in the lab's network
+   * @param onOutside called once for each address outside the lab that is refused
+   */
   constructor(
     settings: NetworkSettings,
     private readonly isLabAddress: (address: string) => boolean,
+    private readonly onOutside?: (message: string) => void,
   ) {
     this.listeners = new Listeners(settings.listeners);
     this.allowed = new Set(settings.allowed);
@@ -53,7 +58,13 @@ export class LabNetwork implements ConfinedNetwork {
       return Object.assign(new Error(`connect ECONNREFUSED ${host}:${port}`), details);
     }
     // A name without a domain is most likely a mistyped name of a host.
-    return /^[a-z][\w-]*$/i.test(host) ? unknownName(host) : new OutsideLabError(place);
+    if (/^[a-z][\w-]*$/i.test(host)) return unknownName(host);
+    const error = new OutsideLabError(place);
+    if (this.onOutside !== undefined && !this.reported.has(error.message)) {
+      this.reported.add(error.message);
+      this.onOutside(error.message);
+    }
+    return error;
   }
 
   listens(place: Address, pid: number): () => void {
