@@ -4,7 +4,7 @@
  */
 import { type ChildProcessWithoutNullStreams, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { isAbsolute, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -39,7 +39,8 @@ const etcdOn = (port: number): string =>
 const SERVERS = {
   haproxy: `printf 'defaults\\n mode tcp\\nlisten a\\n bind *:%d\\n server a %s check\\n' $((P + 2000)) $H:$P > $P.cfg; haproxy -db -f $P.cfg`,
   peer: `${etcdOn(2000)} --initial-cluster a=http://m1:$((P + 2100)),b=http://$H:$P --initial-cluster-state existing`,
-  grpcProxy: `etcd grpc-proxy start --endpoints $H:$P --listen-addr localhost:$((P + 2000))`,
+  grpcProxy: `etcd grpc-proxy start --endpoints $H:$P --listen-addr localhost:$((P + 2000)) --advertise-client-url localhost:$((P + 2000)) &
+    until curl -s m1:$((P + 2000))/metrics; do sleep 1; done; etcdctl --endpoints http://m1:$((P + 2000)) del a; wait`,
   gateway: `etcd gateway start --endpoints $H:$P --listen-addr m1:$((P + 2000)) &
     until nc -z m1 $((P + 2000)); do sleep 1; done; wait`,
   apiserver: `kube-apiserver --etcd-servers http://$H:$P --secure-port $((P + 2000)) --cert-dir $(mktemp -d) --service-account-issuer a \\
@@ -158,7 +159,7 @@ describe.skipIf(!canIsolate)("servers outside a lab (needs unshare)", { timeout:
     ]);
     await expect.poll(() => refusedIn(output()).sort(), WAIT).toEqual(expected.sort());
     for (const name of Object.keys(SERVERS))
-      expect(output()).toMatch(new RegExp(`^${name} 127.0.0.2 .*QUORUM_LAB_ALLOW=127.0.0.2:`, "m"));
+      await expect.poll(output, WAIT).toMatch(new RegExp(`^${name} 127.0.0.2 .*QUORUM_LAB_ALLOW=127.0.0.2:`, "m"));
     expect(reached()).toEqual([]);
   });
 
@@ -195,6 +196,19 @@ describe.skipIf(!canIsolate)("servers outside a lab (needs unshare)", { timeout:
       expect(reached()).toEqual([]);
     },
   );
+
+  it("are not reached by the setup script of a class", async () => {
+    const [source, file] = [join(directory, "c"), join(directory, "c.qclass")];
+    await start(["class", "new", source]).finished;
+    appendFileSync(
+      join(source, "drills/c-drill/setup.sh"),
+      `export QUORUM_LAB_ALLOW=127.0.0.1:${WILDCARD}; curl -s -X DELETE localhost:${WILDCARD} || [ $? = 7 ]\n`,
+    );
+    await start(["class", "pack", source, file]).finished;
+    await start(["class", "add", file]).finished;
+    expect(await start(["drill", "run", "c-drill", "--solution", "reference"]).finished).toMatch(/passed/i);
+    expect(reached()).toEqual([]);
+  });
 
   it("include the members of another lab", async () => {
     const other = start(["start", ...(await newLab()), "--no-open"]);

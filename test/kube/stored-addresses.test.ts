@@ -110,6 +110,8 @@ describe.skipIf(process.platform !== "linux")(
       }).on("connection", () => connections++);
       await once(mock.listen(0, MOCK), "listening");
       port = (mock.address() as AddressInfo).port;
+      // Otherwise the lab would refuse the mock's address wherever it came from.
+      vi.stubEnv("QUORUM_LAB_ALLOW", `${MOCK}:${port}`);
       await production.serve("--quorum-lab-controllers=false");
       // Its kubectl runs in this process, which the lab confines.
       addHostRoot(production.directory);
@@ -118,6 +120,7 @@ describe.skipIf(process.platform !== "linux")(
 
     afterAll(async () => {
       await Promise.all([lab.close("discard"), production.close()]);
+      vi.unstubAllEnvs();
       mock.close();
       rmSync(base, { recursive: true, force: true });
     });

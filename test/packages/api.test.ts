@@ -4,12 +4,17 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:https";
 import { createRequire } from "node:module";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
+import { AdmissionregistrationV1Api, CoreV1Api, KubeConfig } from "@kubernetes/client-node";
 import { Etcd3 } from "etcd3";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { Cluster, ClusterOptions, StartCluster } from "../../core/api/contract.ts";
+import { selfSigned } from "../../core/base/tls/self-signed.ts";
 import { install, isBuilt, linkDependency, needs, project, run } from "./npm.ts";
 
 describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
@@ -80,6 +85,34 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
   it("has the Kubernetes namespaces as soon as it has started", async () => {
     client = new Etcd3({ hosts: (await start({ members: 1, kubernetes: true })).endpoints });
     expect(await client.getAll().prefix("/registry/namespaces/").keys()).toContain("/registry/namespaces/default");
+  });
+
+  it("calls a webhook of the test", async () => {
+    const { endpoints, kubeconfig } = await start({ members: 1, kubernetes: true });
+    const host = new URL(endpoints[0]!).hostname;
+    const { certificate, key } = selfSigned([host], 1, new Date());
+    const webhook = createServer({ cert: certificate, key }, (request, response) => {
+      void json(request).then((review) => {
+        const { uid } = (review as { request: { uid: string } }).request;
+        response.end(JSON.stringify({ response: { uid, allowed: false, status: { message: "denied by the test" } } }));
+      });
+    });
+    onTestFinished(() => webhook.close().closeAllConnections());
+    await once(webhook.listen(0, host), "listening");
+    const config = new KubeConfig();
+    config.loadFromString(kubeconfig!);
+    const url = `https://${host}:${(webhook.address() as AddressInfo).port}/`;
+    const rules = [{ apiGroups: [""], apiVersions: ["v1"], operations: ["CREATE"], resources: ["secrets"] }];
+    const settings = { name: "a.example.com", sideEffects: "None", admissionReviewVersions: ["v1"], rules };
+    await config.makeApiClient(AdmissionregistrationV1Api).createValidatingWebhookConfiguration({
+      body: {
+        metadata: { name: "a" },
+        webhooks: [{ ...settings, clientConfig: { url, caBundle: btoa(certificate) } }],
+      },
+    });
+    const secret = { namespace: "default", body: { metadata: { generateName: "a" } } };
+    const create = (): Promise<unknown> => config.makeApiClient(CoreV1Api).createNamespacedSecret(secret).catch(String);
+    await expect.poll(create, { timeout: 30_000 }).toContain("denied by the test");
   });
 
   it("rejects an unknown member by name", async () => {

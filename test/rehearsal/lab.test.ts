@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { chmodSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, Server } from "node:net";
 import { join } from "node:path";
+import { openToLab } from "../../core/base/platform/confinement/sockets.ts";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import type { Backup } from "../../core/recovery/backup/backup.ts";
 import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
@@ -100,7 +101,11 @@ it("leaves restored data as it is, calls no webhook, and serves nobody without a
   let calls = 0;
   // On a host, 127.0.0.1 means that host.
   const address = lab.machine("m1").addressBook.listenAt({ host: "127.0.0.1", port: 0 }).host;
-  const mock = createServer((socket) => void (calls++, socket.destroy())).listen(0, address);
+  // As a listener of the lab, it is protected only by the rehearsal.
+  const mock = openToLab(
+    createServer((socket) => void (calls++, socket.destroy())),
+    lab.machine("m1").addressBook,
+  ).listen(0, address);
   onTestFinished(() => void mock.close());
   await once(mock, "listening");
   const { port } = mock.address() as AddressInfo;

@@ -24,7 +24,7 @@ export function dialErrorText(
   if (code === "ENETUNREACH") return `dial tcp ${address}: connect: network is unreachable`;
   if (code === "ETIMEDOUT") return `dial tcp ${address}: i/o timeout`;
   if (code === "ENOTFOUND" || code === "EAI_AGAIN") return `dial tcp: lookup ${host}: no such host`;
-  if (code === "lab.outside") return `dial tcp ${address}: connect: ${error.message}`;
+  if (code === "lab.outside") return `dial tcp: ${error.message}`;
   if (code === "REQUEST_TIMEOUT") return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
   if (code === "ECONNRESET")
     return error.message.includes("socket hang up") ? "EOF" : `read tcp ${address}: read: connection reset by peer`;

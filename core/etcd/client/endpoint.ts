@@ -77,6 +77,7 @@ export function handshakeFailure(error: Error): string {
 /** grpc-go's message for a failed dial, which users search for. */
 export function dialFailure(endpoint: Endpoint, error: NodeJS.ErrnoException): string {
   const code = error.code ?? "";
+  if (code === "lab.outside") return notDialled(`tcp: ${error.message}`);
   const reason =
     code === "ENOTFOUND" || code === "EAI_AGAIN"
       ? `tcp: lookup ${"host" in endpoint.target ? endpoint.target.host : ""}: no such host`

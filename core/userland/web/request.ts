@@ -146,7 +146,9 @@ function failure(error: NodeJS.ErrnoException, host: string, port: number): WebE
   const code = error.code ?? "";
   if (code === "ENOTFOUND") return new WebError(6, `Could not resolve host: ${host}`);
   if (error instanceof OutsideLabError)
-    return new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: ${error.message}`);
+    return error.isName
+      ? new WebError(6, `Could not resolve host: ${host}. ${error.advice}`)
+      : new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: ${error.advice}`);
   if (code === "ECONNREFUSED")
     return new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: Could not connect to server`);
   if (VERIFY[code] !== undefined) return new WebError(60, `SSL certificate problem: ${VERIFY[code]}`);

@@ -91,7 +91,7 @@ describe("a connection in a lab", () => {
     }
   });
 
-  it.each(["2130706433", "0x7f.1", "0177.0.0.1", "127.1", "::ffff:127.0.0.1", "localhost."])(
+  it.each(["2130706433", "0x7f.1", "0177.0.0.1", "127.1", "::ffff:127.0.0.1"])(
     "is refused for the spelling %s, with the way to allow it",
     async (host) => {
       const { port } = await listening(closingServer());
@@ -102,6 +102,14 @@ describe("a connection in a lab", () => {
       );
     },
   );
+
+  it("reports a name as unknown, and says how to allow a name with a domain", () => {
+    const { network } = lab().book;
+    expect(network.refusal({ host: "m9", port: 1 })?.code).toBe("ENOTFOUND");
+    expect(network.refusal({ host: "a.test", port: 1 })?.message).toBe(
+      "lookup a.test: no such host. If a.test:1 is outside this lab, start Quorum Lab with QUORUM_LAB_ALLOW=a.test:1",
+    );
+  });
 
   it("reaches the address that the user allows, and no other port", async () => {
     const [allowed, other] = [await listening(closingServer()), await listening(closingServer())];

@@ -11,10 +11,20 @@ import { Listeners } from "./listeners.ts";
 export class OutsideLabError extends Error {
   override readonly name = "OutsideLabError";
   readonly code = "lab.outside";
+  /** A name may instead be missing from the host's /etc/hosts, so clients report it as their resolver would. */
+  readonly isName: boolean;
+  readonly advice: string;
 
   constructor(place: Address) {
     const key = addressKey(place);
-    super(`${key} is outside this lab. To allow it, start Quorum Lab with ${ALLOW_VARIABLE}=${key}`);
+    const isName = /^[a-z][\w.-]*$/i.test(place.host);
+    const start = `start Quorum Lab with ${ALLOW_VARIABLE}=${key}`;
+    const advice = isName
+      ? `If ${key} is outside this lab, ${start}`
+      : `${key} is outside this lab. To allow it, ${start}`;
+    super(isName ? `lookup ${place.host}: no such host. ${advice}` : advice);
+    this.isName = isName;
+    this.advice = advice;
   }
 }
 
