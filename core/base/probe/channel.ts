@@ -4,7 +4,6 @@
  */
 import type { MemberFaults } from "./faults.ts";
 import type { ProbeBatch } from "./records.ts";
-import type { NetworkSettings } from "../platform/address-book.ts";
 
 /** From the lab to the member. */
 export type LabMessage =
@@ -67,8 +66,8 @@ export interface HostAddresses {
   readonly folded?: boolean;
   /** the real path of the lab's address file (address-register.ts) */
   readonly register?: string;
-  /** absent if the lab's programs may connect to any address */
-  readonly network?: NetworkSettings;
+  /** `NetworkSettings` (address-book.ts); absent if the lab's programs may connect to any address */
+  readonly network?: { readonly listeners: string; readonly allowed: readonly string[] };
   /** absent if the host is in no zone */
   readonly zone?: string;
   /** for an API server, which connects to etcd before it takes orders: the addresses that are cut off at its start */
