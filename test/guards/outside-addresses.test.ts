@@ -77,6 +77,7 @@ describe.skipIf(!canIsolate)("servers outside a lab (needs unshare)", { timeout:
     const enter = [`--target=${servers.pid}`, "--user", "--net", "--preserve-credentials"];
     const child = spawn("nsenter", [...enter, process.execPath, ...nodeFlags, QUORUM_LAB, ...args], {
       env: { ...process.env, XDG_DATA_HOME: directory, QUORUM_LAB_KUBECTL: "own", QUORUM_LAB_ALLOW: "", ...env },
+      cwd: directory,
       stdio: ["ignore", "pipe", "pipe"],
     });
     let output = "";
@@ -88,8 +89,10 @@ describe.skipIf(!canIsolate)("servers outside a lab (needs unshare)", { timeout:
 
   async function newLab(template = "three"): Promise<string[]> {
     const name = `lab${Math.random().toString(36).slice(2)}`;
-    await start(["lab", "create", name, "--template", template, "--members", "1"]).finished;
-    return ["--lab", name];
+    // An emulated system has another default library.
+    const library = ["--labs", join(directory, "labs")];
+    await start(["lab", "create", name, "--template", template, "--members", "1", ...library]).finished;
+    return ["--lab", name, ...library];
   }
 
   /** Runs each client against each host, and puts "CLIENT HOST PORT: " before its lines. */
