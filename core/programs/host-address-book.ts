@@ -11,14 +11,18 @@ import { AddressRegister } from "../base/platform/node/address-register.ts";
 import { HostNames } from "./host-names.ts";
 import { hostStoredAddresses } from "./host-stored-addresses.ts";
 import { translatorOf } from "../base/platform/confinement/server-process.ts";
+import { LabNetwork } from "../base/platform/confinement/lab-network.ts";
 
 /** includes "*", which some programs use for all addresses */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
 
 const subnetOf = (address: string): string => address.slice(0, address.lastIndexOf("."));
 
-/** Resolves as `HostAddresses` says: loopback means the host itself, names are looked up, ports are mapped. */
-export function hostAddressBook(host: HostAddresses): HostAddressBook {
+/**
+ * Resolves as `HostAddresses` says: loopback means the host itself, names are looked up, ports are mapped.
+ * @param onOutside as for `LabNetwork`
+ */
+export function hostAddressBook(host: HostAddresses, onOutside?: (message: string) => void): HostAddressBook {
   const own = host.hosts[host.self];
   const others = new Set(Object.values(host.hosts).filter((address) => address !== own));
   const names = new HostNames(host);
@@ -31,7 +35,18 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
   };
   const onMachine = (at: Address): Address =>
     host.folded === true && (at.host === own || others.has(at.host)) ? mapToLoopback(at) : at;
-  const resolve = (address: Address): Address => (address.port === 0 ? inLab(address) : onMachine(inLab(address)));
+  const isLabAddress = (address: string): boolean =>
+    address === own ||
+    (host.folded === true && address === "127.0.0.1") ||
+    (own !== "127.0.0.1" && subnetOf(address) === subnetOf(own ?? ""));
+  const network = host.network && new LabNetwork(host.network, isLabAddress, onOutside);
+  const resolve = (address: Address): Address => {
+    if (address.port === 0) return inLab(address);
+    // With a port that the user has allowed, loopback means the computer.
+    if (ownNames.has(address.host) && network?.allows(address) === true)
+      return { host: address.host.includes(":") ? "::1" : "127.0.0.1", port: address.port };
+    return onMachine(inLab(address));
+  };
   // The lab's subnet stands for a real network, on which a host has only its own address.
   const isLoopback = (address: string): boolean =>
     /^127(\.\d{1,3}){3}$/.test(address) &&
@@ -43,6 +58,7 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
     ...(register !== undefined && {
       stored: hostStoredAddresses({ resolve }, Object.keys(roots), new AddressRegister(register)),
     }),
+    ...(network && { network }),
     names,
     listenAt(address) {
       const at = inLab(address);
@@ -69,5 +85,7 @@ export function hostOf(env: Readonly<Record<string, string | undefined>>): HostA
 export function addressBookOf(env: Readonly<Record<string, string | undefined>>): HostAddressBook {
   const host = hostOf(env);
   const socket = translatorOf(env);
-  return host === undefined ? plainAddressBook : { ...hostAddressBook(host), ...(socket && { socket }) };
+  // Like the real programs, the servers often log only a timeout.
+  const explain = (message: string): void => void process.stderr.write(`lab: ${message}\n`);
+  return host === undefined ? plainAddressBook : { ...hostAddressBook(host, explain), ...(socket && { socket }) };
 }
