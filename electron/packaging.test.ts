@@ -60,7 +60,7 @@ describe("the app's options", () => {
   });
 
   test("--publish is parsed, and an invalid value is an error", () => {
-    const port = { address: undefined, port: 12379, host: "m1", hostPort: 2379 };
+    const port = { address: "127.0.0.1", port: 12379, host: "m1", hostPort: 2379 };
     expect(readOptions(["electron", ".", "--publish", "12379:m1:2379", "--publish=12379:m1:2379"], 2)).toMatchObject({
       published: [port, port],
     });

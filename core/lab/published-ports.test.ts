@@ -5,7 +5,7 @@ import { PublishedPorts, readPublishedPort } from "./published-ports.ts";
 
 describe("the port specification", () => {
   test.each([
-    ["12379:m1:2379", { address: undefined, port: 12379, host: "m1", hostPort: 2379 }],
+    ["12379:m1:2379", { address: "127.0.0.1", port: 12379, host: "m1", hostPort: 2379 }],
     ["127.0.0.1:0:m1:2379", { address: "127.0.0.1", port: 0, host: "m1", hostPort: 2379 }],
     ["[::1]:6443:m2:6443", { address: "::1", port: 6443, host: "m2", hostPort: 6443 }],
   ])("%s", (written, port) => {

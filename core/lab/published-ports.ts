@@ -6,8 +6,8 @@ import { type AddressInfo, createServer, type Server, type Socket } from "node:n
 import { connect, type Destination } from "../base/platform/confinement/sockets.ts";
 
 export interface PublishedPort {
-  /** a local address; undefined for all addresses */
-  readonly address: string | undefined;
+  /** a local address */
+  readonly address: string;
   /** 0 picks a free port */
   readonly port: number;
   readonly host: string;
@@ -17,12 +17,15 @@ export interface PublishedPort {
 const FORM = /^(?:(?<address>\[[\da-f:.]+\]|[^:[\]]+):)?(?<port>\d{1,5}):(?<host>[\w.-]+):(?<hostPort>\d{1,5})$/i;
 const PORT_MAX = 65_535;
 
-/** @param text [ADDRESS:]PORT:HOST:HOSTPORT, as in Docker @returns undefined if it is invalid */
+/**
+ * A lab may have no access control, so other computers reach it only through an explicit address.
+ * @param text [ADDRESS:]PORT:HOST:HOSTPORT @returns undefined if it is invalid
+ */
 export function readPublishedPort(text: string): PublishedPort | undefined {
-  const { address, port, host, hostPort } = FORM.exec(text)?.groups ?? {};
+  const { address = "127.0.0.1", port, host, hostPort } = FORM.exec(text)?.groups ?? {};
   if (host === undefined || Number(port) > PORT_MAX || Number(hostPort) > PORT_MAX || Number(hostPort) === 0)
     return undefined;
-  return { address: address?.replace(/^\[|\]$/g, ""), port: Number(port), host, hostPort: Number(hostPort) };
+  return { address: address.replace(/^\[|\]$/g, ""), port: Number(port), host, hostPort: Number(hostPort) };
 }
 
 export class PublishedPorts {
@@ -35,7 +38,7 @@ export class PublishedPorts {
     this.servers.push(server);
     return new Promise((resolve, reject) => {
       server.once("error", reject);
-      server.listen({ port, ...(address === undefined ? {} : { host: address }) }, () => {
+      server.listen({ port, host: address }, () => {
         const at = server.address() as AddressInfo;
         resolve(`${at.family === "IPv6" ? `[${at.address}]` : at.address}:${at.port}`);
       });

@@ -26,14 +26,14 @@ export const start: CommandDefinition = {
     publish: {
       value: "[ADDRESS:]PORT:HOST:HOSTPORT",
       multiple: true,
-      help: "make a port of a lab host reachable from other computers; can be repeated",
+      help: "forward a port of this computer to a lab host; ADDRESS is 127.0.0.1 by default, and 0.0.0.0 admits other computers; can be repeated",
     },
   },
   ignores: FORMERLY_GLOBAL,
   examples: [
     "start",
     "start --lab ./five --members 5 --no-open",
-    "start --publish 127.0.0.1:12379:m1:2379",
+    "start --publish 12379:m1:2379",
     "start --port 8080 --origin https://lab.example.com",
   ],
 };
