@@ -23,7 +23,7 @@ const MISTAKES = [
 ] as const;
 /** What the script may say of a write after the copy. */
 const REFUSALS =
-  /changed since the copy|still use it|which does not exist|exists again|Helm has written|already allocated/;
+  /changed since the copy|still use|is invalid|which does not exist|exists again|Helm has written|already allocated/;
 
 const FINDINGS = { invalid: "would refuse", "in use": "still use", missing: "It needs", taken: "belongs to" };
 
@@ -175,13 +175,13 @@ export class ReleaseTrial {
         ...ports.flatMap(({ port }) =>
           objects[SERVICE]?.spec.ports.some((one: Json) => one.port === port.number) ? [] : `port ${port.number}`,
         ),
-        ...referencesOf(objects).filter(
-          (one) => one.includes(" ") && objects[one.split(" ")[0]!]?.data[one.split(" ")[1]!] === undefined,
-        ),
       ];
-      const whole = referencesOf(objects).filter((one) => !(one.split(" ")[0]! in objects));
-      // The script checks whole objects again, but keys, ports and hosts are checked only in the copy.
-      return [...whole, ...(hasMovedOn ? [] : parts)];
+      const missing = referencesOf(objects).filter((one) => {
+        const [id, key] = one.split(" ") as [string, string?];
+        return !(id in objects) || (key !== undefined && !(key in objects[id].data));
+      });
+      // The script checks the references of workloads again, but those of Ingresses are checked only in the copy.
+      return [...missing, ...(hasMovedOn ? [] : parts)];
     };
     expect(
       faults(result).filter((one) => !faults(before).includes(one)),

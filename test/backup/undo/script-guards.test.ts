@@ -91,6 +91,18 @@ describe.skipIf(!hasRealCluster)(`the script of undo (${needsRealCluster})`, { t
     expect([(await shop.run()).code, await shop.has(`${type} new`)]).toEqual([0, false]);
   });
 
+  it("keeps a key that a workload has begun to use since the copy, but not for a workload that it reverts", async () => {
+    const shop = await incident();
+    await shop.sh(
+      "k create configmap m --from-literal a=1; for n in web later; do k create deployment $n --image x; done",
+    );
+    await shop.plan(`k patch cm m -p '{"data":{"b":"2"}}'; k set env deployment/web --from configmap/m --keys b`);
+    await shop.sh("k set env deployment/later --from configmap/m");
+    expect((await shop.run("--dry-run")).stderr).toMatch(/still use a key that it would lose.*: Deployment\/later\n/);
+    await shop.sh("k set env deployment/later B-");
+    expect([(await shop.run()).stderr, await shop.sh("k get cm m -o jsonpath={.data}")]).toEqual(["", '{"a":"1"}']);
+  });
+
   it("does not point a workload at an object that has been deleted since the copy", async () => {
     const shop = await incident();
     await shop.sh(`for n in good bad; do k create configmap $n --from-literal a=1; done

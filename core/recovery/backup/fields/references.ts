@@ -1,7 +1,7 @@
 /** Finds the objects that an object names, in built-in kinds and by convention in custom kinds. */
 import type { BackupObjectName } from "../../../contract/backups.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
-import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Lookup } from "../extract/lookup.ts";
 import { fieldsIn } from "../extract/walk.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
@@ -64,29 +64,25 @@ export function* referencesIn(
   }
 }
 
+const hasKeys = (resource: string): boolean => resource === "configmaps" || resource === "secrets";
+export const keyText = (key: string): string => `the key ${key}`;
+const portsAt = (holder: unknown, ...paths: readonly string[]): string[] =>
+  paths.flatMap((path) => textAt(holder, path) || []).map((port) => `the port ${port}`);
+
 /** The keys of a ConfigMap or a Secret, or the port of a Service, that a reference needs, such as "the key url". */
 export function partsNamedBy({ object: { resource }, value }: Reference): string[] {
-  if (resource === "services") {
-    const port = isPlainObject(at(value, "port")) ? ["port.number", "port.name"] : ["port"];
-    return named(
-      "port",
-      port.map((path) => textAt(value, path)),
-    );
-  }
-  const keys = [value, ...listAt(value, "items")].map((one) => textAt(one, "key"));
-  return resource === "configmaps" || resource === "secrets" ? named("key", keys) : [];
+  if (resource === "services") return portsAt(value, "port", "port.number", "port.name");
+  return hasKeys(resource)
+    ? [value, ...listAt(value, "items")].flatMap((one) => textAt(one, "key") || []).map(keyText)
+    : [];
 }
 
 /** The parts that the object has, in the words of `partsNamedBy`. */
 export function partsOf(resource: string, object: KubeObject): string[] {
-  if (resource === "services")
-    return named(
-      "port",
-      listAt(object, "spec.ports").flatMap((one) => [textAt(one, "port"), textAt(one, "name")]),
-    );
-  const keys = [object["data"], object["binaryData"]].filter(isPlainObject).flatMap((map) => Object.keys(map));
-  return resource === "configmaps" || resource === "secrets" ? named("key", keys) : [];
+  if (resource === "services") return listAt(object, "spec.ports").flatMap((one) => portsAt(one, "port", "name"));
+  return keysOf(resource, object).map(keyText);
 }
 
-const named = (noun: string, names: readonly string[]): string[] =>
-  names.flatMap((name) => (name === "" ? [] : `the ${noun} ${name}`));
+export function keysOf(resource: string, { data, binaryData }: KubeObject): string[] {
+  return hasKeys(resource) ? [data, binaryData].filter(isPlainObject).flatMap((map) => Object.keys(map)) : [];
+}

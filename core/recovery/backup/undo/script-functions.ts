@@ -69,16 +69,27 @@ needs() {
   [ -n "$found" ] || fail "it needs $2, which does not exist"
 }
 
+# A JSONPath in a workload, the workloads to skip, and values. Sets users to the workloads that have one of those values.
+find_users() {
+  template="jsonpath={range .items[*]}{.kind}/{.metadata.name} $1 {'\n'}{end}" skipped=$2; shift 2
+  output=$(k get deployments.apps,statefulsets.apps,daemonsets.apps,cronjobs.batch -o "$template" 2>&1) || return
+  users=$(printf '%s\n' "$output" | while read -r user values; do
+    case " $skipped " in (*" $user "*) continue ;; esac
+    for value; do case " $values " in (*" $value "*) printf ' %s' "$user"; break ;; esac; done
+  done)
+}
+
 # Where a pod template would name the object. In a dry run, the earlier steps have not removed those references.
 unused() {
   [ -z "$dry" ] || return 0
-  template="jsonpath={range .items[*]}{.kind}/{.metadata.name} $1 {'\n'}{end}"
-  users=$(k get deployments.apps,statefulsets.apps,daemonsets.apps,cronjobs.batch -o "$template" 2>&1) ||
-    { fail "the workloads that may use it cannot be listed: $users"; return; }
-  user=$(printf '%s\n' "$users" | while read -r user names; do
-    case " $names " in (*" ${DOLLAR}{object#*/} "*) printf '%s ' "$user" ;; esac
-  done)
-  [ -z "$user" ] || fail "these still use it, so it is kept: ${DOLLAR}{user% }"
+  find_users "$1" "" "${DOLLAR}{object#*/}" || { fail "the workloads that may use it cannot be listed: $output"; return; }
+  [ -z "$users" ] || fail "these still use it, so it is kept:$users"
+}
+
+# The arguments of find_users, for the keys that a step removes.
+keys_unused() {
+  find_users "$@" || { say "not checked whether a workload has begun to use a removed key, because workloads cannot be listed"; return; }
+  [ -z "$users" ] || fail "these still use a key that it would lose, so it is left as it is:$users"
 }
 
 # The name of a Helm release, and the records that it may have, each with the times in its labels.

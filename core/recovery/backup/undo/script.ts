@@ -92,6 +92,11 @@ function guarded({ name, guards = [] }: Outcome, [object, step, ...rest]: readon
       const known = guard.records.map(({ metadata }) => `<${metadata.name} ${versionOfRecord(metadata.labels)}>`);
       return call("same_release", guard.release, known.join(""));
     }
+    if (guard.kind === "unused keys") {
+      const field = name.resource === "secrets" ? "secretKeyRef" : "configMapKeyRef";
+      const references = guard.keys.map((key) => json({ key, name: name.name }));
+      return call("keys_unused", `{.spec..${field}}`, guard.except.join(" "), ...references);
+    }
     const fields = USED_AT.get(name.resource);
     return fields === undefined ? [] : call("unused", fields.map((field) => `{.spec..${field}}`).join(" "));
   });

@@ -193,7 +193,7 @@ export class ResultCheck {
     return cluster.has(missing.key);
   }
 
-  /** The step must not refer to an object that has been deleted since the copy, or whose creation has failed. */
+  /** References can have changed since the copy, and an earlier step can fail. So the script checks them again. */
   private guard(step: Write): void {
     const { cluster } = this;
     const { name, target, action } = step;
@@ -204,6 +204,12 @@ export class ResultCheck {
       if (apiVersion === undefined || (isCreated && (action === "create" || byApplyOrder(entry, name) > 0))) return [];
       return [{ kind: "exists", name: entry, apiVersion }];
     });
+    const keys = action === "create" ? [] : this.uses.unusedKeysRemoved({ name, object: target }, step.now);
+    if (keys.length > 0) {
+      const planned = cluster.proposals.filter((one) => one.name.namespace === name.namespace);
+      const except = planned.flatMap((one) => ("now" in one ? `${one.now.kind}/${one.name.name}` : []));
+      guards.push({ kind: "unused keys", keys, except });
+    }
     if (guards.length > 0) cluster.set({ ...step, guards });
   }
 }

@@ -5,7 +5,7 @@ import { at, textAt } from "../../../../kubernetes/server/objects/kube-object.ts
 import { lastState } from "../../extract/deletion.ts";
 import { controllerOf, hasFinished, leftOutByName } from "../../extract/left-out.ts";
 import { someOf, type Topic } from "../../extract/notes.ts";
-import { partsNamedBy, partsOf, type Reference, referencesIn } from "../../fields/references.ts";
+import { keysOf, keyText, partsNamedBy, partsOf, type Reference, referencesIn } from "../../fields/references.ts";
 import type { ObjectEntry } from "../../objects/object-store.ts";
 import { whyLeftToCluster } from "../cascade.ts";
 import { subjectOf } from "../draft.ts";
@@ -70,6 +70,12 @@ export class Uses {
       const users = kept.has(part) ? "" : this.usersOf(name, part);
       return users === "" ? [] : [{ id: `has ${part}`, kind: "broken", text: `These still use ${part}: ${users}.` }];
     });
+  }
+
+  /** The keys that a ConfigMap or a Secret loses, and that nothing uses in the copy. */
+  unusedKeysRemoved({ name, object }: NamedObject, now: KubeObject): string[] {
+    const kept = new Set(keysOf(name.resource, object));
+    return keysOf(name.resource, now).filter((key) => !kept.has(key) && this.usersOf(name, keyText(key)) === "");
   }
 
   /** @param part "" for the whole object @returns the first few names, or "" */
