@@ -52,5 +52,7 @@ test("a snapshot's digest confirms it, unless that digest is missing or wrong", 
   expect(await workspace.salvage(backups.file(bytes.subarray(0, -32)))).toMatchObject(UNVERIFIED);
   flip(bytes, bytes.indexOf("made-up-shop"));
   const report = await workspace.salvage(backups.file(bytes));
-  expect([report, report.verdict]).toMatchObject([UNVERIFIED, expect.stringContaining("does not match")]);
+  expect(report).toMatchObject({ complete: false, verdict: expect.stringMatching(/^Partial: .*does not match/) });
+  // The result has a valid digest, and must still show its origin.
+  expect(await (await backups.open(report.file)).warnings()).toEqual([expect.stringContaining("partial result")]);
 });

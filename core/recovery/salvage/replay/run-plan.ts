@@ -31,6 +31,7 @@ export type Concern =
   | "auth-disabled"
   | "corrupt-alarm"
   | "loose-pages"
+  | "wrong-digest"
   | "restore-lost"
   | "foreign-database";
 
@@ -160,6 +161,9 @@ async function replayOn(
     "auth-disabled": isLockedOut && !machine.auth.enabled,
     "corrupt-alarm": clearedAlarms.some((alarm) => accusesBase(alarm, plan)),
     "loose-pages": plan.base?.tree.slices.some(({ loose, from }) => loose && from <= plan.start.revision) ?? false,
+    // The result gets a valid digest, so only its mark can pass this doubt on.
+    "wrong-digest":
+      plan.base?.database.digest === "invalid" && plan.base.tree.unverified.some((one) => one <= plan.start.revision),
   };
   const concerns = (Object.keys(found) as Concern[]).filter((concern) => found[concern]);
   const { keys, lost, guessedAfter } = doubts;

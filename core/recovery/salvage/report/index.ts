@@ -90,15 +90,14 @@ function verdictOf(recovery: Recovery, keys: number, lacksLater: boolean, unused
       [...leftOut, ...(lacksLater ? ["Later writes may be missing."] : []), ...unread].join(" ") ||
       "The files show no later write.";
     if (isVerified(recovery)) return `Exact up to revision ${revision}: ${plural(keys, "key")}. ${later}`;
-    const altered =
-      plan.base?.database.digest === "invalid"
-        ? ` The SHA-256 of ${plan.base.member.name} does not match, so any value may be altered.`
-        : "";
-    return `Complete up to revision ${revision}, but not verified: ${plural(keys, "key")}.${altered} ${later}`;
+    return `Complete up to revision ${revision}, but not verified: ${plural(keys, "key")}. ${later}`;
   }
   const doubts = [
     ...(concerns.includes("restore-lost")
       ? ["The database has no key of the snapshot from which the cluster was restored."]
+      : []),
+    ...(concerns.includes("wrong-digest")
+      ? [`The SHA-256 of ${plan.base!.member.name} does not match, so any value may be altered.`]
       : []),
     ...(plan.replay === "restore"
       ? [`This assumes that the cluster was restored from ${plan.base!.member.name}.`]

@@ -18,6 +18,8 @@ const CONCERNS: Readonly<Record<Concern, string>> = {
   "auth-disabled": "Auth is disabled in the snapshot, because the user root is lost. Add it and enable auth again.",
   "corrupt-alarm":
     "A CORRUPT alarm says that this member's data may differ from the others', in any key. Prefer another member.",
+  "wrong-digest":
+    "The SHA-256 of the salvaged snapshot does not match, so any value may be altered. Prefer another backup.",
   "loose-pages":
     "Some records come from pages outside the tree. A transaction that changed several keys may be incomplete there.",
 };
