@@ -54,5 +54,5 @@ test("the dialog says what each format contains", async () => {
   await ui.click("Save a replay or a recording");
   expect(ui.text("save-contents")).toMatch(/Included: the picture, the story.* Hidden: the Secrets, tokens/);
   await ui.click("Recording (.qrec)");
-  expect(ui.text("save-contents")).toContain("Terminal contents are included with any passwords and Secrets");
+  expect(ui.text("save-contents")).toMatch(/Included: the terminals, .* the lab cannot recognize every secret/);
 });

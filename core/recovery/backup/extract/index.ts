@@ -56,7 +56,13 @@ export async function extractObjects(
 
 /** What may be wrong with anything that is read from the backup. @param revision undefined: the newest */
 export async function warningsAt(backup: Backup, revision: number | undefined): Promise<string[]> {
-  return [...(await backup.warnings()), ...(revision === undefined ? [] : gapsAt(backup, revision))];
+  return [
+    ...(await backup.warnings()),
+    ...(backup.summary.digest === "unverified"
+      ? ["The snapshot's SHA-256 was not verified, so any value may be altered."]
+      : []),
+    ...(revision === undefined ? [] : gapsAt(backup, revision)),
+  ];
 }
 
 class Extraction {

@@ -107,7 +107,7 @@ function cluster(series: Series): Result {
     evidence,
     threshold:
       "the directory belongs to the cluster that has the oldest backup, and at least twice as many as any other",
-    fix: `Keep each cluster's backups in a directory of its own. If the cluster was rebuilt, ${acceptance(latestChange(series))}`,
+    fix: `If etcd was wiped, copy the earlier backups to a safe place before your retention deletes them. Otherwise, keep each cluster's backups in a directory of its own. If the cluster was rebuilt, ${acceptance(latestChange(series))}`,
   };
   if (own.length === 0)
     return {
