@@ -272,6 +272,10 @@ describe("a Helm release", () => {
     expect(text).not.toContain("rollback");
   });
 
+  it.each([8, 10, 11])("comes back whole from revision %i, which is a write of a record", async (revision) => {
+    expect((await plan(purged, revision)).steps).toEqual([...RECORDS, "create a"]);
+  });
+
   it("is marked as deployed again if its history was kept", async () => {
     const { steps } = await plan([...installed, ...uninstalling, record(2, "uninstalled")], { after: 7 });
     expect(steps).toEqual(["revert sh.helm.release.v1.web.v2 metadata.labels.status", "create a"]);

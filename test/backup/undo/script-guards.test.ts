@@ -86,7 +86,8 @@ describe.skipIf(!hasRealCluster)(`the script of undo (${needsRealCluster})`, { t
     const shop = await incident();
     await shop.plan(creation!);
     await shop.sh(`k create deployment new --image new; k create deployment later --image x; ${use}`);
-    expect((await shop.run()).stderr).toContain("these still use it, so it is kept: Deployment/later\n");
+    for (const args of ["--dry-run", ""])
+      expect((await shop.run(args)).stderr).toContain("these still use it, so it is kept: Deployment/later\n");
     await shop.sh("k delete deployment later");
     expect([(await shop.run()).code, await shop.has(`${type} new`)]).toEqual([0, false]);
   });
@@ -101,6 +102,17 @@ describe.skipIf(!hasRealCluster)(`the script of undo (${needsRealCluster})`, { t
     expect((await shop.run("--dry-run")).stderr).toMatch(/still use a key that it would lose.*: Deployment\/later\n/);
     await shop.sh("k set env deployment/later B-");
     expect([(await shop.run()).stderr, await shop.sh("k get cm m -o jsonpath={.data}")]).toEqual(["", '{"a":"1"}']);
+  });
+
+  it("removes no key for a user who cannot see whether workloads use it", async () => {
+    const shop = await incident();
+    const user = await shop.user(
+      "k create role dev --verb '*' --resource configmaps; k create rolebinding dev --role dev",
+    );
+    await shop.sh("k create configmap m --from-literal a=1");
+    await shop.plan(`k patch cm m -p '{"data":{"b":"2"}}'`);
+    expect((await shop.run("", user)).stderr).toContain("the workloads that may use it cannot be listed");
+    expect(await shop.sh("k get cm m -o jsonpath={.data.b}")).toBe("2");
   });
 
   it("does not point a workload at an object that has been deleted since the copy", async () => {

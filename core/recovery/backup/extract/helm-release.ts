@@ -13,6 +13,7 @@ import {
   type ReleaseName,
   statusOf,
 } from "./helm-records.ts";
+import type { Lookup } from "./lookup.ts";
 import { checklist, type Notes, someOf, type Topic } from "./notes.ts";
 import type { Candidate, Timeline } from "./timeline.ts";
 
@@ -37,7 +38,7 @@ export async function selectRelease(
   const history = recordsOf(timeline, release, revision).filter(({ deletedAt }) => deletedAt === 0);
   if (history.length === 0) throw timeline.notFound(`the Helm release "${release.name}"`, namespace);
   noteHistory(timeline, history[0]!, revision, notes);
-  const find = (object: unknown): ObjectEntry | undefined => findRendered(timeline, object, namespace, revision);
+  const find = (object: unknown): ObjectEntry | undefined => findRendered(timeline.lookup, object, namespace, revision);
   const entries: ObjectEntry[] = [...history];
   for (const { objects, hooks, hasDefinitions } of currentContents(timeline, history)) {
     if (hasDefinitions) notes.add(CHART_DEFINITIONS);
@@ -71,11 +72,12 @@ export function laterRelease(timeline: Timeline, records: readonly HelmRecord[],
   );
   const contents = readRelease(objects, newest);
   if (isUnavailable(contents)) return [];
-  return contents.objects.flatMap((object) => findRendered(timeline, object, namespace, summary.revision) ?? []);
+  return contents.objects.flatMap((object) => findRendered(timeline.lookup, object, namespace, summary.revision) ?? []);
 }
 
-function findRendered(
-  { lookup }: Timeline,
+/** @param object of a release's manifest @param namespace of the release */
+export function findRendered(
+  lookup: Lookup,
   object: unknown,
   namespace: string,
   revision: number,

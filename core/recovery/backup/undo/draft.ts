@@ -34,7 +34,7 @@ export class Draft {
   readonly warnings = new Set<string>();
   readonly lookup: Lookup;
   private readonly choices = new Map<string, UndoChoice>();
-  private readonly leftAlone: UndoPlan["leftAlone"][number][] = [];
+  private readonly leftAlone = new Map<string, UndoPlan["leftAlone"][number]>();
   private readonly unreadable: UndoPlan["leftAlone"][number][] = [];
   private readonly unused: Set<string>;
 
@@ -74,7 +74,7 @@ export class Draft {
 
   /** @param reason continues the sentence "<object> is ..." */
   leaveAlone(name: BackupObjectName, reason: string): void {
-    this.leftAlone.push({ ...nameOnly(name), reason });
+    this.leftAlone.set(`${name.key} ${reason}`, { ...nameOnly(name), reason });
   }
 
   cannotRead(name: BackupObjectName, problem: string): void {
@@ -98,7 +98,7 @@ export class Draft {
       changes: this.request.changes.map(({ isNamed: _, ...change }) => change),
       steps: steps.map((step) => ({ ...nameOnly(step), action: step.action, fields: step.fields, diff: step.diff })),
       choices: [...this.choices.values()],
-      leftAlone: [...this.unreadable, ...this.leftAlone],
+      leftAlone: [...this.unreadable, ...this.leftAlone.values()],
       unreadable: this.unreadable.length,
       warnings: [...this.warnings],
       notes: this.notes.all(true),

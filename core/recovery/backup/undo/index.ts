@@ -14,7 +14,7 @@ import { Draft } from "./draft.ts";
 import { finalUpdate } from "./hold-back.ts";
 import { planKeys } from "./keys.ts";
 import { planObject, type Selected } from "./object-plan.ts";
-import type { Outcome, Proposal } from "./outcome.ts";
+import type { Outcome } from "./outcome.ts";
 import { releasesAmong, type Subject } from "./releases.ts";
 import type { SelectedChange, UndoRequest } from "./request.ts";
 import { ResultCheck } from "./result/index.ts";
@@ -47,17 +47,15 @@ async function planObjects(
   changes: readonly SelectedChange[],
   draft: Draft,
 ): Promise<{ steps: UndoStep[]; script: string }> {
-  const { subjects, stillThere } = await subjectsOf(changes, draft);
+  let { subjects, stillThere } = await subjectsOf(changes, draft);
   const releases = releasesAmong(subjects.values(), draft);
-  const proposals: Proposal[] = [];
+  const plans = releases.map((release) => release.plan());
+  const further = plans.flatMap(({ deletions }) => deletions).filter(({ key }) => !subjects.has(key));
+  if (further.length > 0) ({ subjects, stillThere } = await subjectsOf([...changes, ...further], draft));
+  const proposals = plans.flatMap((plan) => plan.proposals);
   const ordinary = new Map(subjects);
-  for (const release of releases) {
-    const planned = release.plan();
-    proposals.push(...planned.proposals);
-    for (const { name } of release.records) ordinary.delete(name.key);
-    for (const subject of planned.ordinary) ordinary.set(subject.name.key, subject);
-  }
-  for (const { name } of proposals) ordinary.delete(name.key);
+  for (const { name } of releases.flatMap(({ records }) => records)) ordinary.delete(name.key);
+  for (const subject of plans.flatMap((plan) => plan.ordinary)) ordinary.set(subject.name.key, subject);
   for (const [index, { name, selected }] of [...ordinary.values()].entries()) {
     await checkpoint(draft.request, "decoding", index, ordinary.size);
     const proposal = await planObject(name, selected, draft);
@@ -86,14 +84,13 @@ async function subjectsOf(
 ): Promise<{ subjects: Map<string, Subject>; stillThere: Taken[] }> {
   const subjects = new Map<string, Subject>();
   const stillThere = new Map<string, Taken>();
-  const leftAlone = new Set<string>();
   const add = (name: BackupObjectName, change: Selected): void => {
     const { selected } = subjects.get(name.key) ?? subjects.set(name.key, { name, selected: [] }).get(name.key)!;
     if (!selected.some(({ revision }) => revision === change.revision)) selected.push(change);
   };
   const isLeftAlone = (name: BackupObjectName, reason: string | undefined): boolean => {
-    if (reason !== undefined && !leftAlone.has(name.key)) draft.leaveAlone(name, reason);
-    return reason !== undefined && Boolean(leftAlone.add(name.key));
+    if (reason !== undefined) draft.leaveAlone(name, reason);
+    return reason !== undefined;
   };
   for (const change of changes) {
     const { key, revision } = change;

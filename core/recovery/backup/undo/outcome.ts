@@ -16,8 +16,8 @@ export type Guard =
   | { readonly kind: "exists"; readonly name: BackupObjectName; readonly apiVersion: string }
   /** No workload refers to the object. */
   | { readonly kind: "unused" }
-  /** No workload has a variable from these keys, except the workloads that have steps of their own, as KIND/NAME. */
-  | { readonly kind: "unused keys"; readonly keys: readonly string[]; readonly except: readonly string[] }
+  /** No workload has a variable from these keys. */
+  | { readonly kind: "unused keys"; readonly keys: readonly string[] }
   /** Helm has written none but these versions of a release's records. */
   | { readonly kind: "release"; readonly release: string; readonly records: readonly KubeObject[] };
 

@@ -6,7 +6,6 @@ import { visibleWord } from "../../../base/text/shell-quote.ts";
 import type { BackupObjectName } from "../../../contract/backups.ts";
 import { isUnavailable } from "../../findings/index.ts";
 import { schemaOf } from "../../../kubernetes/schema/schema.ts";
-import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import {
   beforeUninstallMark,
   type HelmRecord,
@@ -15,18 +14,31 @@ import {
   recordsAmong,
   statusOf,
 } from "../extract/helm-records.ts";
+import { lastState } from "../extract/deletion.ts";
+import { findRendered } from "../extract/helm-release.ts";
 import { inNamespace } from "../extract/notes.ts";
 import { withFields } from "../fields/compare.ts";
 import { changedContent, readToApply } from "../fields/versions.ts";
+import type { ObjectEntry } from "../objects/object-store.ts";
 import type { Draft } from "./draft.ts";
 import type { Selected } from "./object-plan.ts";
 import type { Deletion, Guard, Proposal } from "./outcome.ts";
+import type { SelectedChange } from "./request.ts";
 import type { PlannedCluster } from "./result/planned-cluster.ts";
 
 export interface Subject {
   readonly name: BackupObjectName;
   /** oldest first */
   readonly selected: Selected[];
+}
+
+interface ReleasePlan {
+  /** for the records, if the changes were an uninstall */
+  readonly proposals: readonly Proposal[];
+  /** all that such an uninstall deleted, because Helm would otherwise list a release that has no objects */
+  readonly deletions: readonly SelectedChange[];
+  /** the changes of records that are undone like any other change */
+  readonly ordinary: readonly Subject[];
 }
 
 const ONLY_HELM = "Helm's record of a release, which only Helm should change";
@@ -69,8 +81,7 @@ class HelmRelease {
     private readonly draft: Draft,
   ) {}
 
-  /** @returns the steps that undo an uninstall, and the changes of records that are undone like any other change */
-  plan(): { proposals: Proposal[]; ordinary: Subject[] } {
+  plan(): ReleasePlan {
     const { objects } = this.draft.backup;
     const newest = this.existingAt(this.last - 1).at(-1);
     const marked = newest && objects.entry(newest.key, this.last)!;
@@ -78,8 +89,11 @@ class HelmRelease {
     // With --keep-history, the record stays "uninstalled", so that mark may be older than the selected changes.
     const isUninstall =
       status === "uninstalling" || (status === "uninstalled" && marked!.record.revision >= this.first);
-    if (isUninstall && this.existingAt(this.first - 1).length > 0)
-      return { proposals: this.undoUninstall(newest!, beforeUninstallMark(this.draft.backup, marked!)), ordinary: [] };
+    if (isUninstall && this.existingAt(this.first - 1).length > 0) {
+      const moment = beforeUninstallMark(this.draft.backup, marked!);
+      const proposals = this.undoUninstall(newest!, moment);
+      return { proposals, deletions: proposals.length === 0 ? [] : this.deletedAfter(moment!), ordinary: [] };
+    }
     // Somebody deleted or edited the record without Helm, or it went with its namespace.
     const ordinary = this.records.flatMap((subject) => {
       const selected = subject.selected.filter(
@@ -88,7 +102,7 @@ class HelmRelease {
       if (selected.length === 0) this.untouched.push(subject);
       return selected.length === 0 ? [] : { ...subject, selected };
     });
-    return { proposals: [], ordinary };
+    return { proposals: [], deletions: [], ordinary };
   }
 
   /** After the result is checked. @returns the deletions of the records, if the undo removes an installed release */
@@ -119,7 +133,7 @@ class HelmRelease {
       draft.leaveAlone(newest, `the record of an earlier ${this.text}, which has been installed again`);
       return [];
     }
-    const reason = `The ${this.text} was uninstalled, so Helm cannot upgrade what this plan creates. Choosing this restores the release's records.`;
+    const reason = `The ${this.text} was uninstalled, so Helm cannot upgrade what this plan creates. Choosing this undoes the whole uninstall.`;
     if (this.records.length === 0 && !draft.offer(newest, { kind: "conflict", field: "", reason })) return [];
     const wanted = this.existingAt(moment);
     const guards = [this.guard(wanted)];
@@ -136,17 +150,40 @@ class HelmRelease {
     });
   }
 
-  /** Whether none of the record's objects is left after the plan. */
+  /** @param moment the revision before the mark. The uninstall ends with the next write of the marked record. */
+  private deletedAfter(moment: number): SelectedChange[] {
+    const { backup, request } = this.draft;
+    const newest = this.existingAt(moment).at(-1)!;
+    const writes = [...backup.database.records.history(newest.key)];
+    const end = writes.findLast(({ revision }) => revision > moment + 1)?.revision ?? backup.summary.revision;
+    return (this.objectsOf(newest, moment) ?? []).flatMap(({ key, resource, namespace, name }) => {
+      const revision = lastState(backup, key, end)!.began;
+      if (revision <= moment) return [];
+      return {
+        key,
+        resource,
+        namespace,
+        name,
+        revision,
+        change: "deleted",
+        ...request.describe(key, revision),
+        isNamed: false,
+      };
+    });
+  }
+
+  /** Whether the plan deletes objects of the release, and none of the record's objects is left afterward. */
   private isRemoved(record: HelmRecord, cluster: PlannedCluster): boolean {
+    if (!this.objects.some(({ name }) => cluster.stepOf(name.key)?.action === "delete")) return false;
+    return this.objectsOf(record, this.draft.backup.summary.revision)?.every(({ key }) => !cluster.has(key)) === true;
+  }
+
+  /** @returns the objects of the record's manifest that the history has; undefined if the record cannot be read */
+  private objectsOf(record: HelmRecord, revision: number): ObjectEntry[] | undefined {
     const { backup, lookup } = this.draft;
     const contents = readRelease(backup.objects, record);
-    if (isUnavailable(contents) || !this.objects.some(({ name }) => cluster.stepOf(name.key)?.action === "delete"))
-      return false;
-    return contents.objects.every((object) => {
-      const namespace = textAt(object, "metadata.namespace") || this.namespace;
-      const entry = lookup.findByKind(object, namespace, textAt(object, "metadata.name"), backup.summary.revision);
-      return entry === undefined || !cluster.has(entry.key);
-    });
+    if (isUnavailable(contents)) return undefined;
+    return contents.objects.flatMap((object) => findRendered(lookup, object, this.namespace, revision) ?? []);
   }
 
   /** Without a version, `helm rollback` goes to the previous version, which may never have been deployed. */

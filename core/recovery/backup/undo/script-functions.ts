@@ -72,23 +72,23 @@ needs() {
 # A JSONPath in a workload, the workloads to skip, and values. Sets users to the workloads that have one of those values.
 find_users() {
   template="jsonpath={range .items[*]}{.kind}/{.metadata.name} $1 {'\n'}{end}" skipped=$2; shift 2
-  output=$(k get deployments.apps,statefulsets.apps,daemonsets.apps,cronjobs.batch -o "$template" 2>&1) || return
+  output=$(k get deployments.apps,statefulsets.apps,daemonsets.apps,cronjobs.batch -o "$template" 2>&1) ||
+    { fail "the workloads that may use it cannot be listed: $output"; return; }
   users=$(printf '%s\n' "$output" | while read -r user values; do
     case " $skipped " in (*" $user "*) continue ;; esac
     for value; do case " $values " in (*" $value "*) printf ' %s' "$user"; break ;; esac; done
   done)
 }
 
-# Where a pod template would name the object. In a dry run, the earlier steps have not removed those references.
+# Where a pod template would name the object, and the workloads whose steps a dry run has only tried.
 unused() {
-  [ -z "$dry" ] || return 0
-  find_users "$1" "" "${DOLLAR}{object#*/}" || { fail "the workloads that may use it cannot be listed: $output"; return; }
+  find_users "$1" "${DOLLAR}{dry:+$2}" "${DOLLAR}{object#*/}" || return
   [ -z "$users" ] || fail "these still use it, so it is kept:$users"
 }
 
 # The arguments of find_users, for the keys that a step removes.
 keys_unused() {
-  find_users "$@" || { say "not checked whether a workload has begun to use a removed key, because workloads cannot be listed"; return; }
+  find_users "$@" || return
   [ -z "$users" ] || fail "these still use a key that it would lose, so it is left as it is:$users"
 }
 
@@ -199,7 +199,7 @@ adopt() {
 finish() {
   [ "$failures" -gt 0 ] || exit 0
   echo "Steps that were not done: $failures. It is safe to run the script again." >&2
-  echo "If an object has changed since the copy, make a new copy, and plan the undo again." >&2
+  echo "If an object has changed since the copy, make a new copy, and plan the undo again. If a step is forbidden, ask for those rights." >&2
   exit 1
 }
 `;

@@ -28,7 +28,7 @@ import { scriptHeader } from "./script-header.ts";
 export function kubectlScript(outcomes: readonly Outcome[], draft: Draft): string {
   const creations = outcomes.filter((one) => one.action === "create");
   const uids = new Set(creations.map(({ target }) => target.metadata.uid));
-  const forward = outcomes.flatMap((outcome) => guarded(outcome, stepLines(outcome, draft)));
+  const forward = outcomes.flatMap((outcome) => guarded(outcome, stepLines(outcome, draft), outcomes));
   const witnesses = witnessesOf(outcomes, draft).flatMap(({ name, object }) => [
     name.namespace,
     typeAndName(name, object.apiVersion),
@@ -84,8 +84,20 @@ const USED_AT = new Map([
   ["persistentvolumeclaims", ["claimName"]],
 ]);
 
+const WORKLOADS = new Set(["Deployment", "StatefulSet", "DaemonSet", "CronJob"]);
+
+/** The workloads that have steps of their own, as KIND/NAME. The plan has checked their references. */
+function plannedWorkloads(outcomes: readonly Outcome[], namespace: string): string {
+  const objects = outcomes.flatMap((one) => (one.name.namespace === namespace && "now" in one ? one.now : []));
+  return objects.flatMap(({ kind, metadata }) => (WORKLOADS.has(kind) ? `${kind}/${metadata.name}` : [])).join(" ");
+}
+
 /** @param lines the object, and then the step */
-function guarded({ name, guards = [] }: Outcome, [object, step, ...rest]: readonly string[]): string[] {
+function guarded(
+  { name, guards = [] }: Outcome,
+  [object, step, ...rest]: readonly string[],
+  all: readonly Outcome[],
+): string[] {
   const calls = guards.flatMap((guard) => {
     if (guard.kind === "exists") return call("needs", guard.name.namespace, typeAndName(guard.name, guard.apiVersion));
     if (guard.kind === "release") {
@@ -95,10 +107,12 @@ function guarded({ name, guards = [] }: Outcome, [object, step, ...rest]: readon
     if (guard.kind === "unused keys") {
       const field = name.resource === "secrets" ? "secretKeyRef" : "configMapKeyRef";
       const references = guard.keys.map((key) => json({ key, name: name.name }));
-      return call("keys_unused", `{.spec..${field}}`, guard.except.join(" "), ...references);
+      return call("keys_unused", `{.spec..${field}}`, plannedWorkloads(all, name.namespace), ...references);
     }
     const fields = USED_AT.get(name.resource);
-    return fields === undefined ? [] : call("unused", fields.map((field) => `{.spec..${field}}`).join(" "));
+    return fields === undefined
+      ? []
+      : call("unused", fields.map((field) => `{.spec..${field}}`).join(" "), plannedWorkloads(all, name.namespace));
   });
   return [object!, [...calls, step].join(" && "), ...rest];
 }
@@ -145,7 +159,7 @@ function takeBackLines(outcome: Outcome): string[] {
     case "release":
       return [];
     case "create":
-      return [on(name, outcome.target), call("say", "stays, because deleting it could destroy what it holds by now")];
+      return [on(name, outcome.target), call("say", "is not deleted, because it may have new data by now")];
   }
 }
 

@@ -205,11 +205,7 @@ export class ResultCheck {
       return [{ kind: "exists", name: entry, apiVersion }];
     });
     const keys = action === "create" ? [] : this.uses.unusedKeysRemoved({ name, object: target }, step.now);
-    if (keys.length > 0) {
-      const planned = cluster.proposals.filter((one) => one.name.namespace === name.namespace);
-      const except = planned.flatMap((one) => ("now" in one ? `${one.now.kind}/${one.name.name}` : []));
-      guards.push({ kind: "unused keys", keys, except });
-    }
+    if (keys.length > 0) guards.push({ kind: "unused keys", keys });
     if (guards.length > 0) cluster.set({ ...step, guards });
   }
 }
