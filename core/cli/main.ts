@@ -1,4 +1,5 @@
 /** The program quorum-lab: `dist/bin/quorum-lab`. */
+import { isOutOfSpace } from "../base/platform/errno-text.ts";
 import { InputError } from "../base/platform/input-text.ts";
 import { describeUnexpected, nameSources } from "../base/platform/node/source-stack.ts";
 import { plainLine } from "../base/text/plain-line.ts";
@@ -95,6 +96,12 @@ async function report(error: unknown): Promise<number> {
   if (error instanceof UsageError) {
     process.stderr.write(`quorum-lab: ${plainLine(error.message)}\n${usageAdvice(error, argv)}`);
     return 2;
+  }
+  if (startsLab && isOutOfSpace(error)) {
+    process.stderr.write(
+      `quorum-lab: the computer's disk is full (${error.message}).\nFree some space on the disk of your labs. To see their directory, run: quorum-lab info\n`,
+    );
+    return 1;
   }
   // Loaded here, so that help and completion do not load the lab.
   const { LabDirectoryError } = await import("../lab/index.ts");

@@ -99,7 +99,9 @@ describe("quorum-lab backup get", { timeout: 120_000 }, () => {
     expect(get(altered, "ns shop")).toMatchObject({
       status: 1,
       stdout: "",
-      stderr: expect.stringMatching(/its SHA-256 does not match.* --verify-digest=false\.\n$/),
+      stderr: expect.stringMatching(
+        /the SHA-256 of .* does not match.* --verify-digest=false on the command line\.\n$/,
+      ),
     });
     expect(get(altered, "ns shop --verify-digest=false")).toMatchObject({
       status: 0,
@@ -130,7 +132,7 @@ describe("quorum-lab backup get", { timeout: 120_000 }, () => {
     expect(await quorumLab(["backup", ...args])).toMatchObject({
       code: 1,
       stdout: "",
-      stderr: expect.stringContaining("its SHA-256 does not match"),
+      stderr: expect.stringContaining("does not match, so any value may be altered"),
     });
   });
 

@@ -63,6 +63,15 @@ describe.skipIf(!canMount)("the computer's disk is full (needs unshare)", { time
     expect(Number(lines.at(-1))).toBeLessThan(10);
   });
 
+  it("a lab that cannot be opened names the cause", async () => {
+    const cwd = mkdtempSync(join(tmpdir(), "quorum-full-disk-"));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const script = 'mkdir small && mount -t tmpfs -o size=1m none small; cat /dev/zero > small/big 2> /dev/null; "$@"';
+    const lab = [process.execPath, QUORUM_LAB, "sh", "--lab", "small/lab", "-c", "true"];
+    const { code, stderr } = await outcomeOf("unshare", [...ISOLATED, "sh", "-c", script, "sh", ...lab], { cwd });
+    expect([code, stderr]).toEqual([1, expect.stringContaining("the computer's disk is full")]);
+  });
+
   it("a kubelet survives it, and starts its containers again", async () => {
     const lines = await onSmallDisk(
       ["--template", "kubeadm", "--members", "1"],

@@ -35,6 +35,8 @@ const FORMS: readonly RegExp[] = [
 const NAMED: readonly RegExp[] = [
   new RegExp(String.raw`--[\w-]{0,32}${NAME}[= ] {0,8}(?!-)(${WORD})`, "dg"),
   new RegExp(String.raw`${NAME}\\?["']?(?:=|: {1,64}|:(?=\\?["']))(${QUOTED}|\S+)`, "dgi"),
+  // The value of an etcd key with such a name.
+  new RegExp(String.raw`\bput {1,8}\S{0,256}?${NAME}["']? {1,8}(?![-<])(${WORD})`, "dgi"),
   // NAME:PASSWORD of etcdctl, curl and URLs.
   new RegExp(String.raw`(?:--user[= ]|\s-u ?|ETCDCTL_USER=|\buser add ) {0,8}[\w.-]{1,128}:(${WORD})`, "dg"),
   /(?:--user[= ]|\s-u ?|ETCDCTL_USER=|\buser add ) {0,8}["'][\w.-]{1,128}:([^"'\n]+)/dg,

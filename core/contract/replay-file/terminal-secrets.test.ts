@@ -70,6 +70,7 @@ describe("a typed secret is hidden, also while it is typed and when it is printe
     `kubectl apply -f - <<EOF\n${manifest("data", base64("HUSH1"))}EOF`,
     "etcdctl --user bob:HUSH1 get a",
     "etcdctl user add 'bob:HUSH1'",
+    "etcdctl put /app/db-password HUSH1",
     "kubectl --token=HUSH1 get pods",
     "HUSH1\x01kubectl create secret generic db --from-literal=a=",
     "etcdctl --password HUSH1x\x7f get a",

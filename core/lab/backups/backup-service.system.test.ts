@@ -185,7 +185,7 @@ describe("reading", WAIT, () => {
     );
     bytes[bytes.indexOf("password")]! ^= 1;
     const id = open(library.files.file(bytes, "flipped.db"));
-    const refusal = "flipped.db is damaged: its SHA-256 does not match";
+    const refusal = "the SHA-256 of flipped.db does not match";
     await expect(library.call("backups.extract", { id, selection: { keys: ["a"] }, secrets: false })).rejects.toThrow(
       refusal,
     );

@@ -132,7 +132,7 @@ export class Backup {
     if (this.summary.digest !== "invalid") return;
     throw new BackupError(
       "damaged",
-      `${this.summary.file.name} is damaged: its SHA-256 does not match, so any value may be altered. Use another backup. To read this file anyway, add --verify-digest=false on the command line.`,
+      `the SHA-256 of ${this.summary.file.name} does not match, so any value may be altered. Use another backup. To read this file anyway, add --verify-digest=false on the command line.`,
     );
   }
 

@@ -159,7 +159,7 @@ describe("a reference", () => {
   it("keeps a key that the change added", async () => {
     const { steps, choices, text } = await plan([login("a"), login("a", "b", "c"), deployment("web", usesKey("b"))], 6);
     expect([steps, choices]).toEqual([["revert login data.c"], ["breaking app/secrets/login:data.b:breaking"]]);
-    expect(text).toContain("These still use the key b: deployments.apps/web in app.");
+    expect(text).toContain("It would lose the key b, but these still use it: deployments.apps/web in app.");
   });
 
   it("is not restored to a key that is gone, and no value is shown", async () => {

@@ -34,7 +34,7 @@
       <legend>
         <span class="strong">{CHOICE_KINDS[choice.kind]}:</span>
         {@render object(choice)}
-        {#if choice.field !== "" && choice.kind !== "immutable"}<span class="mono">{choice.field}</span>{/if}
+        {#if choice.field !== "" && choice.kind !== "immutable"}&ndash; <span class="mono">{choice.field}</span>{/if}
       </legend>
       <p>{choice.reason}</p>
       {#if choice.values !== undefined}

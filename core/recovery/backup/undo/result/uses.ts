@@ -68,7 +68,9 @@ export class Uses {
     const kept = new Set(partsOf(name.resource, object));
     return partsOf(name.resource, now).flatMap((part): Problem[] => {
       const users = kept.has(part) ? "" : this.usersOf(name, part);
-      return users === "" ? [] : [{ id: `has ${part}`, kind: "broken", text: `These still use ${part}: ${users}.` }];
+      return users === ""
+        ? []
+        : [{ id: `has ${part}`, kind: "broken", text: `It would lose ${part}, but these still use it: ${users}.` }];
     });
   }
 
