@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
 import type { Platform } from "../../../contract/platforms.ts";
+import { diagnose } from "../diagnose.ts";
 import { at, causesOf, idsOf, ready, reportOf, sample, start, zap } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";
 
@@ -195,4 +196,9 @@ it("calls a fatal line earlier if its program ran again", async () => {
     symptoms: [{ id: "fatal-line", summary: expect.stringMatching(/^Earlier/) }],
   });
   expect((await after(journal("etcd", ready(20), 20))).verdict).toMatch(/^The kubelet ended/);
+});
+
+it("names both places in which Talos keeps its encryption keys", async () => {
+  const report = await diagnose([{ name: "log", text: sample("undecryptable-secrets") }], { platform: "talos" });
+  expect(diagnosisText(report)).toMatch(/KubeEtcdEncryptionConfig.*secretboxEncryptionSecret/s);
 });
