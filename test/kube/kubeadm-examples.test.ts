@@ -6,6 +6,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { openToLab } from "../../core/base/platform/confinement/sockets.ts";
 import { KUBERNETES_VERSION } from "../../core/base/platform/kubernetes-versions.ts";
 import { Packages } from "../../core/userland/packages.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
@@ -200,8 +201,8 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
   ])("checks the version of the external etcd %s", async (etcdserver, says) => {
     const server = createServer((_, response) => response.end(JSON.stringify({ etcdserver })));
     onTestFinished(() => void server.close());
-    const { address } = hosts.lab.machine("m2");
-    await once(server.listen(0, address), "listening");
+    const { address, addressBook } = hosts.lab.machine("m2");
+    await once(openToLab(server, addressBook).listen(0, address), "listening");
     const external = `etcd: {external: {endpoints: ["http://${address}:${(server.address() as AddressInfo).port}"]}}`;
     await typed(`echo '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, ${external}}' > external.yaml`);
     expect(await typed("kubeadm init phase preflight --config external.yaml")).toContain(says);
