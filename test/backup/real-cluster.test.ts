@@ -101,7 +101,7 @@ describe.skipIf(!hasRealCluster)(`a snapshot of a real cluster (${needsRealClust
     const preferred = truth.filter((one) => one.preferred);
     const types = preferred.map(({ type }) => type).join(",");
     const { stdout, stderr } = await backup("get", types, "-A", "-o", "json", "--show-managed-fields");
-    expect(stderr).toMatch(/^The SHA-256 digest was not verified.*\n$/);
+    expect(stderr).toBe("");
     const seen = byId((jsonValue(stdout) as { items: KubeObject[] }).items);
     const expected = byId(preferred.flatMap(({ objects }) => objects));
     expect([...seen.keys()].sort()).toEqual([...expected.keys()].sort());

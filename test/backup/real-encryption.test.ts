@@ -80,11 +80,14 @@ describe.skipIf(!hasRealCluster)(
       expect(await member.sh(`grep -l czNjcmV0 '${snapshot}' '${clean}'`)).toBe(`${snapshot}\n`);
     });
 
-    it("decoding: the command makes the list readable again", async () => {
-      await member.process.puts([["/registry/podtemplates/default/it's", "{"]]);
+    it("decoding: the command shows whether the API server can read the objects, and deletes none", async () => {
+      const key = "/registry/podtemplates/default/it's";
+      await member.process.puts([[key, "{"]]);
+      const command = commandOf(await member.check(), "decoding");
+      expect(await member.sh(`${command} 2>&1 || echo failed`)).toMatch(/Error from server.*failed\n$/s);
       expect(await server.read(["/api/v1/podtemplates"])).toBe("cannot read");
-      await member.sh(commandOf(await member.check(), "decoding"));
-      expect(await server.read(["/api/v1/podtemplates"])).toBe("reads");
+      await member.sh(`etcdctl del "${key}"`);
+      expect(await member.sh(`${command} 2>&1`)).toContain("No resources found");
     });
 
     it.each(["validating", "mutating"])("webhooks: the command removes a %s webhook that blocks pods", async (kind) => {
