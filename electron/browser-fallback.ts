@@ -13,7 +13,7 @@ import {
   NO_WINDOW_VARIABLE,
   type NoWindowReason,
   noWindowText,
-} from "../core/contract/no-window.ts";
+} from "../core/contract/window/no-window.ts";
 import { browserCommandLine } from "./options.ts";
 
 const ERROR_CHARACTERS = 4000;

@@ -6,7 +6,7 @@ import { mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { app, BrowserWindow, dialog } from "electron";
-import { SELF_TEST_ADVICE } from "../core/contract/self-test.ts";
+import { SELF_TEST_ADVICE } from "../core/contract/self-test/report.ts";
 import type { LabBackend, MultiLabBackend } from "../core/contract/backend.ts";
 import { surviveUncaughtErrors } from "../core/base/platform/node/uncaught-errors.ts";
 import { nameSources } from "../core/base/platform/node/source-stack.ts";

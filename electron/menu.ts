@@ -2,7 +2,7 @@
 import { dirname } from "node:path";
 import { BrowserWindow, dialog as systemDialog, Menu } from "electron";
 import type { MenuItemConstructorOptions } from "electron";
-import type { HelpDialog } from "../core/contract/glossary.ts";
+import type { HelpDialog } from "../core/contract/glossary/terms.ts";
 import { HELP } from "./channels.ts";
 
 function helpItem(label: string, dialog: HelpDialog): MenuItemConstructorOptions {

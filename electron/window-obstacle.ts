@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { NoWindowReason } from "../core/contract/no-window.ts";
+import type { NoWindowReason } from "../core/contract/window/no-window.ts";
 
 const SET_USER_ID = 0o4000;
 

@@ -4,7 +4,7 @@
  */
 import { spawn } from "node:child_process";
 import type { EventEmitter } from "node:events";
-import type { NoWindowReason } from "../core/contract/no-window.ts";
+import type { NoWindowReason } from "../core/contract/window/no-window.ts";
 
 export const WATCH_OPTION = "--watch-window";
 

@@ -18,8 +18,8 @@ const CATALOGS = [
   { directory: "core/userland/commands", part: "commands", entryFile: "index.ts", grouped: true },
   { directory: "core/drills/checks/kinds", part: "kind" },
   { directory: "core/kubernetes/schema/table", part: "apis" },
-  { directory: "core/contract/link-faults", part: "fault" },
-  { directory: "core/contract/host-faults", part: "fault", asNamed: true },
+  { directory: "core/contract/faults/link", part: "fault" },
+  { directory: "core/contract/faults/host", part: "fault", asNamed: true },
   { directory: "core/lab/faults/damage", part: "damage", asNamed: true },
   { directory: "renderer/views", part: "view", entryFile: "view.ts" },
 ];

@@ -1,7 +1,7 @@
 /** Turns the field `exam` of class.yaml into an exam code. */
-import { DRILL_TOPICS } from "../contract/drills.ts";
-import { parseExamCode } from "../contract/exam-code.ts";
-import { EXAM_TASKS_MAX, type ExamSettings, SEED_MAX } from "../contract/exam.ts";
+import { DRILL_TOPICS } from "../contract/drills/state.ts";
+import { parseExamCode } from "../contract/drills/exam-code.ts";
+import { EXAM_TASKS_MAX, type ExamSettings, SEED_MAX } from "../contract/drills/exam.ts";
 import { createExam } from "../drills/exam/draw.ts";
 import { DrillLibrary } from "../drills/format/library.ts";
 

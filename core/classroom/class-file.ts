@@ -11,7 +11,7 @@ import { createGunzip, createGzip } from "node:zlib";
 import { goError } from "../base/platform/errno-text.ts";
 import { keepEarlier } from "../base/platform/node/keep-earlier.ts";
 import { plainLine } from "../base/text/plain-line.ts";
-import { CLASS_BYTES_MAX, MATERIAL_NAME } from "../contract/classroom.ts";
+import { CLASS_BYTES_MAX, MATERIAL_NAME } from "../contract/classroom/state.ts";
 import { FILE_BYTES_MAX } from "../drills/format/material.ts";
 import { spaceProblem } from "../lab/library/free-space.ts";
 import { ArchiveError, readTar, type TarEntry, writeTar } from "../userland/tar-archive.ts";

@@ -1,8 +1,8 @@
 /** Serves the UI's classroom commands. */
 import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
-import type { ClassCommands, OverviewFormat } from "../contract/classroom.ts";
-import type { DrillFile } from "../contract/drills.ts";
+import type { ClassCommands, OverviewFormat } from "../contract/classroom/state.ts";
+import type { DrillFile } from "../contract/drills/state.ts";
 import { dispatch, type Handlers } from "../contract/handlers.ts";
 import type { Material } from "../drills/format/material.ts";
 import { type Progress, ProgressError, readProgress, RECORD_BYTES_MAX, type RecordFile } from "../drills/progress.ts";

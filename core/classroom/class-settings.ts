@@ -1,7 +1,7 @@
 /** Reads class.yaml, in which a teacher describes a class. */
 import { isMap, isNode, isScalar, LineCounter, parseDocument } from "yaml";
 import { yamlLimitProblem } from "../base/platform/yaml-limits.ts";
-import { MATERIAL_NAME } from "../contract/classroom.ts";
+import { MATERIAL_NAME } from "../contract/classroom/state.ts";
 import { DESCRIPTION_CHARS_MAX, type Manifest, TITLE_CHARS_MAX } from "./manifest.ts";
 
 const FIELDS = ["name", "title", "description", "exam"];

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { isRunning } from "../base/platform/node/process-status.ts";
 import { plainLine } from "../base/text/plain-line.ts";
-import type { AddedClass, ClassItem, ClassView } from "../contract/classroom.ts";
+import type { AddedClass, ClassItem, ClassView } from "../contract/classroom/state.ts";
 import { DrillFormatError } from "../drills/format/drill.ts";
 import { type Kind, Material } from "../drills/format/material.ts";
 import { ClassError, type Manifest, MANIFEST, parseManifest } from "./manifest.ts";

@@ -1,7 +1,7 @@
 /** The working examples that `drill new`, `lesson new` and `class new` write. */
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { MATERIAL_NAME } from "../contract/classroom.ts";
+import { MATERIAL_NAME } from "../contract/classroom/state.ts";
 import { exampleLesson } from "../lessons/example.ts";
 import { ClassError } from "./manifest.ts";
 

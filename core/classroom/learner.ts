@@ -1,7 +1,7 @@
 /** A learner's name, and the file of results that they hand in. */
 import { plainLine } from "../base/text/plain-line.ts";
-import { LEARNER_CHARS_MAX } from "../contract/classroom.ts";
-import type { DrillFile } from "../contract/drills.ts";
+import { LEARNER_CHARS_MAX } from "../contract/classroom/state.ts";
+import type { DrillFile } from "../contract/drills/state.ts";
 import { readProgress, type RecordFile, saveName } from "../drills/progress.ts";
 import { ClassError } from "./manifest.ts";
 

@@ -1,6 +1,6 @@
 /** class.json, which describes a class. It is the first entry of a class file, and is kept with the unpacked class. */
 import { plainLine } from "../base/text/plain-line.ts";
-import { MATERIAL_NAME } from "../contract/classroom.ts";
+import { MATERIAL_NAME } from "../contract/classroom/state.ts";
 import { laterFormat } from "../contract/later-format.ts";
 
 export const MANIFEST = "class.json";

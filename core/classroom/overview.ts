@@ -1,6 +1,6 @@
 /** A teacher's overview of many learners' records, as a file. Records are untrusted, so every format escapes them. */
 import { plain } from "../base/text/markdown.ts";
-import type { Overview, OverviewFormat, ResultKind } from "../contract/classroom.ts";
+import type { Overview, OverviewFormat, ResultKind } from "../contract/classroom/state.ts";
 import type { Progress } from "../drills/progress.ts";
 import { escapeHtml, htmlPage } from "../drills/run/html.ts";
 import { numberedLesson } from "./lesson-numbers.ts";

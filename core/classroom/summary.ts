@@ -1,6 +1,6 @@
 /** Computes who passed what, and which checks and questions most learners failed. */
 import { plainLine } from "../base/text/plain-line.ts";
-import type { CommonFailure, Overview, OverviewCell, ResultKind } from "../contract/classroom.ts";
+import type { CommonFailure, Overview, OverviewCell, ResultKind } from "../contract/classroom/state.ts";
 import type { LessonResult, Progress } from "../drills/progress.ts";
 import type { Learner } from "./roster.ts";
 

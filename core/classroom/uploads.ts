@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CLASS_BYTES_MAX } from "../contract/classroom.ts";
+import { CLASS_BYTES_MAX } from "../contract/classroom/state.ts";
 import type { ClassStore } from "./class-store.ts";
 import { ClassError } from "./manifest.ts";
 

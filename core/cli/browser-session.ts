@@ -1,6 +1,11 @@
 /** Shows the served UI in the user's browser, and decides when serving ends. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { mayLackTerminal, NO_WINDOW_PARAMETER, NO_WINDOW_VARIABLE, noWindowReason } from "../contract/no-window.ts";
+import {
+  mayLackTerminal,
+  NO_WINDOW_PARAMETER,
+  NO_WINDOW_VARIABLE,
+  noWindowReason,
+} from "../contract/window/no-window.ts";
 import type { UiServer } from "../lab/ui-server/serve-ui.ts";
 import { userDataDirectory } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";

@@ -1,5 +1,5 @@
 /** Checks that this process can read its terminal, as exams, drills and prompts must. */
-import type { SelfTestOutcome } from "../contract/self-test.ts";
+import type { SelfTestOutcome } from "../contract/self-test/report.ts";
 import { failed, notChecked, passed } from "../self-test/outcome.ts";
 import { isInForeground } from "./unread-input.ts";
 

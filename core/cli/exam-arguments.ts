@@ -1,9 +1,9 @@
 /** The arguments of `quorum-lab exam`. */
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
-import { DRILL_TOPICS } from "../contract/drills.ts";
-import { parseExamCode } from "../contract/exam-code.ts";
-import { EXAM_TASKS_MAX, SEED_MAX, type ExamSettings } from "../contract/exam.ts";
+import { DRILL_TOPICS } from "../contract/drills/state.ts";
+import { parseExamCode } from "../contract/drills/exam-code.ts";
+import { EXAM_TASKS_MAX, SEED_MAX, type ExamSettings } from "../contract/drills/exam.ts";
 
 export interface ExamArguments {
   readonly command: "exam";

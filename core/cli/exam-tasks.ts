@@ -3,7 +3,7 @@
  * the one before it is graded.
  */
 import { nodeClock } from "../base/platform/node/clock.ts";
-import { EXAM_LABS_MAX } from "../contract/exam.ts";
+import { EXAM_LABS_MAX } from "../contract/drills/exam.ts";
 import type { DrillRun, DrillRunOptions, Exam, Report } from "../drills/index.ts";
 import { attachShell } from "./drill-shell.ts";
 import type { ExamTerminal } from "./exam-terminal.ts";

@@ -1,6 +1,6 @@
 /** The format that the name of an output file asks for. */
 import { extname } from "node:path";
-import type { OverviewFormat } from "../contract/classroom.ts";
+import type { OverviewFormat } from "../contract/classroom/state.ts";
 
 export type FileFormat = OverviewFormat;
 

@@ -1,8 +1,8 @@
 /** What `backup check` and `check` share: how findings are printed, and which of them set the exit code. */
 import { plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
-import type { Finding, FindingStatus } from "../contract/backups.ts";
-import { type DetectedPlatform, platformText } from "../contract/platforms.ts";
+import type { Finding, FindingStatus } from "../contract/backups/report.ts";
+import { type DetectedPlatform, platformText } from "../contract/diagnosis/platforms.ts";
 import { stepLines } from "../recovery/procedures/index.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import { table } from "./backup/table.ts";

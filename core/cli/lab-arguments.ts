@@ -12,8 +12,8 @@ import {
   normalizeShape,
   shapeProblem,
   defaultEtcd,
-} from "../contract/labs.ts";
-import { assignZones, type HostZones, type Zone } from "../contract/zones.ts";
+} from "../contract/labs/state.ts";
+import { assignZones, type HostZones, type Zone } from "../contract/zones/state.ts";
 import { realEtcdChoices } from "./real-etcd.ts";
 
 export type LabRequest =

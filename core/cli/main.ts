@@ -8,7 +8,7 @@ import { helpText } from "./syntax/help.ts";
 import { usageAdvice } from "./syntax/parse.ts";
 import { UsageError } from "./syntax/usage-error.ts";
 import { CommandError } from "../contract/backend.ts";
-import { SELF_TEST_ADVICE } from "../contract/self-test.ts";
+import { SELF_TEST_ADVICE } from "../contract/self-test/report.ts";
 import { type Arguments, readArguments } from "./arguments.ts";
 import { thisBuild, versionLine } from "./build-identity.ts";
 import { requireAvailableHere } from "./host-commands.ts";

@@ -1,7 +1,7 @@
 /** --etcd on the command line, and how the output names real etcd. */
 import { homedir } from "node:os";
 import { UsageError } from "./syntax/usage-error.ts";
-import type { RealEtcdChoice, RealEtcdRelease } from "../contract/labs.ts";
+import type { RealEtcdChoice, RealEtcdRelease } from "../contract/labs/state.ts";
 
 /** @param values each is DIR or HOST,...=DIR @throws UsageError */
 export function realEtcdChoices(values: readonly string[]): RealEtcdChoice[] {

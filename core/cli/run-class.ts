@@ -7,7 +7,7 @@ import { plainLine } from "../base/text/plain-line.ts";
 import { chosenName, exportResults } from "../classroom/learner.ts";
 import { courseOf, numberedLesson } from "../classroom/lesson-numbers.ts";
 import { ClassError } from "../classroom/manifest.ts";
-import { CLASS_EXTENSION, type ClassView } from "../contract/classroom.ts";
+import { CLASS_EXTENSION, type ClassView } from "../contract/classroom/state.ts";
 import { DrillFormatError, ProgressError } from "../drills/index.ts";
 import type { ClassArguments } from "./class-arguments.ts";
 import { classStore, type GivenMaterial, learnerRecord, lessonLibrary, ownMaterial } from "./libraries.ts";

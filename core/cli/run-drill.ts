@@ -1,7 +1,7 @@
 /** quorum-lab drill: drills without the UI. */
 import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
-import { SELF_TEST_ADVICE } from "../contract/self-test.ts";
+import { SELF_TEST_ADVICE } from "../contract/self-test/report.ts";
 import {
   best,
   DrillFormatError,
@@ -21,8 +21,8 @@ import { HEALTH_CHECK_NAME } from "../drills/format/health-spec.ts";
 import { courseOf } from "../classroom/lesson-numbers.ts";
 import { overview } from "../classroom/overview.ts";
 import { readResultFiles } from "../classroom/results-file.ts";
-import { OVERVIEW_FORMATS } from "../contract/classroom.ts";
-import { SETUP_STEPS, type SetupStep } from "../contract/drills.ts";
+import { OVERVIEW_FORMATS } from "../contract/classroom/state.ts";
+import { SETUP_STEPS, type SetupStep } from "../contract/drills/state.ts";
 import type { DebriefOptions } from "../drills/run/debrief.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import type { DrillArguments, DrillTestArguments } from "./arguments.ts";

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
-import type { LabShape, RealEtcdRelease } from "../contract/labs.ts";
+import type { LabShape, RealEtcdRelease } from "../contract/labs/state.ts";
 import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
 import { warnOfBackupCopy } from "./backup-copy-warning.ts";

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { nodeClock } from "../base/platform/node/clock.ts";
-import { checkText, reportHeading, reportVerdict } from "../contract/self-test-text.ts";
+import { checkText, reportHeading, reportVerdict } from "../contract/self-test/text.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import { SelfTest } from "../self-test/self-test.ts";
 import type { InfoArguments } from "./arguments.ts";

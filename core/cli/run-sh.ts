@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { SELF_TEST_ADVICE } from "../contract/self-test.ts";
+import { SELF_TEST_ADVICE } from "../contract/self-test/report.ts";
 import { createLab, spawnNodeMember } from "../lab/index.ts";
 import { mayElectLeader } from "../lab/faults/quorum.ts";
 import { hasLab } from "../lab/library/lab-file.ts";

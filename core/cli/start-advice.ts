@@ -1,5 +1,5 @@
 /** Points to the self-test when a lab fails to start. */
-import { hasFailedToStart, SELF_TEST_ADVICE } from "../contract/self-test.ts";
+import { hasFailedToStart, SELF_TEST_ADVICE } from "../contract/self-test/report.ts";
 import type { Lab } from "../lab/index.ts";
 
 const POLL_MS = 500;

@@ -1,7 +1,7 @@
 /** Recognizes the files that the drill, exam and class export commands write, in each of their formats. */
 import { decodeText } from "../base/platform/decode-text.ts";
-import { OVERVIEW_FORMATS } from "../contract/classroom.ts";
-import type { ReportFormat } from "../contract/drills.ts";
+import { OVERVIEW_FORMATS } from "../contract/classroom/state.ts";
+import type { ReportFormat } from "../contract/drills/state.ts";
 import { type FileFormat, formatOf } from "./file-format.ts";
 import type { OutputKind } from "./output-file.ts";
 

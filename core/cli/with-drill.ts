@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { nodeClock } from "../base/platform/node/clock.ts";
-import { SETUP_STEPS, type SetupStep } from "../contract/drills.ts";
+import { SETUP_STEPS, type SetupStep } from "../contract/drills/state.ts";
 import { DrillRun, type DrillRunOptions, type Report, StartGate } from "../drills/index.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";

@@ -1,6 +1,6 @@
 /** Validates the arguments of the Your cluster view's commands. None of them takes a path. */
-import type { BackupCommands, BackupSearch, BackupSelection } from "./backup-commands.ts";
-import { EXPANDED_MAX, type TimelineSearch, type TimelineSpan } from "./backup-timeline.ts";
+import type { BackupCommands, BackupSearch, BackupSelection } from "./backups/commands.ts";
+import { EXPANDED_MAX, type TimelineSearch, type TimelineSpan } from "./backups/timeline.ts";
 import { diagnosisChecks } from "./check-diagnosis.ts";
 import {
   anyText,

@@ -5,7 +5,7 @@ import {
   MATERIAL_NAME,
   OVERVIEW_FORMATS,
   RESULTS_BYTES_MAX,
-} from "./classroom.ts";
+} from "./classroom/state.ts";
 import { anyText, bad, type Check, integer, oneOf, record, text } from "./validators.ts";
 
 const none = record<Record<string, never>>({});

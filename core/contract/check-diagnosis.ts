@@ -4,8 +4,8 @@ import {
   PASTED_BYTES_MAX,
   UPLOAD_ENTRIES_MAX,
   type UploadEntry,
-} from "./diagnosis-commands.ts";
-import { PLATFORMS } from "./platforms.ts";
+} from "./diagnosis/commands.ts";
+import { PLATFORMS } from "./diagnosis/platforms.ts";
 import { anyText, integer, list, oneOf, orNull, record } from "./validators.ts";
 
 const path = anyText(4096);

@@ -1,6 +1,6 @@
 /** Validates the arguments of the drill commands. */
-import { DRILL_TOPICS, type DrillCommands } from "./drills.ts";
-import { EXAM_FINGERPRINTS, EXAM_TASKS_MAX, SEED_MAX } from "./exam.ts";
+import { DRILL_TOPICS, type DrillCommands } from "./drills/state.ts";
+import { EXAM_FINGERPRINTS, EXAM_TASKS_MAX, SEED_MAX } from "./drills/exam.ts";
 import { bool, integer, oneOf, optional, record, text } from "./validators.ts";
 
 const none = record<Record<string, never>>({});

@@ -1,5 +1,5 @@
 /** Validates the arguments of the Kubernetes view's commands. */
-import type { KubernetesCommands } from "./kubernetes.ts";
+import type { KubernetesCommands } from "./kubernetes/state.ts";
 import {
   anyText,
   bad,

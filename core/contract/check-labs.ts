@@ -9,7 +9,7 @@ import {
   PLAIN_SHAPE,
   normalizeShape,
   shapeProblem,
-} from "./labs.ts";
+} from "./labs/state.ts";
 import { anyText, bad, type Check, host, integer, list, oneOf, record, text, bool } from "./validators.ts";
 
 const PATH_CHARS_MAX = 4096;

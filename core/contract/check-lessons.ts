@@ -1,5 +1,5 @@
 /** Validates the arguments of the lesson commands. */
-import type { LessonCommands, LessonPlace } from "./lessons.ts";
+import type { LessonCommands, LessonPlace } from "./lessons/state.ts";
 import { anyText, bool, id, integer, optional, record } from "./validators.ts";
 
 type Args<K extends keyof LessonCommands> = LessonCommands[K]["args"];

@@ -4,8 +4,8 @@ import {
   CONFIG_FILES_MAX,
   type RehearsalCommands,
   type RehearsalSettings,
-} from "./rehearsal-commands.ts";
-import { DISTRIBUTIONS, SCENARIOS } from "./rehearsal.ts";
+} from "./rehearsal/commands.ts";
+import { DISTRIBUTIONS, SCENARIOS } from "./rehearsal/state.ts";
 import { anyText, base64, id, list, oneOf, record, text } from "./validators.ts";
 
 type Args<K extends keyof RehearsalCommands> = RehearsalCommands[K]["args"];

@@ -1,8 +1,8 @@
 /** Validates the arguments of the Snapshots, Member and Watchers views' commands, and of file faults. */
-import type { DataDirCommands } from "./data-dir.ts";
-import type { FileFaultCommands } from "./file-faults.ts";
-import { fileFaultKinds } from "./host-faults/index.ts";
-import type { MemberPageCommands } from "./member-page.ts";
+import type { DataDirCommands } from "./members/data-dir.ts";
+import type { FileFaultCommands } from "./faults/file-faults.ts";
+import { fileFaultKinds } from "./faults/host/index.ts";
+import type { MemberPageCommands } from "./members/page.ts";
 import {
   anyText,
   bad,
@@ -20,8 +20,8 @@ import {
   text,
   bool,
 } from "./validators.ts";
-import { type SnapshotCommands, type SnapshotSide } from "./snapshots.ts";
-import type { WatchingCommands } from "./watching.ts";
+import { type SnapshotCommands, type SnapshotSide } from "./snapshots/state.ts";
+import type { WatchingCommands } from "./watching/state.ts";
 
 type ViewCommands = SnapshotCommands & DataDirCommands & MemberPageCommands & WatchingCommands & FileFaultCommands;
 type Args<K extends keyof ViewCommands> = ViewCommands[K]["args"];

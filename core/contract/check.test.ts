@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkArgs, checkFrame } from "./check.ts";
-import { PLAIN_SHAPE } from "./labs.ts";
+import { PLAIN_SHAPE } from "./labs/state.ts";
 
 describe("arguments of commands", () => {
   test("undeclared fields are dropped and declared ones kept", () => {

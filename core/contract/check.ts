@@ -11,9 +11,9 @@ import { kubernetesChecks } from "./check-kubernetes.ts";
 import { labsChecks } from "./check-labs.ts";
 import { viewChecks } from "./check-views.ts";
 import { CommandError } from "./backend.ts";
-import { diskFaultKinds } from "./host-faults/index.ts";
-import { linkFaultKinds, linkFaults } from "./link-faults/index.ts";
-import { COMPONENT_NAMES } from "./components.ts";
+import { diskFaultKinds } from "./faults/host/index.ts";
+import { linkFaultKinds, linkFaults } from "./faults/link/index.ts";
+import { COMPONENT_NAMES } from "./control-plane/components.ts";
 import type { CommandName, Commands } from "./protocol.ts";
 import {
   amount,
@@ -35,8 +35,8 @@ import {
   bool,
 } from "./validators.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
-import { INPUT_CHARS_MAX } from "./terminal-input.ts";
-import { ZONE_NAME_CHARS_MAX } from "./zones.ts";
+import { INPUT_CHARS_MAX } from "./terminals/input.ts";
+import { ZONE_NAME_CHARS_MAX } from "./zones/state.ts";
 
 /** Maximum size of a frame from the UI, in bytes of JSON. A value at etcd's default limit (1.5 MiB) fits as base64. */
 export const UI_FRAME_BYTES_MAX = 4 * 1024 * 1024;

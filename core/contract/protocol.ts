@@ -2,19 +2,19 @@
  * The protocol between the backend and the UI. It is the same over Electron's IPC and over a WebSocket: every frame is
  * one JSON value. The backend validates every command at run time (`check.ts`); the UI trusts the backend.
  */
-import type { DiskFaultKind } from "./host-faults/index.ts";
-import type { LinkFaultKind } from "./link-faults/index.ts";
-import type { BackupCommands } from "./backup-commands.ts";
-import type { ControlPlaneCommands, ControlPlaneView, TrafficMark } from "./control-plane.ts";
-import type { DataDirCommands } from "./data-dir.ts";
+import type { DiskFaultKind } from "./faults/host/index.ts";
+import type { LinkFaultKind } from "./faults/link/index.ts";
+import type { BackupCommands } from "./backups/commands.ts";
+import type { ControlPlaneCommands, ControlPlaneView, TrafficMark } from "./control-plane/state.ts";
+import type { DataDirCommands } from "./members/data-dir.ts";
 import type { TrainingCommands } from "./training.ts";
-import type { ApiserverView, KubernetesCommands, KubeRequest } from "./kubernetes.ts";
-import type { FileFaultCommands } from "./file-faults.ts";
-import type { LabsCommands } from "./labs.ts";
-import type { LogLineView, MemberPageCommands, MeterSample } from "./member-page.ts";
-import type { RecordingCommands } from "./recording.ts";
-import type { SelfTestCommands } from "./self-test.ts";
-import type { SnapshotCommands, SnapshotView } from "./snapshots.ts";
+import type { ApiserverView, KubernetesCommands, KubeRequest } from "./kubernetes/state.ts";
+import type { FileFaultCommands } from "./faults/file-faults.ts";
+import type { LabsCommands } from "./labs/state.ts";
+import type { LogLineView, MemberPageCommands, MeterSample } from "./members/page.ts";
+import type { RecordingCommands } from "./recording/state.ts";
+import type { SelfTestCommands } from "./self-test/report.ts";
+import type { SnapshotCommands, SnapshotView } from "./snapshots/state.ts";
 import type {
   ActiveFault,
   LabState,
@@ -27,10 +27,10 @@ import type {
   TerminalView,
   TimelineEvent,
 } from "./state.ts";
-import type { SurvivalCommands } from "./survival.ts";
-import type { WatchingCommands, WatchingView } from "./watching.ts";
-import type { ZoneCommands } from "./zones.ts";
-import type { ComponentName } from "./components.ts";
+import type { SurvivalCommands } from "./survival/state.ts";
+import type { WatchingCommands, WatchingView } from "./watching/state.ts";
+import type { ZoneCommands } from "./zones/state.ts";
+import type { ComponentName } from "./control-plane/components.ts";
 
 /** A key in a list. Keys and values are bytes, so they are sent as base64. */
 export interface KeySummary {

@@ -2,7 +2,7 @@
  * The reducer that applies a change to the state, shared by the UI's store, the backend and the tests. Pure. Unchanged
  * parts keep their identity, so a view can detect changes with `===`.
  */
-import { NO_CONTROL_PLANE } from "./control-plane.ts";
+import { NO_CONTROL_PLANE } from "./control-plane/state.ts";
 import type { Change } from "./protocol.ts";
 import type { LabState, LogEntryView, LogView, MemberView } from "./state.ts";
 import { LOG_WINDOW, OVERWRITTEN_WINDOW, TIMELINE_WINDOW } from "./state.ts";

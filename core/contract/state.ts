@@ -2,11 +2,11 @@
  * The lab state that the UI holds: one snapshot, then changes with sequence numbers. Everything in it was observed.
  * Unknown data is absent, and data that may be stale has the time of its observation.
  */
-import type { ComponentFaultKind, ControlPlaneView } from "./control-plane.ts";
-import type { HostFaultKind } from "./host-faults/index.ts";
-import type { LinkFaultKind } from "./link-faults/index.ts";
-import type { RecordingFacts } from "./recording.ts";
-import type { ZoneFaultKind } from "./zones.ts";
+import type { ComponentFaultKind, ControlPlaneView } from "./control-plane/state.ts";
+import type { HostFaultKind } from "./faults/host/index.ts";
+import type { LinkFaultKind } from "./faults/link/index.ts";
+import type { RecordingFacts } from "./recording/state.ts";
+import type { ZoneFaultKind } from "./zones/state.ts";
 import type { TimelineEventRecord, PeerProgress, Role, StateRecord } from "../base/probe/records.ts";
 
 export type { PeerProgress, Role };

@@ -1,8 +1,8 @@
 /** The commands of drills, lessons, classes and rehearsals. One backend serves them, and is loaded on first use. */
-import type { ClassCommands } from "./classroom.ts";
-import type { DrillCommands } from "./drills.ts";
-import type { LessonCommands } from "./lessons.ts";
-import type { RehearsalCommands } from "./rehearsal-commands.ts";
+import type { ClassCommands } from "./classroom/state.ts";
+import type { DrillCommands } from "./drills/state.ts";
+import type { LessonCommands } from "./lessons/state.ts";
+import type { RehearsalCommands } from "./rehearsal/commands.ts";
 
 export interface TrainingCommands extends DrillCommands, LessonCommands, ClassCommands, RehearsalCommands {}
 

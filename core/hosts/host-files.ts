@@ -7,7 +7,7 @@ import { programFile } from "../userland/web/releases.ts";
 import { UnitDirectories } from "./units/unit-directories.ts";
 import { provisionPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
-import type { Flavour, RealEtcdRelease } from "../contract/labs.ts";
+import type { Flavour, RealEtcdRelease } from "../contract/labs/state.ts";
 import {
   clientUrlOf,
   CONFIG_FILE,

@@ -2,9 +2,9 @@
  * Which faults cannot be injected on a host now, and why. This depends on the OS, the etcd binary and the member's
  * state.
  */
-import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
+import { hostFaultKinds, hostFaults } from "../contract/faults/host/index.ts";
 import type { ImpossibleFaults } from "../contract/state.ts";
-import { type LinkFaultKind, linkFaultKinds } from "../contract/link-faults/index.ts";
+import { type LinkFaultKind, linkFaultKinds } from "../contract/faults/link/index.ts";
 
 export interface FaultConditions {
   readonly platform: NodeJS.Platform;

@@ -1,6 +1,6 @@
 /** Parses the lines of a member's log (zap's JSON, as etcd writes it) into time, level, message and other fields. */
 import type { JournalLine } from "../userland/world.ts";
-import type { LogLevel, LogLineView } from "../contract/member-page.ts";
+import type { LogLevel, LogLineView } from "../contract/members/page.ts";
 
 const LEVELS: ReadonlySet<string> = new Set<LogLevel>(["debug", "info", "warn", "error", "fatal"]);
 const DETAIL_CHARS_MAX = 2000;

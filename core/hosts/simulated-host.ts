@@ -41,7 +41,7 @@ import { endOrphans } from "../userland/shell/processes.ts";
 import { ComponentLinks } from "./control-plane/component-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostComponents } from "./control-plane/host-components.ts";
-import type { ComponentName } from "../contract/components.ts";
+import type { ComponentName } from "../contract/control-plane/components.ts";
 import { HostClock } from "./host-clock.ts";
 import { HostNotices } from "./host-notices.ts";
 import { HostPower } from "./host-power.ts";

@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { leaveToNightly } from "../../test/nightly.ts";
 import type { Clock } from "../base/platform/clock.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
-import type { LabShape } from "../contract/labs.ts";
+import type { LabShape } from "../contract/labs/state.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { firstKillPoints, KILLS_EVERYWHERE } from "./testing/kill-points.ts";

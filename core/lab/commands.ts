@@ -1,9 +1,9 @@
 /** Executes the UI's commands on a lab. The arguments have already been validated by the transport. */
 import { CommandError } from "../contract/backend.ts";
-import type { BackupCommands } from "../contract/backup-commands.ts";
+import type { BackupCommands } from "../contract/backups/commands.ts";
 import type { CommandName, Commands } from "../contract/protocol.ts";
-import type { LabsCommands } from "../contract/labs.ts";
-import type { SelfTestCommands } from "../contract/self-test.ts";
+import type { LabsCommands } from "../contract/labs/state.ts";
+import type { SelfTestCommands } from "../contract/self-test/report.ts";
 import { isTrainingCommand, type TrainingCommands } from "../contract/training.ts";
 import { UnitError } from "../userland/world.ts";
 import type { DataDir } from "./disk/data-dir.ts";

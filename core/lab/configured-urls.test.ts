@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { nodeClock } from "../base/platform/node/clock.ts";
-import { type LabShape, LAB_TEMPLATES } from "../contract/labs.ts";
+import { type LabShape, LAB_TEMPLATES } from "../contract/labs/state.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 

@@ -8,7 +8,7 @@ import { nodeClock } from "../base/platform/node/clock.ts";
 import { blockOf } from "../hosts/addresses.ts";
 import { runScript } from "../userland/script-runner.ts";
 import { CapturingTerminal } from "../userland/terminal.ts";
-import type { LabShape } from "../contract/labs.ts";
+import type { LabShape } from "../contract/labs/state.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { readLabFile, writeLabFile } from "./library/lab-file.ts";
 import { fakeMembers } from "./testing/fake-members.ts";

@@ -15,4 +15,4 @@ export {
   type SpawnMember,
   spawnNodeMember,
 } from "../hosts/member/member-process.ts";
-export { PLAIN_SHAPE } from "../contract/labs.ts";
+export { PLAIN_SHAPE } from "../contract/labs/state.ts";

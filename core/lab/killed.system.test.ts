@@ -9,7 +9,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { leaveToNightly } from "../../test/nightly.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { blockOf } from "../hosts/addresses.ts";
-import type { LabShape } from "../contract/labs.ts";
+import type { LabShape } from "../contract/labs/state.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { readLabFile } from "./library/lab-file.ts";
 import { LabCatalog } from "./library/catalog.ts";

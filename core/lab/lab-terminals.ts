@@ -5,7 +5,7 @@ import type { SimulatedHost } from "../hosts/simulated-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import type { ChangeFeed } from "./observation/change-feed.ts";
 import { CommandError } from "../contract/backend.ts";
-import { LESSON_LAB } from "../contract/labs.ts";
+import { LESSON_LAB } from "../contract/labs/state.ts";
 import { TERMINAL_REPLAY_BYTES } from "../contract/protocol.ts";
 
 const TERMINALS_MAX = 32;

@@ -8,7 +8,7 @@ import { readLabFile, writeLabFile } from "./library/lab-file.ts";
 import type { Clock } from "../base/platform/clock.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { HOST_ADDRESSES } from "../base/probe/channel.ts";
-import { WATCHING_EVERY_MS } from "../contract/recording.ts";
+import { WATCHING_EVERY_MS } from "../contract/recording/state.ts";
 import { reduce } from "../contract/reduce.ts";
 import type { LabState } from "../contract/state.ts";
 import { runScript } from "../userland/script-runner.ts";

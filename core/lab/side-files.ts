@@ -8,7 +8,7 @@ import { REGISTER_FILE, REGISTER_VERSION } from "../base/platform/node/address-r
 import { OWNERS_VERSION } from "../base/platform/permissions/owners.ts";
 import { JOURNAL_VERSION } from "../hosts/units/journal.ts";
 import { laterFormat } from "../contract/later-format.ts";
-import { zonesOf } from "../contract/zones.ts";
+import { zonesOf } from "../contract/zones/state.ts";
 import { readAt } from "./disk/damage-targets.ts";
 import { ActiveFaults } from "./faults/active-faults.ts";
 import { FAULTS_FILE, FAULTS_VERSION, readUndoRecords } from "./faults/undo-records.ts";

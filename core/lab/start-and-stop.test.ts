@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { runScript } from "../userland/script-runner.ts";
 import { CapturingTerminal } from "../userland/terminal.ts";
-import type { LabShape } from "../contract/labs.ts";
+import type { LabShape } from "../contract/labs/state.ts";
 import { createLab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 

@@ -7,7 +7,7 @@ import type { Clock } from "../base/platform/clock.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { WindowBackend } from "../contract/backend.ts";
 import { checkArgs } from "../contract/check.ts";
-import type { LessonView } from "../contract/lessons.ts";
+import type { LessonView } from "../contract/lessons/state.ts";
 import type { CommandName, Commands } from "../contract/protocol.ts";
 import { isLessonCommand } from "../contract/training.ts";
 import { readProgress } from "../drills/progress.ts";

@@ -2,8 +2,8 @@
 import { rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { CommandError } from "../contract/backend.ts";
-import { LAB_NAME_CHARS_MAX, LESSON_LAB, nameProblem } from "../contract/labs.ts";
-import type { LessonCommands, LessonSummary } from "../contract/lessons.ts";
+import { LAB_NAME_CHARS_MAX, LESSON_LAB, nameProblem } from "../contract/labs/state.ts";
+import type { LessonCommands, LessonSummary } from "../contract/lessons/state.ts";
 import { dispatch, type Handlers } from "../contract/handlers.ts";
 import { ProgressError, readProgress, type RecordFile } from "../drills/progress.ts";
 import type { DrillLabOptions } from "../drills/service/drill-session.ts";

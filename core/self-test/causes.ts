@@ -1,5 +1,5 @@
 /** Finds the cause and the remedy of an error, from the words of Node.js or of a lab's program. */
-import type { SelfTestOutcome } from "../contract/self-test.ts";
+import type { SelfTestOutcome } from "../contract/self-test/report.ts";
 import { failed } from "./outcome.ts";
 
 export const FREE_MEMORY =

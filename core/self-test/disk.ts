@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { open, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { formatBytes } from "../base/text/numbers.ts";
-import type { SelfTestOutcome } from "../contract/self-test.ts";
+import type { SelfTestOutcome } from "../contract/self-test/report.ts";
 import { FREE_SPACE } from "./causes.ts";
 import { failed, passed } from "./outcome.ts";
 

@@ -1,7 +1,7 @@
 /** Checks that a Kubernetes lab fits into the memory. */
 import { freemem, totalmem } from "node:os";
 import { formatBytes } from "../base/text/numbers.ts";
-import type { SelfTestOutcome } from "../contract/self-test.ts";
+import type { SelfTestOutcome } from "../contract/self-test/report.ts";
 import { FREE_MEMORY } from "./causes.ts";
 import { failed, passed } from "./outcome.ts";
 

@@ -1,7 +1,7 @@
 /** Checks that a lab gets addresses and ports, and that connections on loopback work. */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server } from "node:net";
-import type { SelfTestOutcome } from "../contract/self-test.ts";
+import type { SelfTestOutcome } from "../contract/self-test/report.ts";
 import { blockOf, planAddresses } from "../hosts/addresses.ts";
 import { FREE_PORTS } from "./causes.ts";
 import { failed, passed } from "./outcome.ts";

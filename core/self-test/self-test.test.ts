@@ -4,7 +4,7 @@ import { homedir, hostname, tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { nodeClock } from "../base/platform/node/clock.ts";
-import { reportText } from "../contract/self-test-text.ts";
+import { reportText } from "../contract/self-test/text.ts";
 import type { SpawnMember } from "../lab/index.ts";
 import { explain } from "./causes.ts";
 import { judgeSpace, judgeSyncs } from "./disk.ts";

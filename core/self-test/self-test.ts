@@ -2,7 +2,7 @@
 import { availableParallelism, release, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { nextTurn } from "../base/platform/next-turn.ts";
-import { LAB_TEMPLATES, type LabShape, PLAIN_SHAPE } from "../contract/labs.ts";
+import { LAB_TEMPLATES, type LabShape, PLAIN_SHAPE } from "../contract/labs/state.ts";
 import {
   SELF_TEST_CHECKS,
   type SelfTestCheck,
@@ -10,7 +10,7 @@ import {
   type SelfTestMeasurements,
   type SelfTestOutcome,
   type SelfTestReport,
-} from "../contract/self-test.ts";
+} from "../contract/self-test/report.ts";
 import { explain } from "./causes.ts";
 import { freeBytes, judgeSpace, judgeSyncs, measureSyncs } from "./disk.ts";
 import { awaitNodes, killLeader, restoreSnapshot, runPod, typeInTerminal, writeAndRead } from "./lab-checks.ts";

@@ -1,6 +1,6 @@
 /** Runs the self-test for the UI. All windows share one run, which continues when its dialog is closed. */
 import { dispatch, type Handlers } from "../contract/handlers.ts";
-import type { SelfTestCommands, SelfTestReport } from "../contract/self-test.ts";
+import type { SelfTestCommands, SelfTestReport } from "../contract/self-test/report.ts";
 import { SelfTest, type SelfTestOptions } from "./self-test.ts";
 
 export class SelfTestService {

@@ -1,7 +1,7 @@
 /** A lab that the self-test starts, with waits that end as soon as one of its processes crashes. */
 import { basename } from "node:path";
 import { pause } from "../base/platform/pause.ts";
-import type { LabShape } from "../contract/labs.ts";
+import type { LabShape } from "../contract/labs/state.ts";
 import { createLab, type Lab, type LabOptions, type MemberProcess, type MemberSpawn } from "../lab/index.ts";
 import { labPrograms } from "../userland/programs.ts";
 import { runScript } from "../userland/script-runner.ts";

@@ -1,6 +1,6 @@
 /** The subcommands and flags offered by tab completion. */
-import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
-import { linkFaultKinds } from "../contract/link-faults/index.ts";
+import { hostFaultKinds, hostFaults } from "../contract/faults/host/index.ts";
+import { linkFaultKinds } from "../contract/faults/link/index.ts";
 
 const words = (text: string): readonly string[] => text.split(" ");
 

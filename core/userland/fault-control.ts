@@ -1,9 +1,9 @@
 /** The shell's interface to fault injection and step mode. */
-import type { ComponentName } from "../contract/components.ts";
-import type { ComponentFaultKind, ControllerStepView, DeliveredEvent } from "../contract/control-plane.ts";
-import type { DiskFaultKind, FileFaultKind } from "../contract/host-faults/index.ts";
-import type { LinkFaultKind } from "../contract/link-faults/index.ts";
-import type { Zone } from "../contract/zones.ts";
+import type { ComponentName } from "../contract/control-plane/components.ts";
+import type { ComponentFaultKind, ControllerStepView, DeliveredEvent } from "../contract/control-plane/state.ts";
+import type { DiskFaultKind, FileFaultKind } from "../contract/faults/host/index.ts";
+import type { LinkFaultKind } from "../contract/faults/link/index.ts";
+import type { Zone } from "../contract/zones/state.ts";
 
 /** The bit to flip: at the file's checksum-protected start, its middle, its end, or a given byte offset. */
 export interface BitLocation {

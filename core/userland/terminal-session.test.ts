@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from "vitest";
 import { kubectl } from "../programs/kubectl/index.ts";
 import type { Program } from "../programs/program.ts";
-import { INPUT_CHARS_MAX, inputParts } from "../contract/terminal-input.ts";
+import { INPUT_CHARS_MAX, inputParts } from "../contract/terminals/input.ts";
 import { Screen } from "./testing/screen.ts";
 import { runLines, type SmallWorld, smallWorld } from "./testing/small-world.ts";
 import { TerminalSession } from "./terminal-session.ts";

@@ -4,8 +4,8 @@ import {
   COMPONENT_LABELS,
   type ComponentName,
   type ComponentView,
-} from "../../core/contract/components.ts";
-import type { ComponentFaultKind } from "../../core/contract/control-plane.ts";
+} from "../../core/contract/control-plane/components.ts";
+import type { ComponentFaultKind } from "../../core/contract/control-plane/state.ts";
 import type { ServiceView } from "../../core/contract/state.ts";
 import { lab } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";

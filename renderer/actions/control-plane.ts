@@ -1,5 +1,5 @@
 /** The actions of the picture of the control plane: the menus of its boxes, and step mode. */
-import { isComponent, type ComponentName } from "../../core/contract/components.ts";
+import { isComponent, type ComponentName } from "../../core/contract/control-plane/components.ts";
 import type { MemberView } from "../../core/contract/state.ts";
 import { act, offlineOr } from "./act.ts";
 import { misconfigureActions, toggleAction, turnAction } from "./components.ts";

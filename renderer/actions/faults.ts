@@ -5,7 +5,7 @@ import {
   hostFaultKinds,
   hostFaults,
   type HostFaultKind,
-} from "../../core/contract/host-faults/index.ts";
+} from "../../core/contract/faults/host/index.ts";
 import type { MemberView } from "../../core/contract/state.ts";
 import { act, offlineOr } from "./act.ts";
 import { lab, screen } from "../state/app.ts";

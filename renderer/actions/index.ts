@@ -1,6 +1,6 @@
 /** The user's actions, each defined once for menus, buttons, shortcuts and the command palette. */
 import type { ActiveFault } from "../../core/contract/state.ts";
-import { linkFaultKinds, linkFaults } from "../../core/contract/link-faults/index.ts";
+import { linkFaultKinds, linkFaults } from "../../core/contract/faults/link/index.ts";
 import { act, offlineOr, realEtcdReason } from "./act.ts";
 import { printableKey } from "../derive/bytes.ts";
 import { paneActions } from "./panes.ts";

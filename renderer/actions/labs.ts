@@ -1,5 +1,5 @@
 /** Lab actions for the lab menu and the command palette. */
-import { isTemporaryLab, type LabSummary } from "../../core/contract/labs.ts";
+import { isTemporaryLab, type LabSummary } from "../../core/contract/labs/state.ts";
 import { lab, labs, screen } from "../state/app.ts";
 import type { Action, LabsPage } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";

@@ -1,6 +1,6 @@
 <!-- One class, with its lessons, drills, labs and exam. -->
 <script lang="ts">
-  import type { ClassView } from "../../core/contract/classroom.ts";
+  import type { ClassView } from "../../core/contract/classroom/state.ts";
   import { lab } from "../state/app.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";

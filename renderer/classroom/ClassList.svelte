@@ -1,7 +1,7 @@
 <!-- The classes that the user has added, and a button that adds one. -->
 <script lang="ts">
   import { tick } from "svelte";
-  import { CLASS_EXTENSION, type ClassView } from "../../core/contract/classroom.ts";
+  import { CLASS_EXTENSION, type ClassView } from "../../core/contract/classroom/state.ts";
   import { chooseFiles } from "../parts/choose-file.ts";
   import Dialog from "../parts/Dialog.svelte";
   import DialogFooter from "../parts/DialogFooter.svelte";

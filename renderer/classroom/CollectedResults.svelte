@@ -1,6 +1,6 @@
 <!-- A teacher's overview of the results that learners have handed in. -->
 <script lang="ts">
-  import { OVERVIEW_FORMATS } from "../../core/contract/classroom.ts";
+  import { OVERVIEW_FORMATS } from "../../core/contract/classroom/state.ts";
   import { chooseFiles } from "../parts/choose-file.ts";
   import { lab } from "../state/app.ts";
   import { Attempt } from "../state/attempt.svelte.ts";

@@ -1,6 +1,6 @@
 <!-- The checks and questions that most learners failed. -->
 <script lang="ts">
-  import type { CommonFailure } from "../../core/contract/classroom.ts";
+  import type { CommonFailure } from "../../core/contract/classroom/state.ts";
   import { classText } from "../text/classroom.ts";
   import { kindOf, titleOf } from "./items.ts";
 

@@ -1,6 +1,6 @@
 <!-- Asks for the learner's name, and exports their results. -->
 <script lang="ts">
-  import { LEARNER_CHARS_MAX } from "../../core/contract/classroom.ts";
+  import { LEARNER_CHARS_MAX } from "../../core/contract/classroom/state.ts";
   import { download } from "../parts/download.ts";
   import { lab } from "../state/app.ts";
   import { Attempt } from "../state/attempt.svelte.ts";

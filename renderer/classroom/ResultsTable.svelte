@@ -1,6 +1,6 @@
 <!-- Who passed what: a row for each learner, and a column for each lesson, drill and exam. -->
 <script lang="ts">
-  import type { Overview } from "../../core/contract/classroom.ts";
+  import type { Overview } from "../../core/contract/classroom/state.ts";
   import Icon from "../parts/Icon.svelte";
   import { classText } from "../text/classroom.ts";
   import { kindOf, titleOf } from "./items.ts";

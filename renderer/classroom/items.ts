@@ -1,5 +1,5 @@
 /** The contents of a class as rows, each with its result and its action. */
-import type { ClassItem, ClassView, ResultKind } from "../../core/contract/classroom.ts";
+import type { ClassItem, ClassView, ResultKind } from "../../core/contract/classroom/state.ts";
 import { openExamDialog, showDrill } from "../actions/drills.ts";
 import { continueLesson } from "../actions/learn.ts";
 import { focusView } from "../frame/pane-focus.ts";

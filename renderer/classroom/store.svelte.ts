@@ -6,8 +6,8 @@ import {
   type ClassView,
   type Overview,
   RESULTS_BYTES_MAX,
-} from "../../core/contract/classroom.ts";
-import type { LessonSummary } from "../../core/contract/lessons.ts";
+} from "../../core/contract/classroom/state.ts";
+import type { LessonSummary } from "../../core/contract/lessons/state.ts";
 import { drills, lab } from "../state/app.ts";
 import { classText } from "../text/classroom.ts";
 import { learn } from "../views/learn/store.svelte.ts";

@@ -1,5 +1,10 @@
 /** Whether a lab has a Kubernetes control plane, and its problems for the status bar. */
-import { isComponent, LEADS, type ComponentName, type ComponentView } from "../../core/contract/components.ts";
+import {
+  isComponent,
+  LEADS,
+  type ComponentName,
+  type ComponentView,
+} from "../../core/contract/control-plane/components.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { headlineText as t, type ProblemText } from "../text/headline.ts";
 import { sidesOf } from "./partition.ts";

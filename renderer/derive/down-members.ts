@@ -2,8 +2,8 @@
  * Members whose process has ended. The backend lists only the faults that it injected and can revert, but to the user a
  * killed member is a fault too, however it was killed. So is a component that was stopped in a window.
  */
-import { type ComponentView, isComponent } from "../../core/contract/components.ts";
-import { isLessonPace } from "../../core/contract/fault-severity.ts";
+import { type ComponentView, isComponent } from "../../core/contract/control-plane/components.ts";
+import { isLessonPace } from "../../core/contract/faults/severity.ts";
 import type { ActiveFault, LabState, MemberView } from "../../core/contract/state.ts";
 import { clusterMembersOf } from "./cluster-status.ts";
 import { shapeOf } from "./member-display.ts";

@@ -1,5 +1,5 @@
 /** Groups drills by topic for the catalog, and gives the text by which they are found. */
-import { DRILL_TOPICS, type DrillSummary, type DrillTopic } from "../../core/contract/drills.ts";
+import { DRILL_TOPICS, type DrillSummary, type DrillTopic } from "../../core/contract/drills/state.ts";
 import { topicNames } from "../text/catalog.ts";
 
 export interface DrillGroup {

@@ -1,6 +1,6 @@
 /** Short labels for the faults on a link or a member. */
-import { hostFaults, isHostFault } from "../../core/contract/host-faults/index.ts";
-import { isLinkFault, linkFaults } from "../../core/contract/link-faults/index.ts";
+import { hostFaults, isHostFault } from "../../core/contract/faults/host/index.ts";
+import { isLinkFault, linkFaults } from "../../core/contract/faults/link/index.ts";
 import type { ActiveFault } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 

@@ -1,5 +1,5 @@
 /** Prepares a request trace for display: the time of each step, and the longest wait. */
-import type { RecordedReplies } from "../../core/contract/recording.ts";
+import type { RecordedReplies } from "../../core/contract/recording/state.ts";
 import type { RaftRequestTrace, TraceStep } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 

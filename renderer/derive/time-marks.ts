@@ -1,5 +1,5 @@
 /** The commands and faults that are named on the time strip. */
-import type { TypedCommand } from "../../core/contract/recording.ts";
+import type { TypedCommand } from "../../core/contract/recording/state.ts";
 import type { TimelineEvent } from "../../core/contract/state.ts";
 
 export interface TimeMark {

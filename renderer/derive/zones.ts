@@ -1,6 +1,6 @@
 /** How the pictures group hosts by zone, and which faults belong to a zone. */
 import type { ActiveFault, LabState } from "../../core/contract/state.ts";
-import { type Zone, type ZoneFaultKind, zonesOf } from "../../core/contract/zones.ts";
+import { type Zone, type ZoneFaultKind, zonesOf } from "../../core/contract/zones/state.ts";
 import { zonesText } from "../text/zones.ts";
 
 /** The zones, followed by a group named "" for the hosts that are in no zone. A lab without zones has only that group. */

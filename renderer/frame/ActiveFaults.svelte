@@ -1,6 +1,6 @@
 <!-- The injected faults and the programs that are down, each with a button to undo it. -->
 <script lang="ts">
-  import { isSevere } from "../../core/contract/fault-severity.ts";
+  import { isSevere } from "../../core/contract/faults/severity.ts";
   import { startComponent } from "../actions/components.ts";
   import { injectFaultAction, startMember, undoFault } from "../actions/index.ts";
   import { span } from "../derive/format.ts";

@@ -1,7 +1,7 @@
 <!-- Short-lived notices at the bottom of the window, mostly about failed actions. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import { NO_WINDOW_PARAMETER, noWindowReason, noWindowText } from "../../core/contract/no-window.ts";
+  import { NO_WINDOW_PARAMETER, noWindowReason, noWindowText } from "../../core/contract/window/no-window.ts";
   import Icon from "../parts/Icon.svelte";
   import { screen } from "../state/app.ts";
   import { text } from "../text/index.ts";

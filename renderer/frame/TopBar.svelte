@@ -1,6 +1,6 @@
 <!-- The status bar: the lab's name, the cluster's status, and buttons to heal all faults and to open the palette. -->
 <script lang="ts">
-  import { hasFailedToStart } from "../../core/contract/self-test.ts";
+  import { hasFailedToStart } from "../../core/contract/self-test/report.ts";
   import { healAction } from "../actions/index.ts";
   import { hasLibrary, openLabMenu } from "../actions/labs.ts";
   import Icon from "../parts/Icon.svelte";

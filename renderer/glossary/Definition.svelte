@@ -1,6 +1,6 @@
 <!-- The text of a definition, with the parts between backticks shown as code. -->
 <script lang="ts">
-  import { GLOSSARY, type GlossaryId } from "../../core/contract/glossary.ts";
+  import { GLOSSARY, type GlossaryId } from "../../core/contract/glossary/terms.ts";
 
   const { id }: { id: GlossaryId } = $props();
 </script>

@@ -1,7 +1,7 @@
 <!-- The glossary, with a search over names, aliases and definitions. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { GLOSSARY, type GlossaryId, searchGlossary } from "../../core/contract/glossary.ts";
+  import { GLOSSARY, type GlossaryId, searchGlossary } from "../../core/contract/glossary/terms.ts";
   import Dialog from "../parts/Dialog.svelte";
   import { glossaryText as t } from "../text/glossary.ts";
   import Definition from "./Definition.svelte";

@@ -1,6 +1,6 @@
 <!-- A label that shows a glossary definition on hover and on keyboard focus. Do not put one inside a button. -->
 <script lang="ts">
-  import type { GlossaryId } from "../../core/contract/glossary.ts";
+  import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
   import { tooltip, TOOLTIP_ID } from "./tooltip.svelte.ts";
 
   interface Props {

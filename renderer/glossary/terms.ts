@@ -1,5 +1,5 @@
 /** Glossary entries for labels that depend on the lab's state. */
-import type { GlossaryId } from "../../core/contract/glossary.ts";
+import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 import type { MemberView } from "../../core/contract/state.ts";
 import { roleOf } from "../derive/member-display.ts";
 

@@ -1,5 +1,5 @@
 /** State of the glossary tooltip. At most one is open, for the label under the pointer or with keyboard focus. */
-import type { GlossaryId } from "../../core/contract/glossary.ts";
+import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 
 export const TOOLTIP_ID = "glossary-tooltip";
 /** A pointer that only crosses a label does not open its tooltip. */

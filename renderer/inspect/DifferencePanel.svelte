@@ -1,6 +1,6 @@
 <!-- A line diff of one key's values in a snapshot comparison. A Kubernetes object is compared as YAML. -->
 <script lang="ts">
-  import type { DifferenceRow, SnapshotCommands, SnapshotDiff } from "../../core/contract/snapshots.ts";
+  import type { DifferenceRow, SnapshotCommands, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
   import { lab, screen } from "../state/app.ts";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { TimelineEvent } from "../../core/contract/state.ts";
   import { untrack } from "svelte";
-  import { causesOf, effectsOf } from "../../core/contract/causes.ts";
+  import { causesOf, effectsOf } from "../../core/contract/timeline/causes.ts";
   import { clockMs, milliseconds } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
   import { lab, screen } from "../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- A member: its status, its actions, its services and its links in both directions. -->
 <script lang="ts">
-  import { LEADS } from "../../core/contract/components.ts";
+  import { LEADS } from "../../core/contract/control-plane/components.ts";
   import type { MemberView } from "../../core/contract/state.ts";
   import { linkActions, memberActions, memberMenu, openMemberPage } from "../actions/index.ts";
   import { count, milliseconds, size } from "../derive/format.ts";
@@ -13,7 +13,7 @@
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";
-  import type { GlossaryId } from "../../core/contract/glossary.ts";
+  import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
   import { roleTerm, SERVICE_TERMS } from "../glossary/terms.ts";
   import { glossaryText } from "../text/glossary.ts";
 

@@ -1,6 +1,6 @@
 <!-- A snapshot file: its metadata, its integrity and its actions. -->
 <script lang="ts">
-  import type { SnapshotSide } from "../../core/contract/snapshots.ts";
+  import type { SnapshotSide } from "../../core/contract/snapshots/state.ts";
   import { clock, count, size } from "../derive/format.ts";
   import DamageNote from "../parts/DamageNote.svelte";
   import Icon from "../parts/Icon.svelte";
@@ -10,7 +10,7 @@
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";
-  import type { GlossaryId } from "../../core/contract/glossary.ts";
+  import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 
   const { host, path }: { host: string; path: string } = $props();
   const t = text.snapshots;

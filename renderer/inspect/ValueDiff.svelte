@@ -1,6 +1,6 @@
 <!-- A line diff of two values. JSON is indented, and binary data is compared as a hex dump. -->
 <script lang="ts">
-  import { hexDump } from "../../core/contract/hex-dump.ts";
+  import { hexDump } from "../../core/contract/keys/hex-dump.ts";
   import { bytesOf, prettyJson, textOf } from "../derive/bytes.ts";
   import { diffLines, visibleDiffLines } from "../derive/diff.ts";
   import DiffLines from "../parts/DiffLines.svelte";

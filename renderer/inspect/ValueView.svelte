@@ -1,6 +1,6 @@
 <!-- A value as text, indented JSON or a hex dump. A long value is truncated, with a note. -->
 <script lang="ts">
-  import { hexDump } from "../../core/contract/hex-dump.ts";
+  import { hexDump } from "../../core/contract/keys/hex-dump.ts";
   import { bytesOf, prettyJson, textOf } from "../derive/bytes.ts";
   import { text } from "../text/index.ts";
   import type { ValueFormat } from "./value-format.ts";

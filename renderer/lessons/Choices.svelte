@@ -1,6 +1,6 @@
 <!-- A prediction or a question, with a button for each choice. A choice that was made shows its explanation. -->
 <script lang="ts">
-  import type { AnsweredQuestion } from "../../core/contract/lessons.ts";
+  import type { AnsweredQuestion } from "../../core/contract/lessons/state.ts";
   import { act } from "../actions/act.ts";
   import Icon from "../parts/Icon.svelte";
   import { lessonText as t } from "../text/lessons.ts";

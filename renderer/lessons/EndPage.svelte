@@ -1,7 +1,7 @@
 <!-- The last page of a lesson: its summary and sources, and where to go from here. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { LessonEndView } from "../../core/contract/lessons.ts";
+  import type { LessonEndView } from "../../core/contract/lessons/state.ts";
   import { drills, lab, preferences } from "../state/app.ts";
   import type { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";

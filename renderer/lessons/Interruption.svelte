@@ -1,7 +1,7 @@
 <!-- Says why a start or a step cannot go on. It is outside the scrolling page, so that it is always in sight. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
-  import type { LessonStage } from "../../core/contract/lessons.ts";
+  import type { LessonStage } from "../../core/contract/lessons/state.ts";
   import Icon from "../parts/Icon.svelte";
   import SelfTestButton from "../parts/SelfTestButton.svelte";
   import { lessonText as t } from "../text/lessons.ts";

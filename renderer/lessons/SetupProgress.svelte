@@ -1,6 +1,6 @@
 <!-- The stages of a lesson's start, reset or resumption. -->
 <script lang="ts">
-  import type { LessonView } from "../../core/contract/lessons.ts";
+  import type { LessonView } from "../../core/contract/lessons/state.ts";
   import { span } from "../derive/format.ts";
   import Stages from "../parts/Stages.svelte";
   import { screen } from "../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- What the learner is to do in a step, a button that does it, and help if the step does not complete. -->
 <script lang="ts">
-  import type { LessonStepView } from "../../core/contract/lessons.ts";
+  import type { LessonStepView } from "../../core/contract/lessons/state.ts";
   import { act, offlineOr } from "../actions/act.ts";
   import CodeText from "../parts/CodeText.svelte";
   import { lab, terminals } from "../state/app.ts";

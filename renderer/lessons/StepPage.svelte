@@ -6,7 +6,7 @@
 
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { LessonStepView } from "../../core/contract/lessons.ts";
+  import type { LessonStepView } from "../../core/contract/lessons/state.ts";
   import Icon from "../parts/Icon.svelte";
   import CodeText from "../parts/CodeText.svelte";
   import { lab, preferences } from "../state/app.ts";

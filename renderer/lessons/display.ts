@@ -1,5 +1,5 @@
 /** Shows what a step asks for: a view, its tab, a terminal and a selection. */
-import type { LessonDisplay } from "../../core/contract/lessons.ts";
+import type { LessonDisplay } from "../../core/contract/lessons/state.ts";
 import { base64OfText } from "../derive/bytes.ts";
 import { lab, preferences, screen, terminals } from "../state/app.ts";
 import type { Selection } from "../state/screen.svelte.ts";

@@ -1,5 +1,5 @@
 /** Remembers, across reloads, the page for which Reset or Resume rebuilt a lesson's lab. */
-import type { LessonView } from "../../core/contract/lessons.ts";
+import type { LessonView } from "../../core/contract/lessons/state.ts";
 import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
 
 const LAB = "quorum-lab.rebuilt-lab";

@@ -1,8 +1,8 @@
 /** Which parts of the screen a lesson's page shows, tested without a browser. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { LESSON_PARTS } from "../../core/contract/lesson-parts.ts";
-import type { LessonDisplay, LessonPage, LessonStepView } from "../../core/contract/lessons.ts";
+import { LESSON_PARTS } from "../../core/contract/lessons/parts.ts";
+import type { LessonDisplay, LessonPage, LessonStepView } from "../../core/contract/lessons/state.ts";
 import { visibleParts } from "./visible-parts.ts";
 
 const step = (display: LessonDisplay, phase: LessonStepView["phase"] = "act"): LessonPage =>

@@ -1,6 +1,6 @@
 /** Derives the optional parts of the screen that a lesson's page needs. Pure. */
-import { LESSON_PARTS, type LessonPart } from "../../core/contract/lesson-parts.ts";
-import type { LessonDisplay, LessonPage } from "../../core/contract/lessons.ts";
+import { LESSON_PARTS, type LessonPart } from "../../core/contract/lessons/parts.ts";
+import type { LessonDisplay, LessonPage } from "../../core/contract/lessons/state.ts";
 
 /** The test IDs of the elements in a part, other than the part's own name. */
 const ELEMENTS: Readonly<Partial<Record<LessonPart, RegExp>>> = {

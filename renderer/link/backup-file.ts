@@ -3,7 +3,7 @@ import {
   BACKUP_UPLOAD_CHECK_PATH,
   BACKUP_UPLOAD_PATH,
   type BackupOpening,
-} from "../../core/contract/backup-commands.ts";
+} from "../../core/contract/backups/commands.ts";
 import { text } from "../text/index.ts";
 import { isReadable, post, type UploadOptions } from "./upload.ts";
 

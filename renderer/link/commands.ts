@@ -1,5 +1,5 @@
 /** Sends numbered commands and matches their replies. A command is rejected on a disconnect or a timeout. */
-import { isBackupCommand } from "../../core/contract/backup-commands.ts";
+import { isBackupCommand } from "../../core/contract/backups/commands.ts";
 import type { CommandName, Commands, BackendFrame, BackendConnection } from "../../core/contract/protocol.ts";
 import { text } from "../text/index.ts";
 

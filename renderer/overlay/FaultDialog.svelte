@@ -1,8 +1,8 @@
 <!-- Asks for the amount of a link fault or a disk fault. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { diskFaults } from "../../core/contract/host-faults/index.ts";
-  import { linkFaults } from "../../core/contract/link-faults/index.ts";
+  import { diskFaults } from "../../core/contract/faults/host/index.ts";
+  import { linkFaults } from "../../core/contract/faults/link/index.ts";
   import { act } from "../actions/act.ts";
   import { faultOn } from "../actions/index.ts";
   import AmountField from "../parts/AmountField.svelte";

@@ -1,8 +1,8 @@
 <!-- Flips one bit in a member's file, and explains how the corruption would be detected. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { DataFile } from "../../core/contract/data-dir.ts";
-  import type { FileRegion } from "../../core/contract/file-faults.ts";
+  import type { DataFile } from "../../core/contract/members/data-dir.ts";
+  import type { FileRegion } from "../../core/contract/faults/file-faults.ts";
   import { act } from "../actions/act.ts";
   import { size } from "../derive/format.ts";
   import Dialog from "../parts/Dialog.svelte";

@@ -1,8 +1,8 @@
 <!-- The self-test: its progress, its results, and its report to copy. It continues when this dialog is closed. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import { SELF_TEST_CHECKS, type SelfTestReport } from "../../core/contract/self-test.ts";
-  import { reportText, reportVerdict } from "../../core/contract/self-test-text.ts";
+  import { SELF_TEST_CHECKS, type SelfTestReport } from "../../core/contract/self-test/report.ts";
+  import { reportText, reportVerdict } from "../../core/contract/self-test/text.ts";
   import { copy } from "../parts/copy.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Icon from "../parts/Icon.svelte";

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** The way from a lab that failed to start to the self-test's findings. */
 import { expect, test } from "vitest";
-import type { SelfTestReport } from "../../core/contract/self-test.ts";
+import type { SelfTestReport } from "../../core/contract/self-test/report.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { etcdLab } from "../testing/lab-states.ts";
 import { StoredLab } from "../testing/stored-lab.ts";

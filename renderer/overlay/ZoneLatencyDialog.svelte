@@ -1,7 +1,7 @@
 <!-- Sets the latency between two zones. A latency of 0 removes it. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { linkFaults } from "../../core/contract/link-faults/index.ts";
+  import { linkFaults } from "../../core/contract/faults/link/index.ts";
   import { act } from "../actions/act.ts";
   import { undoFault } from "../actions/index.ts";
   import { zoneFaultOf } from "../derive/zones.ts";

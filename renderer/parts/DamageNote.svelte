@@ -1,6 +1,6 @@
 <!-- Describes the corruption in a file: the error, its offset, and the expected and actual values. -->
 <script lang="ts">
-  import type { Damage } from "../../core/contract/damage.ts";
+  import type { Damage } from "../../core/contract/snapshots/damage.ts";
   import { count } from "../derive/format.ts";
   import { text } from "../text/index.ts";
 

@@ -11,7 +11,7 @@
   import { span } from "../derive/format.ts";
   import { text } from "../text/index.ts";
   import Term from "../glossary/Term.svelte";
-  import type { GlossaryId } from "../../core/contract/glossary.ts";
+  import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 
   interface Props {
     readonly name: string;

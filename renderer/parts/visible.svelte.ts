@@ -1,5 +1,5 @@
 /** Which optional parts of the screen are visible. Only a lesson's step hides any. */
-import type { LessonPart } from "../../core/contract/lesson-parts.ts";
+import type { LessonPart } from "../../core/contract/lessons/parts.ts";
 
 let visible = $state.raw<ReadonlySet<LessonPart> | null>(null);
 

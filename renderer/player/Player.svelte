@@ -1,7 +1,7 @@
 <!-- A saved replay: the UI's status bar, time strip, pictures and terminals, which play the recording in this page. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import { LESSON_PARTS, type LessonPart } from "../../core/contract/lesson-parts.ts";
+  import { LESSON_PARTS, type LessonPart } from "../../core/contract/lessons/parts.ts";
   import { RECORDING_ID } from "../../core/contract/replay-file/template.ts";
   import { bytesOf } from "../derive/bytes.ts";
   import { hasControlPlane } from "../derive/control-plane.ts";

@@ -8,10 +8,10 @@ import {
   type OpenedRecording,
   openRecording,
   readPackedSegment,
-} from "../../core/contract/recording-file.ts";
-import { pack, RecordingError } from "../../core/contract/recording-pack.ts";
-import type { Progress, WantedRange } from "../../core/contract/recording-range.ts";
-import type { KeyFrame, RecordingSpan, Segment } from "../../core/contract/recording.ts";
+} from "../../core/contract/recording/file.ts";
+import { pack, RecordingError } from "../../core/contract/recording/pack.ts";
+import type { Progress, WantedRange } from "../../core/contract/recording/range.ts";
+import type { KeyFrame, RecordingSpan, Segment } from "../../core/contract/recording/state.ts";
 import type { Commands } from "../../core/contract/protocol.ts";
 import { bytesOf } from "../derive/bytes.ts";
 import type { KeyQuery, LabStore } from "../state/lab.svelte.ts";

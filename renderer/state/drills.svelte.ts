@@ -2,8 +2,8 @@
  * The drill catalog and the running drill, which is followed by long polling with the last known version. Nothing is
  * requested until the user opens the Practice view or the window shows a drill's lab.
  */
-import type { DrillSummary, DrillView } from "../../core/contract/drills.ts";
-import type { ExamView } from "../../core/contract/exam.ts";
+import type { DrillSummary, DrillView } from "../../core/contract/drills/state.ts";
+import type { ExamView } from "../../core/contract/drills/exam.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";

@@ -2,7 +2,7 @@
  * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame. Events
  * (messages, key changes, terminal output) go to listeners immediately.
  */
-import { isBackupCommand } from "../../core/contract/backup-commands.ts";
+import { isBackupCommand } from "../../core/contract/backups/commands.ts";
 import { isTrainingCommand } from "../../core/contract/training.ts";
 import type {
   Change,
@@ -13,12 +13,12 @@ import type {
   BackendConnection,
 } from "../../core/contract/protocol.ts";
 import { reduce } from "../../core/contract/reduce.ts";
-import type { RecordedReplies, Views } from "../../core/contract/recording.ts";
+import type { RecordedReplies, Views } from "../../core/contract/recording/state.ts";
 import type { LabState, StepModeView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
-import type { ViewTopic } from "../../core/contract/watching.ts";
+import type { ViewTopic } from "../../core/contract/watching/state.ts";
 import { downMembersOf, faultOnsetsOf, listedFaultsOf, stoppedComponentsOf } from "../derive/down-members.ts";
 import { directFaultsOf, hostGroupsOf, latenciesOf } from "../derive/zones.ts";
-import type { Zone } from "../../core/contract/zones.ts";
+import type { Zone } from "../../core/contract/zones/state.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { statusMessageOf, clusterStatusOf } from "../derive/cluster-status.ts";
 import { CommandChannel } from "../link/commands.ts";

@@ -1,5 +1,5 @@
 /** The last loaded state of the lab library, and switching between labs. */
-import type { LabShape, LabSummary, PreviousLabAction, RealEtcdChoice } from "../../core/contract/labs.ts";
+import type { LabShape, LabSummary, PreviousLabAction, RealEtcdChoice } from "../../core/contract/labs/state.ts";
 import { text } from "../text/index.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { wantLab } from "./which-lab.ts";

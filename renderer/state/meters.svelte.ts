@@ -1,5 +1,5 @@
 /** The last minutes of one member's metrics. */
-import { type MeterSample, SAMPLES_MAX } from "../../core/contract/member-page.ts";
+import { type MeterSample, SAMPLES_MAX } from "../../core/contract/members/page.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 export class MeterStore {

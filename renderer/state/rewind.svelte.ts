@@ -2,12 +2,12 @@
  * Rewinding and playback: displays a point in a recording instead of the live lab. The next segment is prefetched
  * during playback. No live state is mixed into the displayed state.
  */
-import type { WantedRange } from "../../core/contract/recording-range.ts";
-import type { RecordedChange, RecordingFacts, SegmentSpan, TypedCommand } from "../../core/contract/recording.ts";
-import { Replay } from "../../core/contract/replay.ts";
+import type { WantedRange } from "../../core/contract/recording/range.ts";
+import type { RecordedChange, RecordingFacts, SegmentSpan, TypedCommand } from "../../core/contract/recording/state.ts";
+import { Replay } from "../../core/contract/recording/replay.ts";
 import { type TimeMark, timeMarks } from "../derive/time-marks.ts";
 import { type FileMaker, FileSource, LabSource, type RecordingSource } from "../rewind/source.ts";
-import type { KeyFrame, Segment } from "../../core/contract/recording.ts";
+import type { KeyFrame, Segment } from "../../core/contract/recording/state.ts";
 import { text } from "../text/index.ts";
 import { axisOf, type Moment, type RecordedAxis } from "./history.ts";
 import type { LabStore } from "./lab.svelte.ts";

@@ -1,11 +1,11 @@
 /** UI state that is not part of the lab: the selection, overlays (menu, dialog, palette), notices and the time. */
-import type { DiskFaultKind } from "../../core/contract/host-faults/index.ts";
-import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
+import type { DiskFaultKind } from "../../core/contract/faults/host/index.ts";
+import type { LinkFaultKind } from "../../core/contract/faults/link/index.ts";
 import { createSubscriber } from "svelte/reactivity";
-import type { LabTemplate } from "../../core/contract/labs.ts";
-import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots.ts";
+import type { LabTemplate } from "../../core/contract/labs/state.ts";
+import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
 import type { LogEntryView, MessageMark, TimelineEvent } from "../../core/contract/state.ts";
-import type { GlossaryId } from "../../core/contract/glossary.ts";
+import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 
 export type Selection =
   | { readonly kind: "member"; readonly host: string }

@@ -5,7 +5,7 @@ import type {
   SnapshotDiff,
   SnapshotSide,
   SnapshotView,
-} from "../../core/contract/snapshots.ts";
+} from "../../core/contract/snapshots/state.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { Paged } from "./paged.svelte.ts";
 

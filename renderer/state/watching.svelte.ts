@@ -1,5 +1,5 @@
 /** Each member's last report of its watchers and leases, at the displayed time. */
-import type { WatchingView } from "../../core/contract/watching.ts";
+import type { WatchingView } from "../../core/contract/watching/state.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 export class WatchingStore {

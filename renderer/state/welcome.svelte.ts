@@ -1,5 +1,5 @@
 /** Whether the pane beside the lab shows the welcome page or a lesson. Both are loaded lazily. */
-import { isTemporaryLab, LESSON_LAB } from "../../core/contract/labs.ts";
+import { isTemporaryLab, LESSON_LAB } from "../../core/contract/labs/state.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Navigation } from "./navigation.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";

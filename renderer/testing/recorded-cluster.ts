@@ -2,7 +2,7 @@
  * The fake cluster of the recorded lab: members that resemble Raft from outside, deterministic for a seed. Every event
  * is emitted as a change, and the state is reduced from those changes.
  */
-import { linkFaults } from "../../core/contract/link-faults/index.ts";
+import { linkFaults } from "../../core/contract/faults/link/index.ts";
 import { CommandError } from "../../core/contract/backend.ts";
 import type { Change, Commands } from "../../core/contract/protocol.ts";
 import { reduce } from "../../core/contract/reduce.ts";

@@ -3,17 +3,17 @@
  * It implements the contract and resembles Raft from outside, but does not run Raft.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { diskFaults } from "../../core/contract/host-faults/index.ts";
+import { diskFaults } from "../../core/contract/faults/host/index.ts";
 import { CommandError } from "../../core/contract/backend.ts";
 import type { ChangesFrame, LabBackend } from "../../core/contract/backend.ts";
 import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
-import { RECORDED_VALUE_BYTES_MAX, KeyChangeLog } from "../../core/contract/key-change-log.ts";
+import { RECORDED_VALUE_BYTES_MAX, KeyChangeLog } from "../../core/contract/recording/key-change-log.ts";
 import {
   type RecordedReplies,
   RECORDING_MS_MAX,
   SAMPLES_RECORDED,
   TRACES_RECORDED,
-} from "../../core/contract/recording.ts";
+} from "../../core/contract/recording/state.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { PastKeys } from "../../core/lab/recording/past-keys.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";

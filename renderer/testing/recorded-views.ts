@@ -1,10 +1,10 @@
 /** The recorded lab's fake data for the Snapshots, Members and Watchers views, including one corrupt snapshot. */
 import { CommandError } from "../../core/contract/backend.ts";
-import type { DataFile, PageRow, PairRow, WalRow } from "../../core/contract/data-dir.ts";
-import type { LogLineView, MeterSample } from "../../core/contract/member-page.ts";
+import type { DataFile, PageRow, PairRow, WalRow } from "../../core/contract/members/data-dir.ts";
+import type { LogLineView, MeterSample } from "../../core/contract/members/page.ts";
 import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
-import type { DifferenceRow, SnapshotSide, SnapshotView } from "../../core/contract/snapshots.ts";
-import type { ViewTopic } from "../../core/contract/watching.ts";
+import type { DifferenceRow, SnapshotSide, SnapshotView } from "../../core/contract/snapshots/state.ts";
+import type { ViewTopic } from "../../core/contract/watching/state.ts";
 import { toBase64 } from "./recorded-keys.ts";
 
 export interface RecordedViewsOptions {

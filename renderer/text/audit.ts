@@ -1,6 +1,6 @@
 /** Strings of the Audit tab. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { AuditFile, AuditRow } from "../../core/contract/kubernetes.ts";
+import type { AuditFile, AuditRow } from "../../core/contract/kubernetes/state.ts";
 
 export const auditText = {
   title: "Audit log",

@@ -1,9 +1,9 @@
 /** Strings of the History tab of the Your cluster view. Times are local. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { HistoryChange, HistoryPoint, HistoryReach } from "../../core/contract/backup-history.ts";
-import type { TimelineBar, TimelineOverview, TimelineSpan } from "../../core/contract/backup-timeline.ts";
-import { STEP_PRECONDITION, type UndoChoice } from "../../core/contract/backup-undo.ts";
-import { localTime, timeText } from "../../core/contract/inferred-time.ts";
+import type { HistoryChange, HistoryPoint, HistoryReach } from "../../core/contract/backups/history.ts";
+import type { TimelineBar, TimelineOverview, TimelineSpan } from "../../core/contract/backups/timeline.ts";
+import { STEP_PRECONDITION, type UndoChoice } from "../../core/contract/backups/undo.ts";
+import { localTime, timeText } from "../../core/contract/backups/inferred-time.ts";
 import { count } from "../derive/format.ts";
 import { list } from "./wording.ts";
 

@@ -7,7 +7,7 @@ import type {
   FindingStatus,
   SizeReport,
   Usage,
-} from "../../core/contract/backups.ts";
+} from "../../core/contract/backups/report.ts";
 import { count, size } from "../derive/format.ts";
 import { capitalized, list } from "./wording.ts";
 

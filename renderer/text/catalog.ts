@@ -1,6 +1,6 @@
 /** Strings of the drill catalog. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { DrillSummary, DrillTopic } from "../../core/contract/drills.ts";
+import type { DrillSummary, DrillTopic } from "../../core/contract/drills/state.ts";
 
 export const topicNames: Readonly<Record<DrillTopic, string>> = {
   "set-up": "Setup",

@@ -1,8 +1,8 @@
 /** Strings of the panel of step mode for controllers. They load with the picture. */
 import { plural } from "../../core/base/text/numbers.ts";
-import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/components.ts";
-import type { Endpoint, HeldWatchEvent, ObjectLabel } from "../../core/contract/control-plane.ts";
-import type { StepWrite } from "../../core/contract/step-changes.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/control-plane/components.ts";
+import type { Endpoint, HeldWatchEvent, ObjectLabel } from "../../core/contract/control-plane/state.ts";
+import type { StepWrite } from "../../core/contract/control-plane/step-changes.ts";
 import { list } from "./wording.ts";
 
 const program = ({ host, name }: Endpoint): string => `${COMPONENT_LABELS[name as ComponentName]} on ${host}`;

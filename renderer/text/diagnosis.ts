@@ -1,7 +1,7 @@
 /** Strings of the diagnosis in the Your cluster view. They load with the view. */
-import { type DetectedPlatform, platformText } from "../../core/contract/platforms.ts";
+import { type DetectedPlatform, platformText } from "../../core/contract/diagnosis/platforms.ts";
 import { plural } from "../../core/base/text/numbers.ts";
-import type { DirectoryReport, Evidence, LogReport, SalvageReport } from "../../core/contract/diagnosis.ts";
+import type { DirectoryReport, Evidence, LogReport, SalvageReport } from "../../core/contract/diagnosis/report.ts";
 import { count, size } from "../derive/format.ts";
 
 const day = new Intl.DateTimeFormat("en-US", { month: "short", day: "numeric", timeZone: "UTC" });

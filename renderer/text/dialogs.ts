@@ -1,5 +1,5 @@
 /** Strings of the dialogs. */
-import type { DataFileKind } from "../../core/contract/data-dir.ts";
+import type { DataFileKind } from "../../core/contract/members/data-dir.ts";
 
 export const dialogsText = {
   palette: {

@@ -1,6 +1,6 @@
 /** Strings of the Practice view. Separate from `text`, so that they are not part of the initial load. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { DrillLine, DrillService } from "../../core/contract/drills.ts";
+import type { DrillLine, DrillService } from "../../core/contract/drills/state.ts";
 import { count } from "../derive/format.ts";
 import { lessonLabel } from "./lesson-names.ts";
 

@@ -1,9 +1,9 @@
 /** Strings of the frame around the views: status bar, time slider, actions, terminals and notices. */
 import { plural } from "../../core/base/text/numbers.ts";
 import type { FaultKind, MemberView, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
-import type { HostFaultKind } from "../../core/contract/host-faults/index.ts";
-import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
-import { COMPONENT_LABELS, type ComponentView } from "../../core/contract/components.ts";
+import type { HostFaultKind } from "../../core/contract/faults/host/index.ts";
+import type { LinkFaultKind } from "../../core/contract/faults/link/index.ts";
+import { COMPONENT_LABELS, type ComponentView } from "../../core/contract/control-plane/components.ts";
 import type { FaultRow } from "../derive/fault-rows.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { lessonWords, type NumberedLesson } from "./lesson-names.ts";

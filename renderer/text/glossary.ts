@@ -1,4 +1,4 @@
-/** UI text for the glossary. The definitions are in core/contract/glossary.ts. */
+/** UI text for the glossary. The definitions are in core/contract/glossary/terms.ts. */
 import { plural } from "../../core/base/text/numbers.ts";
 
 export const glossaryText = {

@@ -1,6 +1,6 @@
 /** The status bar of a lab with Kubernetes. Each problem has a title, and may say what follows from it. */
 import { plural } from "../../core/base/text/numbers.ts";
-import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/components.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/control-plane/components.ts";
 import { capitalized, list } from "./wording.ts";
 
 export type ProblemText = readonly [title: string, effect?: string];

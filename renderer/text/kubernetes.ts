@@ -3,8 +3,8 @@
  * separators here, because they are the resourceVersions that kubectl prints.
  */
 import { plural } from "../../core/base/text/numbers.ts";
-import { isFailure, isWrite, type KubeCommand } from "../../core/contract/kube-commands.ts";
-import type { EtcdOperation, FollowedRequest, KubeRequest, StoredForm } from "../../core/contract/kubernetes.ts";
+import { isFailure, isWrite, type KubeCommand } from "../../core/contract/kubernetes/request-groups.ts";
+import type { EtcdOperation, FollowedRequest, KubeRequest, StoredForm } from "../../core/contract/kubernetes/state.ts";
 import { count, milliseconds } from "../derive/format.ts";
 
 const CAUSES = {

@@ -1,6 +1,6 @@
 /** Strings of the lab library and its dialogs. Part of `text`. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { FlagStyle, Flavour, LabShape, LabSummary, LabTemplate } from "../../core/contract/labs.ts";
+import type { FlagStyle, Flavour, LabShape, LabSummary, LabTemplate } from "../../core/contract/labs/state.ts";
 
 const holdsBackup = (name: string): string =>
   `${name} holds a full copy of the data in a backup, including its Secrets.`;

@@ -1,5 +1,5 @@
 /** How a lesson, and the learner's place in it, are named outside the lesson pane. */
-import type { LessonSummary } from "../../core/contract/lessons.ts";
+import type { LessonSummary } from "../../core/contract/lessons/state.ts";
 
 export type NumberedLesson = Pick<LessonSummary, "number" | "title">;
 

@@ -1,5 +1,5 @@
 /** Strings of the lesson pane. They load with it. */
-import type { LessonStage } from "../../core/contract/lessons.ts";
+import type { LessonStage } from "../../core/contract/lessons/state.ts";
 import { lessonLabel } from "./lesson-names.ts";
 
 const MEMBERS = "Start the members and elect a leader";

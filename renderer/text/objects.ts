@@ -1,7 +1,7 @@
 /** Strings for an object's owners, its deletion, its scheduling and its definition. They load with the Kubernetes view. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { NodeScore, PodPlacement, SchedulingDecision } from "../../core/contract/kubernetes.ts";
-import type { Coverage, DefinitionSummary, TracedStep } from "../../core/contract/object-relations.ts";
+import type { NodeScore, PodPlacement, SchedulingDecision } from "../../core/contract/kubernetes/state.ts";
+import type { Coverage, DefinitionSummary, TracedStep } from "../../core/contract/kubernetes/object-relations.ts";
 import { count } from "../derive/format.ts";
 
 /** Who removes each built-in finalizer, and when. */

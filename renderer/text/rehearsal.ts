@@ -6,7 +6,7 @@ import {
   type Scenario,
   type ScenarioResult,
   unsupportedLayoutNotice,
-} from "../../core/contract/rehearsal.ts";
+} from "../../core/contract/rehearsal/state.ts";
 import { capitalized } from "./wording.ts";
 
 const seconds = (value: number): string => `${value.toFixed(1)} s`;

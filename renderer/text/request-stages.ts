@@ -1,6 +1,6 @@
 /** Strings of a request's stages. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { Admitter, Grant, RbacName, Stage, TracedUser } from "../../core/contract/kubernetes.ts";
+import type { Admitter, Grant, RbacName, Stage, TracedUser } from "../../core/contract/kubernetes/state.ts";
 
 const rbacName = ({ kind, name }: RbacName): string => `${kind} ${name}`;
 

@@ -1,7 +1,7 @@
 /** Strings of the story of a command. They load with the picture. */
-import { COMPONENT_LABELS } from "../../core/contract/components.ts";
-import type { Endpoint } from "../../core/contract/control-plane.ts";
-import type { StoryStep } from "../../core/contract/workloads.ts";
+import { COMPONENT_LABELS } from "../../core/contract/control-plane/components.ts";
+import type { Endpoint } from "../../core/contract/control-plane/state.ts";
+import type { StoryStep } from "../../core/contract/control-plane/workloads.ts";
 import { stagesText } from "./request-stages.ts";
 
 const VERBS: Readonly<Record<StoryStep["action"], readonly [done: string, tried: string]>> = {

@@ -1,5 +1,5 @@
 /** Strings of "What does this survive?". They load with the tab. The lab writes the answer and the reasons. */
-import type { Effects, Outcome, SurvivalRow } from "../../core/contract/survival.ts";
+import type { Effects, Outcome, SurvivalRow } from "../../core/contract/survival/state.ts";
 
 type Labels = Readonly<Record<keyof Effects, Readonly<Record<Outcome, string>>>>;
 

@@ -1,6 +1,6 @@
 /** Strings of the picture's pods, nodes and stored objects. They load with the picture. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { StoredNode, StoredPod, StoredWorkload } from "../../core/contract/workloads.ts";
+import type { StoredNode, StoredPod, StoredWorkload } from "../../core/contract/control-plane/workloads.ts";
 
 const STATES = {
   waiting: ["○", "waits for a node"],

@@ -1,6 +1,6 @@
 /** The pure parts of the way from the welcome page to a running pod. */
 import { expect, test } from "vitest";
-import type { Connection } from "../../core/contract/control-plane.ts";
+import type { Connection } from "../../core/contract/control-plane/state.ts";
 import { controlPlaneState } from "../testing/control-plane-state.ts";
 import { NOW } from "../testing/lab-states.ts";
 import { freeName } from "./free-name.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { bootstrapRecord, TestChecks } from "../../core/recovery/backup/check/testing/checks.ts";
 import { FIXTURES, fixtureBytes } from "../../core/recovery/backup/testing/backups.ts";
-import type { CheckReport } from "../../core/contract/backups.ts";
+import type { CheckReport } from "../../core/contract/backups/report.ts";
 import { MemberProcess } from "../peers/harness/member-process.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import { outcomeOf } from "../peers/harness/run.ts";

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
-import type { ExtractReport } from "../../core/contract/backups.ts";
+import type { ExtractReport } from "../../core/contract/backups/report.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 
 const files = new TestBackups();

@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import { CLUSTER } from "../../core/recovery/backup/testing/writes.ts";
 import { inDirectory, TestPki } from "../../core/recovery/backup/testing/pki.ts";
 import { TestSeries } from "../../core/recovery/backup/testing/series.ts";
-import type { SeriesReport } from "../../core/contract/backup-series.ts";
+import type { SeriesReport } from "../../core/contract/backups/series.ts";
 import { DAY_MS, HOUR_MS } from "../../core/recovery/findings/thresholds.ts";
 import { outcomeOf, run } from "../peers/harness/run.ts";
 import { QUORUM_LAB, quorumLab } from "../shell/quorum-lab.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, expect, it } from "vitest";
-import type { SeriesReport } from "../../core/contract/backup-series.ts";
+import type { SeriesReport } from "../../core/contract/backups/series.ts";
 import { configOf, encrypted, keyOf, secret } from "../../core/recovery/backup/check/testing/keys.ts";
 import { tar, zip, zstd } from "../../core/recovery/backup/testing/containers.ts";
 import { inDirectory, TestPki, type TextFiles } from "../../core/recovery/backup/testing/pki.ts";

@@ -2,7 +2,7 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import type { CheckReport } from "../../core/contract/backups.ts";
+import type { CheckReport } from "../../core/contract/backups/report.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 import { KubeadmCluster } from "./kubeadm-cluster.ts";
 import { componentProgram, hasRealCluster, needsRealCluster, PATIENCE } from "./real-cluster.ts";

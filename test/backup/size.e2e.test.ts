@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it, onTestFinished } from "vitest";
 import { join } from "node:path";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
-import type { SizeReport } from "../../core/contract/backups.ts";
+import type { SizeReport } from "../../core/contract/backups/report.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { run } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "../peers/real-etcd/releases.ts";

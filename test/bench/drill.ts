@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { WebSocket } from "ws";
-import type { DrillCommands } from "../../core/contract/drills.ts";
+import type { DrillCommands } from "../../core/contract/drills/state.ts";
 import type { Figures } from "./figures.ts";
 import { builtProgram } from "./pair.ts";
 import { lookAt } from "./telemetry-cost.ts";

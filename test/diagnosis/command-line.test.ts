@@ -2,7 +2,7 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import type { DiagnosisReport } from "../../core/contract/diagnosis.ts";
+import type { DiagnosisReport } from "../../core/contract/diagnosis/report.ts";
 import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { inBash } from "./follow-fix.ts";

@@ -2,8 +2,8 @@
 import { existsSync, readdirSync, renameSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import type { CheckReport } from "../../core/contract/backups.ts";
-import type { DiagnosisReport, FixStep } from "../../core/contract/diagnosis.ts";
+import type { CheckReport } from "../../core/contract/backups/report.ts";
+import type { DiagnosisReport, FixStep } from "../../core/contract/diagnosis/report.ts";
 import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { leaveToNightly } from "../nightly.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";

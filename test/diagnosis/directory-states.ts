@@ -3,7 +3,7 @@ import { closeSync, copyFileSync, openSync, readFileSync, renameSync, rmSync, tr
 import { basename, join } from "node:path";
 import { scanWal } from "../../core/recovery/data-directory/wal-scan.ts";
 import { PageFile } from "../../core/recovery/etcd-files/database/page-file.ts";
-import type { DirectoryReport } from "../../core/contract/diagnosis.ts";
+import type { DirectoryReport } from "../../core/contract/diagnosis/report.ts";
 import { databaseName, snapIndex } from "../../core/etcd/snap/snap-file.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { copyDirectory, databasePath, filesOf, fillSegment, FLAGS, purgeWal, tryStart } from "./real-members.ts";

@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
 import { quote } from "../../core/base/text/shell-quote.ts";
-import type { FixStep } from "../../core/contract/diagnosis.ts";
+import type { FixStep } from "../../core/contract/diagnosis/report.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";

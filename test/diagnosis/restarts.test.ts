@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import type { Cause, FixStep } from "../../core/contract/diagnosis.ts";
+import type { Cause, FixStep } from "../../core/contract/diagnosis/report.ts";
 import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { ALL_FIXES, followFix } from "./follow-fix.ts";

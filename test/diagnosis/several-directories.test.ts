@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import type { Cause } from "../../core/contract/diagnosis.ts";
+import type { Cause } from "../../core/contract/diagnosis/report.ts";
 import { leaveToNightly } from "../nightly.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { badRecord, overwrite, pairs } from "./directory-states.ts";

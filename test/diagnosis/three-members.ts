@@ -1,6 +1,6 @@
 /** A cluster of three real members, of which one lags. */
 import { expect, vi } from "vitest";
-import type { Cause, DiagnosisReport } from "../../core/contract/diagnosis.ts";
+import type { Cause, DiagnosisReport } from "../../core/contract/diagnosis/report.ts";
 import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import type { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { examCode } from "../../core/contract/exam-code.ts";
+import { examCode } from "../../core/contract/drills/exam-code.ts";
 import { QUORUM_LAB, quorumLabSync } from "../shell/quorum-lab.ts";
 import { library } from "./verify-solution.ts";
 

@@ -11,7 +11,7 @@ import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
-import type { LabShape } from "../../core/contract/labs.ts";
+import type { LabShape } from "../../core/contract/labs/state.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { fakeMembers } from "../../core/lab/testing/fake-members.ts";
 import { CASES, SEED } from "./mutate.ts";

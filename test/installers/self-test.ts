@@ -1,6 +1,6 @@
 /** The self-test, as every installed form must pass it. */
 import { expect } from "vitest";
-import type { SelfTestReport } from "../../core/contract/self-test.ts";
+import type { SelfTestReport } from "../../core/contract/self-test/report.ts";
 
 export const SELF_TEST = ["info", "--check", "--json"];
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { LEADS } from "../../core/contract/components.ts";
+import { LEADS } from "../../core/contract/control-plane/components.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () => {

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { ManualClock } from "../../core/base/platform/testing/manual-clock.ts";
 import { componentChannels } from "../../core/base/probe/component-channel.ts";
-import { isChange } from "../../core/contract/step-changes.ts";
+import { isChange } from "../../core/contract/control-plane/step-changes.ts";
 import { Controllers } from "../../core/kubernetes/controllers/index.ts";
 import { HELD_MAX } from "../../core/kubernetes/controllers/stepping/stepper.ts";
 import type { Api } from "../../core/kubernetes/server/api.ts";

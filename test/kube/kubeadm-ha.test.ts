@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect } from "vitest";
-import { causesOf } from "../../core/contract/causes.ts";
-import { LEADS } from "../../core/contract/components.ts";
+import { causesOf } from "../../core/contract/timeline/causes.ts";
+import { LEADS } from "../../core/contract/control-plane/components.ts";
 import { certificateMap } from "../../core/lab/registry/certificate-map.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { isLoopback, listening } from "../member/harness/listeners.ts";
-import type { Endpoint, TrafficMark } from "../../core/contract/control-plane.ts";
-import { readSegment } from "../../core/contract/recording-file.ts";
-import { readMember, unpack } from "../../core/contract/recording-pack.ts";
+import type { Endpoint, TrafficMark } from "../../core/contract/control-plane/state.ts";
+import { readSegment } from "../../core/contract/recording/file.ts";
+import { readMember, unpack } from "../../core/contract/recording/pack.ts";
 import type { Commands } from "../../core/contract/protocol.ts";
 import { scenario } from "../scenario.ts";
 

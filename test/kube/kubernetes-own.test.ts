@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
-import type { LabShape } from "../../core/contract/labs.ts";
+import type { LabShape } from "../../core/contract/labs/state.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";

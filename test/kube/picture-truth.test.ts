@@ -5,9 +5,9 @@
 import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
-import type { ComponentName } from "../../core/contract/components.ts";
-import type { Endpoint } from "../../core/contract/control-plane.ts";
-import { WORKERS_SHAPE } from "../../core/contract/labs.ts";
+import type { ComponentName } from "../../core/contract/control-plane/components.ts";
+import type { Endpoint } from "../../core/contract/control-plane/state.ts";
+import { WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
 import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
 import { podsOf } from "../../renderer/views/control-plane/pods.ts";
 import { linkKey, linksOf, peerLinksOf } from "../../renderer/views/control-plane/topology.ts";

@@ -17,7 +17,7 @@ import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
-import { PLAIN_SHAPE } from "../../core/contract/labs.ts";
+import { PLAIN_SHAPE } from "../../core/contract/labs/state.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { LabCatalog } from "../../core/lab/library/catalog.ts";
 import { ApiServer } from "./api-server.ts";

@@ -1,5 +1,5 @@
 /** Reads "What does this survive?" as a window does. */
-import type { Effects, SurvivalReport } from "../../core/contract/survival.ts";
+import type { Effects, SurvivalReport } from "../../core/contract/survival/state.ts";
 import type { Lab } from "../../core/lab/index.ts";
 
 export const readSurvival = (lab: Lab, probe = false): Promise<SurvivalReport> =>

@@ -1,6 +1,6 @@
 /** Causes each failure of "What does this survive?", and checks its prediction with etcdctl and kubectl. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import { LAB_TEMPLATES, PLAIN_SHAPE } from "../../core/contract/labs.ts";
+import { LAB_TEMPLATES, PLAIN_SHAPE } from "../../core/contract/labs/state.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { outcomesOf, predictedOutcomes, readSurvival } from "./survival-table.ts";

@@ -1,6 +1,6 @@
 /** The template `kubeadm-workers`: pods land on the workers, and clients outlive an API server. */
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { WORKERS_SHAPE } from "../../core/contract/labs.ts";
+import { WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import { PLAIN_SHAPE } from "../../core/contract/labs.ts";
+import { PLAIN_SHAPE } from "../../core/contract/labs/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { runScript } from "../../core/userland/script-runner.ts";

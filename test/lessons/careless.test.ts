@@ -9,7 +9,7 @@ import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { CommandError } from "../../core/contract/backend.ts";
-import type { LessonStepView } from "../../core/contract/lessons.ts";
+import type { LessonStepView } from "../../core/contract/lessons/state.ts";
 import { downMembersOf } from "../../renderer/derive/down-members.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { claimsOf } from "./claims.ts";

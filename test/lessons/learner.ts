@@ -7,7 +7,7 @@ import { stripVTControlCharacters } from "node:util";
 import { onTestFinished } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { checkArgs } from "../../core/contract/check.ts";
-import type { LessonStepView, LessonView } from "../../core/contract/lessons.ts";
+import type { LessonStepView, LessonView } from "../../core/contract/lessons/state.ts";
 import type { CommandName, Commands } from "../../core/contract/protocol.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { isLessonCommand } from "../../core/contract/training.ts";

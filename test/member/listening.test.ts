@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { LAB_TEMPLATES } from "../../core/contract/labs.ts";
+import { LAB_TEMPLATES } from "../../core/contract/labs/state.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import type { PublishedPort } from "../../core/lab/published-ports.ts";
 import { LabCatalog } from "../../core/lab/library/catalog.ts";

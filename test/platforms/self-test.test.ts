@@ -1,7 +1,7 @@
 /** `quorum-lab info --check` passes on macOS and Windows, and leaves the user's directories as they were. */
 import { readdirSync } from "node:fs";
 import { describe, expect, it, onTestFinished } from "vitest";
-import type { SelfTestReport } from "../../core/contract/self-test.ts";
+import type { SelfTestReport } from "../../core/contract/self-test/report.ts";
 import { Laptop, skipReason, systems } from "./systems.ts";
 
 describe.skipIf(skipReason !== "").each(systems)("the self-test on $name", ({ platform }) => {

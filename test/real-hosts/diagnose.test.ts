@@ -3,7 +3,7 @@
  * `diagnose` prints. The shells have the variables of the runbook's preflight, and the hosts begin without etcd's tools.
  */
 import { beforeEach, expect, it, vi } from "vitest";
-import type { Cause, DiagnosisReport, FixStep } from "../../core/contract/diagnosis.ts";
+import type { Cause, DiagnosisReport, FixStep } from "../../core/contract/diagnosis/report.ts";
 import { inEtcdContainer } from "../../core/recovery/procedures/etcdctl.ts";
 import { collectCommand, type Location, LOCATIONS } from "../../core/recovery/procedures/locations.ts";
 import { type HostMember, HostOperator } from "../diagnosis/follow-fix.ts";

@@ -7,7 +7,7 @@ import { extractObjects } from "../../core/recovery/backup/extract/index.ts";
 import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { membersBucket } from "../../core/recovery/backup/testing/clusters.ts";
 import { AlarmMember, AlarmType } from "../../core/base/proto/gen/etcdserverpb.ts";
-import { PREFLIGHT_HEADING, type RehearsalReport } from "../../core/contract/rehearsal.ts";
+import { PREFLIGHT_HEADING, type RehearsalReport } from "../../core/contract/rehearsal/state.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 import { printedCode } from "./runbook-harness/markdown-steps.ts";
 import { MockWebhook, userSnapshot } from "./user-cluster.ts";

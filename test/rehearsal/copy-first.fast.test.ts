@@ -1,9 +1,9 @@
 /** Where we have not run a procedure, it says so, and it copies the data and checks the copy before it changes a member. */
 import { marked } from "marked";
 import { afterAll, describe, expect, it } from "vitest";
-import type { Cause, FixStep } from "../../core/contract/diagnosis.ts";
-import { type Platform, PLATFORM_NAMES, PLATFORMS } from "../../core/contract/platforms.ts";
-import { VENDORS } from "../../core/contract/rehearsal.ts";
+import type { Cause, FixStep } from "../../core/contract/diagnosis/report.ts";
+import { type Platform, PLATFORM_NAMES, PLATFORMS } from "../../core/contract/diagnosis/platforms.ts";
+import { VENDORS } from "../../core/contract/rehearsal/state.ts";
 import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { everyCause } from "../../core/recovery/diagnosis/testing/causes.ts";
 import {

@@ -1,5 +1,5 @@
 /** Finds a step that can lose data before the data was copied and the copy was checked. It reads only the commands and the text. */
-import type { FixStep } from "../../core/contract/diagnosis.ts";
+import type { FixStep } from "../../core/contract/diagnosis/report.ts";
 
 const DESTROYS =
   /\b(rm|rmdir|mv|mkfs|dd|truncate|shred|sed -i|reset|wipe|erase|delete|remove|discard|replace|leave|restore|bootstrap|compact|restart|reboot|stop|kill|pkill|killall|disable|rollout|scale|drain|recreate|helm (upgrade|rollback|uninstall)|compose (up|down)|up -d|rke up|force-new-cluster)\b/i;

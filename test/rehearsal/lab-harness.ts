@@ -3,7 +3,7 @@ import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, vi } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import type { ClusterProfile, MemberProfile } from "../../core/contract/rehearsal.ts";
+import type { ClusterProfile, MemberProfile } from "../../core/contract/rehearsal/state.ts";
 import { createLab, type Lab, type LabOptions, spawnNodeMember } from "../../core/lab/index.ts";
 import { DIST } from "../../core/lab/testing/test-library.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";

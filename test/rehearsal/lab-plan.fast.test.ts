@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { checkArgs } from "../../core/contract/check.ts";
-import type { ClusterProfile } from "../../core/contract/rehearsal.ts";
+import type { ClusterProfile } from "../../core/contract/rehearsal/state.ts";
 import { type LabPlan, type LabPlanInput, planLab } from "../../core/recovery/rehearsal/lab/index.ts";
 import { HostPaths } from "../../core/recovery/rehearsal/lab/paths.ts";
 import { tuningFor } from "../../core/recovery/rehearsal/lab/tuning-flags.ts";

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import type { Backup } from "../../core/recovery/backup/backup.ts";
 import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { prefixEnd } from "../../core/base/proto/prefix-end.ts";
-import type { ClusterProfile } from "../../core/contract/rehearsal.ts";
+import type { ClusterProfile } from "../../core/contract/rehearsal/state.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
 import type { Lab, LabOptions } from "../../core/lab/index.ts";
 import { type LabPlanInput, planLab } from "../../core/recovery/rehearsal/lab/index.ts";

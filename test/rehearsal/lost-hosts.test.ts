@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { FIXTURES, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { kubeadmNodes } from "../../core/recovery/backup/testing/clusters.ts";
-import type { RehearsalReport } from "../../core/contract/rehearsal.ts";
+import type { RehearsalReport } from "../../core/contract/rehearsal/state.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 import { KUBEADM_CONFIGS, MockWebhook, userSnapshot } from "./user-cluster.ts";
 

@@ -2,7 +2,7 @@
 import { copyFileSync, existsSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { describe, it, type TestContext } from "vitest";
 import type { RehearsalSource } from "../../core/recovery/cluster-profile/rehearsal-source/index.ts";
-import type { ClusterProfile, MemberProfile } from "../../core/contract/rehearsal.ts";
+import type { ClusterProfile, MemberProfile } from "../../core/contract/rehearsal/state.ts";
 import { newestOf } from "../peers/real-etcd/releases.ts";
 import { MANIFESTS, UNITS } from "./runbook-harness/host-files.ts";
 import { type Layout, plainPods, plainUnits } from "./runbook-harness/layouts.ts";

@@ -2,13 +2,13 @@
 import { spawnSync } from "node:child_process";
 import { marked } from "marked";
 import { describe, expect, it } from "vitest";
-import type { Finding } from "../../core/contract/backups.ts";
+import type { Finding } from "../../core/contract/backups/report.ts";
 import {
   type Distribution,
   DISTRIBUTIONS,
   SCENARIO_TITLES,
   type ScenarioResult,
-} from "../../core/contract/rehearsal.ts";
+} from "../../core/contract/rehearsal/state.ts";
 import { type RunbookInput, runbookText } from "../../core/recovery/rehearsal/runbook/index.ts";
 import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
 import { type Block, printedCode, printedSteps } from "./runbook-harness/markdown-steps.ts";

@@ -6,8 +6,8 @@ import { readRehearsalSource } from "../../core/recovery/cluster-profile/rehears
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { kubeadmNodes } from "../../core/recovery/backup/testing/clusters.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import type { RealEtcdRelease } from "../../core/contract/labs.ts";
-import type { ClusterProfile, EtcdService, Scenario } from "../../core/contract/rehearsal.ts";
+import type { RealEtcdRelease } from "../../core/contract/labs/state.ts";
+import type { ClusterProfile, EtcdService, Scenario } from "../../core/contract/rehearsal/state.ts";
 import { openCatalog } from "../../core/cli/run-lab.ts";
 import { spawnNodeMember } from "../../core/lab/index.ts";
 import { Rehearsal } from "../../core/recovery/rehearsal/index.ts";

@@ -1,7 +1,7 @@
 /** What the runbook says to pause first. */
 import { marked } from "marked";
 import { expect, it } from "vitest";
-import type { Dependent } from "../../core/contract/rehearsal.ts";
+import type { Dependent } from "../../core/contract/rehearsal/state.ts";
 import { pauseFirst } from "../../core/recovery/rehearsal/runbook/dependents.ts";
 import { ODD_NAME } from "./runbook-harness/inputs.ts";
 

@@ -1,7 +1,7 @@
 /** The fixes for K3s, RKE2, Talos, Bitnami's chart and Compose in real bash, with stand-ins for the vendors' programs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { FixStep } from "../../core/contract/diagnosis.ts";
+import type { FixStep } from "../../core/contract/diagnosis/report.ts";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { CLUSTER } from "../../core/recovery/backup/testing/writes.ts";
 import { proceduresFor, replaceSteps, restoreSteps, type Situation } from "../../core/recovery/procedures/index.ts";

@@ -5,7 +5,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, it } from "vitest";
 import { TestBackups, type Write } from "../../core/recovery/backup/testing/backups.ts";
 import { tar } from "../../core/recovery/backup/testing/containers.ts";
 import { CLUSTER, put } from "../../core/recovery/backup/testing/writes.ts";
-import type { Vendor, VendorFacts } from "../../core/contract/rehearsal.ts";
+import type { Vendor, VendorFacts } from "../../core/contract/rehearsal/state.ts";
 import type { RunbookInput } from "../../core/recovery/rehearsal/runbook/index.ts";
 import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 import { runbookInput } from "./runbook-harness/inputs.ts";

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { marked, type Token, type Tokens } from "marked";
-import type { Scenario } from "../../core/contract/rehearsal.ts";
+import type { Scenario } from "../../core/contract/rehearsal/state.ts";
 import type { RunbookInput } from "../../core/recovery/rehearsal/runbook/index.ts";
 import { managedRunbook } from "../../core/recovery/rehearsal/runbook/vendors/index.ts";
 

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { marked } from "marked";
 import { describe, expect, it } from "vitest";
-import { type ClusterProfile, type ScenarioResult, type Vendor, VENDORS } from "../../core/contract/rehearsal.ts";
+import { type ClusterProfile, type ScenarioResult, type Vendor, VENDORS } from "../../core/contract/rehearsal/state.ts";
 import type { RunbookInput } from "../../core/recovery/rehearsal/runbook/index.ts";
 import { managedRunbook } from "../../core/recovery/rehearsal/runbook/vendors/index.ts";
 import { COVERED } from "../../core/recovery/rehearsal/runbook/vendors/vendor.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RECORDING_START } from "../../core/contract/replay-file/template.ts";
-import { Replay } from "../../core/contract/replay.ts";
+import { Replay } from "../../core/contract/recording/replay.ts";
 import { openRecordingFile } from "../../core/lab/index.ts";
 import { clusterStatusOf, statusMessageOf } from "../../renderer/derive/cluster-status.ts";
 import { storyText } from "../../renderer/text/story.ts";

@@ -10,7 +10,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vit
 import { readProgress } from "../../core/drills/progress.ts";
 import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { UiSettingsFile } from "../../core/lab/ui-server/ui-settings.ts";
-import { Replay } from "../../core/contract/replay.ts";
+import { Replay } from "../../core/contract/recording/replay.ts";
 import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { REDUCED_MOTION, chromiumPath, launchChromium } from "../window/browser.ts";

@@ -5,8 +5,8 @@
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { Replay } from "../../core/contract/replay.ts";
-import { zonesOf } from "../../core/contract/zones.ts";
+import { Replay } from "../../core/contract/recording/replay.ts";
+import { zonesOf } from "../../core/contract/zones/state.ts";
 import { openRecordingFile } from "../../core/lab/index.ts";
 import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
 import { directFaultsOf, statesOf } from "../../renderer/derive/zones.ts";

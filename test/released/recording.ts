@@ -1,7 +1,7 @@
 /** Reads a stored recording as the UI does. */
 import type { Commands } from "../../core/contract/protocol.ts";
-import { readPackedSegment } from "../../core/contract/recording-file.ts";
-import type { Segment } from "../../core/contract/recording.ts";
+import { readPackedSegment } from "../../core/contract/recording/file.ts";
+import type { Segment } from "../../core/contract/recording/state.ts";
 import type { RecordingBackend } from "../../core/lab/recording/recording-backend.ts";
 
 /** The names that the Keys view lists at that time. */

@@ -1,7 +1,7 @@
 /** The glossary's content and search, and docs/reference/glossary.md. Run this file with `-u` to regenerate the page. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { GLOSSARY, GLOSSARY_IDS, GLOSSARY_TOPICS, searchGlossary } from "../../core/contract/glossary.ts";
+import { GLOSSARY, GLOSSARY_IDS, GLOSSARY_TOPICS, searchGlossary } from "../../core/contract/glossary/terms.ts";
 
 const entries = Object.values(GLOSSARY);
 
@@ -14,7 +14,7 @@ it("docs/reference/glossary.md matches the glossary in the UI", async () => {
   });
   const page = [
     "# Glossary",
-    "> **Generated.** Edit `core/contract/glossary.ts`, and run `npm test -- test/repository/glossary.test.ts -u`.",
+    "> **Generated.** Edit `core/contract/glossary/terms.ts`, and run `npm test -- test/repository/glossary.test.ts -u`.",
     "In the UI, a label with a dotted underline shows its definition on hover or keyboard focus; Escape closes it. To look\n" +
       "up a term, type it in the command palette (Ctrl K), or choose Help > Glossary in the desktop app.",
     ...sections,

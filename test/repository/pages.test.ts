@@ -7,7 +7,7 @@ import { DrillLibrary } from "../../core/drills/index.ts";
 import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
 import { commandReference } from "../../core/cli/syntax/help.ts";
-import { PLATFORM_NAMES, type Platform } from "../../core/contract/platforms.ts";
+import { PLATFORM_NAMES, type Platform } from "../../core/contract/diagnosis/platforms.ts";
 import { collectCommand, LOCATIONS } from "../../core/recovery/procedures/locations.ts";
 import { type Section, SETTINGS } from "../../core/kubernetes/settings/index.ts";
 import { text } from "../../renderer/text/index.ts";

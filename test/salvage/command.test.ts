@@ -3,7 +3,7 @@ import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { salvage } from "../../core/recovery/salvage/index.ts";
-import type { SalvageReport } from "../../core/contract/diagnosis.ts";
+import type { SalvageReport } from "../../core/contract/diagnosis/report.ts";
 import { BUMP_FLAGS } from "../../core/recovery/findings/restore.ts";
 import { hasRealCluster, needsRealCluster, RealCluster } from "../backup/real-cluster.ts";
 import { ownProgram } from "../kube/servers.ts";

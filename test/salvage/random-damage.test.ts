@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, type ExpectStatic, test, vi } from "vitest";
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
-import type { SalvageReport } from "../../core/contract/diagnosis.ts";
+import type { SalvageReport } from "../../core/contract/diagnosis/report.ts";
 import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { diagnosisText } from "../../core/recovery/diagnosis/text.ts";
 import { BackupError } from "../../core/recovery/etcd-files/backup-error.ts";

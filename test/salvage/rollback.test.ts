@@ -3,7 +3,7 @@ import { mkdirSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
-import type { SalvageReport } from "../../core/contract/diagnosis.ts";
+import type { SalvageReport } from "../../core/contract/diagnosis/report.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { BUMP_FLAGS, REVISION_BUMP } from "../../core/recovery/findings/restore.ts";
 import { copyDirectory, databasePath, filesOf, FLAGS, REAL_VERSIONS, startCluster } from "../diagnosis/real-members.ts";

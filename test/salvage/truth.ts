@@ -2,7 +2,7 @@
 import { crc32 } from "node:zlib";
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
-import type { SalvageReport } from "../../core/contract/diagnosis.ts";
+import type { SalvageReport } from "../../core/contract/diagnosis/report.ts";
 import { openDatabase } from "../../core/recovery/etcd-files/database/index.ts";
 import { PageFile } from "../../core/recovery/etcd-files/database/page-file.ts";
 import { recordsOf } from "../../core/recovery/salvage/database/slices.ts";

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import type { Change, Commands } from "../../core/contract/protocol.ts";
-import { causesOf } from "../../core/contract/causes.ts";
+import { causesOf } from "../../core/contract/timeline/causes.ts";
 import { reduce } from "../../core/contract/reduce.ts";
 import type { LabState, MemberView, TimelineEvent } from "../../core/contract/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";

@@ -9,7 +9,7 @@ import { commandsOf } from "../../core/userland/shell/syntax.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { ShellSession } from "../../core/userland/shell-session.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
-import { defaultEtcd } from "../../core/contract/labs.ts";
+import { defaultEtcd } from "../../core/contract/labs/state.ts";
 import { within } from "../deadline.ts";
 
 /**

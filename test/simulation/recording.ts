@@ -1,7 +1,7 @@
 /** Saves a run as a recording that the UI can open. Member telemetry takes the same path as in a lab. */
 import { writeFile } from "node:fs/promises";
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
-import { writeFileParts } from "../../core/contract/recording-file.ts";
+import { writeFileParts } from "../../core/contract/recording/file.ts";
 import type { MemberView, RaftView } from "../../core/contract/state.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";

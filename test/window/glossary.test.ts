@@ -1,7 +1,7 @@
 /** The glossary in the UI: tooltips by pointer and keyboard, the dialog and the command palette. */
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { GLOSSARY, GLOSSARY_IDS, type GlossaryId } from "../../core/contract/glossary.ts";
+import { GLOSSARY, GLOSSARY_IDS, type GlossaryId } from "../../core/contract/glossary/terms.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";

@@ -1,8 +1,8 @@
 /** The rail, the Learn page, the drill catalog and their palette entries, on the recorded lab with a small course. */
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import type { DrillSummary } from "../../core/contract/drills.ts";
-import type { LessonSummary } from "../../core/contract/lessons.ts";
+import type { DrillSummary } from "../../core/contract/drills/state.ts";
+import type { LessonSummary } from "../../core/contract/lessons/state.ts";
 import { CommandError } from "../../core/contract/backend.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
-import type { LessonQuestion } from "../../core/contract/lessons.ts";
+import type { LessonQuestion } from "../../core/contract/lessons/state.ts";
 import { readProgress } from "../../core/drills/progress.ts";
 import type { Lesson, Step } from "../../core/lessons/format/lesson.ts";
 import { violations } from "./axe.ts";

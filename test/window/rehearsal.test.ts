@@ -5,7 +5,7 @@ import type { Locator } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { kubeadmNodes } from "../../core/recovery/backup/testing/clusters.ts";
-import { SCENARIOS } from "../../core/contract/rehearsal.ts";
+import { SCENARIOS } from "../../core/contract/rehearsal/state.ts";
 import { leaveToNightly } from "../nightly.ts";
 import { KUBEADM_CONFIGS, MockWebhook, userSnapshot } from "../rehearsal/user-cluster.ts";
 import { violationsInThemes } from "./axe.ts";

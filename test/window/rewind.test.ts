@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
-import { openRecording } from "../../core/contract/recording-file.ts";
+import { openRecording } from "../../core/contract/recording/file.ts";
 import { openRecordingFile } from "../../core/lab/recording/recording-backend.ts";
 import { chromiumPath } from "./browser.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";

@@ -3,7 +3,7 @@ import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
-import { openRecording } from "../../core/contract/recording-file.ts";
+import { openRecording } from "../../core/contract/recording/file.ts";
 import { quorumLabSync } from "../shell/quorum-lab.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath, launchChromium } from "./browser.ts";

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { PASTE_CHARS_MAX } from "../../core/contract/terminal-input.ts";
+import { PASTE_CHARS_MAX } from "../../core/contract/terminals/input.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 

@@ -7,7 +7,7 @@ import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { booleanOf, type CommandInput } from "../syntax/input.ts";
-import type { BackupProgress } from "../../contract/backups.ts";
+import type { BackupProgress } from "../../contract/backups/report.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import type { BackupCall, OpenOptions } from "./command.ts";
 

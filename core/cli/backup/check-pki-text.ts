@@ -1,5 +1,5 @@
 /** The files of `backup check --pki`, as text. */
-import type { PkiReport } from "../../contract/backups.ts";
+import type { PkiReport } from "../../contract/backups/report.ts";
 import { table } from "./table.ts";
 
 /** @returns nothing if no file was examined */

@@ -1,7 +1,7 @@
 /** The report of `backup check` on a directory of backups, as text. */
 import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
 import { visibleWord } from "../../base/text/shell-quote.ts";
-import type { Requirement, SeriesReport, SeriesRow, Usability } from "../../contract/backup-series.ts";
+import type { Requirement, SeriesReport, SeriesRow, Usability } from "../../contract/backups/series.ts";
 import { TIME_SOURCES } from "../../recovery/backup/index.ts";
 import { listNames } from "../../recovery/etcd-files/index.ts";
 import { findingsText } from "../findings.ts";

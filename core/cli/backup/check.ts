@@ -14,7 +14,7 @@ import {
 import { parseTime } from "../../recovery/history/index.ts";
 import { plainJson } from "../../base/text/plain-json.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
-import { PLATFORMS } from "../../contract/platforms.ts";
+import { PLATFORMS } from "../../contract/diagnosis/platforms.ts";
 import { thisBuild, versionLine } from "../build-identity.ts";
 import { rememberedBackupsDirectory } from "../directories.ts";
 import { UsageError } from "../syntax/usage-error.ts";

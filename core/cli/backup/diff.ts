@@ -4,7 +4,7 @@ import { checkpoint } from "../../recovery/etcd-files/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
+import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups/report.ts";
 import { nameOf } from "../../recovery/findings/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { positiveInteger } from "./call.ts";

@@ -4,7 +4,7 @@ import { plainJson } from "../../base/text/plain-json.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { isUnknown } from "../../recovery/etcd-files/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";
-import type { KeyScriptReport } from "../../contract/backups.ts";
+import type { KeyScriptReport } from "../../contract/backups/report.ts";
 import type { BackupCall } from "./command.ts";
 import type { OpenedAt } from "./moment.ts";
 import { outputFile } from "./output-file.ts";

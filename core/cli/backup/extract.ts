@@ -8,7 +8,7 @@ import {
 } from "../../recovery/backup/index.ts";
 import { plainJson } from "../../base/text/plain-json.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
-import type { BackupObjectName, ExtractReport, ExtractSelection } from "../../contract/backups.ts";
+import type { BackupObjectName, ExtractReport, ExtractSelection } from "../../contract/backups/report.ts";
 import { isUnavailable, nameOf } from "../../recovery/findings/index.ts";
 import { writesOf } from "../../recovery/history/index.ts";
 import { UsageError } from "../syntax/usage-error.ts";

@@ -5,7 +5,7 @@ import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { visibleWord } from "../../base/text/shell-quote.ts";
-import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../contract/backup-history.ts";
+import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../contract/backups/history.ts";
 import { checkpoint, isUnknown } from "../../recovery/etcd-files/index.ts";
 import { argument, nameOf } from "../../recovery/findings/index.ts";
 import type { BackupCall } from "./command.ts";

@@ -2,8 +2,8 @@
 import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { RealEtcdRelease } from "../../contract/labs.ts";
-import type { Scenario } from "../../contract/rehearsal.ts";
+import type { RealEtcdRelease } from "../../contract/labs/state.ts";
+import type { Scenario } from "../../contract/rehearsal/state.ts";
 import { DrillSetupError } from "../../drills/index.ts";
 import { spawnNodeMember } from "../../lab/index.ts";
 import { inspectChoices } from "../../lab/real-etcd/choices.ts";

@@ -9,7 +9,7 @@ import {
   type ScenarioResult,
   type StepResult,
   unsupportedLayoutNotice,
-} from "../../contract/rehearsal.ts";
+} from "../../contract/rehearsal/state.ts";
 import type { Rehearsal } from "../../recovery/rehearsal/index.ts";
 
 const linesOf = (lines: readonly string[]): string => lines.map((line) => `${plainLine(line)}\n`).join("");

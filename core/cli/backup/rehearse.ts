@@ -13,7 +13,7 @@ import {
   RUNBOOK_HEADING,
   SCENARIO_TITLES,
   SCENARIOS,
-} from "../../contract/rehearsal.ts";
+} from "../../contract/rehearsal/state.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { thisBuild } from "../build-identity.ts";
 import { Keyboard } from "../keyboard.ts";

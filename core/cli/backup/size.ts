@@ -3,7 +3,7 @@ import { measureSize } from "../../recovery/backup/index.ts";
 import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
 import { plainJson } from "../../base/text/plain-json.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import type { NamedUsage, SizeReport } from "../../contract/backups.ts";
+import type { NamedUsage, SizeReport } from "../../contract/backups/report.ts";
 import type { BackupCommand } from "./command.ts";
 import { table } from "./table.ts";
 

@@ -2,7 +2,7 @@
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { visibleWord } from "../../base/text/shell-quote.ts";
-import type { HistoryChange } from "../../contract/backup-history.ts";
+import type { HistoryChange } from "../../contract/backups/history.ts";
 import {
   CHOICE_KINDS,
   STEP_PRECONDITION,
@@ -10,7 +10,7 @@ import {
   type UndoChoice,
   type UndoPlan,
   type UndoStep,
-} from "../../contract/backup-undo.ts";
+} from "../../contract/backups/undo.ts";
 import { someOf, subjectOf } from "../../recovery/backup/index.ts";
 import { timeText } from "../../recovery/history/index.ts";
 import type { BackupCall } from "./command.ts";

@@ -2,8 +2,8 @@
 import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
 import type { ETCDCTL_OPTIONS } from "../syntax/commands/check.ts";
 import { booleanOf, type CommandInput } from "../syntax/input.ts";
-import type { Finding } from "../../contract/backups.ts";
-import { type Platform, PLATFORMS } from "../../contract/platforms.ts";
+import type { Finding } from "../../contract/backups/report.ts";
+import { type Platform, PLATFORMS } from "../../contract/diagnosis/platforms.ts";
 import { endpointProblem, type LiveOptions, metricsUrlProblem, RULE_IDS } from "../../recovery/live/index.ts";
 import { parseDurationNs } from "../../programs/go/duration.ts";
 import { quote } from "../../userland/shell/quote.ts";

@@ -1,10 +1,10 @@
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { openRecording, readPackedSegment } from "../recording-file.ts";
-import type { RecordedChange, Segment } from "../recording.ts";
-import { Replay, withTail } from "../replay.ts";
+import { openRecording, readPackedSegment } from "../recording/file.ts";
+import type { RecordedChange, Segment } from "../recording/state.ts";
+import { Replay, withTail } from "../recording/replay.ts";
 import type { LabState } from "../state.ts";
-import { visibleText } from "../terminal-text.ts";
+import { visibleText } from "../terminals/text.ts";
 import { typedSession } from "../testing/typed-session.ts";
 import { makeReplay, type ReplayOptions } from "./replay-file.ts";
 import { RECORDING_START } from "./template.ts";

@@ -3,11 +3,11 @@
  * format, as Base64, so that none of its text is ever parsed as HTML or as a script.
  */
 import { CommandError } from "../backend.ts";
-import { writeFileParts } from "../recording-file.ts";
-import type { Progress, SegmentSource } from "../recording-range.ts";
-import type { Segment } from "../recording.ts";
-import { withTail } from "../replay.ts";
-import { PROMPT_START } from "../terminal-text.ts";
+import { writeFileParts } from "../recording/file.ts";
+import type { Progress, SegmentSource } from "../recording/range.ts";
+import type { Segment } from "../recording/state.ts";
+import { withTail } from "../recording/replay.ts";
+import { PROMPT_START } from "../terminals/text.ts";
 import { base64Of } from "./base64.ts";
 import { RECORDING_START } from "./template.ts";
 import { type HiddenRange, packWithoutSecrets, type Tails } from "./without-secrets.ts";

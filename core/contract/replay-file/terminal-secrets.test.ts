@@ -1,8 +1,8 @@
 /** Every secret in this file has HUSH in it, or is checked by its own text. */
 import { generateKeyPairSync } from "node:crypto";
 import { describe, expect, test } from "vitest";
-import { TERMINAL_TAIL_CHARS } from "../recording.ts";
-import { visibleText } from "../terminal-text.ts";
+import { TERMINAL_TAIL_CHARS } from "../recording/state.ts";
+import { visibleText } from "../terminals/text.ts";
 import { type Turn, typedSession } from "../testing/typed-session.ts";
 import { SecretFinder } from "./secret-finder.ts";
 import { TerminalSecrets } from "./terminal-secrets.ts";

@@ -2,8 +2,8 @@
  * Hides secrets in the output of terminals. It works on a terminal's whole output, because a secret can be split
  * between chunks, and can be printed before the command that identifies it. Pure.
  */
-import { TERMINAL_TAIL_CHARS } from "../recording.ts";
-import { COMMAND_START, commandOf, CONTROL_STRING, PROMPT_START, REDRAW, visibleText } from "../terminal-text.ts";
+import { TERMINAL_TAIL_CHARS } from "../recording/state.ts";
+import { COMMAND_START, commandOf, CONTROL_STRING, PROMPT_START, REDRAW, visibleText } from "../terminals/text.ts";
 import { isSubstitution, namedValues, type SecretFinder, type Span, unquoted, WORD } from "./secret-finder.ts";
 import { manifestValues, printsSecrets, readsSecrets, typedValues } from "./secret-values.ts";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { RecordedKey } from "../key-change-log.ts";
-import { readPackedSegment } from "../recording-file.ts";
-import { pack, readMember, unpack } from "../recording-pack.ts";
-import type { RecordedChange, Segment, Views } from "../recording.ts";
+import type { RecordedKey } from "../recording/key-change-log.ts";
+import { readPackedSegment } from "../recording/file.ts";
+import { pack, readMember, unpack } from "../recording/pack.ts";
+import type { RecordedChange, Segment, Views } from "../recording/state.ts";
 import type { LabState } from "../state.ts";
 import { typedSession } from "../testing/typed-session.ts";
 import { keysWithoutSecrets, packWithoutSecrets } from "./without-secrets.ts";

@@ -1,16 +1,16 @@
 /** Hides the secrets in a range of a recording, for a replay or a recording file. */
-import type { RecordedKey } from "../key-change-log.ts";
-import { pack, readMember, unpack } from "../recording-pack.ts";
+import type { RecordedKey } from "../recording/key-change-log.ts";
+import { pack, readMember, unpack } from "../recording/pack.ts";
 import {
   type PackedRange,
   packRange,
   type Progress,
   type SegmentSource,
   type WantedRange,
-} from "../recording-range.ts";
-import type { RecordedChange, Segment, Views } from "../recording.ts";
-import { withTail } from "../replay.ts";
-import type { SnapshotView } from "../snapshots.ts";
+} from "../recording/range.ts";
+import type { RecordedChange, Segment, Views } from "../recording/state.ts";
+import { withTail } from "../recording/replay.ts";
+import type { SnapshotView } from "../snapshots/state.ts";
 import { base64Of, textOf } from "./base64.ts";
 import { SecretFinder } from "./secret-finder.ts";
 import { TerminalSecrets } from "./terminal-secrets.ts";

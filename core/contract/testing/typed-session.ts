@@ -2,7 +2,7 @@
 import { History } from "../../userland/line-editor/history.ts";
 import { KeyDecoder } from "../../userland/line-editor/keys.ts";
 import { LineEditor } from "../../userland/line-editor/line-editor.ts";
-import { COMMAND_START, PROMPT_START } from "../terminal-text.ts";
+import { COMMAND_START, PROMPT_START } from "../terminals/text.ts";
 
 const PROMPT = "root@m1:~# ";
 

@@ -6,7 +6,7 @@ import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import type { Zone } from "../../contract/zones.ts";
+import type { Zone } from "../../contract/zones/state.ts";
 import type { ProcessRow, UnitStatus } from "../../userland/world.ts";
 import type { Availability } from "../records/availability.ts";
 import type { Danger } from "../records/dangers.ts";

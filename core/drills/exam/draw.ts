@@ -1,7 +1,7 @@
 /** Draws an exam's tasks, so that the same code gives the same tasks on every computer. */
 import { crc32 } from "node:zlib";
 import { seededRandom } from "../../base/platform/random.ts";
-import { EXAM_FINGERPRINTS, type ExamSettings } from "../../contract/exam.ts";
+import { EXAM_FINGERPRINTS, type ExamSettings } from "../../contract/drills/exam.ts";
 import { DrillLibrary } from "../format/library.ts";
 import { type Candidate, Exam, type ExamTask } from "./exam.ts";
 

@@ -1,5 +1,5 @@
 /** The result of a finished exam with a debrief for each task, as Markdown, HTML or JSON. */
-import type { DrillLesson, ReportFormat } from "../../contract/drills.ts";
+import type { DrillLesson, ReportFormat } from "../../contract/drills/state.ts";
 import type { DrillSource } from "../format/library.ts";
 import { debriefBlocks, type DebriefOptions, duration, lessonBlocks } from "../run/debrief.ts";
 import { type Block, documentToHtml, documentToMarkdown, section } from "../run/document.ts";

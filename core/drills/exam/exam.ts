@@ -2,8 +2,8 @@
  * An exam: several drills under one time limit, in any order, and scored at the end. A task can be left and resumed
  * until it is submitted. Pure: the caller passes in the times.
  */
-import { examCode } from "../../contract/exam-code.ts";
-import type { ExamSettings, ExamTaskView, ExamView } from "../../contract/exam.ts";
+import { examCode } from "../../contract/drills/exam-code.ts";
+import type { ExamSettings, ExamTaskView, ExamView } from "../../contract/drills/exam.ts";
 import type { Drill } from "../format/drill.ts";
 import type { ExamResult } from "../progress.ts";
 import type { Report } from "../run/report.ts";

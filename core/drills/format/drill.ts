@@ -3,9 +3,9 @@ import { plainLine } from "../../base/text/plain-line.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { HealthSpec } from "./health-spec.ts";
-import type { DrillTopic } from "../../contract/drills.ts";
-import type { LabKubernetes } from "../../contract/labs.ts";
-import type { HostZones } from "../../contract/zones.ts";
+import type { DrillTopic } from "../../contract/drills/state.ts";
+import type { LabKubernetes } from "../../contract/labs/state.ts";
+import type { HostZones } from "../../contract/zones/state.ts";
 
 /** The dangerous actions that are detected; `records/dangers.ts` has the rule for each. */
 export const DANGERS = [

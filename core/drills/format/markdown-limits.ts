@@ -1,5 +1,5 @@
 /** Tells an author about Markdown that the UI would show as plain text, because it is nested too deeply. */
-import { MARKDOWN_DEPTH_MAX } from "../../contract/drills.ts";
+import { MARKDOWN_DEPTH_MAX } from "../../contract/drills/state.ts";
 
 const MARKERS = new RegExp(`^(?:[ \\t]*(?:>|(?:[-*+]|\\d{1,9}[.)])[ \\t])){${MARKDOWN_DEPTH_MAX + 1}}`);
 /** `- - - -` is a horizontal rule. */

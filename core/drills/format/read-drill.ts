@@ -1,7 +1,7 @@
 /**
  * Parses the files of a drill into a Drill, and collects all format errors. Pure: the caller passes in the contents.
  */
-import { LAB_KUBERNETES, type LabKubernetes, UNNAMED_KUBERNETES } from "../../contract/labs.ts";
+import { LAB_KUBERNETES, type LabKubernetes, UNNAMED_KUBERNETES } from "../../contract/labs/state.ts";
 import { LineCounter, parseDocument } from "yaml";
 import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { readChaos } from "./chaos-spec.ts";
@@ -33,7 +33,7 @@ import {
   substitute,
   type VariableTable,
 } from "./variables.ts";
-import { DRILL_TOPICS } from "../../contract/drills.ts";
+import { DRILL_TOPICS } from "../../contract/drills/state.ts";
 
 /** The name of the drill's directory, and its file contents by file name. */
 export interface DrillFiles {

@@ -1,5 +1,5 @@
 /** Reads `zones` in the front matter of a drill or a lesson. */
-import { assignZones, type HostZones } from "../../contract/zones.ts";
+import { assignZones, type HostZones } from "../../contract/zones/state.ts";
 
 /** @returns undefined if the field is absent, or after reporting why it is invalid */
 export function readZones(value: unknown, hostCount: number, say: (message: string) => void): HostZones | undefined {

@@ -1,6 +1,6 @@
 /** The downtime of a service, from the results of the requests that were sent to it. Pure: times are passed in. */
 import { largest } from "../../base/platform/long-lists.ts";
-import type { DrillService } from "../../contract/drills.ts";
+import type { DrillService } from "../../contract/drills/state.ts";
 
 export const SERVICE_NAMES: Readonly<Record<DrillService, string>> = { etcd: "etcd", kubernetes: "the Kubernetes API" };
 

@@ -1,6 +1,6 @@
 /** Creates the lab that a drill needs, without starting its hosts. */
 import { createLab, type Lab, type LabOptions } from "../../lab/index.ts";
-import { PLAIN_SHAPE, defaultEtcd } from "../../contract/labs.ts";
+import { PLAIN_SHAPE, defaultEtcd } from "../../contract/labs/state.ts";
 import type { DrillRunOptions } from "./run-options.ts";
 
 export function createDrillLab(

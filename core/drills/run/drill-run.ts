@@ -4,8 +4,8 @@
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { Lab } from "../../lab/index.ts";
-import type { SetupStep } from "../../contract/drills.ts";
-import { nextDrill } from "../../contract/next-drill.ts";
+import type { SetupStep } from "../../contract/drills/state.ts";
+import { nextDrill } from "../../contract/drills/next-drill.ts";
 import { runScript } from "../../userland/script-runner.ts";
 import type { ShellTerminal } from "../../userland/terminal.ts";
 import { ChaosDay } from "../chaos/day.ts";

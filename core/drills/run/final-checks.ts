@@ -1,6 +1,6 @@
 /** Connects a drill's final checks to its lab. */
 import type { ActiveFault } from "../../contract/state.ts";
-import type { Zone } from "../../contract/zones.ts";
+import type { Zone } from "../../contract/zones/state.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { FinalCheck, FinalCheckOptions } from "./final-check.ts";
 import { HostLossCheck } from "./host-loss-check.ts";

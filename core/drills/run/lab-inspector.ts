@@ -8,7 +8,7 @@ import type { CallOptions, Client } from "../../etcd/client/index.ts";
 import type { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
 import { readHostCa } from "../../hosts/member/lab-pki.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
-import type { Zone } from "../../contract/zones.ts";
+import type { Zone } from "../../contract/zones/state.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";

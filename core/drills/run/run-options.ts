@@ -1,7 +1,7 @@
 /** The options of one attempt at a drill. */
 import type { Program } from "../../programs/program.ts";
 import type { Lab, LabOptions, SpawnMember } from "../../lab/index.ts";
-import type { SetupStep } from "../../contract/drills.ts";
+import type { SetupStep } from "../../contract/drills/state.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { DrillSource } from "../format/library.ts";
 import type { LabInspector } from "./lab-inspector.ts";

@@ -1,5 +1,5 @@
 /** What the final checks of zones have in common. */
-import type { Zone } from "../../contract/zones.ts";
+import type { Zone } from "../../contract/zones/state.ts";
 import { Args } from "../checks/args.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
 import { kind as healthy } from "../checks/kinds/healthy.ts";

@@ -1,6 +1,6 @@
 /** Performs a drill's `zone-loss` check: powers off each zone in turn, and writes to the voters in the other zones. */
 import { plural } from "../../base/text/numbers.ts";
-import type { Zone } from "../../contract/zones.ts";
+import type { Zone } from "../../contract/zones/state.ts";
 import { bad, good, list, type Verdict } from "../checks/verdict.ts";
 import { disabledRemark } from "./final-check.ts";
 import { ZoneCheck } from "./zone-check.ts";

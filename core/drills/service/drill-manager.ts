@@ -4,7 +4,7 @@
  * changes.
  */
 import { CommandError } from "../../contract/backend.ts";
-import type { DrillCommands, DrillFile } from "../../contract/drills.ts";
+import type { DrillCommands, DrillFile } from "../../contract/drills/state.ts";
 import type { LabManagerAccess, Lab } from "../../lab/index.ts";
 import type { DrillLibrary } from "../format/library.ts";
 import { type Progress, ProgressError, readProgress, type RecordFile } from "../progress.ts";
@@ -15,7 +15,7 @@ import { ExamSession } from "./exam-session.ts";
 import { Standby, STANDBY_MS } from "./standby.ts";
 import { createExam, examSeedOf, ownDrillNames } from "../exam/draw.ts";
 import { examReport } from "../exam/exam-report.ts";
-import { byDifficulty } from "../../contract/next-drill.ts";
+import { byDifficulty } from "../../contract/drills/next-drill.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 
 export interface DrillManagerOptions {

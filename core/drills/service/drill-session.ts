@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { DrillPhase, DrillView, SetupStep } from "../../contract/drills.ts";
+import type { DrillPhase, DrillView, SetupStep } from "../../contract/drills/state.ts";
 import type { Drill } from "../format/drill.ts";
 import type { DrillSource } from "../format/library.ts";
 import { type RecordFile, saveAttempt } from "../progress.ts";

@@ -4,8 +4,8 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { ExamDebrief } from "../../contract/drills.ts";
-import { EXAM_LABS_MAX, type ExamView } from "../../contract/exam.ts";
+import type { ExamDebrief } from "../../contract/drills/state.ts";
+import { EXAM_LABS_MAX, type ExamView } from "../../contract/drills/exam.ts";
 import { taskDebrief } from "../exam/exam-report.ts";
 import type { Exam, ExamTask } from "../exam/exam.ts";
 import type { DrillSource } from "../format/library.ts";

@@ -1,5 +1,5 @@
 /** Converts drills, runs and reports into the views that are sent to the UI. Pure. */
-import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../contract/drills.ts";
+import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../contract/drills/state.ts";
 import { type Drill, hasKubernetesApi } from "../format/drill.ts";
 import { best, type Progress } from "../progress.ts";
 import type { VisibleCheck } from "../run/concealing.ts";

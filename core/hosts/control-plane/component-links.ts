@@ -6,7 +6,7 @@ import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import { CutLinks } from "../../base/platform/cut-links.ts";
 import type { ApiserverOrder } from "../../base/probe/apiserver-channel.ts";
 import { type ComponentChannels, componentChannels } from "../../base/probe/component-channel.ts";
-import { COMPONENT_NAMES, type ComponentName } from "../../contract/components.ts";
+import { COMPONENT_NAMES, type ComponentName } from "../../contract/control-plane/components.ts";
 import type { HostApiservers } from "../apiserver/host-apiservers.ts";
 import type { SimulatedHostOptions } from "../host-setup.ts";
 import { SocketOwners } from "./socket-owners.ts";

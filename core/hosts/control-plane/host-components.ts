@@ -2,7 +2,7 @@
  * The components that run on a host besides etcd, as units or static pods. Reports their status, and stops and starts
  * them the way an operator would.
  */
-import { LEADS, type ComponentName } from "../../contract/components.ts";
+import { LEADS, type ComponentName } from "../../contract/control-plane/components.ts";
 import type { ServiceView } from "../../contract/state.ts";
 import { LISTENING_MESSAGE } from "../apiserver/apiserver-service.ts";
 import { UNIT_DIRECTORY } from "../host-files.ts";

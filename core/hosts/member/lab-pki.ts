@@ -8,7 +8,7 @@ import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import type { Flavour } from "../../contract/labs.ts";
+import type { Flavour } from "../../contract/labs/state.ts";
 import { existsSync, mkdirSync, readFileSync, replaceFile, writeFileSync } from "../../base/platform/confinement/fs.ts";
 import { unconfined } from "../../base/platform/confinement/roots.ts";
 

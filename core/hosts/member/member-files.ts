@@ -1,6 +1,6 @@
 /** Generates a new host's files for its member: etcd's configuration, its unit, and the login shell's exports. */
 import { type HostAddress } from "../addresses.ts";
-import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../contract/labs.ts";
+import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../contract/labs/state.ts";
 import { PKI } from "./lab-pki.ts";
 import { type EtcdMinor, isSince37 } from "../../base/platform/etcd-versions.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { minorOf } from "../../base/platform/etcd-versions.ts";
-import type { RealEtcdRelease } from "../../contract/labs.ts";
-import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
+import type { RealEtcdRelease } from "../../contract/labs/state.ts";
+import type { LinkFaultKind } from "../../contract/faults/link/index.ts";
 
 export const REAL_PROGRAMS = ["etcd", "etcdctl", "etcdutl"] as const;
 export type RealProgram = (typeof REAL_PROGRAMS)[number];

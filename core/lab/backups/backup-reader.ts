@@ -5,7 +5,7 @@
  */
 import { BackupError } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { BackupProgress } from "../../contract/backups.ts";
+import type { BackupProgress } from "../../contract/backups/report.ts";
 import { ReaderBackups } from "./reader-backups.ts";
 import { type FromReader, REPLY_BYTES_MAX, type ToReader } from "./reader-protocol.ts";
 import { tooLarge } from "./too-large.ts";

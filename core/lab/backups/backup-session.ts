@@ -1,8 +1,8 @@
 /** One open backup as the lab process sees it: its state, its running commands and its temporary directory. */
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { OpenBackup } from "../../contract/backup-commands.ts";
-import type { BackupProgress } from "../../contract/backups.ts";
+import type { OpenBackup } from "../../contract/backups/commands.ts";
+import type { BackupProgress } from "../../contract/backups/report.ts";
 import type { TemporaryDirectory } from "../library/catalog.ts";
 
 interface Work {

@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { Backup, type BackupOptions } from "../../recovery/backup/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { BackupCommands } from "../../contract/backup-commands.ts";
+import type { BackupCommands } from "../../contract/backups/commands.ts";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { extendHistory } from "../../recovery/history/index.ts";
 import { Contents } from "./contents.ts";

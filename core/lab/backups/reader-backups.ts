@@ -12,7 +12,7 @@ import { diffChange, undoChanges } from "../../recovery/history/index.ts";
 import { readRehearsalSource } from "../../recovery/cluster-profile/index.ts";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { DiffReport } from "../../contract/backups.ts";
+import type { DiffReport } from "../../contract/backups/report.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { jobHandlers } from "./diagnosis/reader-diagnosis.ts";
 import { OpenedBackup } from "./opened-backup.ts";

@@ -1,10 +1,10 @@
 /** The messages between the lab process and the process that reads its backups. */
 import type { RehearsalSource, SourceOptions } from "../../recovery/cluster-profile/index.ts";
-import type { BackupCommands } from "../../contract/backup-commands.ts";
-import type { BackupProgress } from "../../contract/backups.ts";
-import type { DiagnosisCommands, SalvageSummary } from "../../contract/diagnosis-commands.ts";
-import type { DiagnosisReport } from "../../contract/diagnosis.ts";
-import type { Platform } from "../../contract/platforms.ts";
+import type { BackupCommands } from "../../contract/backups/commands.ts";
+import type { BackupProgress } from "../../contract/backups/report.ts";
+import type { DiagnosisCommands, SalvageSummary } from "../../contract/diagnosis/commands.ts";
+import type { DiagnosisReport } from "../../contract/diagnosis/report.ts";
+import type { Platform } from "../../contract/diagnosis/platforms.ts";
 
 /** The user sees only its name. */
 export interface NamedPath {

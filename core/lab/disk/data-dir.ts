@@ -10,8 +10,15 @@ import { DiskError } from "../../base/platform/disk.ts";
 import { SnapshotFile } from "../../base/proto/gen/snappb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { decodeSnapFile } from "../../etcd/snap/snap-file.ts";
-import type { Damage } from "../../contract/damage.ts";
-import type { DatabaseView, DataFile, DataFileKind, PageView, PairRow, SnapFileView } from "../../contract/data-dir.ts";
+import type { Damage } from "../../contract/snapshots/damage.ts";
+import type {
+  DatabaseView,
+  DataFile,
+  DataFileKind,
+  PageView,
+  PairRow,
+  SnapFileView,
+} from "../../contract/members/data-dir.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { Commands } from "../../contract/protocol.ts";
 import { damageOf } from "../library/damage.ts";

@@ -5,7 +5,7 @@ import { type Bucket, decodeBucketHeader } from "../../etcd/bbolt/bucket.ts";
 import type { Database } from "../../etcd/bbolt/database.ts";
 import { DEEPEST_TREE, type Page } from "../../etcd/bbolt/page.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
-import type { BucketView, PageKind, PageRow } from "../../contract/data-dir.ts";
+import type { BucketView, PageKind, PageRow } from "../../contract/members/data-dir.ts";
 
 const kinds: readonly PageKind[] = ["free", "meta", "freelist", "branch", "leaf", "overflow"];
 const PAGES_PER_TURN = 256;

@@ -4,7 +4,7 @@ import { decodeFreelist } from "../../etcd/bbolt/freelist.ts";
 import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
 import { BUCKET_FLAG, type Page, pageTypeName, readPageHeader } from "../../etcd/bbolt/page.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
-import type { DatabaseMeta, PairRow, PageRow, PageView } from "../../contract/data-dir.ts";
+import type { DatabaseMeta, PairRow, PageRow, PageView } from "../../contract/members/data-dir.ts";
 import { bucketKeyText, pairText } from "./pair-text.ts";
 import { printable } from "./printable.ts";
 

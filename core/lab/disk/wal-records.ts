@@ -11,8 +11,8 @@ import { WireError } from "../../base/proto/wire.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { RecordDecoder } from "../../etcd/wal/record-decoder.ts";
 import { recordTypes } from "../../etcd/wal/record.ts";
-import type { Damage } from "../../contract/damage.ts";
-import type { WalRow } from "../../contract/data-dir.ts";
+import type { Damage } from "../../contract/snapshots/damage.ts";
+import type { WalRow } from "../../contract/members/data-dir.ts";
 import { damageOf } from "../library/damage.ts";
 import { summarizeEntry } from "./entry-summary.ts";
 

@@ -3,13 +3,13 @@
  * here too, but are applied to the process.
  */
 import { type LinkFault, type MemberFaults, noDiskFault, noLinkFault } from "../../base/probe/faults.ts";
-import { type DiskFaultKind, diskFaults, hostFaults, isHostFault } from "../../contract/host-faults/index.ts";
-import { COMPONENT_LABELS, type ComponentName } from "../../contract/components.ts";
-import type { ComponentFaultKind } from "../../contract/control-plane.ts";
+import { type DiskFaultKind, diskFaults, hostFaults, isHostFault } from "../../contract/faults/host/index.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../contract/control-plane/components.ts";
+import type { ComponentFaultKind } from "../../contract/control-plane/state.ts";
 import { CommandError } from "../../contract/backend.ts";
-import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/link-faults/index.ts";
+import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/faults/link/index.ts";
 import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/state.ts";
-import { type Zone, zoneFaultId } from "../../contract/zones.ts";
+import { type Zone, zoneFaultId } from "../../contract/zones/state.ts";
 import { isZoneLinkFault, ZoneLayout } from "./zone-layout.ts";
 
 /** ID of the slow-motion fault, which affects all members. */

@@ -1,6 +1,6 @@
 /** Finds and pauses the process of a control-plane component. */
 import { CommandError } from "../../contract/backend.ts";
-import { COMPONENT_LABELS, type ComponentName } from "../../contract/components.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../contract/control-plane/components.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import type { ProcessRow } from "../../userland/world.ts";
 

@@ -7,8 +7,8 @@ import {
 } from "../../base/probe/component-channel.ts";
 import type { HeldEventFact, StepFact } from "../../base/probe/step-facts.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { ControllerStepView, DeliveredEvent, HeldWatchEvent } from "../../contract/control-plane.ts";
-import { hasChange } from "../../contract/step-changes.ts";
+import type { ControllerStepView, DeliveredEvent, HeldWatchEvent } from "../../contract/control-plane/state.ts";
+import { hasChange } from "../../contract/control-plane/step-changes.ts";
 import type { DeliveryGoal, DeliveryWatcher } from "../../userland/fault-control.ts";
 
 const DELIVERED_MAX = 30;

@@ -9,13 +9,13 @@ import { unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { renameSync } from "../../base/platform/node/rename.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
-import { type FileFaultKind, hostFaults } from "../../contract/host-faults/index.ts";
+import { type FileFaultKind, hostFaults } from "../../contract/faults/host/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
 import * as catalog from "./damage/catalog.ts";
 import type { FileChange, DamagePlanner, DamagePlan } from "./damage/damage.ts";
-import type { ComponentName } from "../../contract/components.ts";
+import type { ComponentName } from "../../contract/control-plane/components.ts";
 import { misconfigure } from "./misconfigure.ts";
 import {
   hostPathOf,

@@ -7,17 +7,17 @@ import type { ChangeFeed } from "../observation/change-feed.ts";
 import type { Concealment } from "../observation/concealment.ts";
 import type { TimelineNote } from "../observation/observation.ts";
 import { CommandError } from "../../contract/backend.ts";
-import { isLessonPace } from "../../contract/fault-severity.ts";
+import { isLessonPace } from "../../contract/faults/severity.ts";
 import {
   type DiskFaultKind,
   diskFaults,
   type FileFaultKind,
   hostFaults,
   isHostFault,
-} from "../../contract/host-faults/index.ts";
-import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
+} from "../../contract/faults/host/index.ts";
+import type { LinkFaultKind } from "../../contract/faults/link/index.ts";
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
-import type { Zone } from "../../contract/zones.ts";
+import type { Zone } from "../../contract/zones/state.ts";
 import {
   ActiveFaults,
   componentFaultId,
@@ -32,8 +32,8 @@ import { logKernelMessage } from "../../userland/kernel/log.ts";
 import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/simulated-host.ts";
 import { exitText } from "../../hosts/units/service-exit.ts";
 import type { StepMode } from "./step-mode.ts";
-import { COMPONENT_NAMES, type ComponentName } from "../../contract/components.ts";
-import type { ComponentFaultKind } from "../../contract/control-plane.ts";
+import { COMPONENT_NAMES, type ComponentName } from "../../contract/control-plane/components.ts";
+import type { ComponentFaultKind } from "../../contract/control-plane/state.ts";
 import type { ControlPlane } from "../observation/control-plane/control-plane.ts";
 import { isPaused, pauseComponent, runningComponent } from "./component-faults.ts";
 import type { ControllerSteps } from "./controller-steps.ts";

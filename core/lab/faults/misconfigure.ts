@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { CommandError } from "../../contract/backend.ts";
-import { COMPONENT_LABELS, type ComponentName } from "../../contract/components.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../contract/control-plane/components.ts";
 import { existing, type DamagePlan } from "./damage/damage.ts";
 
 const manifestPath = (pod: string): string => `/etc/kubernetes/manifests/${pod}.yaml`;

@@ -4,7 +4,7 @@
  * as its cause.
  */
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
-import { type Zone, type ZoneFaultKind, zoneFaultId } from "../../contract/zones.ts";
+import { type Zone, type ZoneFaultKind, zoneFaultId } from "../../contract/zones/state.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import type { ZoneFaultControl } from "../../userland/fault-control.ts";
 import { type ActiveFaults, powerFaultId } from "./active-faults.ts";

@@ -1,8 +1,8 @@
 /** A lab's zones, and what the fault of a zone means for its hosts and links. Pure. */
 import { CommandError } from "../../contract/backend.ts";
-import { linkFaults } from "../../contract/link-faults/index.ts";
+import { linkFaults } from "../../contract/faults/link/index.ts";
 import type { ActiveFault } from "../../contract/state.ts";
-import { causedFaultId, type Zone, type ZoneFaultKind, zoneFaultId } from "../../contract/zones.ts";
+import { causedFaultId, type Zone, type ZoneFaultKind, zoneFaultId } from "../../contract/zones/state.ts";
 
 /** The fault that a zone's fault puts on each link between its two sides. */
 export const LINK_EFFECTS = { "zone-isolated": "cut", "zone-latency": "delay" } as const;

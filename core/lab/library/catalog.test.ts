@@ -30,7 +30,7 @@ import {
   normalizeShape,
   shapeProblem,
   WORKERS_SHAPE,
-} from "../../contract/labs.ts";
+} from "../../contract/labs/state.ts";
 import { lockLab, readLabFile, writeLabFile } from "./lab-file.ts";
 import { LabCatalog } from "./catalog.ts";
 import { readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";

@@ -17,7 +17,7 @@ import {
   type RealEtcdChoice,
   type RealEtcdRelease,
   shapeProblem,
-} from "../../contract/labs.ts";
+} from "../../contract/labs/state.ts";
 import {
   hasLab,
   isOpen,

@@ -4,7 +4,7 @@ import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { DiskError } from "../../base/platform/disk.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import type { Damage } from "../../contract/damage.ts";
+import type { Damage } from "../../contract/snapshots/damage.ts";
 
 /** @param file path on the host @throws `error` itself if it is not a file error */
 export function damageOf(error: unknown, file: string, real: string): Damage {

@@ -1,6 +1,6 @@
 /** Tracks the saved labs that are being unpacked, for progress reports and cancellation. */
 import { CommandError } from "../../contract/backend.ts";
-import type { ImportProgress } from "../../contract/labs.ts";
+import type { ImportProgress } from "../../contract/labs/state.ts";
 import type { LabCatalog } from "./catalog.ts";
 
 type Imported = Awaited<ReturnType<LabCatalog["import"]>>;

@@ -27,7 +27,7 @@ import {
   normalizeShape,
   shapeProblem,
   UNNAMED_KUBERNETES,
-} from "../../contract/labs.ts";
+} from "../../contract/labs/state.ts";
 import { isEtcdMinor } from "../../base/platform/etcd-versions.ts";
 
 export interface LabFile {

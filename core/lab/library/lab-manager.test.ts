@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { WindowSession } from "../ui-server/window-session.ts";
 import type { BackendFrame } from "../../contract/protocol.ts";
-import { LAB_TEMPLATES, type LabShape, type LabSummary } from "../../contract/labs.ts";
+import { LAB_TEMPLATES, type LabShape, type LabSummary } from "../../contract/labs/state.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { type FakeMember, fakeMembers } from "../testing/fake-members.ts";
 import { DIST } from "../testing/test-library.ts";

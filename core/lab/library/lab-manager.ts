@@ -3,9 +3,9 @@
  * leaves a lab, the user chooses whether it keeps running. No lab outlives the process.
  */
 import { CommandError, type MultiLabBackend, type WindowBackend } from "../../contract/backend.ts";
-import { isBackupCommand } from "../../contract/backup-commands.ts";
-import { isTemporaryLab, type LabsCommands, type LabSummary, LESSON_LAB } from "../../contract/labs.ts";
-import { isSelfTestCommand, type SelfTestCommands } from "../../contract/self-test.ts";
+import { isBackupCommand } from "../../contract/backups/commands.ts";
+import { isTemporaryLab, type LabsCommands, type LabSummary, LESSON_LAB } from "../../contract/labs/state.ts";
+import { isSelfTestCommand, type SelfTestCommands } from "../../contract/self-test/report.ts";
 import { BackupService } from "../backups/backup-service.ts";
 import type { LabLibrary } from "../backups/create-lab.ts";
 import type { Lab } from "../lab.ts";

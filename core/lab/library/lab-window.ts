@@ -1,9 +1,9 @@
 /** The backend of one window: forwards to the lab that it currently shows, and can switch to another. */
 import { type ChangesFrame, type WindowBackend } from "../../contract/backend.ts";
-import { type BackupCommands, isBackupCommand } from "../../contract/backup-commands.ts";
-import type { LabsCommands } from "../../contract/labs.ts";
+import { type BackupCommands, isBackupCommand } from "../../contract/backups/commands.ts";
+import type { LabsCommands } from "../../contract/labs/state.ts";
 import type { CommandName } from "../../contract/protocol.ts";
-import { isSelfTestCommand, type SelfTestCommands } from "../../contract/self-test.ts";
+import { isSelfTestCommand, type SelfTestCommands } from "../../contract/self-test/report.ts";
 import type { LabState } from "../../contract/state.ts";
 import { isTrainingCommand, type TrainingCommands } from "../../contract/training.ts";
 import type { Lab } from "../lab.ts";

@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, expect, it } from "vitest";
 import { FIXTURES } from "../../recovery/backup/testing/backups.ts";
-import { PLAIN_SHAPE } from "../../contract/labs.ts";
-import { pack } from "../../contract/recording-pack.ts";
+import { PLAIN_SHAPE } from "../../contract/labs/state.ts";
+import { pack } from "../../contract/recording/pack.ts";
 import { TestLibrary } from "../testing/test-library.ts";
 import { kindOfFile } from "./opened-file.ts";
 

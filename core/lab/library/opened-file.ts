@@ -1,8 +1,8 @@
 /** Detects the type of a file that the user opens with the app, such as by a double click. */
 import { open, stat } from "node:fs/promises";
 import { constants, gunzipSync } from "node:zlib";
-import { CLASS_EXTENSION } from "../../contract/classroom.ts";
-import { beginsAsRecording } from "../../contract/recording-pack.ts";
+import { CLASS_EXTENSION } from "../../contract/classroom/state.ts";
+import { beginsAsRecording } from "../../contract/recording/pack.ts";
 
 const HEAD_BYTES = 1024;
 const GZIP = 0x1f8b;

@@ -18,7 +18,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { runScript } from "../../userland/script-runner.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
-import { type LabShape, PLAIN_SHAPE } from "../../contract/labs.ts";
+import { type LabShape, PLAIN_SHAPE } from "../../contract/labs/state.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 import { killedAt } from "../testing/killed-at.ts";

@@ -4,7 +4,7 @@
  */
 import { readFileSync, statSync } from "node:fs";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
-import type { MemberConfiguration, Setting } from "../../contract/member-page.ts";
+import type { MemberConfiguration, Setting } from "../../contract/members/page.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 import { isPlainObject } from "../../base/proto/plain-object.ts";

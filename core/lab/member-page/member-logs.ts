@@ -3,7 +3,7 @@
  * lines are counted.
  */
 import type { JournalLine } from "../../userland/world.ts";
-import { LOG_LINES_MAX, type LogLineView } from "../../contract/member-page.ts";
+import { LOG_LINES_MAX, type LogLineView } from "../../contract/members/page.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { logLine } from "../../hosts/log-lines.ts";
 

@@ -1,6 +1,6 @@
 /** A member's metrics of the last minutes, with one sample per reported record. */
 import type { MetersRecord } from "../../base/probe/records.ts";
-import { type MeterSample, SAMPLES_MAX } from "../../contract/member-page.ts";
+import { type MeterSample, SAMPLES_MAX } from "../../contract/members/page.ts";
 
 type Totals = readonly [count: number, sumMs: number];
 

@@ -4,7 +4,7 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ChangesFrame } from "../../contract/backend.ts";
-import type { ControlPlaneView } from "../../contract/control-plane.ts";
+import type { ControlPlaneView } from "../../contract/control-plane/state.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { reduce } from "../../contract/reduce.ts";
 import {

@@ -3,7 +3,7 @@
  * evicted pods.
  */
 import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
-import { isComponent, LEADS, COMPONENT_LABELS, type ComponentView } from "../../contract/components.ts";
+import { isComponent, LEADS, COMPONENT_LABELS, type ComponentView } from "../../contract/control-plane/components.ts";
 import type { ServiceView, TimelineEvent } from "../../contract/state.ts";
 import type { TimelineNote } from "./observation.ts";
 

@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { MetersRecord } from "../../base/probe/records.ts";
-import { type RecordedReplies, SAMPLES_RECORDED, TRACES_RECORDED } from "../../contract/recording.ts";
+import { type RecordedReplies, SAMPLES_RECORDED, TRACES_RECORDED } from "../../contract/recording/state.ts";
 import type { LabState, TimelineEvent } from "../../contract/state.ts";
 import { MeterHistory } from "../member-page/meter-history.ts";
 import { deflateQuickly } from "../recording/deflate.ts";

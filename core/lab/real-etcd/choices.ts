@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, realpathSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { RealEtcdChoice, RealEtcdRelease } from "../../contract/labs.ts";
+import type { RealEtcdChoice, RealEtcdRelease } from "../../contract/labs/state.ts";
 import { anyText, host, integer, list, record, text } from "../../contract/validators.ts";
 import { programIn, REAL_PROGRAMS } from "../../hosts/real-etcd/releases.ts";
 import { readJsonFile } from "../json-file.ts";

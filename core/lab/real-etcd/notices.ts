@@ -1,7 +1,7 @@
 /** What a user must know, on opening a lab, about the etcd that it runs. */
 import { existsSync } from "node:fs";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
-import type { RealEtcdRelease } from "../../contract/labs.ts";
+import type { RealEtcdRelease } from "../../contract/labs/state.ts";
 import { programIn, RELEASES_DIRECTORY } from "../../hosts/real-etcd/releases.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 

@@ -3,7 +3,7 @@
  * at a low rate, and only while a window is connected.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import { WATCHING_EVERY_MS } from "../../contract/recording.ts";
+import { WATCHING_EVERY_MS } from "../../contract/recording/state.ts";
 
 /** Snapshot files are searched for on every third poll. */
 const SNAPSHOTS_EVERY = 3;

@@ -11,7 +11,7 @@ import {
   WatchResponse as WatchResponses,
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { type Event, Event as Events, KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { KeyChangeLog } from "../../contract/key-change-log.ts";
+import { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
 import { KeyFollower } from "./key-follower.ts";
 
 /** The part of a store that a follower uses. It can be restored, and its connection can fail. */

@@ -4,9 +4,9 @@
  */
 import { crc32 } from "node:zlib";
 import { CommandError } from "../../contract/backend.ts";
-import type { KeyChangeLog } from "../../contract/key-change-log.ts";
+import type { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
 import type { Commands } from "../../contract/protocol.ts";
-import { wrapMember } from "../../contract/recording-pack.ts";
+import { wrapMember } from "../../contract/recording/pack.ts";
 import type { KnownSize } from "../keys/key-list.ts";
 import type { Keys } from "../keys/keys.ts";
 import { deflateQuickly } from "./deflate.ts";

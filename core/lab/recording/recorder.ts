@@ -7,7 +7,7 @@ import { crc32 } from "node:zlib";
 import type { Clock } from "../../base/platform/clock.ts";
 import { type ChangesFrame, CommandError } from "../../contract/backend.ts";
 import type { Change } from "../../contract/protocol.ts";
-import { wrapMember } from "../../contract/recording-pack.ts";
+import { wrapMember } from "../../contract/recording/pack.ts";
 import {
   type RecordedReplies,
   NO_VIEWS,
@@ -17,10 +17,10 @@ import {
   type RecordingSpan,
   type Views,
   WATCHING_EVERY_MS,
-} from "../../contract/recording.ts";
-import { withTail, withViews } from "../../contract/replay.ts";
+} from "../../contract/recording/state.ts";
+import { withTail, withViews } from "../../contract/recording/replay.ts";
 import type { LabState } from "../../contract/state.ts";
-import { TypedCommands } from "../../contract/terminal-text.ts";
+import { TypedCommands } from "../../contract/terminals/text.ts";
 
 /** A segment is closed after this time, ... */
 const SEGMENT_MS_MAX = 15_000;

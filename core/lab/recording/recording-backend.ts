@@ -6,9 +6,9 @@ import { basename } from "node:path";
 import { readInputFile } from "../../base/platform/node/input-file.ts";
 import { type ChangesFrame, CommandError, type LabBackend } from "../../contract/backend.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
-import { KeyChangeLog } from "../../contract/key-change-log.ts";
+import { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
 import type { CommandName, Commands } from "../../contract/protocol.ts";
-import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording-file.ts";
+import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording/file.ts";
 import type { LabState } from "../../contract/state.ts";
 import { PastKeys } from "./past-keys.ts";
 

@@ -10,8 +10,8 @@ import type {
   StreamFact,
   SentEventFact,
 } from "../../base/probe/apiserver-channel.ts";
-import { isUserRequest, retainedRequests } from "../../contract/kube-commands.ts";
-import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
+import { isUserRequest, retainedRequests } from "../../contract/kubernetes/request-groups.ts";
+import type { ApiserverView, KubeRequest } from "../../contract/kubernetes/state.ts";
 
 const HEARD_MAX = 6000;
 const REPORTED_MAX = 6000;

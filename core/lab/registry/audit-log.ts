@@ -1,7 +1,7 @@
 /** Reads the end of the audit logs that the API servers wrote. A user can put anything into those files. */
 import { constants } from "node:fs";
 import { open } from "node:fs/promises";
-import type { AuditFile, AuditRow, KubernetesCommands } from "../../contract/kubernetes.ts";
+import type { AuditFile, AuditRow, KubernetesCommands } from "../../contract/kubernetes/state.ts";
 import { listAt, numberAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { HostFiles } from "../../userland/world.ts";
 

@@ -7,7 +7,7 @@ import { readFileSync, statSync } from "node:fs";
 import { namesAt } from "../../base/platform/node/path-conflicts.ts";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import type { CertificateUse, HostCertificate } from "../../contract/kubernetes.ts";
+import type { CertificateUse, HostCertificate } from "../../contract/kubernetes/state.ts";
 
 const K = "/etc/kubernetes";
 const ETCD = "/etc/etcd/pki";

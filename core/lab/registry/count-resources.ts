@@ -3,7 +3,7 @@
  * many keys remain, so after each page the rest of its last namespace is skipped, and counted by subtraction.
  */
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
-import type { KubernetesCommands, RegistryLocation, ResourceCount } from "../../contract/kubernetes.ts";
+import type { KubernetesCommands, RegistryLocation, ResourceCount } from "../../contract/kubernetes/state.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import type { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { justAfter, KEY_ROWS_MAX, rangeAt } from "../keys/range-pages.ts";

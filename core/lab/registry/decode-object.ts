@@ -13,7 +13,7 @@ import {
   type PodPlacement,
   type StoredForm,
   VALUE_BYTES_MAX,
-} from "../../contract/kubernetes.ts";
+} from "../../contract/kubernetes/state.ts";
 import { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { definitionOf, DEFINITIONS } from "./definition.ts";
 import { objectText } from "./object-text.ts";

@@ -1,5 +1,5 @@
 /** Summarizes a CustomResourceDefinition: its kind, versions and schema. Pure. */
-import type { DefinitionSummary } from "../../contract/object-relations.ts";
+import type { DefinitionSummary } from "../../contract/kubernetes/object-relations.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 import { at, isPlainObject, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";

@@ -1,5 +1,5 @@
 /** The relations that make one deletion cause another. Pure. */
-import type { DeletionStep } from "../../contract/kubernetes.ts";
+import type { DeletionStep } from "../../contract/kubernetes/state.ts";
 
 export const owns = (owner: DeletionStep, dependent: DeletionStep): boolean => dependent.owners.includes(owner.uid);
 

@@ -2,9 +2,9 @@
  * Arranges the deletion in which a command took part as a tree: each object below its owner, namespace or
  * CustomResourceDefinition, with the traced writes, and with what it still waits for. Pure.
  */
-import { agentName } from "../../contract/kube-commands.ts";
-import { type KubeRequest, requestName } from "../../contract/kubernetes.ts";
-import type { DeletionRow, DeletionTree, TracedStep } from "../../contract/object-relations.ts";
+import { agentName } from "../../contract/kubernetes/request-groups.ts";
+import { type KubeRequest, requestName } from "../../contract/kubernetes/state.ts";
+import type { DeletionRow, DeletionTree, TracedStep } from "../../contract/kubernetes/object-relations.ts";
 import { contains, owns } from "./deletion-steps.ts";
 import { linkTo, type ObjectFacts, type ObjectGraph } from "./object-graph.ts";
 import { waitsOf } from "./waits.ts";

@@ -2,8 +2,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { nodeClock as clock } from "../../base/platform/node/clock.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { type KubeRequest, requestName } from "../../contract/kubernetes.ts";
-import type { DeletionRow } from "../../contract/object-relations.ts";
+import { type KubeRequest, requestName } from "../../contract/kubernetes/state.ts";
+import type { DeletionRow } from "../../contract/kubernetes/object-relations.ts";
 import { CACHED_RESOURCES, Cluster } from "../../kubernetes/controllers/cluster.ts";
 import { collectGarbage } from "../../kubernetes/controllers/garbage-collector.ts";
 import { InProcessApiAccess } from "../../kubernetes/controllers/in-process-access.ts";

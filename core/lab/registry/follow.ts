@@ -4,7 +4,7 @@
  * compared against a revision of the chain, its object's owner was last written by the chain, or it continues a deletion
  * of the chain. Pure.
  */
-import { isDoneWrite, isFailure } from "../../contract/kube-commands.ts";
+import { isDoneWrite, isFailure } from "../../contract/kubernetes/request-groups.ts";
 import {
   type DeletionStep,
   type FollowedRequest,
@@ -12,7 +12,7 @@ import {
   type ObjectName,
   requestName,
   type WrittenRevision,
-} from "../../contract/kubernetes.ts";
+} from "../../contract/kubernetes/state.ts";
 import type { WatchCacheUpdate, WatchDelivery } from "./apiservers.ts";
 import { contains, owns } from "./deletion-steps.ts";
 

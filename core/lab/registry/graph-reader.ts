@@ -5,7 +5,7 @@
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
-import type { RegistryLocation } from "../../contract/kubernetes.ts";
+import type { RegistryLocation } from "../../contract/kubernetes/state.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import type { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { searchKeys, withValues } from "../keys/key-search.ts";

@@ -1,6 +1,6 @@
 /** The metadata of a set of stored objects, linked by UID as the garbage collector links them. Pure. */
-import type { Coverage, ObjectLink } from "../../contract/object-relations.ts";
-import type { RegistryLocation } from "../../contract/kubernetes.ts";
+import type { Coverage, ObjectLink } from "../../contract/kubernetes/object-relations.ts";
+import type { RegistryLocation } from "../../contract/kubernetes/state.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { finalizersOf } from "../../kubernetes/server/objects/finalizers.ts";
 import { at, listAt, numberAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";

@@ -1,5 +1,5 @@
 /** Prints stored objects as YAML. Imported on first use, because the type tables are large. */
-import type { ObjectDetail } from "../../contract/kubernetes.ts";
+import type { ObjectDetail } from "../../contract/kubernetes/state.ts";
 import { DecodeError, yamlText } from "../../kubernetes/schema/index.ts";
 import { type DecodedValue, decodeUpstream } from "../../kubernetes/upstream/index.ts";
 

@@ -4,7 +4,7 @@
 import type { Client } from "../../etcd/client/index.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
-import type { KubeRequest, KubernetesCommands, ObjectSummary } from "../../contract/kubernetes.ts";
+import type { KubeRequest, KubernetesCommands, ObjectSummary } from "../../contract/kubernetes/state.ts";
 import { searchKeys, withValues } from "../keys/key-search.ts";
 import { justAfter } from "../keys/range-pages.ts";
 import { countResources } from "./count-resources.ts";

@@ -1,5 +1,5 @@
 /** Arranges an object below its owners and above its dependents. Its siblings are left out. Pure. */
-import type { ObjectRelations, OwnerRow } from "../../contract/object-relations.ts";
+import type { ObjectRelations, OwnerRow } from "../../contract/kubernetes/object-relations.ts";
 import { linkTo, type ObjectFacts, type ObjectGraph, type Reference } from "./object-graph.ts";
 import { waitsOf } from "./waits.ts";
 

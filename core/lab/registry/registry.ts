@@ -2,8 +2,13 @@
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
-import type { ApiserverView, KubernetesCommands, KubeRequest, WrittenRevision } from "../../contract/kubernetes.ts";
-import type { DeletionTree } from "../../contract/object-relations.ts";
+import type {
+  ApiserverView,
+  KubernetesCommands,
+  KubeRequest,
+  WrittenRevision,
+} from "../../contract/kubernetes/state.ts";
+import type { DeletionTree } from "../../contract/kubernetes/object-relations.ts";
 import type { RaftRequestTrace } from "../../contract/state.ts";
 import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { ObjectRelations } from "../../contract/object-relations.ts";
+import type { ObjectRelations } from "../../contract/kubernetes/object-relations.ts";
 import { Client, connectWaitForReady } from "../../etcd/client/index.ts";
 import { type ClientService, serveClients } from "../../etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../etcd/rpc/testing/memory-server.ts";

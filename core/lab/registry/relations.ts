@@ -1,7 +1,7 @@
 /** Answers the questions about owners and deletions. Imported on first use, because the type tables are large. */
 import { StatusError } from "../../base/proto/errors.ts";
-import type { KubeRequest, RegistryLocation } from "../../contract/kubernetes.ts";
-import type { DeletionTree, ObjectRelations } from "../../contract/object-relations.ts";
+import type { KubeRequest, RegistryLocation } from "../../contract/kubernetes/state.ts";
+import type { DeletionTree, ObjectRelations } from "../../contract/kubernetes/object-relations.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import { rangeAt } from "../keys/range-pages.ts";
 import { layoutOf } from "./decode-object.ts";

@@ -1,6 +1,6 @@
 /** The schedulers' latest decisions, by pod. Bounded; the pod that was decided longest ago is evicted first. */
 import type { SchedulingFact } from "../../base/probe/scheduling-fact.ts";
-import type { SchedulingDecision } from "../../contract/kubernetes.ts";
+import type { SchedulingDecision } from "../../contract/kubernetes/state.ts";
 
 const PODS_MAX = 500;
 

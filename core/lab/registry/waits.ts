@@ -1,5 +1,5 @@
 /** Says why an object that is due for deletion still exists. Pure. */
-import type { Wait } from "../../contract/object-relations.ts";
+import type { Wait } from "../../contract/kubernetes/object-relations.ts";
 import { linkTo, type ObjectFacts, type ObjectGraph } from "./object-graph.ts";
 
 const BLOCKERS_MAX = 8;

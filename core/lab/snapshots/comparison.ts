@@ -1,6 +1,6 @@
 /** The counts and rows of a comparison. Unlike `backup diff`, it lists every key, and one side can be the cluster. */
 import { keyChanges } from "../../recovery/backup/index.ts";
-import { DIFF_ROWS_MAX, type DifferenceKind, type DifferenceRow } from "../../contract/snapshots.ts";
+import { DIFF_ROWS_MAX, type DifferenceKind, type DifferenceRow } from "../../contract/snapshots/state.ts";
 import type { KeyAt, KeyState } from "./key-state.ts";
 
 export interface Difference {

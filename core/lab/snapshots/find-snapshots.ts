@@ -5,7 +5,7 @@
 import { type FileHandle, lstat, open, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
-import type { SnapshotKind } from "../../contract/snapshots.ts";
+import type { SnapshotKind } from "../../contract/snapshots/state.ts";
 
 export interface FoundFile {
   /** real path */

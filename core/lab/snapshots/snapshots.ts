@@ -12,7 +12,13 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { StatusError } from "../../base/proto/errors.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { Commands } from "../../contract/protocol.ts";
-import type { DifferenceKind, SideValue, SnapshotDiff, SnapshotSide, SnapshotView } from "../../contract/snapshots.ts";
+import type {
+  DifferenceKind,
+  SideValue,
+  SnapshotDiff,
+  SnapshotSide,
+  SnapshotView,
+} from "../../contract/snapshots/state.ts";
 import { damageOf } from "../library/damage.ts";
 import { UnstableReadError } from "../disk/stable-read.ts";
 import { accessFlags } from "../../hosts/host-access.ts";

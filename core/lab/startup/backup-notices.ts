@@ -1,5 +1,5 @@
 /** What a lab that holds a copy of a user's backup says when it is opened. */
-import type { LabShape } from "../../contract/labs.ts";
+import type { LabShape } from "../../contract/labs/state.ts";
 import type { PublishedPort } from "../published-ports.ts";
 
 export function backupNotices({ rehearsal }: LabShape, published: readonly PublishedPort[] = []): string[] {

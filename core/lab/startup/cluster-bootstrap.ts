@@ -9,7 +9,7 @@ import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { Permission_Type } from "../../base/proto/gen/authpb.ts";
 import { AuthService, ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
-import { APP_PREFIX, LAB_USERS } from "../../contract/labs.ts";
+import { APP_PREFIX, LAB_USERS } from "../../contract/labs/state.ts";
 import { endpointOn } from "../../hosts/apiserver/load-balancer.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { runScript } from "../../userland/script-runner.ts";

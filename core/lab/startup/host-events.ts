@@ -1,7 +1,7 @@
 /** Routes events from the hosts and their members to the parts of the lab that need them. */
 import type { Clock } from "../../base/platform/clock.ts";
 import { REPORTING_COMPONENTS } from "../../base/probe/component-channel.ts";
-import { COMPONENT_NAMES } from "../../contract/components.ts";
+import { COMPONENT_NAMES } from "../../contract/control-plane/components.ts";
 import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
 import { removeRules, rulesIn } from "../../userland/commands/network/link-rules.ts";
 import type { ControllerSteps } from "../faults/controller-steps.ts";

@@ -2,7 +2,7 @@
 import { chmodSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts } from "../../hosts/addresses.ts";
-import { countHosts, type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs.ts";
+import { countHosts, type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs/state.ts";
 import { AddressMove } from "../library/address-move.ts";
 import { repairLinks } from "../library/host-links.ts";
 import { type LabFile, LabDirectoryError, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";

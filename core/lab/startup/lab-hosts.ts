@@ -29,7 +29,7 @@ import type { ComponentFact, ReportingComponent } from "../../base/probe/compone
 import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { LabShape } from "../../contract/labs.ts";
+import type { LabShape } from "../../contract/labs/state.ts";
 import type { ProcessState } from "../../contract/state.ts";
 import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";

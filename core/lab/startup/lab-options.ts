@@ -3,7 +3,7 @@ import type { Clock } from "../../base/platform/clock.ts";
 import type { SpawnMember } from "../../hosts/member/member-process.ts";
 import type { Program } from "../../programs/program.ts";
 import type { ShellWorld } from "../../userland/world.ts";
-import type { LabShape } from "../../contract/labs.ts";
+import type { LabShape } from "../../contract/labs/state.ts";
 import type { LabRelease } from "../../hosts/real-etcd/releases.ts";
 import type { PublishedPort } from "../published-ports.ts";
 

@@ -1,6 +1,6 @@
 /** The view of the lab that its hosts' shells get. */
 import type { ShellWorld } from "../../userland/world.ts";
-import { heldMessageText } from "../../contract/held-message-text.ts";
+import { heldMessageText } from "../../contract/raft/held-message-text.ts";
 import type { ControllerSteps } from "../faults/controller-steps.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
 import type { StepMode } from "../faults/step-mode.ts";

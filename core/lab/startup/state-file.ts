@@ -8,9 +8,9 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { LinkRule } from "../../userland/commands/network/link-rules.ts";
 import type { UnitState } from "../../hosts/units/unit-state.ts";
 import { CommandError } from "../../contract/backend.ts";
-import { COMPONENT_NAMES } from "../../contract/components.ts";
-import { diskFaultKinds } from "../../contract/host-faults/index.ts";
-import { linkFaultKinds } from "../../contract/link-faults/index.ts";
+import { COMPONENT_NAMES } from "../../contract/control-plane/components.ts";
+import { diskFaultKinds } from "../../contract/faults/host/index.ts";
+import { linkFaultKinds } from "../../contract/faults/link/index.ts";
 import {
   anyText,
   bad,
@@ -23,7 +23,7 @@ import {
   record,
   text,
 } from "../../contract/validators.ts";
-import { ZONE_FAULT_KINDS } from "../../contract/zones.ts";
+import { ZONE_FAULT_KINDS } from "../../contract/zones/state.ts";
 import type { StoredFault } from "../faults/active-faults.ts";
 import { readJsonFile } from "../json-file.ts";
 import { LabDirectoryError } from "../library/lab-file.ts";

@@ -1,7 +1,7 @@
 /** Finds the kubeconfigs on a lab's hosts, and sends requests with them that need etcd. */
 import { readFileSync } from "../../base/platform/confinement/fs.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
-import { type Effect, PROBE_AGENT } from "../../contract/survival.ts";
+import { type Effect, PROBE_AGENT } from "../../contract/survival/state.ts";
 import { ADMIN_CONFIG, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { KubeClient, NO_RESPONSE } from "../../kubernetes/client/kube-client.ts";

@@ -1,5 +1,5 @@
 /** The layout of a running lab: all that the prediction knows. */
-import type { Zone } from "../../contract/zones.ts";
+import type { Zone } from "../../contract/zones/state.ts";
 
 /** A port of a lab's host. */
 export interface Place {

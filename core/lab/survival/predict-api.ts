@@ -2,7 +2,7 @@
  * Predicts whether the Kubernetes API continues after the loss of some hosts. It follows each remaining client's
  * connection through load balancers and API servers to etcd. Pure.
  */
-import type { Effect } from "../../contract/survival.ts";
+import type { Effect } from "../../contract/survival/state.ts";
 import {
   type ApiClient,
   type Apiserver,

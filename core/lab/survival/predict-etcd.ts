@@ -1,6 +1,6 @@
 /** Predicts what an etcd cluster can do after the loss of some hosts. Pure. */
 import { plural } from "../../base/text/numbers.ts";
-import type { Effect, Effects } from "../../contract/survival.ts";
+import type { Effect, Effects } from "../../contract/survival/state.ts";
 import { type Cluster, hasLink, type Layout, type Member } from "./layout.ts";
 import { continues, hostsOf, listed, located, partial, stops, unknown } from "./wording.ts";
 

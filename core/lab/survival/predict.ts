@@ -1,5 +1,5 @@
 /** Makes the table "What does this survive?" from a layout. Pure. */
-import type { Effects, SurvivalRow, SurvivalTable } from "../../contract/survival.ts";
+import type { Effects, SurvivalRow, SurvivalTable } from "../../contract/survival/state.ts";
 import type { Layout } from "./layout.ts";
 import { predictApi } from "./predict-api.ts";
 import { predictEtcd } from "./predict-etcd.ts";

@@ -8,7 +8,7 @@ import {
   RequestOp,
   type TxnRequest,
 } from "../../base/proto/gen/etcdserverpb.ts";
-import { type Effect, type Effects, PROBE_AGENT } from "../../contract/survival.ts";
+import { type Effect, type Effects, PROBE_AGENT } from "../../contract/survival/state.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import { CALL_MS, type EtcdProcess } from "./etcd-processes.ts";
 import { continues, partial, stops, unknown } from "./wording.ts";

@@ -2,8 +2,8 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
-import type { Effects, SurvivalReport } from "../../contract/survival.ts";
-import { zonesOf } from "../../contract/zones.ts";
+import type { Effects, SurvivalReport } from "../../contract/survival/state.ts";
+import { zonesOf } from "../../contract/zones/state.ts";
 import type { User } from "../../etcd/client/index.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { askClients, type ClientAnswer, hasApiserver, observedApi, STEPPING } from "./api-clients.ts";

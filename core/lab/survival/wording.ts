@@ -1,5 +1,5 @@
 /** Builds effects, and the lists in their reasons. */
-import type { Effect } from "../../contract/survival.ts";
+import type { Effect } from "../../contract/survival/state.ts";
 
 export const continues = (reason: string): Effect => ({ outcome: "continues", reason });
 export const partial = (reason: string): Effect => ({ outcome: "partial", reason });

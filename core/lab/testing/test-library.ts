@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { TestBackups } from "../../recovery/backup/testing/backups.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import type { BackupCommands, OpenBackup } from "../../contract/backup-commands.ts";
+import type { BackupCommands, OpenBackup } from "../../contract/backups/commands.ts";
 import { checkArgs } from "../../contract/check.ts";
 import { spawnNodeMember } from "../../hosts/member/member-process.ts";
 import { withInstalledPrograms } from "../../userland/programs.ts";

@@ -3,7 +3,7 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { pipeline } from "node:stream/promises";
-import { SALVAGED_DOWNLOAD_PATH } from "../../contract/diagnosis-commands.ts";
+import { SALVAGED_DOWNLOAD_PATH } from "../../contract/diagnosis/commands.ts";
 import type { DiagnosisService } from "../backups/diagnosis/diagnosis-service.ts";
 
 export function isDownload({ method, url = "" }: IncomingMessage): boolean {

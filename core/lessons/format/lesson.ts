@@ -1,6 +1,6 @@
 /** The types of a parsed lesson. Its strings still contain their {{variables}}, which get values as the lesson runs. */
-import type { LabShape } from "../../contract/labs.ts";
-import type { LessonDisplay, LessonQuestion } from "../../contract/lessons.ts";
+import type { LabShape } from "../../contract/labs/state.ts";
+import type { LessonDisplay, LessonQuestion } from "../../contract/lessons/state.ts";
 
 /** Reports a format error in lesson.md. */
 export type Report = (line: number, message: string) => void;

@@ -3,7 +3,7 @@
  * as the released formats did. A CommonMark parser would divide some stored lessons differently, for example at an
  * underlined heading or an indented fence.
  */
-import type { LessonChoice, LessonQuestion } from "../../contract/lessons.ts";
+import type { LessonChoice, LessonQuestion } from "../../contract/lessons/state.ts";
 import type { Report } from "./lesson.ts";
 
 export interface Line {

@@ -7,7 +7,7 @@ import {
   PLAIN_SHAPE,
   UNNAMED_KUBERNETES,
   shapeProblem,
-} from "../../contract/labs.ts";
+} from "../../contract/labs/state.ts";
 import { laterFormat } from "../../contract/later-format.ts";
 import { missingMessage, type Problem, PROBLEMS_MAX } from "../../drills/format/drill.ts";
 import { reportDeepMarkdown } from "../../drills/format/markdown-limits.ts";

@@ -1,7 +1,7 @@
 /** The latest copy of a lesson's lab, from which a reset replays the steps instead of from the beginning. */
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { LessonStepView } from "../../contract/lessons.ts";
+import type { LessonStepView } from "../../contract/lessons/state.ts";
 import { copyRunningLab } from "../../lab/index.ts";
 import type { Inheritance, LessonLab } from "./lesson-lab.ts";
 import { Situation } from "./situation.ts";

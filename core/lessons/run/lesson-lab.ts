@@ -1,6 +1,6 @@
 /** The lab of a running lesson: its setup, its hidden scripts, and the values of the lesson's variables. */
 import type { Clock } from "../../base/platform/clock.ts";
-import type { LessonStage } from "../../contract/lessons.ts";
+import type { LessonStage } from "../../contract/lessons/state.ts";
 import type { LabState, MemberView } from "../../contract/state.ts";
 import { addressVariables } from "../../drills/format/variables.ts";
 import { Deadline, HANG } from "../../drills/run/deadline.ts";

@@ -5,7 +5,7 @@ import type {
   LessonQuestionView,
   LessonStepView,
   LessonView,
-} from "../../contract/lessons.ts";
+} from "../../contract/lessons/state.ts";
 import { type RecordFile, saveLesson } from "../../drills/progress.ts";
 import type { Lesson } from "../format/lesson.ts";
 import { BEGINNING, type Place, type Places } from "../places.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import type { LessonStepView } from "../../contract/lessons.ts";
+import type { LessonStepView } from "../../contract/lessons/state.ts";
 import { fakeMembers } from "../../lab/testing/fake-members.ts";
 import { withInstalledPrograms } from "../../userland/programs.ts";
 import { readLesson } from "../format/read-lesson.ts";

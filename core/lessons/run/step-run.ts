@@ -2,7 +2,7 @@
  * One step of a running lesson: prepares it, waits for the prediction and for its conditions, and reveals the result.
  * It goes on only while the lab is as its text describes, and otherwise says what is different.
  */
-import type { LessonStepView } from "../../contract/lessons.ts";
+import type { LessonStepView } from "../../contract/lessons/state.ts";
 import type { Step } from "../format/lesson.ts";
 import { isCommandKind } from "../format/read-conditions.ts";
 import { RAFT_NUMBERS, stringsIn, variablesIn } from "../format/variables.ts";

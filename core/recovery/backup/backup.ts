@@ -1,6 +1,6 @@
 /** Opens a user's backup. The file is never changed, and no connection is made to anything that is named in it. */
 import { plural } from "../../base/text/numbers.ts";
-import type { BackupSummary } from "../../contract/backups.ts";
+import type { BackupSummary } from "../../contract/backups/report.ts";
 import {
   type BackupDatabase,
   BackupError,

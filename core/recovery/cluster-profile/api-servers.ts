@@ -1,5 +1,5 @@
 /** What the API servers' settings say about etcd, and where the control plane runs. */
-import type { ControlPlaneProfile, EtcdService, MemberProfile, TlsFiles } from "../../contract/rehearsal.ts";
+import type { ControlPlaneProfile, EtcdService, MemberProfile, TlsFiles } from "../../contract/rehearsal/state.ts";
 import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import {
   absolutePath,

@@ -1,5 +1,5 @@
 /** Finds the clients that act on an outage or a rollback of etcd. */
-import type { Dependent } from "../../contract/rehearsal.ts";
+import type { Dependent } from "../../contract/rehearsal/state.ts";
 import type { Backup } from "../backup/index.ts";
 import type { Provenance } from "./evidence.ts";
 import { printable } from "../configuration/index.ts";

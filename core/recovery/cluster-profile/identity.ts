@@ -1,5 +1,5 @@
 /** What tells this cluster's database from another's. */
-import type { ClusterIdentity } from "../../contract/rehearsal.ts";
+import type { ClusterIdentity } from "../../contract/rehearsal/state.ts";
 import type { Backup } from "../backup/index.ts";
 
 const UUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;

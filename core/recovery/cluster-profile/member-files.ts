@@ -1,6 +1,6 @@
 /** The paths of one member's directories and certificates, as they are on its host. */
 import { posix } from "node:path";
-import type { MemberProfile, TlsFiles } from "../../contract/rehearsal.ts";
+import type { MemberProfile, TlsFiles } from "../../contract/rehearsal/state.ts";
 import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { absolutePath, pathOnHost, peerOf, printable, type Settings } from "../configuration/index.ts";
 import { clientCertificates } from "./api-servers.ts";

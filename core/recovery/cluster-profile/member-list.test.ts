@@ -1,6 +1,6 @@
 /** Who the members are when the backup's member list is incomplete, stale, or at odds with other evidence. */
 import { afterAll, describe, expect, it } from "vitest";
-import type { ClusterProfile } from "../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../contract/rehearsal/state.ts";
 import { addressOf, kubeadmConfig, kubeadmNodes, mirrorPod, node } from "../backup/testing/clusters.ts";
 import { ETCD_35, TestProfiles } from "../backup/testing/profiles.ts";
 import { CLUSTER } from "../backup/testing/writes.ts";

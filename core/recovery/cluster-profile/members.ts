@@ -1,5 +1,5 @@
 /** Each member's host, client URL, directories and certificates. */
-import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal.ts";
+import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal/state.ts";
 import { hostOf, isHost, isLoopback, isSamePeer, printable, type Settings, urlsIn } from "../configuration/index.ts";
 import { apiServerHosts, clientEndpoints } from "./api-servers.ts";
 import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";

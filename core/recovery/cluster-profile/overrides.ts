@@ -1,5 +1,5 @@
 /** The option `--set [MEMBER:]KEY=VALUE`, which decides a fact about the cluster whatever the evidence says. */
-import type { ControlPlaneProfile, EtcdService } from "../../contract/rehearsal.ts";
+import type { ControlPlaneProfile, EtcdService } from "../../contract/rehearsal/state.ts";
 import { BackupError } from "../etcd-files/index.ts";
 import {
   absolutePath,

@@ -1,6 +1,6 @@
 /** How etcd is started in the user's cluster, and the file that has its settings. */
 import { basename, resolve, sep } from "node:path";
-import type { EtcdService } from "../../contract/rehearsal.ts";
+import type { EtcdService } from "../../contract/rehearsal/state.ts";
 import { at } from "../../kubernetes/server/objects/kube-object.ts";
 import { absolutePath, isUserName, type Settings, type StartingUnit } from "../configuration/index.ts";
 import { clientCertificates } from "./api-servers.ts";

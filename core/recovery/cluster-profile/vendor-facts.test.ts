@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { afterAll, describe, expect, it } from "vitest";
-import type { ClusterProfile } from "../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../contract/rehearsal/state.ts";
 import { TestBackups, type Write } from "../backup/testing/backups.ts";
 import { addressOf, membersBucket, mirrorPod, node } from "../backup/testing/clusters.ts";
 import { tar } from "../backup/testing/containers.ts";

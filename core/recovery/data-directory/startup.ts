@@ -1,5 +1,5 @@
 /** Predicts whether etcd 3.4 to 3.7 starts on a data directory, by the steps of server/etcdserver/bootstrap.go. */
-import type { DirectoryReport, Evidence } from "../../contract/diagnosis.ts";
+import type { DirectoryReport, Evidence } from "../../contract/diagnosis/report.ts";
 import { snapName } from "../../etcd/snap/snap-file.ts";
 import { layoutOf } from "../etcd-files/index.ts";
 import type { DatabaseFile, ObservedMember } from "./observe.ts";

@@ -1,7 +1,7 @@
 /** Finds out why etcd or a control plane is down, from logs and data directories. */
 import { BackupError, type InputOptions } from "../etcd-files/index.ts";
-import type { Cause, DiagnosisReport, DirectoryReport } from "../../contract/diagnosis.ts";
-import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
+import type { Cause, DiagnosisReport, DirectoryReport } from "../../contract/diagnosis/report.ts";
+import type { DetectedPlatform, Platform } from "../../contract/diagnosis/platforms.ts";
 import type { Directory } from "../data-directory/index.ts";
 import type { Copy } from "./directories/copies.ts";
 import { diagnoseDirectories } from "./directories/index.ts";

@@ -25,7 +25,7 @@ import {
 } from "../etcd-files/index.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { formatCount } from "../../base/text/numbers.ts";
-import type { BackupContainer } from "../../contract/backups.ts";
+import type { BackupContainer } from "../../contract/backups/report.ts";
 import { isRecognized, type MemberLog } from "./logs/member-log.ts";
 import { readLog } from "./logs/read-log.ts";
 import { LineBudget, ShortLinesError } from "./logs/reading/line-budget.ts";

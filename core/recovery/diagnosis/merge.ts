@@ -1,5 +1,5 @@
 /** Combines what logs and data directories show. The files are the present state, so their advice comes first. */
-import type { Cause, DirectoryReport, FixStep } from "../../contract/diagnosis.ts";
+import type { Cause, DirectoryReport, FixStep } from "../../contract/diagnosis/report.ts";
 import { isFatal, isProblem } from "./logs/problems.ts";
 import { breaksHistory } from "./risk.ts";
 

@@ -1,5 +1,5 @@
 /** Whether data is at risk. That is a conclusion from all inputs: no cause is safe by itself. */
-import type { Cause } from "../../contract/diagnosis.ts";
+import type { Cause } from "../../contract/diagnosis/report.ts";
 
 export type Risk = Pick<Cause, "dataAtRisk" | "risk">;
 

@@ -1,7 +1,7 @@
 /** What holds for the report of every sample: it quotes a last fatal line, and moves the user forward. */
 import { describe, expect, it } from "vitest";
-import type { DiagnosisReport, FixStep } from "../../contract/diagnosis.ts";
-import { PLATFORMS } from "../../contract/platforms.ts";
+import type { DiagnosisReport, FixStep } from "../../contract/diagnosis/report.ts";
+import { PLATFORMS } from "../../contract/diagnosis/platforms.ts";
 import { diagnose } from "./diagnose.ts";
 import { lackedCommands } from "./testing/commands.ts";
 import { at, ready, reportOf, sample, sampleNames, start, zap } from "./testing/logs.ts";

@@ -10,9 +10,9 @@ import type {
   HostReport,
   LogReport,
   Symptom,
-} from "../../contract/diagnosis.ts";
-import { fixBranches } from "../../contract/fix-branches.ts";
-import { platformText } from "../../contract/platforms.ts";
+} from "../../contract/diagnosis/report.ts";
+import { fixBranches } from "../../contract/diagnosis/fix-branches.ts";
+import { platformText } from "../../contract/diagnosis/platforms.ts";
 import { stepLines, TEXT_WIDTH, wrapped } from "../procedures/index.ts";
 
 /** The first step begins within these rows of a terminal that is TEXT_WIDTH columns wide. */

@@ -1,5 +1,5 @@
 /** Finds the prefixes under which Kubernetes stores objects, and names the object of each key as kubectl does. */
-import type { BackupObjectName } from "../../contract/backups.ts";
+import type { BackupObjectName } from "../../contract/backups/report.ts";
 import { upstreamResources } from "../../kubernetes/upstream/index.ts";
 import { typeName } from "../../kubernetes/server/served-type.ts";
 import { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";

@@ -1,6 +1,6 @@
 /** Progress and cancellation of long work. */
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
-import type { BackupProgress } from "../../contract/backups.ts";
+import type { BackupProgress } from "../../contract/backups/report.ts";
 
 export interface Task {
   readonly signal?: AbortSignal;

@@ -1,6 +1,6 @@
 /** Names, limits and shares, as findings and reports print them. */
 import { quote } from "../../base/text/shell-quote.ts";
-import type { BackupObjectName } from "../../contract/backups.ts";
+import type { BackupObjectName } from "../../contract/backups/report.ts";
 import { GIB, MIB } from "./thresholds.ts";
 
 /** As kubectl takes it: "deployments.apps/web". */

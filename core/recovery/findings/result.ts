@@ -1,6 +1,6 @@
 /** What a rule returns, and how it becomes a finding. */
 import { formatCount } from "../../base/text/numbers.ts";
-import type { Finding, FindingStatus } from "../../contract/backups.ts";
+import type { Finding, FindingStatus } from "../../contract/backups/report.ts";
 
 const EVIDENCE_MAX = 10;
 

@@ -1,5 +1,5 @@
 /** An observation as the rules use it: one answer for each member, names for IDs, and the count of working voters. */
-import type { Platform } from "../../contract/platforms.ts";
+import type { Platform } from "../../contract/diagnosis/platforms.ts";
 import { isUnavailable } from "../findings/index.ts";
 import { isSameAddress } from "./addresses.ts";
 import type { Answer, ListedMember, Metrics, Observation } from "./observation.ts";

@@ -1,5 +1,5 @@
 /** Which platform runs a checked cluster. A client sees only the paths of its own certificates. */
-import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
+import type { DetectedPlatform, Platform } from "../../contract/diagnosis/platforms.ts";
 import { defaultDataDir, PKI } from "../procedures/index.ts";
 import type { Observation } from "./observation.ts";
 

@@ -1,7 +1,7 @@
 /** Each rule, and the verdict, on a healthy observation and on variations of it. */
 import { describe, expect, it } from "vitest";
 import { CertificateAuthority, newPrivateKey } from "../../base/tls/certificate-authority.ts";
-import type { Finding } from "../../contract/backups.ts";
+import type { Finding } from "../../contract/backups/report.ts";
 import type { Answer, ListedMember, Metrics, Observation, Status } from "./observation.ts";
 import { type LiveReport, reportOf, RULE_IDS } from "./report.ts";
 import { answer, failure, histogram, listed, memberList, metrics, NOW, observation } from "./testing/observations.ts";

@@ -1,7 +1,7 @@
 /** Applies the rules to an observation, and words the verdict. */
 import { plural } from "../../base/text/numbers.ts";
-import type { Finding } from "../../contract/backups.ts";
-import type { DetectedPlatform, Platform } from "../../contract/platforms.ts";
+import type { Finding } from "../../contract/backups/report.ts";
+import type { DetectedPlatform, Platform } from "../../contract/diagnosis/platforms.ts";
 import { findingsOf, isUnavailable, notChecked, type Result } from "../findings/index.ts";
 import { Cluster } from "./cluster.ts";
 import type { Observation, Status } from "./observation.ts";

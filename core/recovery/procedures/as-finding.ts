@@ -1,6 +1,6 @@
 /** A procedure as the fix of a finding. */
-import type { FixStep } from "../../contract/diagnosis.ts";
-import type { Platform } from "../../contract/platforms.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
+import type { Platform } from "../../contract/diagnosis/platforms.ts";
 import { proceduresFor } from "./catalog.ts";
 import { RENEW_ALL } from "./platforms/kubeadm.ts";
 

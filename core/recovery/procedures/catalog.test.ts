@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { PLATFORMS } from "../../contract/platforms.ts";
+import { PLATFORMS } from "../../contract/diagnosis/platforms.ts";
 import { asFix, evidenceStep, proceduresFor, quorumStep, replaceSteps, restoreSteps, salvageSteps } from "./index.ts";
 
 describe("the step that fetches evidence", () => {

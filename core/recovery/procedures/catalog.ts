@@ -1,5 +1,5 @@
 /** The procedures of each platform. */
-import type { Platform } from "../../contract/platforms.ts";
+import type { Platform } from "../../contract/diagnosis/platforms.ts";
 import { markNotRun } from "./not-run.ts";
 import { BITNAMI } from "./platforms/bitnami.ts";
 import { COMPOSE } from "./platforms/compose.ts";

@@ -4,7 +4,7 @@
  * delete the files at the next start.
  */
 import { quote } from "../../base/text/shell-quote.ts";
-import type { FixStep } from "../../contract/diagnosis.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
 import { restores } from "./guards.ts";
 import type { Procedures, Target } from "./procedures.ts";
 import type { MemberFacts, Situation } from "./situation.ts";

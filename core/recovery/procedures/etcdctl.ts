@@ -1,7 +1,7 @@
 /** How etcdctl reaches a member, and the procedures that need nothing else. */
 import { quote } from "../../base/text/shell-quote.ts";
-import type { FixStep } from "../../contract/diagnosis.ts";
-import type { TlsFiles } from "../../contract/rehearsal.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
+import type { TlsFiles } from "../../contract/rehearsal/state.ts";
 import { argument, restoreTool } from "../findings/index.ts";
 import type { Access, FullDatabases, Request, Target } from "./procedures.ts";
 import type { MemberFacts, Situation } from "./situation.ts";

@@ -1,6 +1,6 @@
 /** The read-only steps: those that fetch the evidence for a diagnosis, and the one that comes before a member is given up. */
-import type { FixStep } from "../../contract/diagnosis.ts";
-import type { Platform } from "../../contract/platforms.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
+import type { Platform } from "../../contract/diagnosis/platforms.ts";
 import { proceduresFor } from "./catalog.ts";
 import type { Request, Target } from "./procedures.ts";
 import type { Situation } from "./situation.ts";

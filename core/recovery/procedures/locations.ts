@@ -1,5 +1,5 @@
 /** Where each platform keeps etcd's files and logs by default, and the command that copies them from a host. */
-import type { Platform } from "../../contract/platforms.ts";
+import type { Platform } from "../../contract/diagnosis/platforms.ts";
 import { dbDirectory, defaultDataDir, PRODUCTS } from "./platforms/k3s.ts";
 import { DATA_DIR as OPENSHIFT_DATA_DIR } from "./platforms/openshift.ts";
 import { K0S, RKE1 } from "./platforms/others.ts";

@@ -1,6 +1,6 @@
 /** Says in a procedure's first step that we have not run it. docs/reference/repairing-a-cluster.md has the same facts as a table. */
-import type { FixStep } from "../../contract/diagnosis.ts";
-import { type Platform, PLATFORM_NAMES } from "../../contract/platforms.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
+import { type Platform, PLATFORM_NAMES } from "../../contract/diagnosis/platforms.ts";
 import type { Procedures } from "./procedures.ts";
 import { sentences } from "./steps.ts";
 

@@ -1,5 +1,5 @@
 /** What the catalog has for each platform. */
-import type { FixStep } from "../../contract/diagnosis.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
 import type { MemberFacts, Situation } from "./situation.ts";
 
 /** What can be asked of a running member. Only "disarm" changes anything. */

@@ -1,5 +1,5 @@
 /** Replaces a member, or restores every member from a backup or from the damaged files. */
-import type { FixStep } from "../../contract/diagnosis.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
 import { argument } from "../findings/index.ts";
 import { proceduresFor } from "./catalog.ts";
 import { dataPath, walPath } from "./self-managed/service.ts";

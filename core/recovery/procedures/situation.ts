@@ -1,5 +1,5 @@
 /** What a procedure is told about a member and its cluster. */
-import type { Platform } from "../../contract/platforms.ts";
+import type { Platform } from "../../contract/diagnosis/platforms.ts";
 
 /** What was observed of a member. For what is absent or empty, commands have a placeholder in capitals. */
 export interface MemberFacts {

@@ -1,6 +1,6 @@
 /** Steps as text for a terminal. */
 import { markedLine, plainLine } from "../../base/text/plain-line.ts";
-import type { FixStep } from "../../contract/diagnosis.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
 
 export const TEXT_WIDTH = 100;
 

@@ -1,6 +1,6 @@
 /** What the steps of all platforms share. Commands have a placeholder in capitals for what is not known. */
 import { quote } from "../../base/text/shell-quote.ts";
-import type { FixStep } from "../../contract/diagnosis.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
 import type { MemberFacts } from "./situation.ts";
 
 export const ETCD_GUIDE = "https://etcd.io/docs/v3.6/op-guide";

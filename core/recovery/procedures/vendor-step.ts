@@ -1,5 +1,5 @@
 /** A vendor's steps, in a form from which both a fix and the runbook are printed. */
-import type { FixStep } from "../../contract/diagnosis.ts";
+import type { FixStep } from "../../contract/diagnosis/report.ts";
 import { step } from "./steps.ts";
 
 /** In place of a host that is chosen during the incident. No host name has a space. */

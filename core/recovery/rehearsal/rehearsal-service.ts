@@ -1,8 +1,8 @@
 /** Serves the UI's rehearsal commands. A rehearsal lasts as long as its backup is open. */
 import { BackupError } from "../etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../../contract/rehearsal-commands.ts";
-import { drillNameOf, type Scenario, SCENARIOS } from "../../contract/rehearsal.ts";
+import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../../contract/rehearsal/commands.ts";
+import { drillNameOf, type Scenario, SCENARIOS } from "../../contract/rehearsal/state.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import type { DrillManager } from "../../drills/service/drill-manager.ts";
 import { isUnavailable } from "../findings/index.ts";

@@ -4,14 +4,14 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { BackupError } from "../etcd-files/index.ts";
 import type { RehearsalSource } from "../cluster-profile/index.ts";
-import type { RealEtcdRelease } from "../../contract/labs.ts";
+import type { RealEtcdRelease } from "../../contract/labs/state.ts";
 import {
   type ClusterProfile,
   drillNameOf,
   type Scenario,
   type ScenarioResult,
   type StepResult,
-} from "../../contract/rehearsal.ts";
+} from "../../contract/rehearsal/state.ts";
 import type { Drill, DrillNeeds } from "../../drills/format/drill.ts";
 import { DrillRun } from "../../drills/run/drill-run.ts";
 import type { DrillRunOptions } from "../../drills/run/run-options.ts";

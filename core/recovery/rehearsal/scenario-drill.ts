@@ -1,6 +1,6 @@
 /** Turns a scenario into a drill, whose hints and worked solution are the steps of the runbook. */
 import { code } from "../../base/text/markdown.ts";
-import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../../contract/rehearsal.ts";
+import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../../contract/rehearsal/state.ts";
 import type { Drill, DrillNeeds, SolutionStep } from "../../drills/format/drill.ts";
 import { type Step, WORKSTATION } from "./procedure/step.ts";
 import { LAB_PREFLIGHT, type ScenarioDefinition } from "./scenarios/scenario.ts";

@@ -6,7 +6,7 @@ import { TestChecks } from "../backup/check/testing/checks.ts";
 import { tar } from "../backup/testing/containers.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { RequestHeader } from "../../base/proto/gen/internalpb.ts";
-import type { SalvageReport } from "../../contract/diagnosis.ts";
+import type { SalvageReport } from "../../contract/diagnosis/report.ts";
 import { salvage } from "./salvage.ts";
 import {
   compact,

@@ -1,5 +1,5 @@
 /** Carries the doubts of a partial result into its snapshot, and from there into a later salvage. */
-import type { SalvageReport } from "../../contract/diagnosis.ts";
+import type { SalvageReport } from "../../contract/diagnosis/report.ts";
 import { type PartialMark, readPartialMark } from "../etcd-files/index.ts";
 import type { Member } from "./members.ts";
 import { type Ranges, union } from "./ranges.ts";

@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { RequestHeader } from "../../base/proto/gen/internalpb.ts";
-import type { SalvageReport } from "../../contract/diagnosis.ts";
+import type { SalvageReport } from "../../contract/diagnosis/report.ts";
 import { encodeStored } from "../../kubernetes/schema/index.ts";
 import { Backup } from "../backup/backup.ts";
 import { scanWal } from "../data-directory/wal-scan.ts";

@@ -1,7 +1,7 @@
 /** Makes a snapshot from the files of members that do not start. The inputs are never changed. */
 import { dirname } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
-import type { SalvageReport } from "../../contract/diagnosis.ts";
+import type { SalvageReport } from "../../contract/diagnosis/report.ts";
 import {
   BackupError,
   type InputOptions,

@@ -1,7 +1,7 @@
 /** A salvage's report for a terminal. */
 import { formatCount } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
-import type { DoubtfulKey, SalvageReport } from "../../contract/diagnosis.ts";
+import type { DoubtfulKey, SalvageReport } from "../../contract/diagnosis/report.ts";
 
 const KEYS_SHOWN_MAX = 20;
 

@@ -1,5 +1,5 @@
 /** Decodes terminal input into keys: characters, control characters, escape sequences and bracketed paste. */
-import { PASTE_CHARS_MAX } from "../../contract/terminal-input.ts";
+import { PASTE_CHARS_MAX } from "../../contract/terminals/input.ts";
 
 export type Key =
   | { readonly type: "text"; readonly text: string }

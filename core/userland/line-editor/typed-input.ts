@@ -2,7 +2,7 @@
  * Line-buffered terminal input for a running program. Typing is echoed, Backspace and Ctrl-U edit the line, and Enter
  * submits it. Ctrl-D at the start of a line closes the input.
  */
-import { PASTE_CHARS_MAX } from "../../contract/terminal-input.ts";
+import { PASTE_CHARS_MAX } from "../../contract/terminals/input.ts";
 import type { ShellInput } from "../terminal.ts";
 import type { Key } from "./keys.ts";
 import { cellWidth, graphemes } from "./width.ts";

@@ -2,7 +2,7 @@
  * A lab without members, for shell tests: hosts with real directories, services that only change state, and programs
  * that only print.
  */
-import { NO_CONTROL_PLANE } from "../../contract/control-plane.ts";
+import { NO_CONTROL_PLANE } from "../../contract/control-plane/state.ts";
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

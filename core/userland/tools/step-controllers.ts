@@ -1,5 +1,5 @@
 /** `step controllers`: holds and delivers the controllers' watch events, and prints what each delivery caused. */
-import type { DeliveredEvent, HeldWatchEvent, ObjectLabel } from "../../contract/control-plane.ts";
+import type { DeliveredEvent, HeldWatchEvent, ObjectLabel } from "../../contract/control-plane/state.ts";
 import { extraArgument } from "../../programs/extra-arguments.ts";
 import type { ProgramIo } from "../../programs/program.ts";
 import type { DeliveryGoal, DeliveryWatcher } from "../fault-control.ts";

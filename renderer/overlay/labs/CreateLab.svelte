@@ -12,8 +12,8 @@
     normalizeShape,
     shapeProblem,
     defaultEtcd,
-  } from "../../../core/contract/labs.ts";
-  import { type HostZones, zonesProblem } from "../../../core/contract/zones.ts";
+  } from "../../../core/contract/labs/state.ts";
+  import { type HostZones, zonesProblem } from "../../../core/contract/zones/state.ts";
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

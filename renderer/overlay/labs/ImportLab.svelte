@@ -1,7 +1,7 @@
 <!-- Imports a lab from a saved file. -->
 <script lang="ts">
   import { onDestroy } from "svelte";
-  import { type ImportProgress, nameProblem } from "../../../core/contract/labs.ts";
+  import { type ImportProgress, nameProblem } from "../../../core/contract/labs/state.ts";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";

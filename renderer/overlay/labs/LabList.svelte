@@ -7,7 +7,7 @@
   import { lab, labs, screen } from "../../state/app.ts";
   import type { LabsPage } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
-  import type { LabSummary } from "../../../core/contract/labs.ts";
+  import type { LabSummary } from "../../../core/contract/labs/state.ts";
 
   const t = text.labs;
   const DAY_MS = 86_400_000;

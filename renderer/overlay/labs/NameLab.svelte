@@ -1,7 +1,7 @@
 <!-- Asks for a name to rename or clone a lab. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { type LabSummary, nameProblem } from "../../../core/contract/labs.ts";
+  import { type LabSummary, nameProblem } from "../../../core/contract/labs/state.ts";
   import { lab, labs } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";

@@ -1,6 +1,6 @@
 <!-- Switches this window to another lab, and asks whether the current lab keeps running. -->
 <script lang="ts">
-  import type { LabSummary, PreviousLabAction } from "../../../core/contract/labs.ts";
+  import type { LabSummary, PreviousLabAction } from "../../../core/contract/labs/state.ts";
   import Segments from "../../parts/Segments.svelte";
   import SelfTestButton from "../../parts/SelfTestButton.svelte";
   import { labs, preferences } from "../../state/app.ts";

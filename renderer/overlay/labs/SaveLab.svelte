@@ -1,6 +1,6 @@
 <!-- Saves a lab to a single file. -->
 <script lang="ts">
-  import type { LabSummary } from "../../../core/contract/labs.ts";
+  import type { LabSummary } from "../../../core/contract/labs/state.ts";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";

@@ -1,6 +1,6 @@
 <!-- A field for the zone of each host of a new lab. It suggests the zones of the other hosts. -->
 <script lang="ts">
-  import { type HostZones, zoneNameProblem } from "../../../core/contract/zones.ts";
+  import { type HostZones, zoneNameProblem } from "../../../core/contract/zones/state.ts";
   import { text } from "../../text/index.ts";
 
   const { zones, onchange }: { zones: HostZones; onchange: (zones: HostZones) => void } = $props();

@@ -1,5 +1,5 @@
 /** The zones in the form that creates a lab, whose number of hosts can change. Pure. */
-import type { HostZones } from "../../../core/contract/zones.ts";
+import type { HostZones } from "../../../core/contract/zones/state.ts";
 
 /** If every host so far is in a zone, a further host joins the first of the smallest zones. Otherwise it has none. */
 export function zonesForHosts(entered: HostZones, hostCount: number): HostZones {

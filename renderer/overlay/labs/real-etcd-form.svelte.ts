@@ -1,5 +1,5 @@
 /** What the user has entered about real etcd in the new-lab dialog. */
-import type { RealEtcdChoice } from "../../../core/contract/labs.ts";
+import type { RealEtcdChoice } from "../../../core/contract/labs/state.ts";
 import { text } from "../../text/index.ts";
 
 export class RealEtcdForm {

@@ -1,7 +1,7 @@
 /** Strings of the Internals view. */
 import { plural } from "../../../core/base/text/numbers.ts";
-import type { DataFileKind, PageKind } from "../../../core/contract/data-dir.ts";
-import type { Setting } from "../../../core/contract/member-page.ts";
+import type { DataFileKind, PageKind } from "../../../core/contract/members/data-dir.ts";
+import type { Setting } from "../../../core/contract/members/page.ts";
 import { count } from "../../derive/format.ts";
 import type { MemberTab } from "../../views/members/member-tab.ts";
 

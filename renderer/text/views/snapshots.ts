@@ -1,6 +1,6 @@
 /** Strings of the Snapshots view. */
 import { plural } from "../../../core/base/text/numbers.ts";
-import type { DifferenceKind, SnapshotView } from "../../../core/contract/snapshots.ts";
+import type { DifferenceKind, SnapshotView } from "../../../core/contract/snapshots/state.ts";
 import { count, size as sizeOf } from "../../derive/format.ts";
 
 export const snapshotsText = {

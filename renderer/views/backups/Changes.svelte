@@ -1,7 +1,7 @@
 <!-- The result of a comparison: what a restore would lose, the changed objects, and the diff of one. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { BackupChange, DiffReport } from "../../../core/contract/backups.ts";
+  import type { BackupChange, DiffReport } from "../../../core/contract/backups/report.ts";
   import { count } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";

@@ -1,6 +1,6 @@
 <!-- Whether the backup will restore, what else must be kept, the findings, and the facts of the file. -->
 <script lang="ts">
-  import type { CheckReport, FindingStatus, SizeReport } from "../../../core/contract/backups.ts";
+  import type { CheckReport, FindingStatus, SizeReport } from "../../../core/contract/backups/report.ts";
   import { count, size as sizeOf } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
   import Icon from "../../parts/Icon.svelte";

@@ -1,7 +1,7 @@
 <!-- The title of an object's details: its name and etcd key, and the controls that follow them. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
-  import type { BackupObjectName } from "../../../core/contract/backups.ts";
+  import type { BackupObjectName } from "../../../core/contract/backups/report.ts";
 
   const { object, children }: { object: BackupObjectName; children?: Snippet } = $props();
 </script>

@@ -1,6 +1,6 @@
 <!-- Findings of the check, each with its evidence, threshold and fix. -->
 <script lang="ts">
-  import type { Finding, FindingStatus } from "../../../core/contract/backups.ts";
+  import type { Finding, FindingStatus } from "../../../core/contract/backups/report.ts";
   import CodeText from "../../parts/CodeText.svelte";
   import { backupsText } from "../../text/backups.ts";
   import Prose from "./Prose.svelte";

@@ -1,7 +1,7 @@
 <!-- Supplies the encryption configuration and the K3s or RKE2 token of a backup. -->
 <script lang="ts">
   import { decodeInput } from "../../../core/base/platform/input-text.ts";
-  import type { OpenBackup } from "../../../core/contract/backup-commands.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
   import { chooseFile } from "../../parts/choose-file.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import { Attempt } from "../../state/attempt.svelte.ts";

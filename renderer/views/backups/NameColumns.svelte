@@ -1,7 +1,7 @@
 <!-- The name, namespace and kind of an object, as columns of a list. Without an object, their headings. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
-  import type { BackupObjectName } from "../../../core/contract/backups.ts";
+  import type { BackupObjectName } from "../../../core/contract/backups/report.ts";
   import { backupsText } from "../../text/backups.ts";
 
   /** `children` follow the name. */

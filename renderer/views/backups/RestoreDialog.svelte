@@ -1,7 +1,7 @@
 <!-- Restores a backup in a new lab, and switches this window to it. -->
 <script lang="ts">
-  import type { OpenBackup } from "../../../core/contract/backup-commands.ts";
-  import type { CheckReport } from "../../../core/contract/backups.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import type { CheckReport } from "../../../core/contract/backups/report.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import DialogFooter from "../../parts/DialogFooter.svelte";
   import { lab, labs, preferences } from "../../state/app.ts";

@@ -1,7 +1,7 @@
 <!-- The search over a backup's objects: words, kind, namespace, and whether they were deleted. -->
 <script lang="ts">
-  import type { BackupSearch } from "../../../core/contract/backup-commands.ts";
-  import type { NamedUsage } from "../../../core/contract/backups.ts";
+  import type { BackupSearch } from "../../../core/contract/backups/commands.ts";
+  import type { NamedUsage } from "../../../core/contract/backups/report.ts";
   import Segments from "../../parts/Segments.svelte";
   import { backupsText } from "../../text/backups.ts";
   import { type Inspection, SEARCH_CHARS_MAX } from "./inspection.svelte.ts";

@@ -1,6 +1,6 @@
 <!-- What fills the backup: the split of the whole database, a treemap, and the same numbers as a table. -->
 <script lang="ts">
-  import type { SizeReport } from "../../../core/contract/backups.ts";
+  import type { SizeReport } from "../../../core/contract/backups/report.ts";
   import { size } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
   import { backupsText } from "../../text/backups.ts";

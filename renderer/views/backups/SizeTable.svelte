@@ -1,8 +1,8 @@
 <!-- The numbers of the size report, by kind, namespace or key. Each name leads to its objects. -->
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
-  import type { BackupSearch } from "../../../core/contract/backup-commands.ts";
-  import type { NamedUsage, SizeReport } from "../../../core/contract/backups.ts";
+  import type { BackupSearch } from "../../../core/contract/backups/commands.ts";
+  import type { NamedUsage, SizeReport } from "../../../core/contract/backups/report.ts";
   import { count, size } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";

@@ -1,6 +1,6 @@
 <!-- The treemap. It is one tab stop: the arrow keys move between its cells, and Enter lists a cell's objects. -->
 <script lang="ts">
-  import type { SizeReport } from "../../../core/contract/backups.ts";
+  import type { SizeReport } from "../../../core/contract/backups/report.ts";
   import { size } from "../../derive/format.ts";
   import { backupsText } from "../../text/backups.ts";
   import { backups } from "./store.svelte.ts";

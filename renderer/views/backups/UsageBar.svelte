@@ -1,6 +1,6 @@
 <!-- The database's size, split into live data, history, overhead and free pages. It is also the treemap's legend. -->
 <script lang="ts">
-  import type { SizeReport } from "../../../core/contract/backups.ts";
+  import type { SizeReport } from "../../../core/contract/backups/report.ts";
   import { size } from "../../derive/format.ts";
   import { backupsText } from "../../text/backups.ts";
 

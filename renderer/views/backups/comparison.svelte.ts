@@ -1,5 +1,5 @@
 /** The comparison of two open backups. */
-import type { BackupChange, DiffReport } from "../../../core/contract/backups.ts";
+import type { BackupChange, DiffReport } from "../../../core/contract/backups/report.ts";
 import { lab } from "../../state/app.ts";
 import { Paged } from "../../state/paged.svelte.ts";
 import { Query } from "./query.svelte.ts";

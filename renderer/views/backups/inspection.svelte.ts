@@ -1,7 +1,7 @@
 /** What the view knows about one open backup: its reports, the search, and the objects selected for export. */
 import { SvelteSet } from "svelte/reactivity";
-import type { BackupRow, BackupSearch } from "../../../core/contract/backup-commands.ts";
-import type { CheckReport, SizeReport } from "../../../core/contract/backups.ts";
+import type { BackupRow, BackupSearch } from "../../../core/contract/backups/commands.ts";
+import type { CheckReport, SizeReport } from "../../../core/contract/backups/report.ts";
 import { lab } from "../../state/app.ts";
 import { Paged } from "../../state/paged.svelte.ts";
 import { History } from "./history/history.svelte.ts";

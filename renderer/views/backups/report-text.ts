@@ -1,5 +1,5 @@
 /** Prepares the text of the backend's reports, which is also written for a terminal, for the view. */
-import type { CheckReport } from "../../../core/contract/backups.ts";
+import type { CheckReport } from "../../../core/contract/backups/report.ts";
 
 /** The verdict without its last sentence if that only repeats `keep`, which the view shows as a list. */
 export function headlineOf({ verdict, keep }: Pick<CheckReport, "verdict" | "keep">): string {

@@ -1,6 +1,6 @@
 /** Lays out the treemap of a backup's size: kinds, their namespaces, and the space that holds no keys. */
 import { hierarchy, treemap, treemapSquarify } from "d3-hierarchy";
-import type { NamedUsage, SizeReport, Usage } from "../../../core/contract/backups.ts";
+import type { NamedUsage, SizeReport, Usage } from "../../../core/contract/backups/report.ts";
 
 export interface Box {
   readonly x: number;

@@ -2,7 +2,7 @@
  * Where the members and their zones are in etcd's picture, in pixels. Each zone is a column, and the members still form
  * a ring: an arc at each end, and between them stacks with one member at the top and one at the bottom.
  */
-import type { Zone } from "../../../core/contract/zones.ts";
+import type { Zone } from "../../../core/contract/zones/state.ts";
 import { LABEL_HEIGHT, type ZoneFrame } from "../zones/frames.ts";
 import {
   FACTS_HEIGHT,

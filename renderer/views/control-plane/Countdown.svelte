@@ -1,6 +1,6 @@
 <!-- The time until a Lease expires, unless its holder renews it. -->
 <script lang="ts">
-  import type { LeaseView } from "../../../core/contract/control-plane.ts";
+  import type { LeaseView } from "../../../core/contract/control-plane/state.ts";
   import LeaseRing from "../../parts/LeaseRing.svelte";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { remainingMs } from "./leases.ts";

@@ -1,6 +1,6 @@
 <!-- The hosts with their programs, connections and traffic, as large as the room allows. -->
 <script lang="ts">
-  import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+  import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import type { LabState } from "../../../core/contract/state.ts";
   import { lab } from "../../state/app.ts";
   import { pictureText as t } from "../../text/control-plane.ts";

@@ -1,6 +1,6 @@
 <!-- The Leases of leader elections. They are listed here too, because a Lease outlives its holder. -->
 <script lang="ts">
-  import type { LeaseView } from "../../../core/contract/control-plane.ts";
+  import type { LeaseView } from "../../../core/contract/control-plane/state.ts";
   import Term from "../../glossary/Term.svelte";
   import LongName from "../../parts/LongName.svelte";
   import { pictureText as t } from "../../text/control-plane.ts";

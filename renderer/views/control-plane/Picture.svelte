@@ -1,7 +1,7 @@
 <!-- The live picture of the control plane, with its Leases, its legend, its story, and the queue of step mode. -->
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
-  import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+  import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import { shows } from "../../parts/visible.svelte.ts";
   import { lab, rewind, screen } from "../../state/app.ts";
   import Diagram from "./Diagram.svelte";

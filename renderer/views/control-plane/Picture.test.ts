@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** The picture of the control plane, from a real recording and from made-up states. */
 import { expect, test } from "vitest";
-import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
 import { at, controlPlaneState } from "../../testing/control-plane-state.ts";
 import { etcdLab, etcdLabWithout, NOW, TWO_SITES } from "../../testing/lab-states.ts";
 import { situations } from "../../testing/situations.ts";

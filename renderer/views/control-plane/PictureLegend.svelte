@@ -1,6 +1,6 @@
 <!-- The legend of the picture, and what is moving in it. -->
 <script lang="ts">
-  import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+  import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import Term from "../../glossary/Term.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
   import { lab } from "../../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- Each node's pods and requests, and the tray of the pods that have no node. -->
 <script lang="ts">
-  import type { StoredNode } from "../../../core/contract/workloads.ts";
+  import type { StoredNode } from "../../../core/contract/control-plane/workloads.ts";
   import { workloadText as t } from "../../text/workloads.ts";
   import type { Layout, Rectangle } from "./layout.ts";
   import { type Chip, chipsIn, fitted, podName, widthOf } from "./pod-chips.ts";

@@ -1,7 +1,7 @@
 <!-- What the last delivered watch event caused: which controllers woke, what they compared, and what they wrote. -->
 <script lang="ts">
-  import type { DeliveredEvent } from "../../../core/contract/control-plane.ts";
-  import { hasChange, isChange } from "../../../core/contract/step-changes.ts";
+  import type { DeliveredEvent } from "../../../core/contract/control-plane/state.ts";
+  import { hasChange, isChange } from "../../../core/contract/control-plane/step-changes.ts";
   import Term from "../../glossary/Term.svelte";
   import { stepText as t } from "../../text/controller-steps.ts";
 

@@ -1,6 +1,6 @@
 <!-- What etcd stores: each workload with its desired and actual count, and its pods. It marks where the hosts differ. -->
 <script lang="ts">
-  import type { StoredView } from "../../../core/contract/workloads.ts";
+  import type { StoredView } from "../../../core/contract/control-plane/workloads.ts";
   import { workloadText } from "../../text/workloads.ts";
   import type { Rectangle } from "./layout.ts";
   import { fitted, widthOf } from "./pod-chips.ts";

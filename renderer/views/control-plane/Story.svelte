@@ -1,7 +1,7 @@
 <!-- The story of the last command: a numbered list of who did what, which the picture plays. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import type { StoryStep } from "../../../core/contract/workloads.ts";
+  import type { StoryStep } from "../../../core/contract/control-plane/workloads.ts";
   import Icon from "../../parts/Icon.svelte";
   import { lab, preferences } from "../../state/app.ts";
   import { storyText as t } from "../../text/story.ts";

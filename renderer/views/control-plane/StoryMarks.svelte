@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { Endpoint } from "../../../core/contract/control-plane.ts";
-  import type { StoryStep } from "../../../core/contract/workloads.ts";
+  import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
+  import type { StoryStep } from "../../../core/contract/control-plane/workloads.ts";
   import { preferences } from "../../state/app.ts";
   import type { Point } from "../cluster/geometry.ts";
   import type { Layout } from "./layout.ts";

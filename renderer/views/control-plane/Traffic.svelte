@@ -1,7 +1,7 @@
 <!-- The traffic on the picture's lines that is not a step of the story, and a list of the latest ones for screen readers. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+  import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import { lab, preferences } from "../../state/app.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { displayedTime } from "./displayed-time.ts";

@@ -1,6 +1,6 @@
 <!-- Step mode for controllers: the held watch events, oldest first, and what the last delivered event caused. -->
 <script lang="ts">
-  import type { ControllerStepView, HeldWatchEvent } from "../../../core/contract/control-plane.ts";
+  import type { ControllerStepView, HeldWatchEvent } from "../../../core/contract/control-plane/state.ts";
   import { act } from "../../actions/act.ts";
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";

@@ -1,8 +1,8 @@
 // @vitest-environment happy-dom
 /** The panel of step mode for controllers. */
 import { expect, test } from "vitest";
-import type { HeldWatchEvent, ObjectLabel, Reconciliation } from "../../../core/contract/control-plane.ts";
-import type { StepWrite } from "../../../core/contract/step-changes.ts";
+import type { HeldWatchEvent, ObjectLabel, Reconciliation } from "../../../core/contract/control-plane/state.ts";
+import type { StepWrite } from "../../../core/contract/control-plane/step-changes.ts";
 import { at, controlPlaneState } from "../../testing/control-plane-state.ts";
 import { NOW } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";

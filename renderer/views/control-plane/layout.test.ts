@@ -1,6 +1,6 @@
 /** The pure functions behind the picture of the control plane, tested without a browser. */
 import { describe, expect, test } from "vitest";
-import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
 import type { ActiveFault, LabState } from "../../../core/contract/state.ts";
 import { clusterStatusOf } from "../../derive/cluster-status.ts";
 import { hasControlPlane } from "../../derive/control-plane.ts";

@@ -1,5 +1,5 @@
 /** The Leases that the picture shows, and their countdowns. Pure. */
-import type { Endpoint, LeaseView } from "../../../core/contract/control-plane.ts";
+import type { Endpoint, LeaseView } from "../../../core/contract/control-plane/state.ts";
 import { isSame } from "./topology.ts";
 
 const NODE_LEASES = "kube-node-lease";

@@ -6,7 +6,7 @@ import {
   type StoredView,
   type StoredWorkload,
   type StoryStep,
-} from "../../../core/contract/workloads.ts";
+} from "../../../core/contract/control-plane/workloads.ts";
 
 /**
  * waiting: it has no node. missing: etcd says that it runs, but it does not. unstored: it runs, but etcd does not have it.

@@ -1,5 +1,5 @@
 /** The rows of the panel beside etcd: each workload with its ReplicaSets and pods, in as much detail as fits. Pure. */
-import type { StoredView, StoredWorkload } from "../../../core/contract/workloads.ts";
+import type { StoredView, StoredWorkload } from "../../../core/contract/control-plane/workloads.ts";
 import type { DrawnPod } from "./pods.ts";
 
 export type StoredRow = { readonly key: string; readonly depth: number } & (

@@ -1,5 +1,5 @@
 /** Plays a story step by step. The picture and the list of steps are in different panes, and share this state. */
-import type { Story } from "../../../core/contract/workloads.ts";
+import type { Story } from "../../../core/contract/control-plane/workloads.ts";
 
 export const SPEEDS = [1, 0.5, 0.25] as const;
 /** A long story hurries, so that the picture is soon live again. */

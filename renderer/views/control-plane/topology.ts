@@ -1,6 +1,6 @@
 /** Which programs and connections the picture of the control plane has. Pure. */
-import { isComponent } from "../../../core/contract/components.ts";
-import type { Endpoint } from "../../../core/contract/control-plane.ts";
+import { isComponent } from "../../../core/contract/control-plane/components.ts";
+import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
 import type { FaultKind, LabState, MemberView, ServiceView } from "../../../core/contract/state.ts";
 import { type ClusterStatus, clusterMembersOf, follows } from "../../derive/cluster-status.ts";
 import { componentsInUse, lacksEtcd } from "../../derive/control-plane.ts";

@@ -2,7 +2,7 @@
  * Moves requests and watch events along their connections with the Web Animations API, so that no script runs while
  * they move. With reduced motion, a mark stands on its highlighted route for the same time.
  */
-import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
 import type { Point } from "../cluster/geometry.ts";
 import type { Layout } from "./layout.ts";
 import { middleOf, pathOf, routeOf } from "./routes.ts";

@@ -2,7 +2,7 @@
  * Slows traffic down. A command and everything that it causes take milliseconds, so the marks that matter wait here,
  * and are shown one after another in their real order. Pure.
  */
-import type { TrafficMark } from "../../../core/contract/control-plane.ts";
+import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
 
 /** The least time in which a caption can be read. */
 const GAP_MS_MIN = 800;

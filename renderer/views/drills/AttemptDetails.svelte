@@ -1,6 +1,6 @@
 <!-- The measurements of an attempt: checks, score, RPO and RTO, and last the timeline. -->
 <script lang="ts">
-  import type { DrillReport } from "../../../core/contract/drills.ts";
+  import type { DrillReport } from "../../../core/contract/drills/state.ts";
   import { count, milliseconds, span } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
   import { drillsText } from "../../text/drills.ts";

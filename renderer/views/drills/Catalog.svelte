@@ -1,7 +1,7 @@
 <!-- The drill catalog by topic, with a description of the selected drill. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { DrillSummary } from "../../../core/contract/drills.ts";
+  import type { DrillSummary } from "../../../core/contract/drills/state.ts";
   import { openExamDialog } from "../../actions/drills.ts";
   import { groupByTopic, searchTextOf } from "../../derive/drill-groups.ts";
   import { matchesWords, wordsOf } from "../../derive/word-search.ts";

@@ -1,7 +1,7 @@
 <!-- The description of the drill that is selected in the catalog, with its seed and the button that starts it. -->
 <script lang="ts">
-  import type { DrillSummary } from "../../../core/contract/drills.ts";
-  import { SEED_MAX } from "../../../core/contract/exam.ts";
+  import type { DrillSummary } from "../../../core/contract/drills/state.ts";
+  import { SEED_MAX } from "../../../core/contract/drills/exam.ts";
   import { span } from "../../derive/format.ts";
   import { drills, lab, screen } from "../../state/app.ts";
   import { catalogText as t } from "../../text/catalog.ts";

@@ -1,6 +1,6 @@
 <!-- The latest results of a drill's checks. -->
 <script lang="ts">
-  import type { DrillCheck } from "../../../core/contract/drills.ts";
+  import type { DrillCheck } from "../../../core/contract/drills/state.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import { drillsText } from "../../text/drills.ts";

@@ -1,6 +1,6 @@
 <!-- The debrief after a drill. The lesson comes first, and the timeline last. -->
 <script lang="ts">
-  import type { DrillReport, DrillView } from "../../../core/contract/drills.ts";
+  import type { DrillReport, DrillView } from "../../../core/contract/drills/state.ts";
   import { span } from "../../derive/format.ts";
   import { drills } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";

@@ -1,6 +1,6 @@
 <!-- The open drill's live figures, and the switch between its terminal and its cluster. -->
 <script lang="ts">
-  import type { DrillView } from "../../../core/contract/drills.ts";
+  import type { DrillView } from "../../../core/contract/drills/state.ts";
   import { toggleDrillCluster } from "../../actions/drills.ts";
   import { count, span } from "../../derive/format.ts";
   import { drills, screen } from "../../state/app.ts";

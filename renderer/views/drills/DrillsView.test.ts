@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** The Practice view. */
 import { expect, test } from "vitest";
-import type { DrillSummary } from "../../../core/contract/drills.ts";
+import type { DrillSummary } from "../../../core/contract/drills/state.ts";
 import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";

@@ -1,9 +1,9 @@
 <!-- Asks for an exam's settings, or for a code that contains them. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
-  import { DRILL_TOPICS } from "../../../core/contract/drills.ts";
-  import { parseExamCode } from "../../../core/contract/exam-code.ts";
-  import { type ExamSettings } from "../../../core/contract/exam.ts";
+  import { DRILL_TOPICS } from "../../../core/contract/drills/state.ts";
+  import { parseExamCode } from "../../../core/contract/drills/exam-code.ts";
+  import { type ExamSettings } from "../../../core/contract/drills/exam.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { drills, lab, preferences } from "../../state/app.ts";

@@ -1,7 +1,7 @@
 <!-- A finished exam: its score, what each task missed, and a debrief for each task. -->
 <script lang="ts">
-  import type { ExamDebrief } from "../../../core/contract/drills.ts";
-  import type { ExamTaskView, ExamView } from "../../../core/contract/exam.ts";
+  import type { ExamDebrief } from "../../../core/contract/drills/state.ts";
+  import type { ExamTaskView, ExamView } from "../../../core/contract/drills/exam.ts";
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";

@@ -1,6 +1,6 @@
 <!-- An exam between its tasks: the remaining time and the task list. -->
 <script lang="ts">
-  import { EXAM_LABS_MAX, type ExamView } from "../../../core/contract/exam.ts";
+  import { EXAM_LABS_MAX, type ExamView } from "../../../core/contract/drills/exam.ts";
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
   import { drills, lab } from "../../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- Flags an exam task as one to return to. -->
 <script lang="ts">
-  import type { ExamTaskView } from "../../../core/contract/exam.ts";
+  import type { ExamTaskView } from "../../../core/contract/drills/exam.ts";
   import { act } from "../../actions/act.ts";
   import { lab } from "../../state/app.ts";
   import { examText as t } from "../../text/exam.ts";

@@ -1,9 +1,9 @@
 <!-- What to do after a debrief: the next drill, the lesson that leads to this one, or another attempt. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import type { LessonSummary } from "../../../core/contract/lessons.ts";
-  import { nextDrill } from "../../../core/contract/next-drill.ts";
-  import { drillNameOf, SCENARIOS } from "../../../core/contract/rehearsal.ts";
+  import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
+  import { nextDrill } from "../../../core/contract/drills/next-drill.ts";
+  import { drillNameOf, SCENARIOS } from "../../../core/contract/rehearsal/state.ts";
   import { startLessonAfterDrill } from "../../actions/drills.ts";
   import { drills, lab } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";

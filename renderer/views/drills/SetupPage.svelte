@@ -1,6 +1,6 @@
 <!-- The progress of a drill's setup, or the error if it failed. -->
 <script lang="ts">
-  import { type DrillView, SETUP_STEPS } from "../../../core/contract/drills.ts";
+  import { type DrillView, SETUP_STEPS } from "../../../core/contract/drills/state.ts";
   import { span } from "../../derive/format.ts";
   import SelfTestButton from "../../parts/SelfTestButton.svelte";
   import Stages from "../../parts/Stages.svelte";

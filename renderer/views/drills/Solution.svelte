@@ -1,6 +1,6 @@
 <!-- The part of a debrief that teaches: the cause, the explanation, and the solution beside the learner's commands. -->
 <script lang="ts">
-  import type { DrillLesson, DrillReport } from "../../../core/contract/drills.ts";
+  import type { DrillLesson, DrillReport } from "../../../core/contract/drills/state.ts";
   import { drillsText } from "../../text/drills.ts";
   import Markdown from "./Markdown.svelte";
 

@@ -2,7 +2,7 @@
   A drill attempt on a time axis: outages, commands, hints and passed checks. The debrief also lists them as text.
 -->
 <script lang="ts">
-  import type { DrillLine, DrillReport } from "../../../core/contract/drills.ts";
+  import type { DrillLine, DrillReport } from "../../../core/contract/drills/state.ts";
   import { span } from "../../derive/format.ts";
   import { drillsText } from "../../text/drills.ts";
 

@@ -1,5 +1,5 @@
 /** Downloads debriefs and exam results. */
-import type { DrillFile, ReportFormat } from "../../../core/contract/drills.ts";
+import type { DrillFile, ReportFormat } from "../../../core/contract/drills/state.ts";
 import { download } from "../../parts/download.ts";
 import { lab, screen } from "../../state/app.ts";
 import { text } from "../../text/index.ts";

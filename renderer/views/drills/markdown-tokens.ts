@@ -1,6 +1,6 @@
 /** Splits untrusted Markdown into tokens. marked recurses, and takes exponential time for some nested block quotes. */
 import { Lexer, type Token, type TokensList } from "marked";
-import { MARKDOWN_DEPTH_MAX } from "../../../core/contract/drills.ts";
+import { MARKDOWN_DEPTH_MAX } from "../../../core/contract/drills/state.ts";
 
 /** Characters that may be scanned, for each character of the text. Each level of nesting scans its content again. */
 const SCANS_MAX = 100;

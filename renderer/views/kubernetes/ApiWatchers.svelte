@@ -1,7 +1,7 @@
 <!-- The clients that watch the API servers: the user's watches, and then those of each component, folded. -->
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
-  import { agentName } from "../../../core/contract/kube-commands.ts";
+  import { agentName } from "../../../core/contract/kubernetes/request-groups.ts";
   import { count } from "../../derive/format.ts";
   import LongName from "../../parts/LongName.svelte";
   import { shows } from "../../parts/visible.svelte.ts";

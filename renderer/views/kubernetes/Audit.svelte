@@ -1,6 +1,6 @@
 <!-- The audit logs on the API servers' hosts, as one table, newest first. -->
 <script lang="ts">
-  import type { KubernetesCommands } from "../../../core/contract/kubernetes.ts";
+  import type { KubernetesCommands } from "../../../core/contract/kubernetes/state.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";

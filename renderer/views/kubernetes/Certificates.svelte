@@ -1,6 +1,6 @@
 <!-- One host's certificates, grouped by CA, with their purpose and expiry date. -->
 <script lang="ts">
-  import type { HostCertificate } from "../../../core/contract/kubernetes.ts";
+  import type { HostCertificate } from "../../../core/contract/kubernetes/state.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { lab, screen } from "../../state/app.ts";

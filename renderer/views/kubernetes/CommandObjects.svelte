@@ -1,6 +1,6 @@
 <!-- What a command did to objects: the tree of a deletion, and links to the scheduling of the pods that it created. -->
 <script lang="ts">
-  import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
+  import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
   import { base64OfText } from "../../derive/bytes.ts";
   import { shows } from "../../parts/visible.svelte.ts";
   import { objectsText } from "../../text/objects.ts";

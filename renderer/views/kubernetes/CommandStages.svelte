@@ -1,9 +1,9 @@
 <!-- The six stages of a command. Each is highlighted once it has been observed. -->
 <script lang="ts">
-  import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
+  import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { commandStages } from "./command-stages.ts";
-  import type { GlossaryId } from "../../../core/contract/glossary.ts";
+  import type { GlossaryId } from "../../../core/contract/glossary/terms.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { followed, words }: { followed: readonly FollowedRequest[]; words: string } = $props();

@@ -2,9 +2,9 @@
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { agentName, isFailure, mayStillWrite } from "../../../core/contract/kube-commands.ts";
-  import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
-  import { requestName } from "../../../core/contract/kubernetes.ts";
+  import { agentName, isFailure, mayStillWrite } from "../../../core/contract/kubernetes/request-groups.ts";
+  import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
+  import { requestName } from "../../../core/contract/kubernetes/state.ts";
   import { base64OfText } from "../../derive/bytes.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";

@@ -1,6 +1,6 @@
 <!-- API requests grouped by command, newest first, with the trace of the selected command. -->
 <script lang="ts">
-  import { isFailure } from "../../../core/contract/kube-commands.ts";
+  import { isFailure } from "../../../core/contract/kubernetes/request-groups.ts";
   import { shows } from "../../parts/visible.svelte.ts";
   import { clock, milliseconds } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";

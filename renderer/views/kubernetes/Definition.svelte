@@ -1,6 +1,6 @@
 <!-- What a CustomResourceDefinition defines: its kind, its versions, its schema, and a link to its objects. -->
 <script lang="ts">
-  import type { DefinitionSummary } from "../../../core/contract/object-relations.ts";
+  import type { DefinitionSummary } from "../../../core/contract/kubernetes/object-relations.ts";
   import { objectsText } from "../../text/objects.ts";
   import { kubernetes } from "./store.svelte.ts";
 

@@ -1,7 +1,7 @@
 <!-- The deletion in which a command took part: each object below its owner, with its writes numbered in order. -->
 <script lang="ts">
-  import { type KubeRequest, requestName } from "../../../core/contract/kubernetes.ts";
-  import type { DeletionRow, Wait } from "../../../core/contract/object-relations.ts";
+  import { type KubeRequest, requestName } from "../../../core/contract/kubernetes/state.ts";
+  import type { DeletionRow, Wait } from "../../../core/contract/kubernetes/object-relations.ts";
   import { lab } from "../../state/app.ts";
   import { objectsText as t } from "../../text/objects.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";

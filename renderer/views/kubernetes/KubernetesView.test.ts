@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** The Kubernetes view. */
 import { expect, test } from "vitest";
-import type { ObjectSummary } from "../../../core/contract/kubernetes.ts";
+import type { ObjectSummary } from "../../../core/contract/kubernetes/state.ts";
 import { controlPlaneState } from "../../testing/control-plane-state.ts";
 import { etcdLab, NOW } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";

@@ -1,7 +1,7 @@
 <!-- An object's page. Its tabs show the stored object, its owners, and a pod's scheduling or a CRD's definition. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { ObjectDetail } from "../../../core/contract/kubernetes.ts";
+  import type { ObjectDetail } from "../../../core/contract/kubernetes/state.ts";
   import { printableKey } from "../../derive/bytes.ts";
   import Icon from "../../parts/Icon.svelte";
   import LongName from "../../parts/LongName.svelte";

@@ -1,6 +1,6 @@
 <!-- An object's kind and name. It links to the object's page if the object has a key. -->
 <script lang="ts">
-  import type { ObjectLink } from "../../../core/contract/object-relations.ts";
+  import type { ObjectLink } from "../../../core/contract/kubernetes/object-relations.ts";
   import LongName from "../../parts/LongName.svelte";
   import { type ObjectTab, openObject } from "./object-page.svelte.ts";
 

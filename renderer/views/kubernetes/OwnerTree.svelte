@@ -1,6 +1,6 @@
 <!-- An object below its owners and above its dependents, with their finalizers, and what its deletion waits for. -->
 <script lang="ts">
-  import type { ObjectDetail } from "../../../core/contract/kubernetes.ts";
+  import type { ObjectDetail } from "../../../core/contract/kubernetes/state.ts";
   import { lab } from "../../state/app.ts";
   import { objectsText as t } from "../../text/objects.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";

@@ -1,6 +1,6 @@
 <!-- The stages of one request inside the API server: a row for each, or only their names in one line. -->
 <script lang="ts">
-  import { type KubeRequest, requestName } from "../../../core/contract/kubernetes.ts";
+  import { type KubeRequest, requestName } from "../../../core/contract/kubernetes/state.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
   import { stagesText as t } from "../../text/request-stages.ts";
   import { type StageRow, stageRows } from "./request-stages.ts";

@@ -1,6 +1,6 @@
 <!-- The target of a request, on one line. The object's name is shortened, and never the subresource or the namespace. -->
 <script lang="ts">
-  import type { KubeRequest } from "../../../core/contract/kubernetes.ts";
+  import type { KubeRequest } from "../../../core/contract/kubernetes/state.ts";
   import LongName from "../../parts/LongName.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
 

@@ -1,6 +1,6 @@
 <!-- The scheduler's latest decision for a pod, as it reported it: each node with its rejection or its score. -->
 <script lang="ts">
-  import type { PodPlacement } from "../../../core/contract/kubernetes.ts";
+  import type { PodPlacement } from "../../../core/contract/kubernetes/state.ts";
   import { clock } from "../../derive/format.ts";
   import { lab } from "../../state/app.ts";
   import { objectsText } from "../../text/objects.ts";

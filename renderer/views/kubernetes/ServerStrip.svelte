@@ -6,7 +6,7 @@
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { apiserverHealth, type ApiserverHealth, storeRevision } from "./apiserver-health.ts";
   import { kubernetes } from "./store.svelte.ts";
-  import type { ApiserverView } from "../../../core/contract/kubernetes.ts";
+  import type { ApiserverView } from "../../../core/contract/kubernetes/state.ts";
 
   const revision = $derived(storeRevision(lab.members));
   const assessed = $derived(kubernetes.servers.map((server) => ({ server, ...apiserverHealth(server, revision) })));

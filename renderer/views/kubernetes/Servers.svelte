@@ -1,6 +1,6 @@
 <!-- The API servers compared with etcd: their revisions, last responses, watch caches and watches. -->
 <script lang="ts">
-  import type { KubeRequest } from "../../../core/contract/kubernetes.ts";
+  import type { KubeRequest } from "../../../core/contract/kubernetes/state.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import { shows } from "../../parts/visible.svelte.ts";

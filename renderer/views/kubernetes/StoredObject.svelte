@@ -1,8 +1,8 @@
 <!-- An object beside its stored bytes, showing that its resourceVersion is the key's mod_revision. -->
 <script lang="ts">
-  import type { ObjectDetail, KubeRequest } from "../../../core/contract/kubernetes.ts";
-  import { agentName, isDoneWrite } from "../../../core/contract/kube-commands.ts";
-  import { hexDump } from "../../../core/contract/hex-dump.ts";
+  import type { ObjectDetail, KubeRequest } from "../../../core/contract/kubernetes/state.ts";
+  import { agentName, isDoneWrite } from "../../../core/contract/kubernetes/request-groups.ts";
+  import { hexDump } from "../../../core/contract/keys/hex-dump.ts";
   import { bytesOf, printableKey } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import { keys, preferences, screen } from "../../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- Why an object that is due for deletion still exists. -->
 <script lang="ts">
-  import type { Wait } from "../../../core/contract/object-relations.ts";
+  import type { Wait } from "../../../core/contract/kubernetes/object-relations.ts";
   import { lab, screen } from "../../state/app.ts";
   import { objectsText } from "../../text/objects.ts";
   import ObjectLabel from "./ObjectLabel.svelte";

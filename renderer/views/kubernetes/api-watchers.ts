@@ -1,11 +1,11 @@
 /** Groups the API servers' watches by client, each in the order in which things happened. Pure. */
-import { agentName, isUserRequest } from "../../../core/contract/kube-commands.ts";
+import { agentName, isUserRequest } from "../../../core/contract/kubernetes/request-groups.ts";
 import {
   type ApiserverView,
   type KubeRequest,
   requestName,
   type StreamFact,
-} from "../../../core/contract/kubernetes.ts";
+} from "../../../core/contract/kubernetes/state.ts";
 
 export type WatcherRow = { readonly id: string; readonly host: string; readonly at: number } & (
   | { readonly watch: StreamFact }

@@ -1,6 +1,6 @@
 /** Derives an API server's status from its own reports and those of the members. Pure. */
-import { isWrite } from "../../../core/contract/kube-commands.ts";
-import type { ApiserverView, KubeRequest } from "../../../core/contract/kubernetes.ts";
+import { isWrite } from "../../../core/contract/kubernetes/request-groups.ts";
+import type { ApiserverView, KubeRequest } from "../../../core/contract/kubernetes/state.ts";
 import type { MemberView } from "../../../core/contract/state.ts";
 import { isLive } from "../../derive/member-display.ts";
 

@@ -1,5 +1,5 @@
 /** Arranges the writes that a command caused as a tree, each below its cause. Pure. */
-import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
+import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
 
 export interface Branch {
   readonly one: FollowedRequest;

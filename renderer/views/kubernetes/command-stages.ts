@@ -2,8 +2,8 @@
  * The six stages of a command: client, API server, etcd, watch caches, controllers, and etcd again. Pure. A stage that
  * has not been reached yet has the state "waits".
  */
-import { isFailure, mainOf } from "../../../core/contract/kube-commands.ts";
-import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
+import { isFailure, mainOf } from "../../../core/contract/kubernetes/request-groups.ts";
+import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
 import { kubernetesText } from "../../text/kubernetes.ts";
 
 const t = kubernetesText.stops;

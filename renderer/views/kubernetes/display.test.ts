@@ -1,7 +1,7 @@
 /** The pure functions behind the Kubernetes view, tested without a browser. */
 import { describe, expect, it } from "vitest";
-import { NO_CONTROL_PLANE } from "../../../core/contract/control-plane.ts";
-import { commandsOf, isListed, mayStillWrite } from "../../../core/contract/kube-commands.ts";
+import { NO_CONTROL_PLANE } from "../../../core/contract/control-plane/state.ts";
+import { commandsOf, isListed, mayStillWrite } from "../../../core/contract/kubernetes/request-groups.ts";
 import type {
   ApiserverView,
   EtcdOperation,
@@ -9,7 +9,7 @@ import type {
   KubeRequest,
   RequestStages,
   StreamFact,
-} from "../../../core/contract/kubernetes.ts";
+} from "../../../core/contract/kubernetes/state.ts";
 import { kubernetesText } from "../../text/kubernetes.ts";
 import { apiWatchers } from "./api-watchers.ts";
 import { stageRows } from "./request-stages.ts";

@@ -1,6 +1,6 @@
 /** Converts a request into the steps of a sequence diagram, in time order. Pure. */
-import { agentName, isFailure } from "../../../core/contract/kube-commands.ts";
-import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
+import { agentName, isFailure } from "../../../core/contract/kubernetes/request-groups.ts";
+import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
 import { kubernetesText as t } from "../../text/kubernetes.ts";
 
 export const LANES = ["client", "server", "etcd", "caches", "watchers"] as const;

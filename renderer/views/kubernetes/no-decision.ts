@@ -1,5 +1,5 @@
 /** Explains why a pod has no scheduling decision. Pure. */
-import type { PodPlacement } from "../../../core/contract/kubernetes.ts";
+import type { PodPlacement } from "../../../core/contract/kubernetes/state.ts";
 import type { LabState } from "../../../core/contract/state.ts";
 import { objectsText } from "../../text/objects.ts";
 

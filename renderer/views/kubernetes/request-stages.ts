@@ -1,12 +1,12 @@
 /** Describes each stage of a request, from what the API server recorded. Pure. */
-import { isDoneWrite, isFailure, isWrite } from "../../../core/contract/kube-commands.ts";
+import { isDoneWrite, isFailure, isWrite } from "../../../core/contract/kubernetes/request-groups.ts";
 import {
   type AdmissionStep,
   type KubeRequest,
   type RequestStages,
   type Stage,
   STAGES,
-} from "../../../core/contract/kubernetes.ts";
+} from "../../../core/contract/kubernetes/state.ts";
 import { kubernetesText } from "../../text/kubernetes.ts";
 import { stagesText as t } from "../../text/request-stages.ts";
 

@@ -5,15 +5,15 @@ import {
   isHeartbeat,
   isListed,
   retainedRequests,
-} from "../../../core/contract/kube-commands.ts";
+} from "../../../core/contract/kubernetes/request-groups.ts";
 import type {
   ApiserverView,
   FollowedRequest,
   KubeRequest,
   ObjectSummary,
   ResourceCount,
-} from "../../../core/contract/kubernetes.ts";
-import { requestName } from "../../../core/contract/kubernetes.ts";
+} from "../../../core/contract/kubernetes/state.ts";
+import { requestName } from "../../../core/contract/kubernetes/state.ts";
 import { printableKey } from "../../derive/bytes.ts";
 import { lab } from "../../state/app.ts";
 import { ChangedKeys, KeyRows, type RowPage } from "../../state/key-rows.svelte.ts";

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 /** The Learn view. */
 import { expect, test } from "vitest";
-import type { LessonSummary } from "../../../core/contract/lessons.ts";
+import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
 import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";

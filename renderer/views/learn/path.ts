@@ -1,6 +1,6 @@
 /** Combines a track with the installed lessons and drills and the learner's results. Pure. */
-import type { DrillSummary } from "../../../core/contract/drills.ts";
-import type { LessonSummary } from "../../../core/contract/lessons.ts";
+import type { DrillSummary } from "../../../core/contract/drills/state.ts";
+import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
 import { placeLabel } from "../../text/lesson-names.ts";
 import { type StepName, type Track, TRACKS } from "./tracks.ts";
 

@@ -1,7 +1,7 @@
 <!-- The buckets of a database with their sizes, and the selected bucket's key-value pairs, loaded in pages. -->
 <script lang="ts">
-  import type { Damage } from "../../../core/contract/damage.ts";
-  import type { BucketView, PairRow } from "../../../core/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/snapshots/damage.ts";
+  import type { BucketView, PairRow } from "../../../core/contract/members/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import { lab } from "../../state/app.ts";

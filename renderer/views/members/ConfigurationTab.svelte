@@ -1,6 +1,6 @@
 <!-- A member's configuration, as given and as the member reports it. -->
 <script lang="ts">
-  import type { MemberConfiguration } from "../../../core/contract/member-page.ts";
+  import type { MemberConfiguration } from "../../../core/contract/members/page.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";

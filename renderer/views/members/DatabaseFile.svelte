@@ -1,7 +1,7 @@
 <!-- A bbolt database: its two meta pages, its buckets and its pages. -->
 <script lang="ts">
-  import type { Damage } from "../../../core/contract/damage.ts";
-  import type { DatabaseView } from "../../../core/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/snapshots/damage.ts";
+  import type { DatabaseView } from "../../../core/contract/members/data-dir.ts";
   import { count, size } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";

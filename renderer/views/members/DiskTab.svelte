@@ -1,6 +1,6 @@
 <!-- A member's data directory: the files on the left, and the selected file's contents on the right. -->
 <script lang="ts">
-  import type { DataFile } from "../../../core/contract/data-dir.ts";
+  import type { DataFile } from "../../../core/contract/members/data-dir.ts";
   import { size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";

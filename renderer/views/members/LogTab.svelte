@@ -1,7 +1,7 @@
 <!-- The member's process log, live and newest first, filtered by level and text. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/contract/member-page.ts";
+  import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/contract/members/page.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";

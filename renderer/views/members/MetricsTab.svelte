@@ -1,14 +1,14 @@
 <!-- A chart for each of the member's metrics over the last minutes. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { MeterSample } from "../../../core/contract/member-page.ts";
+  import type { MeterSample } from "../../../core/contract/members/page.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import LineChart, { type Line } from "../../parts/LineChart.svelte";
   import { lab, meters } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import type { GlossaryId } from "../../../core/contract/glossary.ts";
+  import type { GlossaryId } from "../../../core/contract/glossary/terms.ts";
 
   const { host }: { host: string } = $props();
   const t = text.member;

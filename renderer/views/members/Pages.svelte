@@ -1,9 +1,9 @@
 <!-- All pages of a database in order, and the selected page's contents. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { Damage } from "../../../core/contract/damage.ts";
-  import type { PageRow, PageView } from "../../../core/contract/data-dir.ts";
-  import { hexDump } from "../../../core/contract/hex-dump.ts";
+  import type { Damage } from "../../../core/contract/snapshots/damage.ts";
+  import type { PageRow, PageView } from "../../../core/contract/members/data-dir.ts";
+  import { hexDump } from "../../../core/contract/keys/hex-dump.ts";
   import { bytesOf } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";

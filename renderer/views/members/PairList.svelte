@@ -1,6 +1,6 @@
 <!-- The decoded key-value pairs of a leaf page, or the children of a branch page. -->
 <script lang="ts">
-  import type { PairRow } from "../../../core/contract/data-dir.ts";
+  import type { PairRow } from "../../../core/contract/members/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { text } from "../../text/index.ts";

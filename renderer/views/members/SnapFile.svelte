@@ -1,7 +1,7 @@
 <!-- A Raft snapshot file: its index and term, its voters and learners, and its membership data as JSON. -->
 <script lang="ts">
-  import type { Damage } from "../../../core/contract/damage.ts";
-  import type { SnapFileView } from "../../../core/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/snapshots/damage.ts";
+  import type { SnapFileView } from "../../../core/contract/members/data-dir.ts";
   import { prettyJson } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";

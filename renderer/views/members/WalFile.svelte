@@ -1,8 +1,8 @@
 <!-- The records of a WAL segment, in file order. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { Damage } from "../../../core/contract/damage.ts";
-  import type { WalRow } from "../../../core/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/snapshots/damage.ts";
+  import type { WalRow } from "../../../core/contract/members/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";

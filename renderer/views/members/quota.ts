@@ -1,5 +1,5 @@
 /** A member's space quota, from the configuration that it logged at its start. */
-import type { MemberConfiguration } from "../../../core/contract/member-page.ts";
+import type { MemberConfiguration } from "../../../core/contract/members/page.ts";
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 

@@ -2,8 +2,8 @@
   The keys that differ between two snapshots, or a snapshot and the cluster. The backend compares; rows load on demand.
 -->
 <script lang="ts">
-  import type { DifferenceKind, SnapshotSide } from "../../../core/contract/snapshots.ts";
-  import { DIFF_ROWS_MAX } from "../../../core/contract/snapshots.ts";
+  import type { DifferenceKind, SnapshotSide } from "../../../core/contract/snapshots/state.ts";
+  import { DIFF_ROWS_MAX } from "../../../core/contract/snapshots/state.ts";
   import { printableKey } from "../../derive/bytes.ts";
   import { clock, count } from "../../derive/format.ts";
   import PagedRows from "../../parts/PagedRows.svelte";

@@ -1,6 +1,6 @@
 <!-- The snapshot files, with the location, contents and integrity of each. -->
 <script lang="ts">
-  import type { SnapshotView } from "../../../core/contract/snapshots.ts";
+  import type { SnapshotView } from "../../../core/contract/snapshots/state.ts";
   import { count, size, span } from "../../derive/format.ts";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { screen, snapshots } from "../../state/app.ts";

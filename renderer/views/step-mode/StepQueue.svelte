@@ -2,7 +2,7 @@
   Step mode: the held Raft messages, oldest first, to deliver or drop, and buttons that advance the members' timers.
 -->
 <script lang="ts">
-  import { heldMessageText } from "../../../core/contract/held-message-text.ts";
+  import { heldMessageText } from "../../../core/contract/raft/held-message-text.ts";
   import type { HeldMessageView } from "../../../core/contract/state.ts";
   import { act } from "../../actions/act.ts";
   import { isLive, shapeOf } from "../../derive/member-display.ts";

@@ -1,6 +1,6 @@
 <!-- The loss of one host or zone: its prediction, its button and, while it lasts, what the probes observe. -->
 <script lang="ts">
-  import type { Effects, Outcome, SurvivalRow } from "../../../core/contract/survival.ts";
+  import type { Effects, Outcome, SurvivalRow } from "../../../core/contract/survival/state.ts";
   import { act, offlineOr } from "../../actions/act.ts";
   import { undoFault } from "../../actions/index.ts";
   import Icon from "../../parts/Icon.svelte";

@@ -1,7 +1,7 @@
 <!-- "What does this survive?": a one-sentence answer, and a row for the loss of each zone and each host. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { SurvivalTable } from "../../../core/contract/survival.ts";
+  import type { SurvivalTable } from "../../../core/contract/survival/state.ts";
   import Term from "../../glossary/Term.svelte";
   import { copy } from "../../parts/copy.ts";
   import Empty from "../../parts/Empty.svelte";

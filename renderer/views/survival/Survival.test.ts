@@ -2,7 +2,7 @@
 /** The table of the failures that a cluster survives. */
 import { marked } from "marked";
 import { expect, test } from "vitest";
-import type { SurvivalTable } from "../../../core/contract/survival.ts";
+import type { SurvivalTable } from "../../../core/contract/survival/state.ts";
 import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";

@@ -1,6 +1,6 @@
 /** The table of failures as Markdown, for slides and documents. Pure. */
 import { plain, table } from "../../../core/base/text/markdown.ts";
-import type { Effects, SurvivalRow, SurvivalTable } from "../../../core/contract/survival.ts";
+import type { Effects, SurvivalRow, SurvivalTable } from "../../../core/contract/survival/state.ts";
 import { text } from "../../text/index.ts";
 import { survivalText as t } from "../../text/survival.ts";
 

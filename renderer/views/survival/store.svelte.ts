@@ -1,5 +1,5 @@
 /** The table and the probes' last results. It outlasts the tab, so that a trial continues while another view is open. */
-import type { Effects, SurvivalRow } from "../../../core/contract/survival.ts";
+import type { Effects, SurvivalRow } from "../../../core/contract/survival/state.ts";
 import { lab } from "../../state/app.ts";
 import { describes, type Displayed, faultOf, nextDisplayed } from "./trial.ts";
 

@@ -1,6 +1,6 @@
 /** Which table "What does this survive?" displays while a row's failure is tried, tested without a browser. */
 import { expect, test } from "vitest";
-import type { SurvivalRow, SurvivalTable } from "../../../core/contract/survival.ts";
+import type { SurvivalRow, SurvivalTable } from "../../../core/contract/survival/state.ts";
 import { nextDisplayed, RECOVERY_MS } from "./trial.ts";
 
 const effect = { outcome: "continues", reason: "" } as const;

@@ -3,7 +3,7 @@
  * change every row, including the prediction that is being checked. So the earlier table stays. Pure.
  */
 import type { ActiveFault } from "../../../core/contract/state.ts";
-import type { SurvivalRow, SurvivalTable } from "../../../core/contract/survival.ts";
+import type { SurvivalRow, SurvivalTable } from "../../../core/contract/survival/state.ts";
 
 /** How long the table waits for the cluster to return to its earlier state, after the hosts are powered on. */
 export const RECOVERY_MS = 60_000;

@@ -1,6 +1,6 @@
 <!-- The watchers, with those that lag the most first. -->
 <script lang="ts">
-  import type { WatcherFact } from "../../../core/contract/watching.ts";
+  import type { WatcherFact } from "../../../core/contract/watching/state.ts";
   import { count } from "../../derive/format.ts";
   import { describeRange } from "../../derive/key-range.ts";
   import { isLive } from "../../derive/member-display.ts";

@@ -1,6 +1,6 @@
 <!-- A zone's name, state and actions. Where it is narrow, the actions are only in the menu that the name opens. -->
 <script lang="ts">
-  import type { Zone } from "../../../core/contract/zones.ts";
+  import type { Zone } from "../../../core/contract/zones/state.ts";
   import { zoneActions } from "../../actions/zones.ts";
   import { statesOf } from "../../derive/zones.ts";
   import ActionIcon from "../../parts/ActionIcon.svelte";

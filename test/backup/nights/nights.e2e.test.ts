@@ -1,6 +1,6 @@
 /** Backup jobs of 60 nights, and the example alerts on their checks. NIGHTS_SEEDS and NIGHTS_FROM choose other seeds. */
 import { afterAll, describe, expect, it } from "vitest";
-import { REQUIREMENTS } from "../../../core/contract/backup-series.ts";
+import { REQUIREMENTS } from "../../../core/contract/backups/series.ts";
 import { SUBJECTS } from "../../../core/recovery/backup/series/requirements.ts";
 import { TestBackups } from "../../../core/recovery/backup/testing/backups.ts";
 import { firingChecks, promtool } from "./alerts.ts";

@@ -5,7 +5,7 @@
 import { expect } from "vitest";
 import { seededRandom } from "../../../core/base/platform/random.ts";
 import { quote } from "../../../core/base/text/shell-quote.ts";
-import type { UndoPlan } from "../../../core/contract/backup-undo.ts";
+import type { UndoPlan } from "../../../core/contract/backups/undo.ts";
 import { Application, INGRESSES, TOOLS, type Values } from "./application.ts";
 import type { UndoCluster } from "./cluster.ts";
 import { differences } from "./differences.ts";

@@ -4,7 +4,7 @@
  */
 import { expect, vi } from "vitest";
 import { seededRandom } from "../../../core/base/platform/random.ts";
-import type { UndoPlan } from "../../../core/contract/backup-undo.ts";
+import type { UndoPlan } from "../../../core/contract/backups/undo.ts";
 import { PATIENCE } from "../real-cluster.ts";
 import { type Change, Changes } from "./changes.ts";
 import type { UndoCluster } from "./cluster.ts";

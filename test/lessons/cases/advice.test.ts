@@ -1,6 +1,6 @@
 /** After a mistake that the step's own action cannot undo, a lesson names a repair that works, or asks for a reset. */
 import { expect, test, vi } from "vitest";
-import type { LessonStepView } from "../../../core/contract/lessons.ts";
+import type { LessonStepView } from "../../../core/contract/lessons/state.ts";
 import { Learner } from "../learner.ts";
 import { leaders } from "../raft-facts.ts";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { nodeClock } from "../../../core/base/platform/node/clock.ts";
-import { type LabShape, PLAIN_SHAPE } from "../../../core/contract/labs.ts";
+import { type LabShape, PLAIN_SHAPE } from "../../../core/contract/labs/state.ts";
 import { createLab, spawnNodeMember } from "../../../core/lab/index.ts";
 import { labPrograms } from "../../../core/userland/programs.ts";
 import { runScript } from "../../../core/userland/script-runner.ts";

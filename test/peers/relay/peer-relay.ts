@@ -7,7 +7,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import { basename } from "node:path";
 import { nodeClock } from "../../../core/base/platform/node/clock.ts";
 import { type LinkFault, noLinkFault } from "../../../core/base/probe/faults.ts";
-import { isLinkFault, linkFaults } from "../../../core/contract/link-faults/index.ts";
+import { isLinkFault, linkFaults } from "../../../core/contract/faults/link/index.ts";
 import type { MemberProcess, MemberSpawn } from "../../../core/hosts/member/member-process.ts";
 import type { LabRelease } from "../../../core/hosts/real-etcd/releases.ts";
 import { type Lab, type SpawnMember, spawnNodeMember } from "../../../core/lab/index.ts";

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { noLinkFault } from "../../../core/base/probe/faults.ts";
 import { PutRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { idHex } from "../../../core/base/proto/id-hex.ts";
-import { linkFaults } from "../../../core/contract/link-faults/index.ts";
+import { linkFaults } from "../../../core/contract/faults/link/index.ts";
 import type { Host } from "../../simulation/world/host.ts";
 import { World } from "../../simulation/world/world.ts";
 import { type Cluster, CONDITIONS, observe, type Settings, settingsOf } from "./conditions.ts";

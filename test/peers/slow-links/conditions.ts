@@ -1,5 +1,5 @@
 /** The network conditions that docs/reference/high-availability.md lists, and what a cluster of three members does under each. */
-import type { LinkFaultKind } from "../../../core/contract/link-faults/index.ts";
+import type { LinkFaultKind } from "../../../core/contract/faults/link/index.ts";
 
 export interface Settings {
   readonly heartbeatMs: number;

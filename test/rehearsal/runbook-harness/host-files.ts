@@ -1,7 +1,7 @@
 /** The files that an administrator puts on a test host. */
 import { stringify } from "yaml";
 import { CertificateAuthority, newPrivateKey, validity } from "../../../core/base/tls/certificate-authority.ts";
-import type { TlsFiles } from "../../../core/contract/rehearsal.ts";
+import type { TlsFiles } from "../../../core/contract/rehearsal/state.ts";
 import type { TestHosts } from "./test-hosts.ts";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";

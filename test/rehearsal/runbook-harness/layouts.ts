@@ -1,6 +1,6 @@
 /** Ways to install a cluster. Each says what is true; the runbook has to find that out from a backup and `config`. */
 import { dirname } from "node:path";
-import type { TlsFiles } from "../../../core/contract/rehearsal.ts";
+import type { TlsFiles } from "../../../core/contract/rehearsal/state.ts";
 import { oldEtcd } from "../../peers/go-programs.ts";
 import { newestOf } from "../../peers/real-etcd/releases.ts";
 import type { TestCluster } from "./test-cluster.ts";

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import type { KubeadmFacts } from "../../../core/contract/rehearsal.ts";
+import type { KubeadmFacts } from "../../../core/contract/rehearsal/state.ts";
 import { printedSteps } from "./markdown-steps.ts";
 
 export const KUBEADM: KubeadmFacts = {

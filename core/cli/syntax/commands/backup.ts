@@ -1,5 +1,5 @@
 /** `quorum-lab backup`. */
-import { DISTRIBUTIONS, SCENARIOS } from "../../../contract/rehearsal.ts";
+import { DISTRIBUTIONS, SCENARIOS } from "../../../contract/rehearsal/state.ts";
 import type { CommandDefinition, CommandGroup, Operands, OptionDefinition, Options } from "../definition.ts";
 import { directory, file, FINDING_OPTIONS, json, one } from "./common.ts";
 

@@ -1,5 +1,5 @@
 /** Options and operands that several commands share. */
-import { PLATFORMS } from "../../../contract/platforms.ts";
+import { PLATFORMS } from "../../../contract/diagnosis/platforms.ts";
 import type { Completion, Operands, OptionDefinition } from "../definition.ts";
 
 export const file = (help: string): OptionDefinition => ({ help, value: "FILE", complete: "files" });

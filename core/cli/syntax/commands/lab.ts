@@ -1,5 +1,5 @@
 /** `quorum-lab lab`. */
-import { LAB_KUBERNETES, LAB_TEMPLATES } from "../../../contract/labs.ts";
+import { LAB_KUBERNETES, LAB_TEMPLATES } from "../../../contract/labs/state.ts";
 import type { CommandDefinition, CommandGroup, Operands, OptionDefinition } from "../definition.ts";
 import { FORMERLY_GLOBAL, json, labs, one } from "./common.ts";
 

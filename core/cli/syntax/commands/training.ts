@@ -1,6 +1,6 @@
 /** `quorum-lab drill`, `exam` and `lesson`. */
-import { DRILL_TOPICS } from "../../../contract/drills.ts";
-import { EXAM_TASKS_MAX } from "../../../contract/exam.ts";
+import { DRILL_TOPICS } from "../../../contract/drills/state.ts";
+import { EXAM_TASKS_MAX } from "../../../contract/drills/exam.ts";
 import type { CommandDefinition, CommandGroup } from "../definition.ts";
 import { directory, drills, file, FORMERLY_GLOBAL as ignores, json, one } from "./common.ts";
 

@@ -7,7 +7,7 @@ import {
   PASTED_BYTES_MAX,
   UPLOAD_ENTRIES_MAX,
   type UploadEntry,
-} from "../../../contract/diagnosis-commands.ts";
+} from "../../../contract/diagnosis/commands.ts";
 import { READER, TestLibrary } from "../../testing/test-library.ts";
 import { INPUTS_MAX } from "./inputs.ts";
 

@@ -10,10 +10,10 @@ import {
   type SalvagedFile,
   type SalvageSummary,
   type UploadEntry,
-} from "../../../contract/diagnosis-commands.ts";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
+} from "../../../contract/diagnosis/commands.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { bad } from "../../../contract/validators.ts";
 import { checkCopy } from "../copy-limit.ts";
 import type { LabLibrary } from "../create-lab.ts";

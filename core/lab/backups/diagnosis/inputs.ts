@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { CommandError } from "../../../contract/backend.ts";
-import type { UploadEntry } from "../../../contract/diagnosis-commands.ts";
+import type { UploadEntry } from "../../../contract/diagnosis/commands.ts";
 import type { LabCatalog, TemporaryDirectory } from "../../library/catalog.ts";
 import type { NamedPath, NamedText } from "../reader-protocol.ts";
 import { writeEntries } from "./upload.ts";

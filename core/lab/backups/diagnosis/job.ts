@@ -4,7 +4,7 @@
  */
 import { randomUUID } from "node:crypto";
 import type { Task } from "../../../recovery/etcd-files/index.ts";
-import type { JobStatus } from "../../../contract/diagnosis-commands.ts";
+import type { JobStatus } from "../../../contract/diagnosis/commands.ts";
 import type { TemporaryDirectory } from "../../library/catalog.ts";
 import type { LabLibrary } from "../create-lab.ts";
 import { ReaderProcess } from "../reader-process.ts";

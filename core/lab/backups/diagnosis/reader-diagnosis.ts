@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { salvage } from "../../../recovery/salvage/index.ts";
 import type { Task } from "../../../recovery/etcd-files/index.ts";
-import { SALVAGED_NAMES } from "../../../contract/diagnosis-commands.ts";
+import { SALVAGED_NAMES } from "../../../contract/diagnosis/commands.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import { diagnose } from "../../../recovery/diagnosis/index.ts";
 import type { JobCommands } from "../reader-protocol.ts";

@@ -2,7 +2,7 @@
 import { mkdir, utimes, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { storedPath } from "../../../base/platform/node/file-names.ts";
-import type { UploadEntry } from "../../../contract/diagnosis-commands.ts";
+import type { UploadEntry } from "../../../contract/diagnosis/commands.ts";
 import { bad } from "../../../contract/validators.ts";
 
 /** @throws CommandError unless the first entry is a plain name, and all others are below it */

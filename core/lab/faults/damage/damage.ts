@@ -1,6 +1,6 @@
 /**
  * Damage to a host's files. Each kind is a file in this directory that exports `damage`, named like its entry in
- * core/contract/host-faults.
+ * core/contract/faults/host.
  */
 import { existsSync } from "node:fs";
 import { CommandError } from "../../../contract/backend.ts";

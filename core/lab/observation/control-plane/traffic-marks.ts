@@ -1,5 +1,5 @@
 /** Gathers traffic marks into batches that can be drawn: similar marks are merged, and heartbeats are flagged. */
-import type { TrafficMark } from "../../../contract/control-plane.ts";
+import type { TrafficMark } from "../../../contract/control-plane/state.ts";
 import { endpointKey } from "./connections.ts";
 
 /** Of one batch. A route that is already in a full batch still counts its further marks. */

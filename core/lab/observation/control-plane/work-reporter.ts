@@ -1,9 +1,9 @@
 /** Reports what is stored, what runs and the story in one change, so that the picture never has one without the others. */
 import type { Clock, Timer } from "../../../base/platform/clock.ts";
-import { isComponentName } from "../../../contract/components.ts";
-import type { ControlPlaneView } from "../../../contract/control-plane.ts";
+import { isComponentName } from "../../../contract/control-plane/components.ts";
+import type { ControlPlaneView } from "../../../contract/control-plane/state.ts";
 import type { LabState } from "../../../contract/state.ts";
-import type { Restart, StoryStep } from "../../../contract/workloads.ts";
+import type { Restart, StoryStep } from "../../../contract/control-plane/workloads.ts";
 import type { Client } from "../../../etcd/client/index.ts";
 import type { SimulatedHost } from "../../../hosts/simulated-host.ts";
 import { upstreamResources } from "../../../kubernetes/upstream/index.ts";

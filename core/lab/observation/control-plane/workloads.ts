@@ -12,7 +12,7 @@ import {
   type StoredWorkload,
   type StoryStep,
   WORKLOAD_KINDS,
-} from "../../../contract/workloads.ts";
+} from "../../../contract/control-plane/workloads.ts";
 import type { Client } from "../../../etcd/client/index.ts";
 import { type KubeObject, MIRROR } from "../../../kubernetes/schema/index.ts";
 import { amountIn, podAmount } from "../../../kubernetes/server/objects/amounts.ts";

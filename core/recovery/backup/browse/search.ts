@@ -1,7 +1,7 @@
 /** Searches the names of all keys of a backup, deleted ones too. No value is read. */
 import { isDeepStrictEqual } from "node:util";
-import type { BackupRow, BackupSearch } from "../../../contract/backup-commands.ts";
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupRow, BackupSearch } from "../../../contract/backups/commands.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { Backup } from "../backup.ts";
 import { KeyGroups } from "../size/key-groups.ts";
 import { checkpoint, type Task } from "../../etcd-files/index.ts";

@@ -1,5 +1,5 @@
 /** When a file was written. Copying resets the modification time, but keeps a date in the name. */
-import type { BackupTime } from "../../../contract/backup-series.ts";
+import type { BackupTime } from "../../../contract/backups/series.ts";
 import { DAY_MS } from "../../findings/index.ts";
 
 const TIME_OF_DAY = String.raw`(?:[-_T. /]?([01]\d|2[0-3])[-_:.]?([0-5]\d)(?:[-_:.]?([0-5]\d))?(Z)?)?(?!\d)`;

@@ -1,5 +1,5 @@
 /** Checks a backup: whether it restores, what else must be kept to use it, and what is wrong with the cluster in it. */
-import type { CheckReport } from "../../../contract/backups.ts";
+import type { CheckReport } from "../../../contract/backups/report.ts";
 import { findingsOf, type Result } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
 import { PkiCopy } from "../pki/copy.ts";

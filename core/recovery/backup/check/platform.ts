@@ -1,5 +1,5 @@
 /** Which platform a backup is from, as far as the backup and --config show it. */
-import type { DetectedPlatform } from "../../../contract/platforms.ts";
+import type { DetectedPlatform } from "../../../contract/diagnosis/platforms.ts";
 import type { Backup } from "../backup.ts";
 import type { Settings } from "../../configuration/index.ts";
 import type { NodeFacts } from "./nodes.ts";

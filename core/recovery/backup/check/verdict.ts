@@ -1,5 +1,5 @@
 /** Whether a backup restores, and the one line that says so. */
-import type { UnreadableReport } from "../../../contract/backups.ts";
+import type { UnreadableReport } from "../../../contract/backups/report.ts";
 import type { Result } from "../../findings/index.ts";
 import type { BackupError, DatabaseDamage } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";

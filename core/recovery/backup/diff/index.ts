@@ -1,6 +1,6 @@
 /** Compares two backups, or two revisions of one, to show what a restore of the older state would lose. */
 import { plural } from "../../../base/text/numbers.ts";
-import type { BackupChange, BackupObjectName, BackupSummary, DiffReport } from "../../../contract/backups.ts";
+import type { BackupChange, BackupObjectName, BackupSummary, DiffReport } from "../../../contract/backups/report.ts";
 import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
 import type { Backup } from "../backup.ts";
 import { routineGroup } from "../objects/routine.ts";

@@ -1,5 +1,5 @@
 /** Text for the comments that an export's commands read. A line break of any kind would end such a comment. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 
 export function fitsInComment(text: string): boolean {

@@ -5,7 +5,7 @@
  * password. The API server accepts managedFields only in an update, so each document has that patch in a comment.
  */
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, listAt } from "../../../kubernetes/server/objects/kube-object.ts";

@@ -1,6 +1,6 @@
 /** Exports objects of a backup, deleted ones too, as YAML that `kubectl apply` accepts. */
 import { plural } from "../../../base/text/numbers.ts";
-import type { ExtractReport, ExtractSelection } from "../../../contract/backups.ts";
+import type { ExtractReport, ExtractSelection } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";

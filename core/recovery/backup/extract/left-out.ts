@@ -1,5 +1,5 @@
 /** Decides which objects of a namespace are not exported, because the cluster recreates them or they have finished. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";

@@ -1,7 +1,7 @@
 /** Collects the documents of an export, with the CustomResourceDefinitions and volumes that they need. */
 import { basename } from "node:path";
 import { formatBytes, plural } from "../../../base/text/numbers.ts";
-import type { BackupObjectName, ExtractReport } from "../../../contract/backups.ts";
+import type { BackupObjectName, ExtractReport } from "../../../contract/backups/report.ts";
 import { argument, nameOf } from "../../findings/index.ts";
 import { type KubeObject, yamlText } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";

@@ -1,5 +1,5 @@
 /** The order in which objects are applied. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 
 const DEFAULT_ACCOUNT = "the default ServiceAccount";

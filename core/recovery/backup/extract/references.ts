@@ -1,5 +1,5 @@
 /** Notes the objects that the exported ones name, and that are not in the file. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { referencesIn } from "../fields/references.ts";

@@ -1,5 +1,5 @@
 /** Turns what the user asked for into the stored states to export. */
-import type { ExtractSelection, ObjectSelection } from "../../../contract/backups.ts";
+import type { ExtractSelection, ObjectSelection } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
 import { resolveTargets } from "../get/targets.ts";

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
-import type { ExtractSelection } from "../../../contract/backups.ts";
+import type { ExtractSelection } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/format.ts";
 import {
   compact,

@@ -1,5 +1,5 @@
 /** What Kubernetes destroys when a field gets its earlier value back. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, listAt, numberAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";

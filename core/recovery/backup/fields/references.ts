@@ -1,5 +1,5 @@
 /** Finds the objects that an object names, in built-in kinds and by convention in custom kinds. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Lookup } from "../extract/lookup.ts";

@@ -1,6 +1,6 @@
 /** Names a write by its revision, time and manager. */
-import type { HistoryChange } from "../../../contract/backup-history.ts";
-import { timeText } from "../../../contract/inferred-time.ts";
+import type { HistoryChange } from "../../../contract/backups/history.ts";
+import { timeText } from "../../../contract/backups/inferred-time.ts";
 
 /** Only the history module can infer these, so it passes this function in. */
 export type DescribeWrite = (key: string, revision: number) => Pick<HistoryChange, "time" | "manager">;

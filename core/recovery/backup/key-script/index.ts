@@ -1,7 +1,7 @@
 /** Exports keys that are not Kubernetes objects, as a script of `etcdctl` commands that puts them back. */
 import { formatBytes, plural } from "../../../base/text/numbers.ts";
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { KeyScriptReport } from "../../../contract/backups.ts";
+import type { KeyScriptReport } from "../../../contract/backups/report.ts";
 import { BackupError, checkpoint, isUnknown } from "../../etcd-files/index.ts";
 import type { Unavailable } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";

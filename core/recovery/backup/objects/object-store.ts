@@ -1,5 +1,5 @@
 /** The Kubernetes objects of a backup, at any revision of its history. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { isUnavailable, type Unavailable } from "../../findings/index.ts";
 import { applyDefaults, DecodeError, type KubeObject, schemaOfCrd } from "../../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt } from "../../../kubernetes/server/objects/kube-object.ts";

@@ -1,5 +1,5 @@
 /** The keys that change all the time, so that comparisons and histories only count them. */
-import type { BackupObjectName, BackupSummary } from "../../../contract/backups.ts";
+import type { BackupObjectName, BackupSummary } from "../../../contract/backups/report.ts";
 
 const RESOURCES = new Set(["events", "leases.coordination.k8s.io"]);
 /** The API server's own keys below its prefix: its leases, and its bitmaps of allocated addresses and ports. */

@@ -1,5 +1,5 @@
 /** The result for one file, and how the files of a rule become its finding. */
-import type { PkiFile } from "../../../contract/backups.ts";
+import type { PkiFile } from "../../../contract/backups/report.ts";
 import { notChecked, type Result } from "../../findings/index.ts";
 import type { SavedFile } from "./copy.ts";
 

@@ -1,6 +1,6 @@
 /** `backup check --pki`: whether the saved files are all that a rebuild of a kubeadm control plane needs. */
 import { plural } from "../../../base/text/numbers.ts";
-import type { PkiReport } from "../../../contract/backups.ts";
+import type { PkiReport } from "../../../contract/backups/report.ts";
 import { notChecked, type Result } from "../../findings/index.ts";
 import type { CheckContext } from "../check/context.ts";
 import { clusterCa, etcdCa, frontProxyCa } from "./authorities.ts";

@@ -1,6 +1,6 @@
 /** Puts together what the named backup, the other files and earlier runs show. One file is a series of one backup. */
-import type { BackupTime, Usability } from "../../../contract/backup-series.ts";
-import type { CheckReport } from "../../../contract/backups.ts";
+import type { BackupTime, Usability } from "../../../contract/backups/series.ts";
+import type { CheckReport } from "../../../contract/backups/report.ts";
 import type { Result } from "../../findings/index.ts";
 import { reportOf, type RuleRun } from "../check/index.ts";
 import { ageOf } from "../check/rules/age.ts";

@@ -2,7 +2,7 @@
 import { dirname, join } from "node:path";
 import { plural } from "../../../base/text/numbers.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import type { SeriesReport } from "../../../contract/backup-series.ts";
+import type { SeriesReport } from "../../../contract/backups/series.ts";
 import { listNames } from "../../etcd-files/index.ts";
 import type { Result } from "../../findings/index.ts";
 import { duration } from "../check/rules/age.ts";

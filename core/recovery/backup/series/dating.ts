@@ -1,6 +1,6 @@
 /** The time of the named backup, if its data has no timestamp. The other backups and earlier runs can correct its file's time. */
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import type { BackupTime } from "../../../contract/backup-series.ts";
+import type { BackupTime } from "../../../contract/backups/series.ts";
 import { HOUR_MS, type Result } from "../../findings/index.ts";
 import { DEFAULT_MAX_AGE_MS, NO_TIMESTAMPS } from "../check/rules/age.ts";
 import { type Baseline, baselineText } from "./baseline.ts";

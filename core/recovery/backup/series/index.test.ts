@@ -2,7 +2,7 @@ import { appendFileSync, readdirSync, readFileSync, rmSync, symlinkSync, utimesS
 import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, afterEach, describe, expect, it, vi } from "vitest";
-import type { SeriesReport } from "../../../contract/backup-series.ts";
+import type { SeriesReport } from "../../../contract/backups/series.ts";
 import { Search } from "../../etcd-files/input/search.ts";
 import { DAY_MS, HOUR_MS } from "../../findings/thresholds.ts";
 import { Backup } from "../backup.ts";

@@ -1,8 +1,8 @@
 /** Checks what a backup job has written: a directory of backups, or one backup. */
 import { stat } from "node:fs/promises";
 import { basename } from "node:path";
-import type { SeriesReport, SeriesRow, Usability } from "../../../contract/backup-series.ts";
-import type { CheckReport, Finding, UnreadableReport } from "../../../contract/backups.ts";
+import type { SeriesReport, SeriesRow, Usability } from "../../../contract/backups/series.ts";
+import type { CheckReport, Finding, UnreadableReport } from "../../../contract/backups/report.ts";
 import type { BackupError } from "../../etcd-files/index.ts";
 import { bySeverity, findingsOf, type Result } from "../../findings/index.ts";
 import type { BackupOptions } from "../backup.ts";

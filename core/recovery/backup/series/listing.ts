@@ -4,7 +4,7 @@ import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, posix, resolve, sep } from "node:path";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { formatCount } from "../../../base/text/numbers.ts";
-import type { UncheckedFile } from "../../../contract/backup-series.ts";
+import type { UncheckedFile } from "../../../contract/backups/series.ts";
 import {
   BackupError,
   closeSource,

@@ -1,7 +1,7 @@
 /** The report on a directory of backups. */
 import { plural } from "../../../base/text/numbers.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import type { BackupTime, SeriesReport, SeriesRow, UncheckedFile } from "../../../contract/backup-series.ts";
+import type { BackupTime, SeriesReport, SeriesRow, UncheckedFile } from "../../../contract/backups/series.ts";
 import { findingsOf } from "../../findings/index.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { RuleRun } from "../check/index.ts";

@@ -6,8 +6,8 @@ import {
   REQUIREMENTS,
   type RequirementResult,
   type Usability,
-} from "../../../contract/backup-series.ts";
-import type { BackupSummary } from "../../../contract/backups.ts";
+} from "../../../contract/backups/series.ts";
+import type { BackupSummary } from "../../../contract/backups/report.ts";
 import type { Result } from "../../findings/index.ts";
 import type { RuleId } from "../check/index.ts";
 import { DEFAULT_MAX_AGE_MS, duration } from "../check/rules/age.ts";

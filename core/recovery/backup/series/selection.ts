@@ -1,6 +1,6 @@
 /** Decides which of a directory's files are the output of its backup job. */
 import { posix } from "node:path";
-import type { UncheckedFile } from "../../../contract/backup-series.ts";
+import type { UncheckedFile } from "../../../contract/backups/series.ts";
 import { hasDate } from "../check/file-time.ts";
 
 /** opaque: encrypted or compressed in a way that hides whether it is a backup */

@@ -1,5 +1,5 @@
 /** Puts the backups of a directory in order, separates the clusters, and picks the backup to restore. */
-import type { BackupTime } from "../../../contract/backup-series.ts";
+import type { BackupTime } from "../../../contract/backups/series.ts";
 import type { FileTime } from "../check/file-time.ts";
 import { hasDataOf, isSameCluster } from "./baseline.ts";
 import { lossBetween } from "./collapse.ts";

@@ -1,7 +1,7 @@
 /** Says which files could be backups but were not checked, and how to check an encrypted backup. */
 import { plural } from "../../../base/text/numbers.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import type { UncheckedFile } from "../../../contract/backup-series.ts";
+import type { UncheckedFile } from "../../../contract/backups/series.ts";
 import type { Result } from "../../findings/index.ts";
 import type { Item } from "./series.ts";
 

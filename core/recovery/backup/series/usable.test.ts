@@ -1,7 +1,7 @@
 import { linkSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import type { SeriesReport } from "../../../contract/backup-series.ts";
+import type { SeriesReport } from "../../../contract/backups/series.ts";
 import { FILES_MAX } from "../../etcd-files/input/members.ts";
 import { DAY_MS, HOUR_MS } from "../../findings/thresholds.ts";
 import type { Write } from "../testing/backups.ts";

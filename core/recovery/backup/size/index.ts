@@ -1,5 +1,5 @@
 /** What fills a backup: bytes and counts by kind, namespace and key. No value is read. */
-import type { NamedUsage, SizeReport, Usage } from "../../../contract/backups.ts";
+import type { NamedUsage, SizeReport, Usage } from "../../../contract/backups/report.ts";
 import type { Backup } from "../backup.ts";
 import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { KeyGroups } from "./key-groups.ts";

@@ -1,5 +1,5 @@
 /** The two levels by which keys are grouped in `size`, and by which the Your cluster view filters them. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { Backup } from "../backup.ts";
 import type { RecordIndex } from "../../etcd-files/index.ts";
 

@@ -1,6 +1,6 @@
 /** Runs `extract` on a snapshot that a test describes. */
 import { parseAllDocuments } from "yaml";
-import type { ExtractReport, ExtractSelection } from "../../../contract/backups.ts";
+import type { ExtractReport, ExtractSelection } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/format.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { dependenciesIn } from "../extract/file.ts";

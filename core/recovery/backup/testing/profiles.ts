@@ -1,7 +1,7 @@
 /** The profiles of clusters that a test describes. */
 import { mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 import { detectProfile, type ProfileOptions } from "../../cluster-profile/detect-profile.ts";
 import { type SnapshotOptions, TestBackups, type Write } from "./backups.ts";
 import { membersBucket } from "./clusters.ts";

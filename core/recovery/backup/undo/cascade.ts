@@ -1,5 +1,5 @@
 /** Finds what a deletion took along, and which deleted objects a controller creates again by itself. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { lastState } from "../extract/deletion.ts";
 import { leftOutByName, LeftOutRules } from "../extract/left-out.ts";

@@ -1,5 +1,5 @@
 /** Adds what the objects that are created again need: their namespace, their definition, and a claim's volume. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { at, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { clean, remove } from "../extract/clean.ts";

@@ -1,6 +1,6 @@
 /** Collects the parts of a plan, and knows what the user has chosen. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
-import type { UndoChoice, UndoPlan, UndoStep } from "../../../contract/backup-undo.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
+import type { UndoChoice, UndoPlan, UndoStep } from "../../../contract/backups/undo.ts";
 import { BackupError } from "../../etcd-files/index.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";

@@ -1,5 +1,5 @@
 /** The evidence by which a script recognizes the cluster of the copy: the UIDs of objects that its user may be able to read. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { Draft } from "./draft.ts";
 import type { Outcome } from "./outcome.ts";

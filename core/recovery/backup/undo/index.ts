@@ -1,6 +1,6 @@
 /** Plans the undo of some changes, and writes the script that does it. It reads only the backup. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
-import type { UndoPlan, UndoStep } from "../../../contract/backup-undo.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
+import type { UndoPlan, UndoStep } from "../../../contract/backups/undo.ts";
 import { checkpoint } from "../../etcd-files/index.ts";
 import { argument } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";

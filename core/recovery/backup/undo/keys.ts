@@ -2,8 +2,8 @@
 import { formatBytes, plural } from "../../../base/text/numbers.ts";
 import { plainLine } from "../../../base/text/plain-line.ts";
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { BackupObjectName } from "../../../contract/backups.ts";
-import type { UndoChoice, UndoStep } from "../../../contract/backup-undo.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
+import type { UndoChoice, UndoStep } from "../../../contract/backups/undo.ts";
 import { checkpoint, isEncrypted, isUnknown, type StoredRecord } from "../../etcd-files/index.ts";
 import type { Unavailable } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";

@@ -1,5 +1,5 @@
 /** What Kubernetes deletes together with an object. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { dependentsOf } from "../extract/dependents.ts";

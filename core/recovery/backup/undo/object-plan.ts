@@ -1,5 +1,5 @@
 /** Decides what becomes of one object, from its selected changes and from all its other writes since. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject, Schema } from "../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";

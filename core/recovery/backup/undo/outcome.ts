@@ -1,5 +1,5 @@
 /** What becomes of one object. The plan describes it, and the script does it. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { KubeObject, Schema } from "../../../kubernetes/schema/index.ts";
 import type { Field } from "../fields/compare.ts";
 import type { FieldPath } from "../fields/path.ts";

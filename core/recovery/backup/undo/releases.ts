@@ -3,7 +3,7 @@
  * is not marked as "uninstalling" or "uninstalled" (pkg/action/upgrade.go), so a record cannot come back in its last state.
  */
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { isUnavailable } from "../../findings/index.ts";
 import { schemaOf } from "../../../kubernetes/schema/schema.ts";
 import {

@@ -1,5 +1,5 @@
 /** What to undo, as the history module selects it. */
-import type { HistoryChange } from "../../../contract/backup-history.ts";
+import type { HistoryChange } from "../../../contract/backups/history.ts";
 import type { Task } from "../../etcd-files/index.ts";
 import type { DescribeWrite } from "../fields/writes.ts";
 

@@ -1,6 +1,6 @@
 /** Takes one write out of an object, and keeps what later writes did to it. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
-import type { UndoChoice } from "../../../contract/backup-undo.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
+import type { UndoChoice } from "../../../contract/backups/undo.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { sameJson } from "../../../kubernetes/server/objects/kube-object.ts";

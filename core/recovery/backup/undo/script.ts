@@ -1,7 +1,7 @@
 /** Writes the steps of an undo script for Kubernetes, and those that take the undo back. */
 import { plainLine } from "../../../base/text/plain-line.ts";
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";

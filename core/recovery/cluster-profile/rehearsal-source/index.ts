@@ -1,6 +1,6 @@
 /** Reads everything that a rehearsal needs to know about a backup. The result is small, and can be sent as JSON. */
-import type { CheckReport } from "../../../contract/backups.ts";
-import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import type { CheckReport } from "../../../contract/backups/report.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 import { isUnavailable, type Unavailable } from "../../findings/index.ts";
 import { BackupError, checkpoint, isEncrypted } from "../../etcd-files/index.ts";
 import { type Backup, checkBackup, readNodes } from "../../backup/index.ts";

@@ -8,8 +8,8 @@ import {
   type Situation,
   step,
 } from "../../procedures/index.ts";
-import type { Cause, FixStep } from "../../../contract/diagnosis.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Cause, FixStep } from "../../../contract/diagnosis/report.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import type { Facts } from "../logs/facts.ts";
 import { UNAFFECTED } from "../risk.ts";
 

@@ -1,7 +1,7 @@
 /** Where each platform keeps the logs of a control plane, and the step that fetches those that the input lacks. */
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { defaultDataDir, LOCATIONS, POD_LOGS, sentences, step, talosctl } from "../../procedures/index.ts";
 import type { Program } from "../logs/programs.ts";
 

@@ -1,6 +1,6 @@
 /** Advice for the components of Kubernetes beside etcd. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import {
   configFile,
   defaultDataDir,

@@ -8,7 +8,7 @@ import {
   replaceSteps,
   type Situation,
 } from "../../procedures/index.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import {
   type Adviser,
   checkFilesAndStart,

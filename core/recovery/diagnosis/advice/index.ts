@@ -1,6 +1,6 @@
 /** The advice for each cause. test/diagnosis/log-causes.test.ts runs most of it against real etcd. */
 import { type Advice, damagedFilesAdvice } from "./damage.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import type { Situation } from "../../procedures/index.ts";
 import { ONE_OF_TWO } from "../logs/causes.ts";
 import type { History } from "../logs/history.ts";

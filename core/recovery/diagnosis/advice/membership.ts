@@ -1,6 +1,6 @@
 /** Advice for members that do not fit or reach their cluster. See https://etcd.io/docs/v3.5/op-guide/runtime-configuration/. */
 import { type Advice, replaceMemberAdvice } from "./damage.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import {
   onlyIf,
   proceduresFor,

@@ -1,6 +1,6 @@
 /** The step that a report without a cause ends with. It changes nothing, and never fetches what the input has. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { argument } from "../../findings/index.ts";
 import {
   configFile,

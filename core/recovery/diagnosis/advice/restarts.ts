@@ -1,5 +1,5 @@
 /** Advice for a member that started outside its cluster's history, and for one that would join such a member. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import {
   evidenceStep,
   onlyIf,

@@ -1,5 +1,5 @@
 /** Advice for the tokens and the bootstrap data of K3s and RKE2. See rancher/rke2-docs, docs/security/token.md. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import {
   configFile,
   defaultDataDir,

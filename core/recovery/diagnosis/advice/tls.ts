@@ -2,7 +2,7 @@
 import { argument } from "../../findings/index.ts";
 import type { Facts } from "../logs/facts.ts";
 import { proceduresFor, requestStep, type Situation } from "../../procedures/index.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { type Adviser, checkFilesAndStart, copyFirst, harmless, onHost, step } from "./common.ts";
 
 const KEEP_TLS = "Do not turn off TLS or client certificates: anyone could then read and change all keys.";

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { type Directory, operationsOf, requestOf, requestsOf } from "../../data-directory/index.ts";
 import { type BackupDatabase, checkpoint, keyText, type StoredRecord, type Task } from "../../etcd-files/index.ts";
-import type { DirectoryComparison } from "../../../contract/diagnosis.ts";
+import type { DirectoryComparison } from "../../../contract/diagnosis/report.ts";
 
 export interface Agreement {
   readonly pair: readonly [Directory, Directory];

@@ -2,7 +2,7 @@
 import { type Advice, damagedFilesAdvice, replaceMemberAdvice } from "../advice/damage.ts";
 import { byNewest, type ClusterDirectories, isIntact } from "./cluster.ts";
 import type { Directory, Fault } from "../../data-directory/index.ts";
-import type { Cause, FixStep } from "../../../contract/diagnosis.ts";
+import type { Cause, FixStep } from "../../../contract/diagnosis/report.ts";
 import { argument } from "../../findings/index.ts";
 import { ALARM_ADVICE } from "../advice/alarms.ts";
 import { copyFirst } from "../advice/common.ts";

@@ -1,6 +1,6 @@
 /** What the data directories of one history say together: who its members are, and whether they can form a quorum. */
 import { posix } from "node:path";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { layoutOf, type StoredMember } from "../../etcd-files/index.ts";
 import { LOCATIONS, type MemberFacts, type Situation } from "../../procedures/index.ts";
 import { type Directory, type Membership, restorePoint } from "../../data-directory/index.ts";

@@ -1,7 +1,7 @@
 /** Sums up several data directories: whether they are of one cluster, whether they agree, and which is the newest. */
 import { byNewest, type ClusterDirectories } from "./cluster.ts";
 import type { Directory } from "../../data-directory/index.ts";
-import type { DirectoryComparison } from "../../../contract/diagnosis.ts";
+import type { DirectoryComparison } from "../../../contract/diagnosis/report.ts";
 import { type Agreement, areOfOneMember } from "./agreement.ts";
 import { divergence } from "./histories.ts";
 

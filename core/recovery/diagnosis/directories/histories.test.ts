@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import { extended, logOf, overwrite, put } from "../../salvage/testing/directories.ts";
 import { Workspace } from "../../salvage/testing/workspace.ts";
 import { diagnose } from "../diagnose.ts";

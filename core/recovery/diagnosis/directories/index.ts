@@ -7,8 +7,8 @@ import {
   type Task,
 } from "../../etcd-files/index.ts";
 import { type Directory, Observer, predictStart } from "../../data-directory/index.ts";
-import type { Cause, DirectoryComparison, DirectoryReport, FixStep } from "../../../contract/diagnosis.ts";
-import type { DetectedPlatform } from "../../../contract/platforms.ts";
+import type { Cause, DirectoryComparison, DirectoryReport, FixStep } from "../../../contract/diagnosis/report.ts";
+import type { DetectedPlatform } from "../../../contract/diagnosis/platforms.ts";
 import type { IntactMembers } from "../risk.ts";
 import { type Agreement, areOfOneMember, comparePairs, hasConfirmedValues } from "./agreement.ts";
 import { alarmCauses, damageCauses, disagreementCauses, removalCause, withLostData } from "./causes.ts";

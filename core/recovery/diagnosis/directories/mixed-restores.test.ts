@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import { logOf, overwrite, put, type Request } from "../../salvage/testing/directories.ts";
 import { Workspace } from "../../salvage/testing/workspace.ts";
 import { diagnose } from "../diagnose.ts";

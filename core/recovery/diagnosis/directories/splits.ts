@@ -1,6 +1,6 @@
 /** The cause for members that should be peers, but whose data has two histories. No majority decides between those. */
 import { plural } from "../../../base/text/numbers.ts";
-import type { Cause, Evidence, FixStep } from "../../../contract/diagnosis.ts";
+import type { Cause, Evidence, FixStep } from "../../../contract/diagnosis/report.ts";
 import type { Directory } from "../../data-directory/index.ts";
 import { quorumStep, replaceSteps, salvageSteps } from "../../procedures/index.ts";
 import { copyFirst } from "../advice/common.ts";

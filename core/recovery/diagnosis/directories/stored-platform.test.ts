@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { TestBackups, type Write } from "../../backup/testing/backups.ts";
 import { kubeadmConfig, kubeadmNodes, node } from "../../backup/testing/clusters.ts";
 import { CLUSTER, put } from "../../backup/testing/writes.ts";

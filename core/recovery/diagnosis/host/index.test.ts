@@ -4,7 +4,7 @@ import { hostname } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { TestBackups } from "../../backup/testing/backups.ts";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import { diagnoseHost } from "../diagnose.ts";
 import { failure, sample, start } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";

@@ -1,5 +1,5 @@
 /** Finds the logs and the data directory of this host's etcd, and adds them to the inputs. */
-import type { HostReport } from "../../../contract/diagnosis.ts";
+import type { HostReport } from "../../../contract/diagnosis/report.ts";
 import { BackupError, type Task } from "../../etcd-files/index.ts";
 import { argument } from "../../findings/index.ts";
 import { LOCATIONS, MANIFESTS, POD_LOGS } from "../../procedures/index.ts";

@@ -1,4 +1,4 @@
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 
 /** One etcd on a host. Paths are the host's, not those in a container. */
 export interface Installation {

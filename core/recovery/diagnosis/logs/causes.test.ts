@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import { evidenceStep } from "../../procedures/index.ts";
 import { diagnose } from "../diagnose.ts";
 import { causesOf, failure, idsOf, PEER, ready, reportOf, start, zap } from "../testing/logs.ts";

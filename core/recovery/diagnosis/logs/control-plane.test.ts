@@ -1,7 +1,7 @@
 /** What people paste when a control plane is down. The samples are rewritten from public reports. */
 import { expect, it } from "vitest";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { diagnose } from "../diagnose.ts";
 import { at, causesOf, idsOf, ready, reportOf, sample, start, zap } from "../testing/logs.ts";
 import { diagnosisText } from "../text.ts";

@@ -1,6 +1,6 @@
 /** Short excerpts that show no cause. They are rewritten from public reports. */
 import { expect, it } from "vitest";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { reportOf, zap } from "../testing/logs.ts";
 
 const journal = (program: string, text: string): string => `Mar  5 10:00:00 cp1 ${program}[1]: ${text}`;

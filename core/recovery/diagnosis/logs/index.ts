@@ -7,8 +7,8 @@ import type {
   LogEvent,
   LogReport,
   Symptom,
-} from "../../../contract/diagnosis.ts";
-import type { DetectedPlatform, Platform } from "../../../contract/platforms.ts";
+} from "../../../contract/diagnosis/report.ts";
+import type { DetectedPlatform, Platform } from "../../../contract/diagnosis/platforms.ts";
 import { adviceFor } from "../advice/index.ts";
 import { nextStep, OPENSHIFT_3_LOGS } from "../advice/next-step.ts";
 import { findCauses, type LogCause, unknownFailure } from "./causes.ts";

@@ -1,6 +1,6 @@
 /** What people have instead of etcd's own log. A symptom is given as the beginning of the verdict. */
 import { expect, it } from "vitest";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { evidenceStep, type Need } from "../../procedures/index.ts";
 import { diagnose } from "../diagnose.ts";
 import { at, causesOf, idsOf, ready, reportOf, sample, start, zap } from "../testing/logs.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { diagnose } from "../diagnose.ts";
 import { ready, reportOf, start, zap } from "../testing/logs.ts";
 

@@ -1,5 +1,5 @@
 /** Which platform runs etcd, as far as logs and their paths show it. No platform is better than a wrong one. */
-import { type DetectedPlatform, type Platform, PLATFORMS } from "../../../contract/platforms.ts";
+import { type DetectedPlatform, type Platform, PLATFORMS } from "../../../contract/diagnosis/platforms.ts";
 import type { Facts } from "./facts.ts";
 import { withoutPayload } from "./redaction.ts";
 

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import { diagnose } from "../diagnose.ts";
 import { failure, idsOf, PEER, ready, reportOf, sample, start, zap } from "../testing/logs.ts";
 

@@ -1,6 +1,6 @@
 /** Every cause that a log can give, with its complete fix. */
-import type { Cause } from "../../../contract/diagnosis.ts";
-import type { Platform } from "../../../contract/platforms.ts";
+import type { Cause } from "../../../contract/diagnosis/report.ts";
+import type { Platform } from "../../../contract/diagnosis/platforms.ts";
 import { adviceFor, SPECIAL_CASES } from "../advice/index.ts";
 import type { Facts } from "../logs/facts.ts";
 import { History } from "../logs/history.ts";

@@ -1,6 +1,6 @@
 /** Which programs a platform has, for the tests of every step that a report prints. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
-import { type Platform, PLATFORMS } from "../../../contract/platforms.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
+import { type Platform, PLATFORMS } from "../../../contract/diagnosis/platforms.ts";
 
 const except = (...lacking: Platform[]): Platform[] => PLATFORMS.filter((one) => !lacking.includes(one));
 

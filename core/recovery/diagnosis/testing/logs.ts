@@ -1,7 +1,7 @@
 /** Made-up records in etcd's formats. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { DiagnosisReport } from "../../../contract/diagnosis.ts";
+import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import { diagnose } from "../diagnose.ts";
 
 export const PEER = "b2b2b2b2b2b2b2b2";

@@ -4,7 +4,7 @@
  * does not enter the restored cluster. It is a line "quorum-lab partial snapshot VERSION TXID", a line of JSON, and zeros.
  */
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
-import type { DoubtfulKey, SalvageReport } from "../../../contract/diagnosis.ts";
+import type { DoubtfulKey, SalvageReport } from "../../../contract/diagnosis/report.ts";
 import type { Meta } from "../../../etcd/bbolt/meta.ts";
 import type { PageFile } from "./page-file.ts";
 

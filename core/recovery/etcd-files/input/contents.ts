@@ -1,6 +1,6 @@
 /** What a search has found, and which of it is the backup. */
 import { posix } from "node:path";
-import type { BackupContainer } from "../../../contract/backups.ts";
+import type { BackupContainer } from "../../../contract/backups/report.ts";
 import { BackupError } from "../backup-error.ts";
 import type { RegularFile } from "./chunks.ts";
 import { type Obstacle, explain, explainCollection, listNames } from "./explanations.ts";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, expect, test } from "vitest";
 import { nodeDisk } from "../../../base/platform/node/disk.ts";
-import { pack } from "../../../contract/recording-pack.ts";
+import { pack } from "../../../contract/recording/pack.ts";
 import { Wal } from "../../../etcd/wal/wal.ts";
 import { fixtureBytes } from "../../backup/testing/backups.ts";
 import { tar, zip, zstd } from "../../backup/testing/containers.ts";

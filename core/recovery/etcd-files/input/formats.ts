@@ -2,7 +2,7 @@
 import { open } from "node:fs/promises";
 import { constants, gunzipSync } from "node:zlib";
 import { decodeText } from "../../../base/platform/decode-text.ts";
-import type { BackupContainer } from "../../../contract/backups.ts";
+import type { BackupContainer } from "../../../contract/backups/report.ts";
 import { META_MAGIC } from "../../../etcd/bbolt/meta.ts";
 import { PAGE_HEADER_BYTES, pageFlags, readPageHeader } from "../../../etcd/bbolt/page.ts";
 import type { RegularFile } from "./chunks.ts";

@@ -4,7 +4,7 @@ import { stat } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { hasDigest } from "../../../base/platform/snapshot-digest.ts";
-import type { BackupFile } from "../../../contract/backups.ts";
+import type { BackupFile } from "../../../contract/backups/report.ts";
 import { BackupError } from "../backup-error.ts";
 import type { MemberFiles } from "../member-files.ts";
 import { type Contents, NAMES_MAX } from "./contents.ts";

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
 import { afterAll, describe, expect, test } from "vitest";
-import type { BackupProgress } from "../../../contract/backups.ts";
+import type { BackupProgress } from "../../../contract/backups/report.ts";
 import { encodeMetaPage } from "../../../etcd/bbolt/meta.ts";
 import { fixtureBytes } from "../../backup/testing/backups.ts";
 import { tar, zip } from "../../backup/testing/containers.ts";

@@ -1,7 +1,7 @@
 /** Looks through a file and the containers in it for databases. Names are recorded, but never used as paths. */
 import { text } from "node:stream/consumers";
 import { yieldIfDue } from "../../../base/platform/time-slice.ts";
-import type { BackupContainer } from "../../../contract/backups.ts";
+import type { BackupContainer } from "../../../contract/backups/report.ts";
 import { decodeMetaPage, isBadMeta } from "../../../etcd/bbolt/meta.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Task } from "../task.ts";

@@ -1,5 +1,5 @@
 /** Groups the changes that follow from another change. */
-import type { HistoryChange, HistoryEntry } from "../../../contract/backup-history.ts";
+import type { HistoryChange, HistoryEntry } from "../../../contract/backups/history.ts";
 import { DEFINITIONS } from "../../backup/index.ts";
 import type { Facts } from "./facts.ts";
 

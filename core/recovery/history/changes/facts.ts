@@ -1,6 +1,6 @@
 /** The few facts of an object's version that describe a change. Keeping them lets each version be decoded once. */
 import { createHash } from "node:crypto";
-import type { InferredTime } from "../../../contract/backup-history.ts";
+import type { InferredTime } from "../../../contract/backups/history.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";

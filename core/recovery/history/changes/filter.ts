@@ -1,5 +1,5 @@
 /** Which changes a history lists. */
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { BackupError } from "../../etcd-files/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { selects } from "../../../kubernetes/server/http/list-options.ts";

@@ -1,5 +1,5 @@
 /** Divides a span of time or of revisions into bars with round limits. */
-import type { TimelineOverview, TimelineSpan } from "../../../contract/backup-timeline.ts";
+import type { TimelineOverview, TimelineSpan } from "../../../contract/backups/timeline.ts";
 
 export const BARS_MAX = 120;
 const MINUTE_MS = 60_000;

@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, test } from "vitest";
-import type { HistoryEntry } from "../../../contract/backup-history.ts";
+import type { HistoryEntry } from "../../../contract/backups/history.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { TestBackups, type Write } from "../../backup/testing/backups.ts";
 import { CLUSTER, type Kind, put, remove } from "../../backup/testing/writes.ts";

@@ -1,6 +1,6 @@
 /** Lists what changed, in the order of the revisions. */
-import type { HistoryChange, HistoryReport } from "../../../contract/backup-history.ts";
-import type { BackupObjectName } from "../../../contract/backups.ts";
+import type { HistoryChange, HistoryReport } from "../../../contract/backups/history.ts";
+import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import { checkpoint, isUnknown, type StoredRecord, type Task, UNKNOWN_OR_ABSENT } from "../../etcd-files/index.ts";
 import { type Backup, diffObject, routineGroup } from "../../backup/index.ts";
 import { Cascades } from "./cascades.ts";

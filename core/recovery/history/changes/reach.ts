@@ -1,6 +1,6 @@
 /** Says how far back a history reaches, what is missing before that, and how exact its times are. */
 import { plural } from "../../../base/text/numbers.ts";
-import type { HistoryReach } from "../../../contract/backup-history.ts";
+import type { HistoryReach } from "../../../contract/backups/history.ts";
 import { type Backup, gapsAt, type Reach, someOf } from "../../backup/index.ts";
 import type { Clock } from "../times/clock.ts";
 import { firstRevision, whyNoTimes } from "../times/moment.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { HistoryChange, HistoryEntry, HistoryPoint } from "../../../contract/backup-history.ts";
-import type { TimelineSearch } from "../../../contract/backup-timeline.ts";
+import type { HistoryChange, HistoryEntry, HistoryPoint } from "../../../contract/backups/history.ts";
+import type { TimelineSearch } from "../../../contract/backups/timeline.ts";
 import { BARS_MAX, barsOver } from "./histogram.ts";
 import { ChangeTimeline, type RowsWanted } from "./timeline.ts";
 

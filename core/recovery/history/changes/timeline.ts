@@ -1,7 +1,12 @@
 /** Searches a history that has been listed once, and gives its histogram and its rows a page at a time. */
 import { isDeepStrictEqual } from "node:util";
-import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../../contract/backup-history.ts";
-import type { TimelineOverview, TimelineRow, TimelineSearch, TimelineSpan } from "../../../contract/backup-timeline.ts";
+import type { HistoryChange, HistoryEntry, HistoryPoint, HistoryReport } from "../../../contract/backups/history.ts";
+import type {
+  TimelineOverview,
+  TimelineRow,
+  TimelineSearch,
+  TimelineSpan,
+} from "../../../contract/backups/timeline.ts";
 import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { isDeletion } from "./cascades.ts";
 import { barsOver } from "./histogram.ts";

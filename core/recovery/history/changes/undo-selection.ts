@@ -1,5 +1,5 @@
 /** Selects the changes to undo: rows of the history by their revisions, or the rows of a period that match a filter. */
-import type { HistoryChange, HistoryEntry } from "../../../contract/backup-history.ts";
+import type { HistoryChange, HistoryEntry } from "../../../contract/backups/history.ts";
 import { type Backup, changedApplyRecords, lastState, routineGroup, type SelectedChange } from "../../backup/index.ts";
 import { BackupError, type Task } from "../../etcd-files/index.ts";
 import { firstRevision } from "../times/moment.ts";

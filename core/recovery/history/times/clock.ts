@@ -3,7 +3,7 @@
  * that renewal is committed. So a revision is later than the time in the renewal before it, and earlier than the time in
  * the second renewal after it, however slow etcd was.
  */
-import type { InferredTime } from "../../../contract/backup-history.ts";
+import type { InferredTime } from "../../../contract/backups/history.ts";
 import type { Task } from "../../etcd-files/index.ts";
 import type { Backup, ObjectStore } from "../../backup/index.ts";
 import { readRenewals, type Renewal, type Writer } from "./renewals.ts";

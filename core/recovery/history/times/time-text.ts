@@ -1,8 +1,8 @@
 /** Times as the user types and reads them, in this computer's time zone. */
 import { parseSpan } from "../../../base/schedule/time-span.ts";
-import { localTime } from "../../../contract/inferred-time.ts";
+import { localTime } from "../../../contract/backups/inferred-time.ts";
 
-export { localTime, timeText } from "../../../contract/inferred-time.ts";
+export { localTime, timeText } from "../../../contract/backups/inferred-time.ts";
 
 export const TIME_FORMS = "14:05, 2026-03-01 14:05:30, 2026-03-01T13:05:30Z, or 30m for 30 minutes ago";
 

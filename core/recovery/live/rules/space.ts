@@ -1,6 +1,6 @@
 /** Rules on the members' databases: alarms, quota and fragmentation. */
 import { formatBytes } from "../../../base/text/numbers.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import {
   DEFAULT_QUOTA,
   FRAGMENTATION_THRESHOLD,

@@ -3,7 +3,7 @@
  * bitnami/etcd/3.6/debian-12/rootfs/opt/bitnami/scripts/libetcd.sh, and bitnami/charts, bitnami/etcd/templates.
  */
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { argument } from "../../findings/index.ts";
 import { allNodes, copyAll, copyingFirst, type Source } from "../copies.ts";
 import { ownClient, removeMember } from "../etcdctl.ts";

@@ -3,8 +3,8 @@
  * k3s-io/docs, docs/cli/etcd-snapshot.md, and rancher/rke2-docs, docs/datastore/backup_restore.md.
  */
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
-import { PLATFORM_NAMES } from "../../../contract/platforms.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
+import { PLATFORM_NAMES } from "../../../contract/diagnosis/platforms.ts";
 import { argument } from "../../findings/index.ts";
 import { COPY_AND_CHECK, copyingFirst, copyOne, filesOverSsh, oneNode, type Source } from "../copies.ts";
 import { accessWith, inEtcdContainer, onLocalhost, ownClient, whereToRun } from "../etcdctl.ts";

@@ -1,5 +1,5 @@
 /** etcd and the control plane as static pods, with kubeadm's paths. */
-import type { TlsFiles } from "../../../contract/rehearsal.ts";
+import type { TlsFiles } from "../../../contract/rehearsal/state.ts";
 import { inEtcdContainer, ownClient, whereToRun } from "../etcdctl.ts";
 import { selfManaged } from "../self-managed/index.ts";
 import type { Settings } from "../self-managed/service.ts";

@@ -1,5 +1,5 @@
 /** The procedures of a platform on which the operator runs etcd's own tools. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { COPY_BY_HAND } from "../copies.ts";
 import { accessWith, freeSpace, removeMember } from "../etcdctl.ts";
 import type { Procedures } from "../procedures.ts";

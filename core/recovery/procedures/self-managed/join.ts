@@ -1,6 +1,6 @@
 /** Adds members to a running cluster, as in https://etcd.io/docs/v3.6/op-guide/runtime-configuration/. */
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { argument } from "../../findings/index.ts";
 import type { Situation } from "../situation.ts";
 import { chain, sentences, step } from "../steps.ts";

@@ -1,5 +1,5 @@
 /** Changes of the membership, as in https://etcd.io/docs/v3.6/op-guide/runtime-configuration/. No step deletes a file. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { argument } from "../../findings/index.ts";
 import { removeMember } from "../etcdctl.ts";
 import type { Situation } from "../situation.ts";

@@ -1,6 +1,6 @@
 /** Restores every member with etcd's own tool, as in https://etcd.io/docs/v3.6/op-guide/recovery/. No step deletes a file. */
 import { quote } from "../../../base/text/shell-quote.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { BUMP_FLAGS, firstWithBump, restoreTool, REVISION_BUMP } from "../../findings/index.ts";
 import { minorOf } from "../etcdctl.ts";
 import type { Snapshot } from "../procedures.ts";

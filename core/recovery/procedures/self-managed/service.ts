@@ -1,6 +1,6 @@
 /** What differs between the platforms on which the operator runs etcd's own tools. */
 import { posix } from "node:path";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { argument } from "../../findings/index.ts";
 import { type Client, whereToRun } from "../etcdctl.ts";
 import type { Procedures } from "../procedures.ts";

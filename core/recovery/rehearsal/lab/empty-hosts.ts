@@ -1,8 +1,8 @@
 /** The lab for a rebuild: empty hosts, and a kubeadm configuration that fits them. */
 import { posix } from "node:path";
 import { INSTALLED_RELEASES } from "../../../base/platform/kubernetes-versions.ts";
-import { type LabShape, normalizeShape } from "../../../contract/labs.ts";
-import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import { type LabShape, normalizeShape } from "../../../contract/labs/state.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import type { Lab } from "../../../lab/index.ts";
 import { MANIFESTS, PKI } from "../../procedures/index.ts";

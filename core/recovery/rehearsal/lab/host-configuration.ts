@@ -10,7 +10,7 @@ import {
   rmSync,
   writeFileSync,
 } from "../../../base/platform/permissions/fs.ts";
-import type { ControlPlaneProfile, EtcdService } from "../../../contract/rehearsal.ts";
+import type { ControlPlaneProfile, EtcdService } from "../../../contract/rehearsal/state.ts";
 import { APISERVER_UNIT } from "../../../hosts/apiserver/apiserver-unit.ts";
 import { ETCD_UNIT, UNIT_DIRECTORY } from "../../../hosts/host-files.ts";
 import { preparedPlan } from "../../../hosts/kubelet/prepared-plan.ts";

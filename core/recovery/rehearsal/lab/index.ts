@@ -14,13 +14,13 @@ import {
   normalizeShape,
   PLAIN_SHAPE,
   type RealEtcdRelease,
-} from "../../../contract/labs.ts";
+} from "../../../contract/labs/state.ts";
 import {
   type ClusterProfile,
   type ControlPlaneProfile,
   DISTRIBUTION_NAMES,
   isVendor,
-} from "../../../contract/rehearsal.ts";
+} from "../../../contract/rehearsal/state.ts";
 import { EncryptionConfigError, parseEncryptionConfig } from "../../../kubernetes/server/storage/encryption-config.ts";
 import type { Lab } from "../../../lab/index.ts";
 import { rebuiltProfile } from "./empty-hosts.ts";

@@ -1,7 +1,7 @@
 /** Chooses the names and paths of the lab's hosts: the user's own wherever a lab host can have them. Pure. */
 import { posix } from "node:path";
-import type { Flavour } from "../../../contract/labs.ts";
-import type { EtcdService, MemberProfile, TlsFiles } from "../../../contract/rehearsal.ts";
+import type { Flavour } from "../../../contract/labs/state.ts";
+import type { EtcdService, MemberProfile, TlsFiles } from "../../../contract/rehearsal/state.ts";
 import { KUBE_PKI } from "../../../hosts/apiserver/kubernetes-pki.ts";
 import { UNIT_DIRECTORY } from "../../../hosts/host-files.ts";
 import { etcdPkiOf } from "../../../hosts/member/lab-pki.ts";

@@ -1,5 +1,5 @@
 /** Decides whether a path from the user's cluster can be used on a lab host. Pure. */
-import type { Flavour } from "../../../contract/labs.ts";
+import type { Flavour } from "../../../contract/labs/state.ts";
 import { KUBE_PKI } from "../../../hosts/apiserver/kubernetes-pki.ts";
 import { etcdPkiOf } from "../../../hosts/member/lab-pki.ts";
 import { SERVICE_NAMES_FILE } from "../../../hosts/member/service-names.ts";

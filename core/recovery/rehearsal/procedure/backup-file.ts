@@ -1,6 +1,6 @@
 /** Gets the database out of the user's backup, on the workstation. */
 import { posix } from "node:path";
-import type { BackupContainer, BackupFile } from "../../../contract/backups.ts";
+import type { BackupContainer, BackupFile } from "../../../contract/backups/report.ts";
 import { localPath, on, quote, WORKSTATION_DIRECTORY } from "./shell.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type Step, WORKSTATION } from "./step.ts";
 

@@ -4,7 +4,7 @@
  * The control plane always stops before etcd, and starts after it. Otherwise the kubelet tries to delete etcd's mirror pod
  * through an API server that has no etcd, blocks for 34 s on each try, and notices other manifests minutes late.
  */
-import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 import { placesOf } from "./places.ts";
 import { on } from "./shell.ts";
 import { CHECKS_ITSELF, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";

@@ -1,6 +1,6 @@
 /** etcdctl and etcdutl, as a member's host runs them. */
 import { code } from "../../../base/text/markdown.ts";
-import type { ClusterProfile, MemberProfile } from "../../../contract/rehearsal.ts";
+import type { ClusterProfile, MemberProfile } from "../../../contract/rehearsal/state.ts";
 import { ETCD_CONTAINER_LOG, journalOf } from "../../procedures/index.ts";
 import { quote } from "./shell.ts";
 import type { BackupFacts } from "./step.ts";

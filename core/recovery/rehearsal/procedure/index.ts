@@ -1,5 +1,5 @@
 /** The steps that recover a cluster in each scenario. Pure. */
-import type { Scenario } from "../../../contract/rehearsal.ts";
+import type { Scenario } from "../../../contract/rehearsal/state.ts";
 import { deletedNamespace } from "./deleted-namespace.ts";
 import { lostHosts, whyNoRebuild } from "./lost-hosts/index.ts";
 import { lostQuorum } from "./lost-quorum.ts";

@@ -1,5 +1,5 @@
 /** Where a procedure's blocks run. A block is the same on every host, because the preflight has set that host's variables. */
-import type { MemberProfile } from "../../../contract/rehearsal.ts";
+import type { MemberProfile } from "../../../contract/rehearsal/state.ts";
 import { runbookId } from "./preflight/index.ts";
 import { chain } from "./shell.ts";
 import type { Action, ProcedureInput } from "./step.ts";

@@ -1,6 +1,6 @@
 /** A recovery procedure as data. The runbook prints it with the user's addresses, and a rehearsal runs it in a lab. */
-import type { BackupFile } from "../../../contract/backups.ts";
-import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import type { BackupFile } from "../../../contract/backups/report.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 
 /** In place of a host: the computer that has the backup file, SSH access to all hosts, and kubectl. */
 export const WORKSTATION = "";

@@ -1,6 +1,6 @@
 /** What to pause before etcd is stopped or rolled back, for the clients that the backup shows. */
 import { code } from "../../../base/text/markdown.ts";
-import type { Dependent } from "../../../contract/rehearsal.ts";
+import type { Dependent } from "../../../contract/rehearsal/state.ts";
 import { quote } from "../procedure/shell.ts";
 
 const PATRONI_PAUSE = "https://patroni.readthedocs.io/en/latest/pause.html";

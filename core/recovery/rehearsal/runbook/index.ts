@@ -1,7 +1,7 @@
 /** Writes the runbook: one Markdown file for the team's wiki. Pure. */
 import { code, plain, table } from "../../../base/text/markdown.ts";
 import { formatBytes } from "../../../base/text/numbers.ts";
-import { RUNBOOK_HEADING, SCENARIO_TITLES } from "../../../contract/rehearsal.ts";
+import { RUNBOOK_HEADING, SCENARIO_TITLES } from "../../../contract/rehearsal/state.ts";
 import { whyNotApplicable } from "../procedure/index.ts";
 import { pauseFirst } from "./dependents.ts";
 import type { RunbookInput } from "./input.ts";

@@ -1,5 +1,5 @@
-import type { CheckReport } from "../../../contract/backups.ts";
-import type { ScenarioResult } from "../../../contract/rehearsal.ts";
+import type { CheckReport } from "../../../contract/backups/report.ts";
+import type { ScenarioResult } from "../../../contract/rehearsal/state.ts";
 import type { ProcedureInput } from "../procedure/step.ts";
 
 export interface RunbookInput extends ProcedureInput {

@@ -3,7 +3,7 @@
  * and kubectl's errors can quote a Secret.
  */
 import { plain } from "../../../base/text/markdown.ts";
-import type { ScenarioResult } from "../../../contract/rehearsal.ts";
+import type { ScenarioResult } from "../../../contract/rehearsal/state.ts";
 
 function duration(seconds: number): string {
   if (seconds < 1) return "under 1 s";

@@ -1,8 +1,8 @@
 /** The parts of the runbook to read before an incident: what to have ready, and what it takes the cluster to be. */
 import { code, plain, table } from "../../../base/text/markdown.ts";
 import { formatBytes } from "../../../base/text/numbers.ts";
-import type { Finding } from "../../../contract/backups.ts";
-import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../../contract/rehearsal.ts";
+import type { Finding } from "../../../contract/backups/report.ts";
+import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../../contract/rehearsal/state.ts";
 import { firstWithBump, restoreTool } from "../../findings/index.ts";
 import { UNPACKERS } from "../procedure/backup-file.ts";
 import { minorVersion } from "../procedure/etcd-tools.ts";

@@ -1,6 +1,6 @@
 /** The section of each scenario: when it applies, how its rehearsal went, and its steps. */
 import { code, plain } from "../../../base/text/markdown.ts";
-import { type Scenario, SCENARIO_TITLES } from "../../../contract/rehearsal.ts";
+import { type Scenario, SCENARIO_TITLES } from "../../../contract/rehearsal/state.ts";
 import { backupName } from "../procedure/backup-file.ts";
 import { procedure, whyNotApplicable } from "../procedure/index.ts";
 import { canRestoreWithEtcdctl } from "../procedure/lost-hosts/build.ts";

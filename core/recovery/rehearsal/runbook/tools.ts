@@ -1,6 +1,6 @@
 /** The section on etcdctl and etcdutl, for an etcd that runs as a static pod. A unit's host has them from its installation. */
 import { codeBlock, plain } from "../../../base/text/markdown.ts";
-import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 import { restoreTool } from "../../findings/index.ts";
 import {
   ETCD_RELEASES_URL,

@@ -1,6 +1,6 @@
 /** The first screen: one read-only block, and a table from what it shows to the procedure to follow. */
 import { codeBlock } from "../../../base/text/markdown.ts";
-import type { ClusterProfile, Scenario, TlsFiles } from "../../../contract/rehearsal.ts";
+import type { ClusterProfile, Scenario, TlsFiles } from "../../../contract/rehearsal/state.ts";
 import { uidKey } from "../procedure/preflight/facts.ts";
 import { quote } from "../procedure/shell.ts";
 import type { ProcedureInput } from "../procedure/step.ts";

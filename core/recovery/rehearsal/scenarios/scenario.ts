@@ -1,6 +1,6 @@
 /** The definition of a scenario: the parts of a drill that depend on the user's backup. */
 import type { RehearsalSource } from "../../cluster-profile/index.ts";
-import type { ClusterProfile } from "../../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 import { Args } from "../../../drills/checks/args.ts";
 import { checkKinds, type CheckSpec } from "../../../drills/checks/evaluate.ts";
 import type { Verdict } from "../../../drills/checks/verdict.ts";

@@ -2,7 +2,7 @@
 import type { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { EMPTY } from "../../../base/proto/wire.ts";
-import type { DoubtfulKey } from "../../../contract/diagnosis.ts";
+import type { DoubtfulKey } from "../../../contract/diagnosis/report.ts";
 import { keyBytes, keyString } from "../../../etcd/mvcc/key-range.ts";
 import type { MvccStore } from "../../../etcd/mvcc/store.ts";
 import { expectedRevision, type KeySpan, type Operations, spans } from "../../data-directory/index.ts";

@@ -1,6 +1,6 @@
 /** Says what a salvage has. The numbers come from reading the new database as `backup check` does. */
 import { plural } from "../../../base/text/numbers.ts";
-import type { DoubtfulKey, FixStep, SalvageReport } from "../../../contract/diagnosis.ts";
+import type { DoubtfulKey, FixStep, SalvageReport } from "../../../contract/diagnosis/report.ts";
 import { keyBytes } from "../../../etcd/mvcc/key-range.ts";
 import { BUMP_FLAGS } from "../../findings/index.ts";
 import { BackupError, ClusterKeys, keyText, openDatabase, type Task } from "../../etcd-files/index.ts";

@@ -1,6 +1,6 @@
 /** What the report says about a snapshot of an earlier moment. */
 import { plural } from "../../../base/text/numbers.ts";
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { BUMP_FLAGS, firstWithBump, restoreTool, REVISION_BUMP } from "../../findings/index.ts";
 import type { HistorySources } from "../inputs.ts";
 import type { RolledBack } from "../rollback/index.ts";

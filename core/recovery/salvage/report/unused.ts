@@ -1,5 +1,5 @@
 /** The files beside the data that a salvage has not read, and how to use them. */
-import type { FixStep } from "../../../contract/diagnosis.ts";
+import type { FixStep } from "../../../contract/diagnosis/report.ts";
 import { layoutOf, type MemberFiles } from "../../etcd-files/index.ts";
 import type { Member } from "../members.ts";
 import { argument } from "./lists.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Lease } from "../../../base/proto/gen/leasepb.ts";
-import type { SalvageReport } from "../../../contract/diagnosis.ts";
+import type { SalvageReport } from "../../../contract/diagnosis/report.ts";
 import { PageFile } from "../../etcd-files/database/page-file.ts";
 import { recordsOf } from "../database/slices.ts";
 import { readTree } from "../database/tree.ts";

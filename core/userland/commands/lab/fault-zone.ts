@@ -1,5 +1,5 @@
 /** `fault zone`: lists the zones, and injects the faults of a whole zone. */
-import { zoneFaultId } from "../../../contract/zones.ts";
+import { zoneFaultId } from "../../../contract/zones/state.ts";
 import { extraArgument } from "../../../programs/extra-arguments.ts";
 import type { FaultControl } from "../../world.ts";
 

@@ -1,13 +1,13 @@
 /** fault: injects and removes faults from the terminal. It offers the same faults as the UI. */
-import { COMPONENT_LABELS, COMPONENT_NAMES, type ComponentName } from "../../../contract/components.ts";
+import { COMPONENT_LABELS, COMPONENT_NAMES, type ComponentName } from "../../../contract/control-plane/components.ts";
 import {
   type DiskFaultKind,
   type FileFaultKind,
   hostFaultKinds,
   hostFaults,
   type HostFaultKind,
-} from "../../../contract/host-faults/index.ts";
-import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../../contract/link-faults/index.ts";
+} from "../../../contract/faults/host/index.ts";
+import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../../contract/faults/link/index.ts";
 import { extraArgument } from "../../../programs/extra-arguments.ts";
 import type { BitLocation, FaultControl, ShellWorld } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";

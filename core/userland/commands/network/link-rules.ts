@@ -2,7 +2,7 @@
  * The rules that tc, iptables and nft have added between hosts. Each rule is implemented with the lab's link faults and
  * stored with its arguments, so that the tool can list and delete it.
  */
-import type { LinkFaultKind } from "../../../contract/link-faults/index.ts";
+import type { LinkFaultKind } from "../../../contract/faults/link/index.ts";
 import type { FaultControl } from "../../world.ts";
 import type { ShellControl } from "../command.ts";
 import { ToolError } from "../../tools/text/getopt.ts";

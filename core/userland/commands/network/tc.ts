@@ -2,7 +2,7 @@
  * tc: implements `tc qdisc add dev eth0 root netem delay 100ms loss 5%` as faults on the links from this host to all
  * other hosts.
  */
-import type { LinkFaultKind } from "../../../contract/link-faults/index.ts";
+import type { LinkFaultKind } from "../../../contract/faults/link/index.ts";
 import { parseSpan } from "../../../base/schedule/time-span.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { ToolError } from "../../tools/text/getopt.ts";

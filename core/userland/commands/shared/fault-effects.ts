@@ -1,8 +1,8 @@
 /** The effects of injected disk, link and clock faults on the tools that measure a host. */
 import { setImmediate } from "node:timers/promises";
 import { pause } from "../../../base/platform/pause.ts";
-import { stallWaitMs } from "../../../contract/link-faults/index.ts";
-import { causedFaultId } from "../../../contract/zones.ts";
+import { stallWaitMs } from "../../../contract/faults/link/index.ts";
+import { causedFaultId } from "../../../contract/zones/state.ts";
 import type { ShellControl } from "../command.ts";
 import { fdatasyncSync } from "../../../base/platform/confinement/fs.ts";
 

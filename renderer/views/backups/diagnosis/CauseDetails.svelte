@@ -1,7 +1,7 @@
 <!-- One cause: the risk, the evidence, what not to do, the fix and its drill. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
-  import type { Cause } from "../../../../core/contract/diagnosis.ts";
+  import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
   import { startDrill } from "../../../actions/learn.ts";
   import Icon from "../../../parts/Icon.svelte";
   import { drills, lab } from "../../../state/app.ts";

@@ -1,7 +1,7 @@
 <!-- The most likely cause, beside the logs and data directories that show it. Other causes and symptoms are folded. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import type { DiagnosisReport } from "../../../../core/contract/diagnosis.ts";
+  import type { DiagnosisReport } from "../../../../core/contract/diagnosis/report.ts";
   import { drills, lab } from "../../../state/app.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Verdict from "../Verdict.svelte";

@@ -1,7 +1,7 @@
 <!-- The diagnosis of the user's logs and data directories: its inputs, and the cause or the salvage. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { DiagnosisCommands } from "../../../../core/contract/diagnosis-commands.ts";
+  import type { DiagnosisCommands } from "../../../../core/contract/diagnosis/commands.ts";
   import Empty from "../../../parts/Empty.svelte";
   import { lab } from "../../../state/app.ts";
   import { backupsText } from "../../../text/backups.ts";

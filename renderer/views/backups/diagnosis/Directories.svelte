@@ -1,7 +1,7 @@
 <!-- Whether etcd starts on each data directory, and how they compare. -->
 <script lang="ts">
-  import { isInInput } from "../../../../core/contract/diagnosis-commands.ts";
-  import type { DiagnosisReport } from "../../../../core/contract/diagnosis.ts";
+  import { isInInput } from "../../../../core/contract/diagnosis/commands.ts";
+  import type { DiagnosisReport } from "../../../../core/contract/diagnosis/report.ts";
   import { lab } from "../../../state/app.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";

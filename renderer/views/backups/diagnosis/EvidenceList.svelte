@@ -1,6 +1,6 @@
 <!-- Lines of logs and places in files, each with its source. -->
 <script lang="ts">
-  import type { Evidence } from "../../../../core/contract/diagnosis.ts";
+  import type { Evidence } from "../../../../core/contract/diagnosis/report.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
 
   const { evidence }: { evidence: readonly Evidence[] } = $props();

@@ -1,6 +1,6 @@
 <!-- The inputs of the diagnosis, and the switch between its reports. -->
 <script lang="ts">
-  import { PLATFORM_NAMES, PLATFORMS } from "../../../../core/contract/platforms.ts";
+  import { PLATFORM_NAMES, PLATFORMS } from "../../../../core/contract/diagnosis/platforms.ts";
   import Icon from "../../../parts/Icon.svelte";
   import Segments from "../../../parts/Segments.svelte";
   import { lab } from "../../../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- The members' logs on one time axis, and their events as one list. Both mark the evidence. -->
 <script lang="ts">
-  import type { Cause, LogReport } from "../../../../core/contract/diagnosis.ts";
+  import type { Cause, LogReport } from "../../../../core/contract/diagnosis/report.ts";
   import { diagnosisText } from "../../../text/diagnosis.ts";
   import Card from "./Card.svelte";
   import { timelineOf } from "./timeline.ts";

@@ -1,7 +1,7 @@
 <!-- What the salvaged snapshot has and lacks, and what to do with it. -->
 <script lang="ts">
-  import type { SalvagedFile, SalvageSummary } from "../../../../core/contract/diagnosis-commands.ts";
-  import type { Cause } from "../../../../core/contract/diagnosis.ts";
+  import type { SalvagedFile, SalvageSummary } from "../../../../core/contract/diagnosis/commands.ts";
+  import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
   import Icon from "../../../parts/Icon.svelte";
   import { lab, screen } from "../../../state/app.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";

@@ -1,7 +1,7 @@
 <!-- Numbered steps, each with its command. -->
 <script lang="ts">
-  import type { FixStep } from "../../../../core/contract/diagnosis.ts";
-  import { fixBranches } from "../../../../core/contract/fix-branches.ts";
+  import type { FixStep } from "../../../../core/contract/diagnosis/report.ts";
+  import { fixBranches } from "../../../../core/contract/diagnosis/fix-branches.ts";
   import Command from "../Command.svelte";
   import Prose from "../Prose.svelte";
   import Card from "./Card.svelte";

@@ -1,5 +1,5 @@
 /** What the view concludes from a cause's fix. */
-import type { Cause } from "../../../../core/contract/diagnosis.ts";
+import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
 
 /** A member whose cluster has a quorum is replaced instead. */
 export function advisesSalvage({ fix }: Cause): boolean {

@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import type { LogReport } from "../../../../core/contract/diagnosis.ts";
+import type { LogReport } from "../../../../core/contract/diagnosis/report.ts";
 import { isLogText, isMemberPath } from "./recognize.ts";
 import { timelineOf } from "./timeline.ts";
 

@@ -1,5 +1,5 @@
 /** The files and directories that the user dropped or picked, in one form. */
-import { UPLOAD_ENTRIES_MAX } from "../../../../core/contract/diagnosis-commands.ts";
+import { UPLOAD_ENTRIES_MAX } from "../../../../core/contract/diagnosis/commands.ts";
 import { diagnosisText as t } from "../../../text/diagnosis.ts";
 
 interface Listed {

@@ -1,6 +1,6 @@
 /** The user's actions on the diagnosis. The backend holds its inputs and reports, so they outlast a reload and a drill. */
-import { PASTED_BYTES_MAX } from "../../../../core/contract/diagnosis-commands.ts";
-import type { Platform } from "../../../../core/contract/platforms.ts";
+import { PASTED_BYTES_MAX } from "../../../../core/contract/diagnosis/commands.ts";
+import type { Platform } from "../../../../core/contract/diagnosis/platforms.ts";
 import { focusView } from "../../../frame/pane-focus.ts";
 import { chooseDirectory, chooseFiles } from "../../../parts/choose-file.ts";
 import { lab, screen } from "../../../state/app.ts";

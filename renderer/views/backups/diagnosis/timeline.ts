@@ -1,5 +1,5 @@
 /** Merges the events of the members' logs into one timeline. */
-import type { Cause, LogEvent, LogReport } from "../../../../core/contract/diagnosis.ts";
+import type { Cause, LogEvent, LogReport } from "../../../../core/contract/diagnosis/report.ts";
 
 type Causes = readonly Pick<Cause, "id" | "evidence">[];
 

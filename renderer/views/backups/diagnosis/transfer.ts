@@ -6,7 +6,7 @@ import {
   type SalvagedFile,
   UPLOAD_ENTRIES_MAX,
   type UploadEntry,
-} from "../../../../core/contract/diagnosis-commands.ts";
+} from "../../../../core/contract/diagnosis/commands.ts";
 import { isReadable, post, type UploadOptions } from "../../../link/upload.ts";
 import { lab } from "../../../state/app.ts";
 import { diagnosisText as t } from "../../../text/diagnosis.ts";

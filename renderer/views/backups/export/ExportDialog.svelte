@@ -1,8 +1,8 @@
 <!-- Exports objects as YAML or other keys as a script, after a preview of what the file will and will not contain. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { BackupExport, OpenBackup } from "../../../../core/contract/backup-commands.ts";
-  import type { TimelineRow } from "../../../../core/contract/backup-timeline.ts";
+  import type { BackupExport, OpenBackup } from "../../../../core/contract/backups/commands.ts";
+  import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";
   import { lab } from "../../../state/app.ts";

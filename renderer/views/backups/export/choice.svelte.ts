@@ -1,6 +1,6 @@
 /** What the export dialog selects. It begins with what its tab shows, which cannot change while it is open. */
-import type { BackupSearch, BackupSelection, HelmReleaseName } from "../../../../core/contract/backup-commands.ts";
-import type { TimelineRow } from "../../../../core/contract/backup-timeline.ts";
+import type { BackupSearch, BackupSelection, HelmReleaseName } from "../../../../core/contract/backups/commands.ts";
+import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
 import type { Inspection } from "../inspection.svelte.ts";
 
 export type Scope = "keys" | "deletion" | "search" | "namespace" | "labels" | "helm" | "prefix";

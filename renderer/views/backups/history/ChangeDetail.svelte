@@ -1,7 +1,7 @@
 <!-- One change: when it was written and by which program, its diff, its undo, and the export of the state before it. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { TimelineRow } from "../../../../core/contract/backup-timeline.ts";
+  import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Icon from "../../../parts/Icon.svelte";
   import { lab } from "../../../state/app.ts";
   import { historyText } from "../../../text/backup-history.ts";

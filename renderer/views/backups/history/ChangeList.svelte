@@ -1,6 +1,6 @@
 <!-- The changes, newest first. A cascade is one row, which expands. -->
 <script lang="ts">
-  import type { TimelineRow } from "../../../../core/contract/backup-timeline.ts";
+  import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Icon from "../../../parts/Icon.svelte";
   import PagedRows from "../../../parts/PagedRows.svelte";
   import type { Paged } from "../../../state/paged.svelte.ts";

@@ -1,6 +1,6 @@
 <!-- The changes over time, or over revisions. Selecting bars narrows the list, and zooming in divides them further. -->
 <script lang="ts">
-  import type { TimelineOverview } from "../../../../core/contract/backup-timeline.ts";
+  import type { TimelineOverview } from "../../../../core/contract/backups/timeline.ts";
   import { lab } from "../../../state/app.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { barAfterKey, heightOf } from "./bars.ts";

@@ -1,8 +1,8 @@
 <!-- What changed and when: the reach, a histogram, the changes, and the diff of the selected change. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { OpenBackup } from "../../../../core/contract/backup-commands.ts";
-  import type { TimelineRow } from "../../../../core/contract/backup-timeline.ts";
+  import type { OpenBackup } from "../../../../core/contract/backups/commands.ts";
+  import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import { focusView } from "../../../frame/pane-focus.ts";
   import Empty from "../../../parts/Empty.svelte";
   import { lab } from "../../../state/app.ts";

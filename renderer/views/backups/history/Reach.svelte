@@ -1,7 +1,7 @@
 <!-- How far back the history can see, what is missing before that, and which input would reach further. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
-  import type { HistoryReach } from "../../../../core/contract/backup-history.ts";
+  import type { HistoryReach } from "../../../../core/contract/backups/history.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import Prose from "../Prose.svelte";
 

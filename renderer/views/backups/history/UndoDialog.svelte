@@ -1,7 +1,7 @@
 <!-- Plans the undo of one change, lets the user decide its conflicts, and saves its script. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { BackupCommands } from "../../../../core/contract/backup-commands.ts";
+  import type { BackupCommands } from "../../../../core/contract/backups/commands.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";
   import { lab } from "../../../state/app.ts";

@@ -1,7 +1,7 @@
 <!-- The plan of an undo: its warnings, what the user must decide, and the diff of each step. -->
 <script lang="ts">
-  import type { BackupObjectName } from "../../../../core/contract/backups.ts";
-  import { CHOICE_KINDS, UNDO_ACTIONS, type UndoPlan } from "../../../../core/contract/backup-undo.ts";
+  import type { BackupObjectName } from "../../../../core/contract/backups/report.ts";
+  import { CHOICE_KINDS, UNDO_ACTIONS, type UndoPlan } from "../../../../core/contract/backups/undo.ts";
   import { unifiedDiffLines } from "../../../derive/diff.ts";
   import DiffLines from "../../../parts/DiffLines.svelte";
   import { historyText } from "../../../text/backup-history.ts";

@@ -1,5 +1,5 @@
 /** The histogram's heights, and how keys move its selection. */
-import type { TimelineBar } from "../../../../core/contract/backup-timeline.ts";
+import type { TimelineBar } from "../../../../core/contract/backups/timeline.ts";
 
 /** From 0 to 1. A square root keeps a single change visible beside a burst of thousands. */
 export function heightOf(changes: number, most: number): number {

@@ -5,7 +5,7 @@ import {
   type TimelineRow,
   type TimelineSearch,
   type TimelineSpan,
-} from "../../../../core/contract/backup-timeline.ts";
+} from "../../../../core/contract/backups/timeline.ts";
 import { lab } from "../../../state/app.ts";
 import { Paged } from "../../../state/paged.svelte.ts";
 import { Query } from "../query.svelte.ts";

@@ -1,6 +1,6 @@
 <!-- The user's cluster as the rehearsal sees it, and what had to be assumed. -->
 <script lang="ts">
-  import type { RehearsalView } from "../../../../core/contract/rehearsal-commands.ts";
+  import type { RehearsalView } from "../../../../core/contract/rehearsal/commands.ts";
   import { rehearsalText } from "../../../text/rehearsal.ts";
   import { inSettingsTerms } from "./settings-terms.ts";
 

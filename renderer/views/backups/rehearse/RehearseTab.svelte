@@ -1,7 +1,7 @@
 <!-- Rehearses the recovery of the backup's cluster, and saves the runbook. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { isVendor, type Scenario } from "../../../../core/contract/rehearsal.ts";
+  import { isVendor, type Scenario } from "../../../../core/contract/rehearsal/state.ts";
   import Icon from "../../../parts/Icon.svelte";
   import { drills, lab, preferences, screen } from "../../../state/app.ts";
   import { text } from "../../../text/index.ts";

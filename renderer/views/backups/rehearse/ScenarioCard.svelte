@@ -1,7 +1,7 @@
 <!-- One scenario of a rehearsal: its buttons, the progress of an unattended run, and its last result. -->
 <script lang="ts">
-  import type { ScenarioView } from "../../../../core/contract/rehearsal-commands.ts";
-  import { SCENARIO_TITLES } from "../../../../core/contract/rehearsal.ts";
+  import type { ScenarioView } from "../../../../core/contract/rehearsal/commands.ts";
+  import { SCENARIO_TITLES } from "../../../../core/contract/rehearsal/state.ts";
   import Icon from "../../../parts/Icon.svelte";
   import { lab } from "../../../state/app.ts";
   import { rehearsalText as t } from "../../../text/rehearsal.ts";

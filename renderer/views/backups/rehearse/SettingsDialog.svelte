@@ -1,8 +1,8 @@
 <!-- The inputs that replace a rehearsal's assumptions. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { CONFIG_FILE_BYTES_MAX, CONFIG_FILES_MAX } from "../../../../core/contract/rehearsal-commands.ts";
-  import { DISTRIBUTION_NAMES, DISTRIBUTIONS } from "../../../../core/contract/rehearsal.ts";
+  import { CONFIG_FILE_BYTES_MAX, CONFIG_FILES_MAX } from "../../../../core/contract/rehearsal/commands.ts";
+  import { DISTRIBUTION_NAMES, DISTRIBUTIONS } from "../../../../core/contract/rehearsal/state.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import DialogFooter from "../../../parts/DialogFooter.svelte";
   import Icon from "../../../parts/Icon.svelte";

@@ -1,5 +1,5 @@
 /** The rule on a backup's age. Copying a file resets its modification time, so the times in the data come first. */
-import type { BackupTime } from "../../../../contract/backup-series.ts";
+import type { BackupTime } from "../../../../contract/backups/series.ts";
 import { argument, DAY_MS, HOUR_MS, notChecked, type Result } from "../../../findings/index.ts";
 import { humanDuration } from "../../../../kubernetes/schema/durations.ts";
 import { timeText } from "../../../../kubernetes/server/objects/kube-object.ts";

@@ -1,6 +1,6 @@
 /** Runs `check` on backups that a test describes. */
 import { createCipheriv, createHash, pbkdf2Sync, randomBytes } from "node:crypto";
-import type { CheckReport, Finding } from "../../../../contract/backups.ts";
+import type { CheckReport, Finding } from "../../../../contract/backups/report.ts";
 import type { BackupOptions } from "../../backup.ts";
 import { type SnapshotOptions, TestBackups, type Write } from "../../testing/backups.ts";
 import { checkBackup } from "../index.ts";

@@ -2,7 +2,7 @@
  * Checks the cluster that a plan produces. Each step can be right on its own while the result is wrong, because other
  * writes have happened since the change. Whatever fails becomes a decision, and the rest of its object goes through.
  */
-import type { BackupObjectName } from "../../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../../kubernetes/schema/index.ts";
 import { checkpoint } from "../../../etcd-files/index.ts";
 import { someOf } from "../../extract/notes.ts";

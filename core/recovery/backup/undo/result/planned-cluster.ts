@@ -1,5 +1,5 @@
 /** The copy's latest state, with the steps of a plan applied to it in memory. */
-import type { BackupObjectName } from "../../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../../kubernetes/schema/index.ts";
 import { textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
 import { controllerOf } from "../../extract/left-out.ts";

@@ -1,5 +1,5 @@
 /** Finds the names, addresses and ports that an object would get back, and that another object has by now. */
-import type { BackupObjectName } from "../../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../../kubernetes/schema/index.ts";
 import { at, listAt, textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
 import { remove } from "../../extract/clean.ts";

@@ -1,5 +1,5 @@
 /** Follows references through the planned cluster, in both directions. */
-import type { BackupObjectName } from "../../../../contract/backups.ts";
+import type { BackupObjectName } from "../../../../contract/backups/report.ts";
 import type { KubeObject } from "../../../../kubernetes/schema/index.ts";
 import { at, textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
 import { lastState } from "../../extract/deletion.ts";

@@ -3,7 +3,7 @@
  * `init` would replace the configuration of CoreDNS and kube-proxy, and `join` needs a cluster that already works.
  */
 import { code } from "../../../../base/text/markdown.ts";
-import type { ClusterProfile } from "../../../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../../../contract/rehearsal/state.ts";
 import {
   ETCD_CONTAINER_LOG,
   ETCD_RELEASES_URL,

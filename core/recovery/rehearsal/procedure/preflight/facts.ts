@@ -1,6 +1,6 @@
 /** What the runbook believes about the cluster, as shell variables. */
 import { computeMemberId } from "../../../../etcd/membership/ids.ts";
-import type { ClusterProfile, MemberProfile } from "../../../../contract/rehearsal.ts";
+import type { ClusterProfile, MemberProfile } from "../../../../contract/rehearsal/state.ts";
 import { firstWithBump, restoreTool, REVISION_BUMP } from "../../../findings/index.ts";
 import { ETCD_CONTAINER_LOG, journalOf } from "../../../procedures/index.ts";
 import { backupName } from "../backup-file.ts";

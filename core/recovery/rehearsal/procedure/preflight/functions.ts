@@ -1,5 +1,5 @@
 /** Chooses the files of `shell/` that a cluster needs. They are printed as they are. */
-import type { ClusterProfile } from "../../../../contract/rehearsal.ts";
+import type { ClusterProfile } from "../../../../contract/rehearsal/state.ts";
 import cluster from "./shell/cluster.sh?raw";
 import compareMembers from "./shell/compare-members.sh?raw";
 import compareService from "./shell/compare-service.sh?raw";

@@ -4,7 +4,7 @@
  * passed, or where that of another runbook has.
  */
 import { createHash } from "node:crypto";
-import { PREFLIGHT_HEADING } from "../../../../contract/rehearsal.ts";
+import { PREFLIGHT_HEADING } from "../../../../contract/rehearsal/state.ts";
 import type { ProcedureInput } from "../step.ts";
 import { facts } from "./facts.ts";
 import { shellFunctions } from "./functions.ts";

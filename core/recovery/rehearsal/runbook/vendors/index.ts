@@ -5,7 +5,7 @@ import {
   type ScenarioResult,
   SCENARIO_TITLES,
   type Vendor,
-} from "../../../../contract/rehearsal.ts";
+} from "../../../../contract/rehearsal/state.ts";
 import { COPY_BY_HAND, notRunOn, ROLES } from "../../../procedures/index.ts";
 import type { Action } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";

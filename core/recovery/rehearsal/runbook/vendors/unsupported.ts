@@ -1,6 +1,6 @@
 /** General guidance for an etcd that runs in a way for which the runbook has no commands. */
 import { plain } from "../../../../base/text/markdown.ts";
-import type { ScenarioResult } from "../../../../contract/rehearsal.ts";
+import type { ScenarioResult } from "../../../../contract/rehearsal/state.ts";
 import { ETCD_GUIDE } from "../../../procedures/index.ts";
 import type { RunbookInput } from "../input.ts";
 import { genericOutcome } from "../outcome.ts";

@@ -1,0 +1,45 @@
+/** A backup's history as the History tab asks for it: a histogram, and one page of rows at a time. */
+import type { HistoryChange, HistoryReach, HistoryReport } from "./history.ts";
+
+export const EXPANDED_MAX = 100;
+
+/** From `start` to before `end`, in ms since 1970, or in revisions if the history has no times. */
+export interface TimelineSpan {
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface TimelineSearch {
+  /** words that must all occur in the resource, namespace, name or field manager, in any case */
+  readonly text: string;
+  /** null for all */
+  readonly namespace: string | null;
+  /** Also list leases, events and status updates. */
+  readonly routine: boolean;
+  /** null for the whole history */
+  readonly span: TimelineSpan | null;
+}
+
+/** A cascade counts where it began, so that a bar leads to the rows that it counts. */
+export interface TimelineBar extends TimelineSpan {
+  readonly changes: number;
+  /** those of `changes` that are deletions */
+  readonly deletions: number;
+}
+
+export interface TimelineOverview extends Pick<HistoryReport, "counted"> {
+  readonly reach: HistoryReach;
+  readonly axis: "time" | "revision";
+  /** oldest first, and of equal width */
+  readonly bars: readonly TimelineBar[];
+  /** those with a listed change, whatever the text and the span; sorted */
+  readonly namespaces: readonly string[];
+}
+
+export interface TimelineRow extends HistoryChange {
+  readonly id: number;
+  /** how many changes followed from it */
+  readonly cascade: number;
+  /** the `id` of the expanded row above, whose cascade it belongs to */
+  readonly parent: number | null;
+}

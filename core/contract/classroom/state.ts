@@ -1,0 +1,105 @@
+/** The protocol between the UI and the classroom service (core/classroom). */
+import type { DrillFile } from "../drills/state.ts";
+
+export const CLASS_EXTENSION = ".qclass";
+export const CLASS_BYTES_MAX = 512 * 1024 ** 2;
+/** A class file is sent in parts of this size, because a frame has a size limit. */
+export const CLASS_PART_BYTES = 512 * 1024;
+/** The limit for one file of results, which is sent in one frame. */
+export const RESULTS_BYTES_MAX = 2 * 1024 ** 2;
+export const LEARNER_CHARS_MAX = 80;
+/** The name of a class, a drill or a lesson. */
+export const MATERIAL_NAME = /^[a-z0-9][a-z0-9-]{0,63}$/;
+
+export const OVERVIEW_FORMATS = ["csv", "markdown", "html", "json"] as const;
+export type OverviewFormat = (typeof OVERVIEW_FORMATS)[number];
+
+/** A drill or a lesson of a class. */
+export interface ClassItem {
+  readonly name: string;
+  /** why other material of the same name is used instead; "" if this one is used */
+  readonly conflict: string;
+}
+
+export interface ClassView {
+  /** identifies the class: a newer file with the same name replaces it */
+  readonly name: string;
+  readonly title: string;
+  readonly description: string;
+  /** wall ms */
+  readonly packedAt: number;
+  /** an exam code; "" if the class has no exam */
+  readonly exam: string;
+  readonly lessons: readonly ClassItem[];
+  readonly drills: readonly ClassItem[];
+  /** `path` is that of a saved lab, for `labs.import` */
+  readonly labs: readonly { readonly name: string; readonly path: string }[];
+  /** why the class cannot be read; otherwise "" */
+  readonly problem: string;
+}
+
+export interface AddedClass {
+  readonly added: ClassView;
+  readonly replaced: boolean;
+}
+
+export type ResultKind = "lesson" | "drill" | "exam";
+
+export interface OverviewColumn {
+  readonly kind: ResultKind;
+  /** of an exam: its code */
+  readonly name: string;
+  /** how many learners passed it */
+  readonly passed: number;
+}
+
+export interface OverviewCell {
+  /** a lesson is passed when it is completed */
+  readonly passed: boolean;
+  /** the best points; for a lesson, the correct first answers, such as "2 of 3" */
+  readonly score: string;
+}
+
+/** A check of a drill, or a question of a lesson, that at least one learner failed. */
+export interface CommonFailure {
+  readonly kind: "drill" | "lesson";
+  readonly name: string;
+  readonly text: string;
+  /** how many learners failed it in any attempt */
+  readonly failed: number;
+  /** how many of those also failed it in their last attempt */
+  readonly stillFailed: number;
+  /** how many learners attempted the drill or lesson */
+  readonly attempted: number;
+}
+
+export interface Overview {
+  readonly columns: readonly OverviewColumn[];
+  /** A cell is null if the learner has no result for the column. */
+  readonly rows: readonly { readonly learner: string; readonly cells: readonly (OverviewCell | null)[] }[];
+  /** the most common first */
+  readonly failures: readonly CommonFailure[];
+  /** sentences about records that were handed in under several names */
+  readonly notes: readonly string[];
+}
+
+type None = Record<string, never>;
+
+export interface ClassCommands {
+  /** `learner` is "" until the learner has chosen a name. */
+  "class.learner": { args: None; reply: { learner: string; lessons: number; drills: number; exams: number } };
+  /** Stores the learner's name, and returns their record. */
+  "class.export": { args: { learner: string }; reply: DrillFile };
+  "class.list": { args: None; reply: { classes: readonly ClassView[] } };
+  /** Appends base64 data to a class file. The upload 0 starts a new one. */
+  "class.upload": { args: { upload: number; data: string }; reply: { upload: number } };
+  /** Adds the class of a complete upload. */
+  "class.add": { args: { upload: number }; reply: AddedClass };
+  "class.remove": { args: { name: string }; reply: null };
+  /** Adds a file, in base64, to the collected results, which are kept in memory. Returns what could not be read. */
+  "class.collect": { args: { file: string; data: string }; reply: { problems: readonly string[] } };
+  "class.clear": { args: None; reply: null };
+  /** Of the collected results. */
+  "class.summary": { args: None; reply: Overview };
+  "class.overview": { args: { format: OverviewFormat }; reply: DrillFile };
+}

@@ -1,0 +1,89 @@
+/**
+ * The commands of the diagnosis in the Your cluster view. The app has one diagnosis, for all windows. Like the other
+ * commands of that view they are replies only, so nothing is recorded, and `backups.list` has the status.
+ */
+import type { BackupProgress } from "../backups/report.ts";
+import type { DiagnosisReport, SalvageReport } from "./report.ts";
+import type { Platform } from "./platforms.ts";
+
+/** As JSON. A pasted log has to fit in one command. */
+export const PASTED_BYTES_MAX = 4_000_000;
+/** Of one upload. A mistake, such as a home directory, must not start a long copy. */
+export const UPLOAD_ENTRIES_MAX = 5000;
+export const SALVAGED_NAMES = { snapshot: "salvaged.db", report: "salvaged.json" } as const;
+
+export type SalvagedFile = keyof typeof SALVAGED_NAMES;
+
+export interface JobStatus {
+  /** different for each run */
+  readonly id: string;
+  readonly state: "running" | "done" | "failed" | "canceled";
+  readonly progress: BackupProgress | null;
+  /** why it failed */
+  readonly error: string;
+}
+
+export interface DiagnosisStatus {
+  /** the names under which the reports show them, which are unique */
+  readonly inputs: readonly string[];
+  /** chosen by the user; null if it is detected */
+  readonly platform: Platform | null;
+  /** null if it has not been run on these inputs */
+  readonly diagnosis: JobStatus | null;
+  readonly salvage: JobStatus | null;
+}
+
+export interface UploadEntry {
+  /** with slashes; it begins with the name of the uploaded file or directory */
+  readonly path: string;
+  readonly kind: "file" | "directory";
+  readonly bytes: number;
+  /** in ms since 1970; 0 if unknown */
+  readonly modifiedAt: number;
+}
+
+/** `report.doubtfulKeys` has only the first ones. The saved report has all. */
+export interface SalvageSummary {
+  readonly report: SalvageReport;
+  readonly doubtfulKeys: number;
+}
+
+type None = Record<string, never>;
+
+export interface DiagnosisCommands {
+  "backups.diagnosis.paste": { args: { text: string }; reply: null };
+  /** Checks the upload of one file or directory before it is sent. The first entry is that file or directory. */
+  "backups.diagnosis.announce": { args: { entries: readonly UploadEntry[] }; reply: { ticket: string } };
+  /** Also deletes its temporary copy. */
+  "backups.diagnosis.remove": { args: { name: string }; reply: null };
+  /** Starts the diagnosis of all inputs. */
+  "backups.diagnosis.run": { args: None; reply: null };
+  /** Repeats the diagnosis with the commands of this platform; null detects it. */
+  "backups.diagnosis.platform": { args: { platform: Platform | null }; reply: null };
+  /** Starts to salvage the data directories that the diagnosis found. It replaces an earlier result. */
+  "backups.diagnosis.salvage": { args: None; reply: null };
+  "backups.diagnosis.cancel": { args: { job: "diagnosis" | "salvage" }; reply: null };
+  /** Each is null unless its job is done. */
+  "backups.diagnosis.reports": {
+    args: None;
+    reply: { diagnosis: DiagnosisReport | null; salvage: SalvageSummary | null };
+  };
+  "backups.diagnosis.download": { args: { file: SalvagedFile }; reply: { ticket: string } };
+  /** Opens an input, or with null the salvaged snapshot, as a backup that outlasts the diagnosis. */
+  "backups.diagnosis.open": { args: { name: string | null }; reply: { id: string } };
+  /** Forgets the inputs and results, and deletes all temporary files, including the salvaged snapshot. */
+  "backups.diagnosis.close": { args: None; reply: null };
+}
+
+/**
+ * `POST /backups/diagnosis?ticket=TICKET`, with the UI's token as a bearer token. The body is the contents of the
+ * announced files, in their order.
+ */
+export const DIAGNOSIS_UPLOAD_PATH = "/backups/diagnosis";
+/** `GET /backups/salvaged?ticket=TICKET`. A download cannot send the UI's token, so it has a ticket that works once. */
+export const SALVAGED_DOWNLOAD_PATH = "/backups/salvaged";
+
+/** Whether a path in a report is this input, or inside it. */
+export function isInInput(path: string, input: string): boolean {
+  return path.startsWith(input) && /^($|[/\\])/.test(path.slice(input.length));
+}

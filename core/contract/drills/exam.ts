@@ -1,0 +1,57 @@
+/** The settings and the state of an exam. `exam-code.ts` turns the settings into a code. */
+import type { DrillTopic } from "./topics.ts";
+
+export const EXAM_TASKS_MAX = 20;
+export const EXAM_FINGERPRINTS = 512;
+/** How many tasks may be started and not yet graded. Each has a lab, with several processes for each host. */
+export const EXAM_LABS_MAX = 3;
+export const SEED_MAX = 4_294_967_295;
+
+export interface ExamSettings {
+  /** maximum number of tasks */
+  readonly tasks: number;
+  /** maximum level */
+  readonly level: number;
+  readonly topic: DrillTopic;
+  /** 0 picks a random seed */
+  readonly seed: number;
+  /** only drills on a kubeadm cluster */
+  readonly kubernetes?: boolean | undefined;
+  /**
+   * A hash of the tasks, from 1 to EXAM_FINGERPRINTS - 1. If present, the exam is refused unless the installed drills
+   * give the same tasks. 0 stands for a code without a fingerprint, which the exam then keeps.
+   */
+  readonly fingerprint?: number | undefined;
+}
+
+export interface ExamTaskView {
+  readonly name: string;
+  readonly title: string;
+  readonly minutes: number;
+  /** percent of the total */
+  readonly weight: number;
+  /** started: its lab is running. grading: submitted, and its final checks are running. */
+  readonly state: "new" | "started" | "grading" | "done";
+  readonly done: boolean;
+  readonly flagged: boolean;
+  /** 0 to 100; null until the exam is over */
+  readonly mark: { readonly points: number; readonly missed: readonly string[] } | null;
+}
+
+export interface ExamView {
+  readonly seed: number;
+  readonly code: string;
+  readonly minutes: number;
+  /** time remaining when the clock was last paused */
+  readonly leftMs: number;
+  /** wall ms when the clock was last started; null if no task is open */
+  readonly runsSince: number | null;
+  readonly tasks: readonly ExamTaskView[];
+  /** the exam was submitted, or its time is up */
+  readonly closed: boolean;
+  readonly passMark: number;
+  /** percent; null until every started task is graded and no other can be started */
+  readonly result: { readonly points: number; readonly passed: boolean } | null;
+  /** why the result could not be written to the learner's record; absent if it was */
+  readonly notKept?: string;
+}

@@ -1,0 +1,198 @@
+/** The recording file format: header, segments, and the checks that reject a corrupt, truncated or foreign file. */
+import { parseInputJson } from "../../base/platform/input-text.ts";
+import { CommandError } from "../backend.ts";
+import { KeyChangeLog, type RecordedKey } from "./key-change-log.ts";
+import { type PackedMember, pack, readMember, RecordingError, unpack } from "./pack.ts";
+import { checkFacts, checkFrame, checkRecordedKey, checkKeyFrame } from "./schema.ts";
+import type { KeyFrame, RecordedFrame, RecordingFacts, Segment, SegmentSpan, TypedCommand } from "./state.ts";
+import { TypedCommands } from "../terminals/text.ts";
+
+const FORMAT = "quorum-lab-recording";
+/** In version 2, the store's keys follow the segments. Version 3 has the changes of the control plane. */
+const VERSION = 3;
+/** Limit on the total uncompressed size of the key parts, which the UI must hold in memory. */
+const KEYS_BYTES_MAX = 256 * 1024 * 1024;
+/** Of the JSON in one line. */
+const DEPTH_MAX = 128;
+/** Far larger than any recording that the app saves. */
+export const FILE_BYTES_MAX = 256 * 1024 * 1024;
+
+/** The first line of a file. */
+interface Header extends RecordingFacts {
+  readonly format: typeof FORMAT;
+  readonly version: number;
+  readonly segments: readonly { readonly from: number; readonly to: number }[];
+  /** number of key parts after the segments */
+  readonly keyParts?: number;
+}
+
+export function segmentText({ key, frames }: Segment): string {
+  return `${[key, ...frames].map((line) => JSON.stringify(line)).join("\n")}\n`;
+}
+
+/** A character that changes the direction of the text after it, or a JSON escape, which may stand for such a character. */
+const REORDERING_OR_ESCAPE = /[\u202a-\u202e\u2066-\u2069]|\\u(?:202[a-eA-E]|206[6-9])|\\\\/g;
+
+/** The UI puts a recording's names into its own sentences, which such a character would reverse. */
+const withoutReordering = (line: string): string =>
+  line.replace(REORDERING_OR_ESCAPE, (found) => (found === "\\\\" ? found : "\ufffd"));
+
+function parsed<T>(line: string, check: (value: unknown) => T, file: string, offset: number, what: string): T {
+  let value: unknown;
+  try {
+    value = parseInputJson(withoutReordering(line), "it", DEPTH_MAX);
+  } catch (error) {
+    throw new RecordingError(file, offset, `${what} as JSON`, error instanceof Error ? error.message : String(error));
+  }
+  try {
+    return check(value);
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    throw new RecordingError(file, offset, what, error.message);
+  }
+}
+
+/** @param offset of the compressed segment in the file, for error messages */
+export function readSegment(text: string, file: string, offset: number): Segment {
+  const lines = text.split("\n");
+  if (lines.pop() !== "" || lines.length === 0)
+    throw new RecordingError(file, offset, "complete lines", "none, or a truncated line");
+  const key: KeyFrame = parsed(lines[0]!, checkKeyFrame, file, offset, "a key frame in line 1");
+  const frames: RecordedFrame[] = [];
+  let last = key.at;
+  const events = new Set(key.state.timeline.map((event) => event.id));
+  for (const [at, line] of lines.slice(1).entries()) {
+    const frame = parsed(line, checkFrame, file, offset, `a frame in line ${at + 2}`);
+    if (frame.at < last)
+      throw new RecordingError(file, offset, `a frame in line ${at + 2} at ${last} or later`, `one at ${frame.at}`);
+    last = frame.at;
+    for (const event of frame.changes.flatMap((change) => (change.type === "timeline" ? change.events : []))) {
+      if (events.has(event.id))
+        throw new RecordingError(file, offset, `a new event ID in line ${at + 2}`, `ID ${event.id} again`);
+      events.add(event.id);
+    }
+    frames.push(frame);
+  }
+  return { key, frames };
+}
+
+export async function readPackedSegment(packed: Uint8Array<ArrayBuffer>, file: string): Promise<Segment> {
+  return readSegment(await unpack(readMember(packed, 0, file), file), file, 0);
+}
+
+/** Parses only the frames of terminals. An invalid frame is reported later, when its segment is read. */
+function collectCommands(segment: string, commands: TypedCommands): void {
+  for (const line of segment.split("\n").filter((one) => one.includes('"type":"terminal'))) {
+    try {
+      const { at, changes } = parsed(line, checkFrame, "", 0, "a frame");
+      for (const change of changes) commands.take(at, change);
+    } catch (error) {
+      if (!(error instanceof RecordingError)) throw error;
+    }
+  }
+}
+
+/** The parts of a file, in order, to be concatenated. `segments` and `keys` are already compressed. */
+export async function writeFileParts(
+  facts: RecordingFacts,
+  segments: readonly { readonly from: number; readonly to: number; readonly packed: Uint8Array<ArrayBuffer> }[],
+  keys: readonly Uint8Array<ArrayBuffer>[] = [],
+): Promise<Uint8Array<ArrayBuffer>[]> {
+  const header: Header = {
+    format: FORMAT,
+    version: VERSION,
+    ...facts,
+    segments: segments.map(({ from, to }) => ({ from, to })),
+    keyParts: keys.length,
+  };
+  return [await pack(`${JSON.stringify(header)}\n`), ...segments.map(({ packed }) => packed), ...keys];
+}
+
+export interface OpenedRecording {
+  readonly facts: RecordingFacts;
+  /** a segment's ID is its index */
+  readonly segments: readonly SegmentSpan[];
+  /** the key frame of each segment */
+  readonly keys: readonly KeyFrame[];
+  readonly commands: readonly TypedCommand[];
+  /** the store's contents; null if the file does not include them */
+  readonly book: KeyChangeLog | null;
+  readonly file: string;
+  /** size of the whole file */
+  readonly bytes: number;
+  packedSegment(id: number): Uint8Array<ArrayBuffer>;
+}
+
+function checkHeader(value: unknown): Header {
+  const given = (typeof value === "object" && value !== null ? value : {}) as Readonly<Record<string, unknown>>;
+  if (given["format"] !== FORMAT)
+    throw new CommandError("bad-argument", `format ${JSON.stringify(given["format"]) ?? "none"}`);
+  const version = given["version"];
+  if (typeof version !== "number" || version < 1 || version > VERSION)
+    throw new CommandError(
+      "bad-argument",
+      `version ${JSON.stringify(version)}; this program reads versions 1 to ${VERSION}`,
+    );
+  checkFacts(value);
+  return value as Header;
+}
+
+/**
+ * Reads a whole file, decompressing every part and verifying its checksum.
+ * @param file its name, for error messages
+ * @throws RecordingError
+ */
+export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string): Promise<OpenedRecording> {
+  if (bytes.length === 0) throw new RecordingError(file, 0, "a recording", "an empty file");
+  const first = readMember(bytes, 0, file);
+  const header = parsed(await unpack(first, file), checkHeader, file, 0, "a recording header");
+  const members: PackedMember[] = [];
+  const keys: KeyFrame[] = [];
+  let commands: TypedCommands | undefined;
+  let offset = first.end;
+  for (let at = 0; at < header.segments.length; at++) {
+    if (offset >= bytes.length)
+      throw new RecordingError(file, offset, `segment ${at + 1} of ${header.segments.length}`, "the end of the file");
+    const member = readMember(bytes, offset, file);
+    const text = await unpack(member, file);
+    const key = parsed(text.slice(0, text.indexOf("\n")), checkKeyFrame, file, offset, "a key frame in line 1");
+    if (key.at !== header.segments[at]!.from)
+      throw new RecordingError(file, offset, `a segment from ${header.segments[at]!.from}`, `one from ${key.at}`);
+    collectCommands(text, (commands ??= new TypedCommands(key.state.terminals, key.terminals)));
+    members.push(member);
+    keys.push(key);
+    offset = member.end;
+  }
+  const kept: RecordedKey[] = [];
+  let unpacked = 0;
+  for (let at = 0; at < (header.keyParts ?? 0); at++) {
+    if (offset >= bytes.length)
+      throw new RecordingError(file, offset, `part ${at + 1} of ${header.keyParts} of the keys`, "the end of the file");
+    const member = readMember(bytes, offset, file);
+    unpacked += member.size;
+    if (unpacked > KEYS_BYTES_MAX)
+      throw new RecordingError(file, offset, `at most ${KEYS_BYTES_MAX} bytes of keys`, "more");
+    const lines = (await unpack(member, file)).split("\n");
+    if (lines.pop() !== "") throw new RecordingError(file, offset, "complete lines", "a truncated line");
+    for (const [line, text] of lines.entries())
+      kept.push(parsed(text, checkRecordedKey, file, offset, `a key in line ${line + 1}`));
+    offset = member.end;
+  }
+  if (offset < bytes.length)
+    throw new RecordingError(file, offset, "the end of the file", `${bytes.length - offset} more bytes`);
+  const { lab, product, from, to, savedAt, note, leftOut, keys: keyFacts } = header;
+  return {
+    facts: { lab, product, from, to, savedAt, note, leftOut, ...(keyFacts !== undefined && { keys: keyFacts }) },
+    book: keyFacts === undefined ? null : KeyChangeLog.of(kept, keyFacts),
+    segments: header.segments.map((span, id) => ({ id, ...span })),
+    keys,
+    commands: commands!.since(from),
+    file,
+    bytes: bytes.length,
+    packedSegment: (id) => {
+      const member = members[id];
+      if (member === undefined) throw new CommandError("gone", `the recording has no segment ${id}`);
+      return bytes.slice(member.offset, member.end);
+    },
+  };
+}
