@@ -25,6 +25,7 @@ const may = {
   "base/probe": [],
   // Pure functions that every directory may import.
   "base/text": [],
+  "base/schema": [],
   "etcd/raft": ["base/proto"],
   "etcd/wal": ["base/platform", "base/proto"],
   "etcd/snap": ["base/platform", "base/proto", "etcd/wal"],
@@ -453,6 +454,7 @@ const may = {
     "base/schedule",
   ],
 };
+const shared = ["base/text", "base/schema"];
 const tests = "\\.test\\.ts$|/testing/";
 
 /** Matches the files of a directory, except subdirectories that have their own rules. */
@@ -469,7 +471,7 @@ const directions = Object.entries(may).map(([directory, targets]) => ({
   from: { path: inDirectory(directory), pathNot: tests },
   to: {
     path: "^(core|electron|renderer|test|tools)/",
-    pathNot: ["node_modules/@types/", ...[directory, "base/text", ...targets].map(inDirectory)],
+    pathNot: ["node_modules/@types/", ...[directory, ...shared, ...targets].map(inDirectory)],
   },
 }));
 
@@ -485,7 +487,7 @@ const entryPoints = Object.keys(may)
 
 /** The directories and all that they may import, at any depth. The option `reachable` is much slower. */
 function withImports(...directories) {
-  const all = new Set([...directories, "base/text"]);
+  const all = new Set([...directories, ...shared]);
   for (const directory of all) for (const target of may[directory]) all.add(target);
   return [...all];
 }
@@ -516,7 +518,7 @@ module.exports = {
       from: { path: "^renderer/", pathNot: tests },
       to: {
         path: "^(core|electron|test|tools)/",
-        pathNot: "^core/(contract|base/text)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
+        pathNot: "^core/(contract|base/text|base/schema)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
       },
     },
     {
