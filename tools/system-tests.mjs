@@ -45,7 +45,7 @@ const SYSTEM_TESTS = {
   "core/recovery/history": [...HISTORY, "salvage/rollback", "window/backups"],
   "core/recovery/live": ["live/"],
   "core/recovery/procedures": [...RECOVERY, "live/", "drills/printed-fixes", "real-hosts/"],
-  "core/recovery/rehearsal": ["rehearsal/", "guides/rehearse-a-total-loss", "window/rehearsal", "real-hosts/"],
+  "core/rehearsal": ["rehearsal/", "guides/rehearse-a-total-loss", "window/rehearsal", "real-hosts/"],
   "core/recovery/salvage": ["salvage/", "diagnosis/", "peers/export/", ...HISTORY],
   "core/self-test": ["self-test/", "platforms/self-test", "window/self-test"],
   "core/userland": ["shell/", "fuzz/", "guards/", "drills/terminal"],

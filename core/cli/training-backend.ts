@@ -5,7 +5,7 @@ import type { DrillLabOptions } from "../drills/service/drill-session.ts";
 import { createDrillManager } from "../drills/service/index.ts";
 import type { LabCatalog, LabManagerAccess, TrainingBackend } from "../lab/index.ts";
 import { LessonService } from "../lessons/lesson-service.ts";
-import { RehearsalService, type RehearsalServiceOptions } from "../recovery/rehearsal/index.ts";
+import { RehearsalService, type RehearsalServiceOptions } from "../rehearsal/index.ts";
 import { classStore, drillLibrary, learnerRecord, lessonLibrary, ownMaterial } from "./libraries.ts";
 
 interface TrainingOptions {

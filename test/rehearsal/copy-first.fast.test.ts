@@ -16,7 +16,7 @@ import {
   stepLines,
 } from "../../core/recovery/procedures/index.ts";
 import type { Procedures } from "../../core/recovery/procedures/procedures.ts";
-import { COVERED } from "../../core/recovery/rehearsal/runbook/vendors/vendor.ts";
+import { COVERED } from "../../core/recovery/runbook/markdown/vendors/vendor.ts";
 import { logOf, put } from "../../core/recovery/salvage/testing/directories.ts";
 import { Workspace } from "../../core/recovery/salvage/testing/workspace.ts";
 import { tooEarly } from "./copy-first.ts";

@@ -5,9 +5,9 @@ import { afterAll, expect, it } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { checkArgs } from "../../core/contract/check.ts";
 import type { ClusterProfile } from "../../core/contract/rehearsal/state.ts";
-import { type LabPlan, type LabPlanInput, planLab } from "../../core/recovery/rehearsal/lab/index.ts";
-import { HostPaths } from "../../core/recovery/rehearsal/lab/paths.ts";
-import { tuningFor } from "../../core/recovery/rehearsal/lab/tuning-flags.ts";
+import { type LabPlan, type LabPlanInput, planLab } from "../../core/rehearsal/lab/index.ts";
+import { HostPaths } from "../../core/rehearsal/lab/paths.ts";
+import { tuningFor } from "../../core/rehearsal/lab/tuning-flags.ts";
 import { cluster, member, openLab, SLOW } from "./lab-harness.ts";
 
 const files = new TestBackups();

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { LabCatalog } from "../../core/lab/index.ts";
 import { RealEtcdChoices } from "../../core/lab/real-etcd/choices.ts";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
-import { planLab } from "../../core/recovery/rehearsal/lab/index.ts";
+import { planLab } from "../../core/rehearsal/lab/index.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 import { violationsInThemes } from "../window/axe.ts";
 import { chromiumPath } from "../window/browser.ts";

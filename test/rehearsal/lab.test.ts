@@ -11,7 +11,7 @@ import { prefixEnd } from "../../core/base/proto/prefix-end.ts";
 import type { ClusterProfile } from "../../core/contract/rehearsal/state.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
 import type { Lab, LabOptions } from "../../core/lab/index.ts";
-import { type LabPlanInput, planLab } from "../../core/recovery/rehearsal/lab/index.ts";
+import { type LabPlanInput, planLab } from "../../core/rehearsal/lab/index.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
 import { quorumLab } from "../shell/quorum-lab.ts";
 import { cluster, etcdctl, member, openLab, quoted, restore, run, SLOW, startAndWait } from "./lab-harness.ts";

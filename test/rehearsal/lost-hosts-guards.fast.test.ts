@@ -4,8 +4,8 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import type { ClusterProfile } from "../../core/contract/rehearsal/state.ts";
-import { whyNotApplicable } from "../../core/recovery/rehearsal/procedure/index.ts";
-import { runbookText } from "../../core/recovery/rehearsal/runbook/index.ts";
+import { whyNotApplicable } from "../../core/recovery/runbook/procedure/index.ts";
+import { runbookText } from "../../core/recovery/runbook/markdown/index.ts";
 import { runbookInput } from "./runbook-harness/inputs.ts";
 import {
   blockOf as blockIn,

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
-import { runbookText } from "../../core/recovery/rehearsal/runbook/index.ts";
+import { runbookText } from "../../core/recovery/runbook/markdown/index.ts";
 import { run } from "../peers/harness/run.ts";
 import { allReleases, isBuilt, needsRelease } from "../peers/real-etcd/releases.ts";
 import { runbookInput } from "./runbook-harness/inputs.ts";

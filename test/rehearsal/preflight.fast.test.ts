@@ -1,8 +1,8 @@
 /** The preflight as a file, and what it says while it waits, in real bash. Shell functions stand in for the programs. */
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { preflightDefinitions, preflightFile } from "../../core/recovery/rehearsal/procedure/preflight/index.ts";
-import type { ProcedureInput } from "../../core/recovery/rehearsal/procedure/step.ts";
+import { preflightDefinitions, preflightFile } from "../../core/recovery/runbook/procedure/preflight/index.ts";
+import type { ProcedureInput } from "../../core/recovery/runbook/procedure/step.ts";
 import { members, runbookInput } from "./runbook-harness/inputs.ts";
 
 const input = runbookInput({ members: members((index) => ({ name: `cp${index + 1}` })) });

@@ -4,7 +4,7 @@ import { readRehearsalSource } from "../../core/recovery/cluster-profile/rehears
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { membersBucket } from "../../core/recovery/backup/testing/clusters.ts";
 import { profileText } from "../../core/cli/backup/rehearse-text.ts";
-import { Rehearsal } from "../../core/recovery/rehearsal/index.ts";
+import { Rehearsal } from "../../core/rehearsal/index.ts";
 
 const files = new TestBackups();
 afterAll(() => files.close());

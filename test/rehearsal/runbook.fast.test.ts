@@ -9,7 +9,7 @@ import {
   SCENARIO_TITLES,
   type ScenarioResult,
 } from "../../core/contract/rehearsal/state.ts";
-import { type RunbookInput, runbookText } from "../../core/recovery/rehearsal/runbook/index.ts";
+import { type RunbookInput, runbookText } from "../../core/recovery/runbook/markdown/index.ts";
 import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
 import { type Block, printedCode, printedSteps } from "./runbook-harness/markdown-steps.ts";
 

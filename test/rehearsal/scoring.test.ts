@@ -10,7 +10,7 @@ import type { RealEtcdRelease } from "../../core/contract/labs/state.ts";
 import type { ClusterProfile, EtcdService, Scenario } from "../../core/contract/rehearsal/state.ts";
 import { openCatalog } from "../../core/cli/run-lab.ts";
 import { spawnNodeMember } from "../../core/lab/index.ts";
-import { Rehearsal } from "../../core/recovery/rehearsal/index.ts";
+import { Rehearsal } from "../../core/rehearsal/index.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { ownProgram } from "../kube/servers.ts";

@@ -2,7 +2,7 @@
 import { marked } from "marked";
 import { expect, it } from "vitest";
 import type { Dependent } from "../../core/contract/rehearsal/state.ts";
-import { pauseFirst } from "../../core/recovery/rehearsal/runbook/dependents.ts";
+import { pauseFirst } from "../../core/recovery/runbook/markdown/dependents.ts";
 import { ODD_NAME } from "./runbook-harness/inputs.ts";
 
 const textOf = (...dependents: Dependent[]): string => pauseFirst(dependents).join("\n\n");

@@ -6,7 +6,7 @@ import { TestBackups, type Write } from "../../core/recovery/backup/testing/back
 import { tar } from "../../core/recovery/backup/testing/containers.ts";
 import { CLUSTER, put } from "../../core/recovery/backup/testing/writes.ts";
 import type { Vendor, VendorFacts } from "../../core/contract/rehearsal/state.ts";
-import type { RunbookInput } from "../../core/recovery/rehearsal/runbook/index.ts";
+import type { RunbookInput } from "../../core/recovery/runbook/markdown/index.ts";
 import { QUORUM_LAB } from "../shell/quorum-lab.ts";
 import { runbookInput } from "./runbook-harness/inputs.ts";
 import { stepOf, VendorHost } from "./vendor-host.ts";

@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { marked, type Token, type Tokens } from "marked";
 import type { Scenario } from "../../core/contract/rehearsal/state.ts";
-import type { RunbookInput } from "../../core/recovery/rehearsal/runbook/index.ts";
-import { managedRunbook } from "../../core/recovery/rehearsal/runbook/vendors/index.ts";
+import type { RunbookInput } from "../../core/recovery/runbook/markdown/index.ts";
+import { managedRunbook } from "../../core/recovery/runbook/markdown/vendors/index.ts";
 
 /** Each records its call and succeeds, so that no block can reach a real one. */
 const PROGRAMS =

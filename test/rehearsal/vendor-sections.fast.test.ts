@@ -3,9 +3,9 @@ import { spawnSync } from "node:child_process";
 import { marked } from "marked";
 import { describe, expect, it } from "vitest";
 import { type ClusterProfile, type ScenarioResult, type Vendor, VENDORS } from "../../core/contract/rehearsal/state.ts";
-import type { RunbookInput } from "../../core/recovery/rehearsal/runbook/index.ts";
-import { managedRunbook } from "../../core/recovery/rehearsal/runbook/vendors/index.ts";
-import { COVERED } from "../../core/recovery/rehearsal/runbook/vendors/vendor.ts";
+import type { RunbookInput } from "../../core/recovery/runbook/markdown/index.ts";
+import { managedRunbook } from "../../core/recovery/runbook/markdown/vendors/index.ts";
+import { COVERED } from "../../core/recovery/runbook/markdown/vendors/vendor.ts";
 import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
 import { blocksIn, sectionText, stepOf } from "./vendor-host.ts";
 

@@ -7,7 +7,7 @@ import type { Scenario } from "../../contract/rehearsal/state.ts";
 import { DrillSetupError } from "../../drills/index.ts";
 import { spawnNodeMember } from "../../lab/index.ts";
 import { inspectChoices } from "../../lab/real-etcd/choices.ts";
-import type { Rehearsal } from "../../recovery/rehearsal/index.ts";
+import type { Rehearsal } from "../../rehearsal/index.ts";
 import { withInstalledPrograms } from "../../userland/programs.ts";
 import { etcdProgram } from "../directories.ts";
 import { runInteractively } from "../drill-shell.ts";

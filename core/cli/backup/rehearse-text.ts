@@ -10,7 +10,7 @@ import {
   type StepResult,
   unsupportedLayoutNotice,
 } from "../../contract/rehearsal/state.ts";
-import type { Rehearsal } from "../../recovery/rehearsal/index.ts";
+import type { Rehearsal } from "../../rehearsal/index.ts";
 
 const linesOf = (lines: readonly string[]): string => lines.map((line) => `${plainLine(line)}\n`).join("");
 const section = (title: string, items: readonly string[]): string[] =>

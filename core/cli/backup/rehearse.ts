@@ -60,7 +60,7 @@ export const rehearse: BackupCommand = {
     // Loaded here, so that a usage error does not wait for the lab.
     const [{ preflightOf, Rehearsal, runbookOf }, { inspectRelease, playScenario }, { profileText }] =
       await Promise.all([
-        import("../../recovery/rehearsal/index.ts"),
+        import("../../rehearsal/index.ts"),
         import("./rehearse-scenario.ts"),
         import("./rehearse-text.ts"),
       ]);

@@ -1,8 +1,8 @@
 /** Inputs for runbooks in tests. */
 import type { BackupFile } from "../../../core/contract/backups/report.ts";
 import type { ClusterProfile, MemberProfile } from "../../../core/contract/rehearsal/state.ts";
-import type { BackupFacts } from "../../../core/recovery/rehearsal/procedure/step.ts";
-import type { RunbookInput } from "../../../core/recovery/rehearsal/runbook/index.ts";
+import type { BackupFacts } from "../../../core/recovery/runbook/procedure/step.ts";
+import type { RunbookInput } from "../../../core/recovery/runbook/markdown/index.ts";
 import { ipv4 } from "./host-files.ts";
 
 const PKI = "/etc/pki";

@@ -6,7 +6,7 @@ import {
   readRehearsalSource,
   type RehearsalSource,
 } from "../../../core/recovery/cluster-profile/rehearsal-source/index.ts";
-import { Rehearsal } from "../../../core/recovery/rehearsal/index.ts";
+import { Rehearsal } from "../../../core/rehearsal/index.ts";
 import type { Layout } from "./layouts.ts";
 import { RunbookReader } from "./runbook-reader.ts";
 import { KUBELET_BLOCKED, TestCluster } from "./test-cluster.ts";

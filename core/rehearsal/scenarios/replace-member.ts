@@ -1,7 +1,7 @@
 /** The disk of the last member is corrupt. The others have a quorum, and newer data than the backup. */
-import type { EtcdService } from "../../../contract/rehearsal/state.ts";
-import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
-import { bad, good, list } from "../../../drills/checks/verdict.ts";
+import type { EtcdService } from "../../contract/rehearsal/state.ts";
+import type { CheckSpec } from "../../drills/checks/evaluate.ts";
+import { bad, good, list } from "../../drills/checks/verdict.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { corruptMember } from "./corrupt-member.ts";
 import { backupKeysCheck, newerKeyCheck, writeNewerKey } from "./data-checks.ts";

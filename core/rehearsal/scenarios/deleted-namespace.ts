@@ -1,14 +1,14 @@
 /** A namespace was deleted after the backup. It has to come back without a rollback of everything else. */
-import { type DeletedNamespace, exportedObjects, namespaceKeyTest } from "../../cluster-profile/index.ts";
-import { prefixEnd } from "../../../base/proto/prefix-end.ts";
-import { plural } from "../../../base/text/numbers.ts";
-import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
-import { bad, good, type Verdict } from "../../../drills/checks/verdict.ts";
-import type { LabInspector } from "../../../drills/run/lab-inspector.ts";
-import { isUnavailable } from "../../findings/index.ts";
-import type { KubeObject } from "../../../kubernetes/schema/index.ts";
-import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
-import { isPlainObject, sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
+import { type DeletedNamespace, exportedObjects, namespaceKeyTest } from "../../recovery/cluster-profile/index.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { plural } from "../../base/text/numbers.ts";
+import type { CheckSpec } from "../../drills/checks/evaluate.ts";
+import { bad, good, type Verdict } from "../../drills/checks/verdict.ts";
+import type { LabInspector } from "../../drills/run/lab-inspector.ts";
+import { isUnavailable } from "../../recovery/findings/index.ts";
+import type { KubeObject } from "../../kubernetes/schema/index.ts";
+import { jsonValue } from "../../kubernetes/schema/json-text.ts";
+import { isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { newerKeyCheck, unchangedKeysCheck, writeNewerKey } from "./data-checks.ts";
 import { LAB_BACKUP, ownCheck, type ScenarioContext, type ScenarioDefinition } from "./scenario.ts";

@@ -1,9 +1,9 @@
 /** One shell on each host of a lab, which stays open as an operator's does, and one for the workstation. */
-import type { Lab } from "../../lab/index.ts";
-import { withOwnKubectl } from "../../userland/programs.ts";
-import { ShellSession } from "../../userland/shell-session.ts";
-import { CapturingTerminal } from "../../userland/terminal.ts";
-import { type Action, WORKSTATION } from "./procedure/step.ts";
+import type { Lab } from "../lab/index.ts";
+import { withOwnKubectl } from "../userland/programs.ts";
+import { ShellSession } from "../userland/shell-session.ts";
+import { CapturingTerminal } from "../userland/terminal.ts";
+import { type Action, WORKSTATION } from "../recovery/runbook/procedure/step.ts";
 
 const PROBLEM_CHARS = 300;
 

@@ -9,18 +9,18 @@ import {
   readFileSync,
   rmSync,
   writeFileSync,
-} from "../../../base/platform/permissions/fs.ts";
-import type { ControlPlaneProfile, EtcdService } from "../../../contract/rehearsal/state.ts";
-import { APISERVER_UNIT } from "../../../hosts/apiserver/apiserver-unit.ts";
-import { ETCD_UNIT, UNIT_DIRECTORY } from "../../../hosts/host-files.ts";
-import { preparedPlan } from "../../../hosts/kubelet/prepared-plan.ts";
-import { etcdPkiOf, type EtcdPkiPaths } from "../../../hosts/member/lab-pki.ts";
-import { clientUrlOf, CONFIG_FILE, peerUrlOf, PROFILE_FILE } from "../../../hosts/member/member-files.ts";
-import { DEFAULT_NAMES, SERVICE_NAMES_FILE, serviceNamesText } from "../../../hosts/member/service-names.ts";
-import type { SimulatedHost } from "../../../hosts/simulated-host.ts";
-import type { Argument } from "../../../programs/kubeadm/configuration.ts";
-import { apiserverFlags, COMPONENTS, manifestOf, manifestPath } from "../../../programs/kubeadm/files/manifests.ts";
-import { Accounts } from "../../../userland/accounts.ts";
+} from "../../base/platform/permissions/fs.ts";
+import type { ControlPlaneProfile, EtcdService } from "../../contract/rehearsal/state.ts";
+import { APISERVER_UNIT } from "../../hosts/apiserver/apiserver-unit.ts";
+import { ETCD_UNIT, UNIT_DIRECTORY } from "../../hosts/host-files.ts";
+import { preparedPlan } from "../../hosts/kubelet/prepared-plan.ts";
+import { etcdPkiOf, type EtcdPkiPaths } from "../../hosts/member/lab-pki.ts";
+import { clientUrlOf, CONFIG_FILE, peerUrlOf, PROFILE_FILE } from "../../hosts/member/member-files.ts";
+import { DEFAULT_NAMES, SERVICE_NAMES_FILE, serviceNamesText } from "../../hosts/member/service-names.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
+import type { Argument } from "../../programs/kubeadm/configuration.ts";
+import { apiserverFlags, COMPONENTS, manifestOf, manifestPath } from "../../programs/kubeadm/files/manifests.ts";
+import { Accounts } from "../../userland/accounts.ts";
 import type { MemberLayout } from "./layout.ts";
 import { ENCRYPTION_FILE, isInside } from "./paths.ts";
 import { etcdUnitFiles, execStart, type Settings, unitText } from "./unit-files.ts";

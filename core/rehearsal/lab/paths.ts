@@ -1,8 +1,8 @@
 /** Decides whether a path from the user's cluster can be used on a lab host. Pure. */
-import type { Flavour } from "../../../contract/labs/state.ts";
-import { KUBE_PKI } from "../../../hosts/apiserver/kubernetes-pki.ts";
-import { etcdPkiOf } from "../../../hosts/member/lab-pki.ts";
-import { SERVICE_NAMES_FILE } from "../../../hosts/member/service-names.ts";
+import type { Flavour } from "../../contract/labs/state.ts";
+import { KUBE_PKI } from "../../hosts/apiserver/kubernetes-pki.ts";
+import { etcdPkiOf } from "../../hosts/member/lab-pki.ts";
+import { SERVICE_NAMES_FILE } from "../../hosts/member/service-names.ts";
 
 /** In a directory that the API server's pod mounts. */
 export const ENCRYPTION_FILE = "/etc/kubernetes/pki/encryption-config.yaml";

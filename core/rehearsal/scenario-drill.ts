@@ -1,10 +1,10 @@
 /** Turns a scenario into a drill, whose hints and worked solution are the steps of the runbook. */
-import { code } from "../../base/text/markdown.ts";
-import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../../contract/rehearsal/state.ts";
-import type { Drill, DrillNeeds, SolutionStep } from "../../drills/format/drill.ts";
-import { type Step, WORKSTATION } from "./procedure/step.ts";
+import { code } from "../base/text/markdown.ts";
+import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../contract/rehearsal/state.ts";
+import type { Drill, DrillNeeds, SolutionStep } from "../drills/format/drill.ts";
+import { type Step, WORKSTATION } from "../recovery/runbook/procedure/step.ts";
 import { LAB_PREFLIGHT, type ScenarioDefinition } from "./scenarios/scenario.ts";
-import { PREFLIGHT_STEP } from "./procedure/shared-steps.ts";
+import { PREFLIGHT_STEP } from "../recovery/runbook/procedure/shared-steps.ts";
 
 export interface ScenarioDrillInput {
   readonly scenario: Scenario;

@@ -4,7 +4,7 @@ import { isVendor } from "../../contract/rehearsal/state.ts";
 import { isUnavailable } from "../findings/index.ts";
 import { preflightFile } from "./procedure/preflight/index.ts";
 import type { ProcedureInput } from "./procedure/step.ts";
-import { type RunbookInput, runbookText } from "./runbook/index.ts";
+import { type RunbookInput, runbookText } from "./markdown/index.ts";
 
 /** @param profile of the user's cluster, or of its lab */
 export function procedureInput(source: RehearsalSource, profile = source.profile): ProcedureInput {

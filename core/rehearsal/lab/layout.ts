@@ -1,13 +1,13 @@
 /** Chooses the names and paths of the lab's hosts: the user's own wherever a lab host can have them. Pure. */
 import { posix } from "node:path";
-import type { Flavour } from "../../../contract/labs/state.ts";
-import type { EtcdService, MemberProfile, TlsFiles } from "../../../contract/rehearsal/state.ts";
-import { KUBE_PKI } from "../../../hosts/apiserver/kubernetes-pki.ts";
-import { UNIT_DIRECTORY } from "../../../hosts/host-files.ts";
-import { etcdPkiOf } from "../../../hosts/member/lab-pki.ts";
-import { CONFIG_FILE } from "../../../hosts/member/member-files.ts";
-import { DEFAULT_NAMES, isServiceName } from "../../../hosts/member/service-names.ts";
-import { MANIFESTS } from "../../../programs/kubeadm/configuration.ts";
+import type { Flavour } from "../../contract/labs/state.ts";
+import type { EtcdService, MemberProfile, TlsFiles } from "../../contract/rehearsal/state.ts";
+import { KUBE_PKI } from "../../hosts/apiserver/kubernetes-pki.ts";
+import { UNIT_DIRECTORY } from "../../hosts/host-files.ts";
+import { etcdPkiOf } from "../../hosts/member/lab-pki.ts";
+import { CONFIG_FILE } from "../../hosts/member/member-files.ts";
+import { DEFAULT_NAMES, isServiceName } from "../../hosts/member/service-names.ts";
+import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { HostPaths, isInside, isStorable } from "./paths.ts";
 
 export type UnitService = Exclude<EtcdService, { form: "manifest" }>;

@@ -2,29 +2,29 @@
 import { rmSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { BackupError } from "../etcd-files/index.ts";
-import type { RehearsalSource } from "../cluster-profile/index.ts";
-import type { RealEtcdRelease } from "../../contract/labs/state.ts";
+import { BackupError } from "../recovery/etcd-files/index.ts";
+import type { RehearsalSource } from "../recovery/cluster-profile/index.ts";
+import type { RealEtcdRelease } from "../contract/labs/state.ts";
 import {
   type ClusterProfile,
   drillNameOf,
   type Scenario,
   type ScenarioResult,
   type StepResult,
-} from "../../contract/rehearsal/state.ts";
-import type { Drill, DrillNeeds } from "../../drills/format/drill.ts";
-import { DrillRun } from "../../drills/run/drill-run.ts";
-import type { DrillRunOptions } from "../../drills/run/run-options.ts";
-import { DrillSetupError } from "../../drills/run/setup.ts";
-import type { Report } from "../../drills/run/report.ts";
-import { hostOf } from "../procedures/index.ts";
-import { isUnavailable } from "../findings/index.ts";
-import type { LabCatalog } from "../../lab/index.ts";
-import { spaceProblem } from "../../lab/library/free-space.ts";
+} from "../contract/rehearsal/state.ts";
+import type { Drill, DrillNeeds } from "../drills/format/drill.ts";
+import { DrillRun } from "../drills/run/drill-run.ts";
+import type { DrillRunOptions } from "../drills/run/run-options.ts";
+import { DrillSetupError } from "../drills/run/setup.ts";
+import type { Report } from "../drills/run/report.ts";
+import { hostOf } from "../recovery/procedures/index.ts";
+import { isUnavailable } from "../recovery/findings/index.ts";
+import type { LabCatalog } from "../lab/index.ts";
+import { spaceProblem } from "../lab/library/free-space.ts";
 import { EMPTY_HOSTS_DIFFERENCE, emptyShape, LAB_ENDPOINT, labConfiguration } from "./lab/empty-hosts.ts";
 import { type LabPlan, planLab } from "./lab/index.ts";
-import { procedure, whyNotApplicable } from "./procedure/index.ts";
-import type { ProcedureInput, Step } from "./procedure/step.ts";
+import { procedure, whyNotApplicable } from "../recovery/runbook/procedure/index.ts";
+import type { ProcedureInput, Step } from "../recovery/runbook/procedure/step.ts";
 import { scenarioDrill } from "./scenario-drill.ts";
 import { deletedNamespace } from "./scenarios/deleted-namespace.ts";
 import { expiredCertificates } from "./scenarios/expired-certificates.ts";
@@ -41,10 +41,10 @@ import {
   type ScenarioDefinition,
 } from "./scenarios/scenario.ts";
 import { totalLoss } from "./scenarios/total-loss.ts";
-import { procedureInput, runbookOf } from "./source-runbook.ts";
+import { procedureInput, runbookOf } from "../recovery/runbook/source-runbook.ts";
 import { disarmAlarms, placeBackup, placeKubeadmConfig, placePreflight, restoreMembers } from "./starting-state.ts";
 import { runSteps, type UnattendedOptions } from "./unattended.ts";
-import { preflightFile } from "./procedure/preflight/index.ts";
+import { preflightFile } from "../recovery/runbook/procedure/preflight/index.ts";
 
 const DEFINITIONS: Readonly<Record<Scenario, (context: ScenarioContext) => ScenarioDefinition>> = {
   "total-loss": totalLoss,

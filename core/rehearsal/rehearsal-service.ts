@@ -1,13 +1,13 @@
 /** Serves the UI's rehearsal commands. A rehearsal lasts as long as its backup is open. */
-import { BackupError } from "../etcd-files/index.ts";
-import { CommandError } from "../../contract/backend.ts";
-import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../../contract/rehearsal/commands.ts";
-import { drillNameOf, type Scenario, SCENARIOS } from "../../contract/rehearsal/state.ts";
-import { dispatch, type Handlers } from "../../contract/handlers.ts";
-import type { DrillManager } from "../../drills/service/drill-manager.ts";
-import { isUnavailable } from "../findings/index.ts";
-import type { BackupService } from "../../lab/backups/backup-service.ts";
-import { inspectChoices } from "../../lab/real-etcd/choices.ts";
+import { BackupError } from "../recovery/etcd-files/index.ts";
+import { CommandError } from "../contract/backend.ts";
+import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../contract/rehearsal/commands.ts";
+import { drillNameOf, type Scenario, SCENARIOS } from "../contract/rehearsal/state.ts";
+import { dispatch, type Handlers } from "../contract/handlers.ts";
+import type { DrillManager } from "../drills/service/drill-manager.ts";
+import { isUnavailable } from "../recovery/findings/index.ts";
+import type { BackupService } from "../lab/backups/backup-service.ts";
+import { inspectChoices } from "../lab/real-etcd/choices.ts";
 import { type LabSettings, Rehearsal } from "./rehearsal.ts";
 import { UnattendedQueue } from "./unattended-queue.ts";
 

@@ -1,15 +1,15 @@
 /** The certificates that kubeadm issued have expired on every host. The CAs and the kubelets' certificates have not. */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { expiredCopy } from "../../../base/tls/expired-copy.ts";
-import { changedSince, processOf } from "../../../drills/checks/processes.ts";
-import { bad, good, list, type Verdict } from "../../../drills/checks/verdict.ts";
-import type { LabInspector } from "../../../drills/run/lab-inspector.ts";
-import { ADMIN_CONFIG, KUBE_PKI, ROOT_CONFIG } from "../../../hosts/apiserver/kubernetes-pki.ts";
-import type { SimulatedHost } from "../../../hosts/simulated-host.ts";
-import { DEFAULT_CLUSTER } from "../../../programs/kubeadm/configuration.ts";
-import { kubeconfigPath } from "../../../programs/kubeadm/files/certificates.ts";
-import { CERT_DATA, renewalTargets } from "../../../programs/kubeadm/files/renewal.ts";
+import { expiredCopy } from "../../base/tls/expired-copy.ts";
+import { changedSince, processOf } from "../../drills/checks/processes.ts";
+import { bad, good, list, type Verdict } from "../../drills/checks/verdict.ts";
+import type { LabInspector } from "../../drills/run/lab-inspector.ts";
+import { ADMIN_CONFIG, KUBE_PKI, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
+import { DEFAULT_CLUSTER } from "../../programs/kubeadm/configuration.ts";
+import { kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";
+import { CERT_DATA, renewalTargets } from "../../programs/kubeadm/files/renewal.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { backupKeysCheck, newerKeyCheck, writeNewerKey } from "./data-checks.ts";
 import { ownCheck, type ScenarioContext, type ScenarioDefinition } from "./scenario.ts";

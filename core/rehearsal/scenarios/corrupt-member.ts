@@ -1,7 +1,7 @@
 /** Corrupts a member's database and WAL, so that etcd does not start on them. */
 import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { MemberProfile } from "../../../contract/rehearsal/state.ts";
+import type { MemberProfile } from "../../contract/rehearsal/state.ts";
 import type { UnattendedOptions } from "../unattended.ts";
 import { waitUntil } from "./wait.ts";
 

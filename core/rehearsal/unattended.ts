@@ -1,9 +1,9 @@
 /** Runs a procedure in a lab, as an operator would follow the runbook, and times each step. */
-import type { Clock } from "../../base/platform/clock.ts";
-import type { StepResult } from "../../contract/rehearsal/state.ts";
-import type { Lab } from "../../lab/index.ts";
+import type { Clock } from "../base/platform/clock.ts";
+import type { StepResult } from "../contract/rehearsal/state.ts";
+import type { Lab } from "../lab/index.ts";
 import { HostShells } from "./host-shells.ts";
-import type { Action, Step } from "./procedure/step.ts";
+import type { Action, Step } from "../recovery/runbook/procedure/step.ts";
 
 const RETRY_MS = 300;
 

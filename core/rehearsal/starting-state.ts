@@ -2,17 +2,17 @@
 import { constants } from "node:fs";
 import { chmod, copyFile, link, mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import type { RehearsalSource } from "../cluster-profile/index.ts";
-import { AlarmRequest_AlarmAction as Action } from "../../base/proto/gen/etcdserverpb.ts";
-import { quote } from "../../base/text/shell-quote.ts";
-import type { BackupSummary } from "../../contract/backups/report.ts";
-import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal/state.ts";
-import type { LabInspector } from "../../drills/run/lab-inspector.ts";
-import type { Lab } from "../../lab/index.ts";
+import type { RehearsalSource } from "../recovery/cluster-profile/index.ts";
+import { AlarmRequest_AlarmAction as Action } from "../base/proto/gen/etcdserverpb.ts";
+import { quote } from "../base/text/shell-quote.ts";
+import type { BackupSummary } from "../contract/backups/report.ts";
+import type { ClusterProfile, MemberProfile } from "../contract/rehearsal/state.ts";
+import type { LabInspector } from "../drills/run/lab-inspector.ts";
+import type { Lab } from "../lab/index.ts";
 import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG, LAB_KUBEADM_CONFIG, LAB_PREFLIGHT } from "./scenarios/scenario.ts";
 import { perform, type UnattendedOptions } from "./unattended.ts";
-import { restoreCommand } from "../procedures/index.ts";
-import { clusterToken, initialCluster } from "./procedure/etcd-tools.ts";
+import { restoreCommand } from "../recovery/procedures/index.ts";
+import { clusterToken, initialCluster } from "../recovery/runbook/procedure/etcd-tools.ts";
 
 const REQUEST_MS = 5000;
 const RETRY_MS = 200;

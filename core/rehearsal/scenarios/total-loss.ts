@@ -1,8 +1,8 @@
 /** Every member has lost its data, and has started again as an empty cluster. */
-import { formatCount } from "../../../base/text/numbers.ts";
-import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
-import { processOf } from "../../../drills/checks/processes.ts";
-import { bad, good } from "../../../drills/checks/verdict.ts";
+import { formatCount } from "../../base/text/numbers.ts";
+import type { CheckSpec } from "../../drills/checks/evaluate.ts";
+import { processOf } from "../../drills/checks/processes.ts";
+import { bad, good } from "../../drills/checks/verdict.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { backupKeysCheck, bumpedCheck, revisionSeen } from "./data-checks.ts";
 import { LAB_BACKUP, ownCheck, type ScenarioContext, type ScenarioDefinition, standardCheck } from "./scenario.ts";

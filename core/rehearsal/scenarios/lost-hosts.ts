@@ -1,13 +1,13 @@
 /** Every control-plane host is gone. The lab's hosts are the new, empty hosts. */
-import { bad, good, list } from "../../../drills/checks/verdict.ts";
-import { lastErrorLine } from "../../../drills/checks/kubectl.ts";
-import { flagValues, processOf } from "../../../drills/checks/processes.ts";
-import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
-import { quote } from "../../../base/text/shell-quote.ts";
-import { rebuildKeyTest } from "../../cluster-profile/index.ts";
+import { bad, good, list } from "../../drills/checks/verdict.ts";
+import { lastErrorLine } from "../../drills/checks/kubectl.ts";
+import { flagValues, processOf } from "../../drills/checks/processes.ts";
+import type { CheckSpec } from "../../drills/checks/evaluate.ts";
+import { quote } from "../../base/text/shell-quote.ts";
+import { rebuildKeyTest } from "../../recovery/cluster-profile/index.ts";
 import { LAB_ENDPOINT } from "../lab/empty-hosts.ts";
 import { ENCRYPTION_FILE } from "../lab/paths.ts";
-import { chain } from "../procedure/shell.ts";
+import { chain } from "../../recovery/runbook/procedure/shell.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { bumpedCheck, revisionSeen, unchangedKeysCheck } from "./data-checks.ts";
 import {

@@ -1,11 +1,11 @@
 /** The lab for a rebuild: empty hosts, and a kubeadm configuration that fits them. */
 import { posix } from "node:path";
-import { INSTALLED_RELEASES } from "../../../base/platform/kubernetes-versions.ts";
-import { type LabShape, normalizeShape } from "../../../contract/labs/state.ts";
-import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
-import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import type { Lab } from "../../../lab/index.ts";
-import { MANIFESTS, PKI } from "../../procedures/index.ts";
+import { INSTALLED_RELEASES } from "../../base/platform/kubernetes-versions.ts";
+import { type LabShape, normalizeShape } from "../../contract/labs/state.ts";
+import type { ClusterProfile } from "../../contract/rehearsal/state.ts";
+import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
+import type { Lab } from "../../lab/index.ts";
+import { MANIFESTS, PKI } from "../../recovery/procedures/index.ts";
 import { ENCRYPTION_FILE } from "./paths.ts";
 
 export const LAB_ENDPOINT = "control-plane.lab:6443";

@@ -4,9 +4,9 @@
  * Open the lab with the plan's shape, in a subdirectory of `LabCatalog.temporaryDirectory`, and call `configure` before
  * `start`. To keep it, close it and pass its directory and its real etcd to `LabCatalog.adopt`.
  */
-import { BackupError } from "../../etcd-files/index.ts";
-import { ETCD_RELEASES, minorOf } from "../../../base/platform/etcd-versions.ts";
-import { plural } from "../../../base/text/numbers.ts";
+import { BackupError } from "../../recovery/etcd-files/index.ts";
+import { ETCD_RELEASES, minorOf } from "../../base/platform/etcd-versions.ts";
+import { plural } from "../../base/text/numbers.ts";
 import {
   HOSTS_MAX,
   type LabEtcd,
@@ -14,15 +14,15 @@ import {
   normalizeShape,
   PLAIN_SHAPE,
   type RealEtcdRelease,
-} from "../../../contract/labs/state.ts";
+} from "../../contract/labs/state.ts";
 import {
   type ClusterProfile,
   type ControlPlaneProfile,
   DISTRIBUTION_NAMES,
   isVendor,
-} from "../../../contract/rehearsal/state.ts";
-import { EncryptionConfigError, parseEncryptionConfig } from "../../../kubernetes/server/storage/encryption-config.ts";
-import type { Lab } from "../../../lab/index.ts";
+} from "../../contract/rehearsal/state.ts";
+import { EncryptionConfigError, parseEncryptionConfig } from "../../kubernetes/server/storage/encryption-config.ts";
+import type { Lab } from "../../lab/index.ts";
 import { rebuiltProfile } from "./empty-hosts.ts";
 import { configureHost } from "./host-configuration.ts";
 import { layoutOf } from "./layout.ts";

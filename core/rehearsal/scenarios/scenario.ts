@@ -1,11 +1,11 @@
 /** The definition of a scenario: the parts of a drill that depend on the user's backup. */
-import type { RehearsalSource } from "../../cluster-profile/index.ts";
-import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
-import { Args } from "../../../drills/checks/args.ts";
-import { checkKinds, type CheckSpec } from "../../../drills/checks/evaluate.ts";
-import type { Verdict } from "../../../drills/checks/verdict.ts";
-import type { Drill } from "../../../drills/format/drill.ts";
-import type { LabInspector } from "../../../drills/run/lab-inspector.ts";
+import type { RehearsalSource } from "../../recovery/cluster-profile/index.ts";
+import type { ClusterProfile } from "../../contract/rehearsal/state.ts";
+import { Args } from "../../drills/checks/args.ts";
+import { checkKinds, type CheckSpec } from "../../drills/checks/evaluate.ts";
+import type { Verdict } from "../../drills/checks/verdict.ts";
+import type { Drill } from "../../drills/format/drill.ts";
+import type { LabInspector } from "../../drills/run/lab-inspector.ts";
 import type { UnattendedOptions } from "../unattended.ts";
 
 /** On the first host, which also stands for the user's workstation. */

@@ -2,7 +2,7 @@
  * Translates the user's tuning flags for the lab's etcd. The flags come from an untrusted file, so only those listed here
  * are used: others could name an address or a file, or turn off TLS. Pure.
  */
-import { parseDurationNs } from "../../../programs/go/duration.ts";
+import { parseDurationNs } from "../../programs/go/duration.ts";
 
 type FlagValue = string | number | boolean;
 type Kind = "number" | "boolean" | "duration" | "metrics";

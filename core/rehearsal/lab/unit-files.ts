@@ -1,6 +1,6 @@
 /** The systemd units of a lab host, and etcd's settings in each of the forms that a unit can have. Pure. */
 import { stringify } from "yaml";
-import { UNIT_DIRECTORY } from "../../../hosts/host-files.ts";
+import { UNIT_DIRECTORY } from "../../hosts/host-files.ts";
 import { unitFileKind, type UnitService } from "./layout.ts";
 import { fileValue } from "./tuning-flags.ts";
 

@@ -1,10 +1,10 @@
 /** The history of one key has filled the database, and etcd has raised the NOSPACE alarm. */
-import type { RehearsalSource } from "../../cluster-profile/index.ts";
-import { formatBytes } from "../../../base/text/numbers.ts";
-import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
-import { statuses } from "../../../drills/checks/queries.ts";
-import { bad, good, list, unreachable, type Verdict } from "../../../drills/checks/verdict.ts";
-import type { LabInspector } from "../../../drills/run/lab-inspector.ts";
+import type { RehearsalSource } from "../../recovery/cluster-profile/index.ts";
+import { formatBytes } from "../../base/text/numbers.ts";
+import type { CheckSpec } from "../../drills/checks/evaluate.ts";
+import { statuses } from "../../drills/checks/queries.ts";
+import { bad, good, list, unreachable, type Verdict } from "../../drills/checks/verdict.ts";
+import type { LabInspector } from "../../drills/run/lab-inspector.ts";
 import { DEFAULT_QUOTA_BYTES, QUOTA } from "../lab/tuning-flags.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { backupKeysCheck, newerKeyCheck, writeNewerKey } from "./data-checks.ts";

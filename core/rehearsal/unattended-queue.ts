@@ -1,6 +1,6 @@
 /** Runs scenarios of one rehearsal unattended, one after the other, and keeps their progress for the UI. */
-import type { ScenarioView } from "../../contract/rehearsal/commands.ts";
-import type { Scenario } from "../../contract/rehearsal/state.ts";
+import type { ScenarioView } from "../contract/rehearsal/commands.ts";
+import type { Scenario } from "../contract/rehearsal/state.ts";
 import type { LabSettings, Rehearsal } from "./rehearsal.ts";
 
 type Progress = Pick<ScenarioView, "state" | "steps" | "problem">;

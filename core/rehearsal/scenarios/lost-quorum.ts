@@ -1,5 +1,5 @@
 /** The disks of all members but the first are corrupt. The survivor has newer data than the backup. */
-import { list } from "../../../drills/checks/verdict.ts";
+import { list } from "../../drills/checks/verdict.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { corruptMember } from "./corrupt-member.ts";
 import { backupKeysCheck, newerKeyCheck, writeNewerKey } from "./data-checks.ts";

@@ -1,8 +1,8 @@
 /** The checks that end every scenario. Each member is asked for itself, because a split cluster can look healthy. */
-import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
-import { statuses } from "../../../drills/checks/queries.ts";
-import { bad, good, list, unreachable, type Verdict } from "../../../drills/checks/verdict.ts";
-import { hexId, type LabInspector } from "../../../drills/run/lab-inspector.ts";
+import type { CheckSpec } from "../../drills/checks/evaluate.ts";
+import { statuses } from "../../drills/checks/queries.ts";
+import { bad, good, list, unreachable, type Verdict } from "../../drills/checks/verdict.ts";
+import { hexId, type LabInspector } from "../../drills/run/lab-inspector.ts";
 import { ownCheck, type ScenarioContext, standardCheck } from "./scenario.ts";
 
 const REQUEST_MS = 2500;

@@ -1,9 +1,9 @@
 /** Checks that the lab's etcd has the data of the backup, and what was written after it. */
-import { addToTally, type KeyTally, type RehearsalSource } from "../../cluster-profile/index.ts";
-import { formatCount, plural } from "../../../base/text/numbers.ts";
-import type { CheckSpec } from "../../../drills/checks/evaluate.ts";
-import { bad, good, list, short, unreachable, type Verdict } from "../../../drills/checks/verdict.ts";
-import type { LabInspector } from "../../../drills/run/lab-inspector.ts";
+import { addToTally, type KeyTally, type RehearsalSource } from "../../recovery/cluster-profile/index.ts";
+import { formatCount, plural } from "../../base/text/numbers.ts";
+import type { CheckSpec } from "../../drills/checks/evaluate.ts";
+import { bad, good, list, short, unreachable, type Verdict } from "../../drills/checks/verdict.ts";
+import type { LabInspector } from "../../drills/run/lab-inspector.ts";
 import { ownCheck, standardCheck } from "./scenario.ts";
 
 const PAGE = 10_000;
