@@ -374,6 +374,15 @@ const may = {
     "base/schedule",
     "base/tls",
   ],
+  // From etcd/membership it needs the IDs that a restore gives to the members.
+  "recovery/runbook": [
+    "recovery/cluster-profile",
+    "recovery/backup",
+    "recovery/procedures",
+    "recovery/findings",
+    "contract",
+    "etcd/membership",
+  ],
   contract: ["base/probe", "base/platform"],
   drills: [
     "base/schedule",
@@ -399,7 +408,8 @@ const may = {
   classroom: ["lessons", "drills", "lab", "userland", "contract", "base/platform"],
   "self-test": ["lab", "hosts", "contract", "userland", "base/platform"],
   "cli/syntax": ["contract"],
-  "recovery/rehearsal": [
+  rehearsal: [
+    "recovery/runbook",
     "recovery/cluster-profile",
     "recovery/etcd-files",
     "recovery/procedures",
@@ -441,7 +451,8 @@ const may = {
     "lessons",
     "classroom",
     "self-test",
-    "recovery/rehearsal",
+    "rehearsal",
+    "recovery/runbook",
     "lab",
     "lab/export",
     "hosts",
@@ -475,15 +486,15 @@ const directions = Object.entries(may).map(([directory, targets]) => ({
   },
 }));
 
+const recoveryTools = Object.keys(may).filter((directory) => directory.startsWith("recovery/"));
+
 /** Tests are exempt: they may examine a part of a module, and use its test helpers. */
-const entryPoints = Object.keys(may)
-  .filter((directory) => directory.startsWith("recovery/"))
-  .map((directory) => ({
-    name: `core/${directory} is imported only through its index.ts`,
-    severity: "error",
-    from: { path: "^(core|electron|renderer|tools)/", pathNot: [inDirectory(directory), tests] },
-    to: { path: inDirectory(directory), pathNot: `^core/${directory}/index\\.ts$` },
-  }));
+const entryPoints = [...recoveryTools, "rehearsal"].map((directory) => ({
+  name: `core/${directory} is imported only through its index.ts`,
+  severity: "error",
+  from: { path: "^(core|electron|renderer|tools)/", pathNot: [inDirectory(directory), tests] },
+  to: { path: inDirectory(directory), pathNot: `^core/${directory}/index\\.ts$` },
+}));
 
 /** The directories and all that they may import, at any depth. The option `reachable` is much slower. */
 function withImports(...directories) {
@@ -503,14 +514,11 @@ module.exports = {
     },
     ...entryPoints,
     {
-      name: "reading a backup does not reach the simulated hosts",
+      name: "the recovery tools do not reach the lab",
       severity: "error",
-      from: {
-        path: withImports("recovery/cluster-profile", "recovery/diagnosis", "recovery/history").map(inDirectory),
-        pathNot: tests,
-      },
+      from: { path: ["^core/recovery/", ...withImports(...recoveryTools).map(inDirectory)], pathNot: tests },
       // Test helpers may import anything.
-      to: { path: ["^core/(hosts|userland|lab)/", "^core/.*/testing/"] },
+      to: { path: ["^core/(userland|hosts|lab|drills|lessons|classroom|self-test|rehearsal)/", "^core/.*/testing/"] },
     },
     {
       name: "renderer imports only the contract",
@@ -518,7 +526,8 @@ module.exports = {
       from: { path: "^renderer/", pathNot: tests },
       to: {
         path: "^(core|electron|test|tools)/",
-        pathNot: "^core/(contract|base/text|base/schema)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
+        pathNot:
+          "^core/(contract|base/text|base/schema)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
       },
     },
     {

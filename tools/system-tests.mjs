@@ -5,6 +5,7 @@
 
 const MEMBER = ["member/", "peers/", "crash/", "hostile/", "simulation/", "fuzz/", "raft/"];
 const RECOVERY = ["backup/", "diagnosis/", "salvage/", "rehearsal/", "guides/", "guards/input-files"];
+const REHEARSAL = ["rehearsal/", "guides/rehearse-a-total-loss", "window/rehearsal", "real-hosts/"];
 const HISTORY = ["backup/history", "backup/recovery", "backup/undo/", "guides/undo-a-bad-change"];
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
@@ -45,8 +46,9 @@ const SYSTEM_TESTS = {
   "core/recovery/history": [...HISTORY, "salvage/rollback", "window/backups"],
   "core/recovery/live": ["live/"],
   "core/recovery/procedures": [...RECOVERY, "live/", "drills/printed-fixes", "real-hosts/"],
-  "core/rehearsal": ["rehearsal/", "guides/rehearse-a-total-loss", "window/rehearsal", "real-hosts/"],
+  "core/recovery/runbook": REHEARSAL,
   "core/recovery/salvage": ["salvage/", "diagnosis/", "peers/export/", ...HISTORY],
+  "core/rehearsal": REHEARSAL,
   "core/self-test": ["self-test/", "platforms/self-test", "window/self-test"],
   "core/userland": ["shell/", "fuzz/", "guards/", "drills/terminal"],
   docs: ["guides/", "repository/", "platforms/tour", "packages/api", "simulation/documentation"],

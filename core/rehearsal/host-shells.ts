@@ -3,7 +3,7 @@ import type { Lab } from "../lab/index.ts";
 import { withOwnKubectl } from "../userland/programs.ts";
 import { ShellSession } from "../userland/shell-session.ts";
 import { CapturingTerminal } from "../userland/terminal.ts";
-import { type Action, WORKSTATION } from "../recovery/runbook/procedure/step.ts";
+import { type Action, WORKSTATION } from "../recovery/runbook/index.ts";
 
 const PROBLEM_CHARS = 300;
 

@@ -23,8 +23,15 @@ import type { LabCatalog } from "../lab/index.ts";
 import { spaceProblem } from "../lab/library/free-space.ts";
 import { EMPTY_HOSTS_DIFFERENCE, emptyShape, LAB_ENDPOINT, labConfiguration } from "./lab/empty-hosts.ts";
 import { type LabPlan, planLab } from "./lab/index.ts";
-import { procedure, whyNotApplicable } from "../recovery/runbook/procedure/index.ts";
-import type { ProcedureInput, Step } from "../recovery/runbook/procedure/step.ts";
+import {
+  preflightFile,
+  procedure,
+  type ProcedureInput,
+  procedureInput,
+  runbookOf,
+  type Step,
+  whyNotApplicable,
+} from "../recovery/runbook/index.ts";
 import { scenarioDrill } from "./scenario-drill.ts";
 import { deletedNamespace } from "./scenarios/deleted-namespace.ts";
 import { expiredCertificates } from "./scenarios/expired-certificates.ts";
@@ -41,10 +48,8 @@ import {
   type ScenarioDefinition,
 } from "./scenarios/scenario.ts";
 import { totalLoss } from "./scenarios/total-loss.ts";
-import { procedureInput, runbookOf } from "../recovery/runbook/source-runbook.ts";
 import { disarmAlarms, placeBackup, placeKubeadmConfig, placePreflight, restoreMembers } from "./starting-state.ts";
 import { runSteps, type UnattendedOptions } from "./unattended.ts";
-import { preflightFile } from "../recovery/runbook/procedure/preflight/index.ts";
 
 const DEFINITIONS: Readonly<Record<Scenario, (context: ScenarioContext) => ScenarioDefinition>> = {
   "total-loss": totalLoss,

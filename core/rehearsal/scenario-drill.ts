@@ -2,9 +2,8 @@
 import { code } from "../base/text/markdown.ts";
 import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../contract/rehearsal/state.ts";
 import type { Drill, DrillNeeds, SolutionStep } from "../drills/format/drill.ts";
-import { type Step, WORKSTATION } from "../recovery/runbook/procedure/step.ts";
+import { PREFLIGHT_STEP, type Step, WORKSTATION } from "../recovery/runbook/index.ts";
 import { LAB_PREFLIGHT, type ScenarioDefinition } from "./scenarios/scenario.ts";
-import { PREFLIGHT_STEP } from "../recovery/runbook/procedure/shared-steps.ts";
 
 export interface ScenarioDrillInput {
   readonly scenario: Scenario;

@@ -12,7 +12,7 @@ import type { Lab } from "../lab/index.ts";
 import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG, LAB_KUBEADM_CONFIG, LAB_PREFLIGHT } from "./scenarios/scenario.ts";
 import { perform, type UnattendedOptions } from "./unattended.ts";
 import { restoreCommand } from "../recovery/procedures/index.ts";
-import { clusterToken, initialCluster } from "../recovery/runbook/procedure/etcd-tools.ts";
+import { clusterToken, initialCluster } from "../recovery/runbook/index.ts";
 
 const REQUEST_MS = 5000;
 const RETRY_MS = 200;

@@ -3,7 +3,7 @@ import type { Clock } from "../base/platform/clock.ts";
 import type { StepResult } from "../contract/rehearsal/state.ts";
 import type { Lab } from "../lab/index.ts";
 import { HostShells } from "./host-shells.ts";
-import type { Action, Step } from "../recovery/runbook/procedure/step.ts";
+import type { Action, Step } from "../recovery/runbook/index.ts";
 
 const RETRY_MS = 300;
 

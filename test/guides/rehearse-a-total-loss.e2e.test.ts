@@ -18,7 +18,7 @@ const SAMPLE_NOTE = `> **This is a sample. Do not run its commands on your hosts
 >
 > With \`--auto\` instead of \`--skip-rehearsal\`, the runbook also has the result and the times of each rehearsed procedure.
 >
-> **Generated.** Edit \`core/rehearsal\`, and run \`npm test -- test/guides/rehearse-a-total-loss.e2e.test.ts -u\`.`;
+> **Generated.** Edit \`core/recovery/runbook\`, and run \`npm test -- test/guides/rehearse-a-total-loss.e2e.test.ts -u\`.`;
 
 const PREFLIGHT_NOTE = `> The sample leaves out the script, which is long. It begins with the facts about the cluster, and the rest is copied from
 > [these files](../../core/recovery/runbook/procedure/preflight/shell).`;

@@ -40,8 +40,15 @@ const violations = [
   ],
   ["core/recovery/live/a.ts", "core/recovery/backup/b.ts", "core/recovery/live imports only the modules listed for it"],
   ["core/recovery/backup/a.ts", "core/hosts/b.ts", "core/recovery/backup imports only the modules listed for it"],
-  ["core/recovery/backup/c.ts", "core/userland/c.ts", "reading a backup does not reach the simulated hosts"],
-  ["core/kubernetes/server/c.ts", "core/hosts/c.ts", "reading a backup does not reach the simulated hosts"],
+  ["core/recovery/backup/c.ts", "core/userland/c.ts", "the recovery tools do not reach the lab"],
+  ["core/kubernetes/server/c.ts", "core/hosts/c.ts", "the recovery tools do not reach the lab"],
+  ["core/recovery/runbook/a.ts", "core/lab/b.ts", "the recovery tools do not reach the lab"],
+  ["core/recovery/runbook/c.ts", "core/userland/c.ts", "the recovery tools do not reach the lab"],
+  ["core/recovery/live/c.ts", "core/drills/b.ts", "the recovery tools do not reach the lab"],
+  ["core/recovery/procedures/a.ts", "core/rehearsal/index.ts", "the recovery tools do not reach the lab"],
+  ["core/recovery/new-tool/a.ts", "core/hosts/b.ts", "the recovery tools do not reach the lab"],
+  ["core/lab/d.ts", "core/rehearsal/index.ts", "core/lab imports only the modules listed for it"],
+  ["core/cli/c.ts", "core/rehearsal/lab/b.ts", "core/rehearsal is imported only through its index.ts"],
   [
     "core/recovery/backup/d.ts",
     "core/recovery/history/index.ts",
@@ -72,6 +79,8 @@ const violations = [
 
 /** importing file, imported file */
 const permitted = [
+  ["core/rehearsal/above-the-lab.ts", "core/lab/b.ts"],
+  ["core/rehearsal/above-the-tools.ts", "core/recovery/runbook/index.ts"],
   ["core/cli/through-entry-point.ts", "core/recovery/backup/index.ts"],
   ["core/recovery/backup/own-file.ts", "core/recovery/backup/check/index.ts"],
   ["core/cli/part.test.ts", "core/recovery/backup/check/index.ts"],

@@ -12,3 +12,25 @@ export function visibleWord(text: string): string {
     [...new TextEncoder().encode(character)].map((byte) => `\\x${byte.toString(16).padStart(2, "0")}`).join("");
   return `$'${text.replace(/[\\']/g, "\\$&").replace(/[^ -~]/gu, (one) => (plainLine(one) === one ? one : escapes(one)))}'`;
 }
+
+const ESCAPES: Readonly<Record<string, string>> = {
+  "\n": "\\n",
+  "\t": "\\t",
+  "\r": "\\r",
+  "\x07": "\\a",
+  "\b": "\\b",
+  "\f": "\\f",
+  "\v": "\\v",
+  "\x1b": "\\E",
+};
+
+/** Quotes unprintable text as bash prints it: `$'a\nb'`. */
+export function ansiQuoted(text: string): string {
+  const inner = text.replace(
+    /[\\'\x00-\x1f\x7f]/g,
+    (char) =>
+      ESCAPES[char] ??
+      (char === "\\" || char === "'" ? `\\${char}` : `\\${char.charCodeAt(0).toString(8).padStart(3, "0")}`),
+  );
+  return `$'${inner}'`;
+}

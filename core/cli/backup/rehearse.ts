@@ -58,9 +58,10 @@ export const rehearse: BackupCommand = {
     if (preflight !== undefined && (runbook === undefined || runbook === preflight))
       throw new UsageError("--preflight needs --runbook, with another file");
     // Loaded here, so that a usage error does not wait for the lab.
-    const [{ preflightOf, Rehearsal, runbookOf }, { inspectRelease, playScenario }, { profileText }] =
+    const [{ Rehearsal }, { preflightOf, runbookOf }, { inspectRelease, playScenario }, { profileText }] =
       await Promise.all([
         import("../../rehearsal/index.ts"),
+        import("../../recovery/runbook/index.ts"),
         import("./rehearse-scenario.ts"),
         import("./rehearse-text.ts"),
       ]);

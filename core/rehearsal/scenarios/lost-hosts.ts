@@ -7,7 +7,7 @@ import { quote } from "../../base/text/shell-quote.ts";
 import { rebuildKeyTest } from "../../recovery/cluster-profile/index.ts";
 import { LAB_ENDPOINT } from "../lab/empty-hosts.ts";
 import { ENCRYPTION_FILE } from "../lab/paths.ts";
-import { chain } from "../../recovery/runbook/procedure/shell.ts";
+import { chain } from "../../recovery/procedures/index.ts";
 import { clusterChecks } from "./cluster-checks.ts";
 import { bumpedCheck, revisionSeen, unchangedKeysCheck } from "./data-checks.ts";
 import {

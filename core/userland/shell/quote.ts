@@ -1,28 +1,7 @@
 /** Quotes text so that the shell reads it back unchanged. */
+import { ansiQuoted } from "../../base/text/shell-quote.ts";
 
 export { quote } from "../../base/text/shell-quote.ts";
-
-const ESCAPES: Readonly<Record<string, string>> = {
-  "\n": "\\n",
-  "\t": "\\t",
-  "\r": "\\r",
-  "\x07": "\\a",
-  "\b": "\\b",
-  "\f": "\\f",
-  "\v": "\\v",
-  "\x1b": "\\E",
-};
-
-/** `$'a\nb'`, for unprintable text. */
-function ansiQuoted(text: string): string {
-  const inner = text.replace(
-    /[\\'\x00-\x1f\x7f]/g,
-    (char) =>
-      ESCAPES[char] ??
-      (char === "\\" || char === "'" ? `\\${char}` : `\\${char.charCodeAt(0).toString(8).padStart(3, "0")}`),
-  );
-  return `$'${inner}'`;
-}
 
 const unprintable = (text: string): boolean => /[\x00-\x1f\x7f]/.test(text);
 

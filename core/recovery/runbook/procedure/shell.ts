@@ -1,6 +1,5 @@
 /** Builds command lines. Every name, path and URL can come from a backup, so each goes through `quote`. */
-import { quote as quotePrintable } from "../../../base/text/shell-quote.ts";
-import { traceQuoted } from "../../../userland/shell/quote.ts";
+import { ansiQuoted, quote as quotePrintable } from "../../../base/text/shell-quote.ts";
 import { chain } from "../../procedures/index.ts";
 import type { Action } from "./step.ts";
 
@@ -13,7 +12,7 @@ export const WORKSTATION_DIRECTORY = "~/etcd-recovery";
 
 /** One word on one line, even if a file name contains a line break. */
 export function quote(text: string): string {
-  return /\p{Cc}/u.test(text) ? traceQuoted(text) : quotePrintable(text);
+  return /\p{Cc}/u.test(text) ? ansiQuoted(text) : quotePrintable(text);
 }
 
 /** A path on the workstation that no program takes for an option, nor scp for a host. */
