@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isOpen, wasLocked } from "../lab/library/lab-file.ts";
+import { isOpen, wasLocked } from "../lab/library/lab-lock.ts";
 
 const PREFIX = "quorum-lab-for-tests-";
 

@@ -1,7 +1,7 @@
 /** class.json, which describes a class. It is the first entry of a class file, and is kept with the unpacked class. */
 import { plainLine } from "../base/text/plain-line.ts";
 import { MATERIAL_NAME } from "../contract/classroom/state.ts";
-import { laterFormat } from "../contract/later-format.ts";
+import { laterFormat } from "../base/schema/later-format.ts";
 
 export const MANIFEST = "class.json";
 /** The file that makes a directory the source of a class. */

@@ -6,7 +6,7 @@ import { goError } from "../base/platform/errno-text.ts";
 import { InputError, parseInputJson } from "../base/platform/input-text.ts";
 import { lockFileNow } from "../base/platform/node/file-lock.ts";
 import { MEBIBYTE, readInputText } from "../base/platform/node/input-file.ts";
-import { laterFormat } from "../contract/later-format.ts";
+import { laterFormat } from "../base/schema/later-format.ts";
 import type { Report } from "./run/report.ts";
 
 export interface Attempt {

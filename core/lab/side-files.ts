@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { REGISTER_FILE, REGISTER_VERSION } from "../base/platform/node/address-register.ts";
 import { OWNERS_VERSION } from "../base/platform/permissions/owners.ts";
 import { JOURNAL_VERSION } from "../hosts/units/journal.ts";
-import { laterFormat } from "../contract/later-format.ts";
+import { laterFormat } from "../base/schema/later-format.ts";
 import { zonesOf } from "../contract/zones/state.ts";
 import { readAt } from "./disk/damage-targets.ts";
 import { ActiveFaults } from "./faults/active-faults.ts";

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { laterFormat } from "../contract/later-format.ts";
+import { laterFormat } from "../base/schema/later-format.ts";
 import { anyText, integer, list, record } from "../contract/validators.ts";
 import { readJsonFile } from "../lab/json-file.ts";
 import type { Lesson } from "./format/lesson.ts";

@@ -1,7 +1,7 @@
 /** A directory that exists only while the self-test runs. */
 import { existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { isOpen, lockLab, wasLocked } from "../lab/library/lab-file.ts";
+import { isOpen, lockLab, wasLocked } from "../lab/library/lab-lock.ts";
 
 /** The library hides a directory whose name begins with ".new-", and removes it if its process was killed. */
 const PREFIX = ".new-quorum-lab-self-test-";

@@ -15,7 +15,7 @@ import { InputError, parseInputJson } from "../../base/platform/input-text.ts";
 import { symlinkSync } from "../../base/platform/node/links.ts";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { lockFileNow } from "../../base/platform/node/file-lock.ts";
-import { laterFormat } from "../../contract/later-format.ts";
+import { laterFormat } from "../../base/schema/later-format.ts";
 import type { LabFile } from "./lab-file.ts";
 import { spaceProblem } from "./free-space.ts";
 import { relativeTarget, staysOnHost, storedTarget } from "./host-links.ts";

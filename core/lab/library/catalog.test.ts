@@ -31,7 +31,8 @@ import {
   shapeProblem,
   WORKERS_SHAPE,
 } from "../../contract/labs/state.ts";
-import { lockLab, readLabFile, writeLabFile } from "./lab-file.ts";
+import { readLabFile, writeLabFile } from "./lab-file.ts";
+import { lockLab } from "./lab-lock.ts";
 import { LabCatalog } from "./catalog.ts";
 import { readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";

@@ -18,17 +18,8 @@ import {
   type RealEtcdRelease,
   shapeProblem,
 } from "../../contract/labs/state.ts";
-import {
-  hasLab,
-  isOpen,
-  type LabFile,
-  LabDirectoryError,
-  lockLab,
-  readLabFile,
-  shapeOf,
-  wasLocked,
-  writeLabFile,
-} from "./lab-file.ts";
+import { hasLab, type LabFile, LabDirectoryError, readLabFile, shapeOf, writeLabFile } from "./lab-file.ts";
+import { isOpen, lockLab, wasLocked } from "./lab-lock.ts";
 import {
   ARCHIVE_EXTENSION,
   ArchiveError,

@@ -6,7 +6,7 @@ import { lstatSync, readlinkSync, symlinkSync } from "../../base/platform/node/l
 import { shownName, storedPath } from "../../base/platform/node/file-names.ts";
 import { ORIGINALS } from "../faults/undo-records.ts";
 import { portableTarget, storedTarget } from "./host-links.ts";
-import { isLockFile } from "./lab-file.ts";
+import { isLockFile } from "./lab-lock.ts";
 
 export interface TreeEntry {
   /** relative to the lab's directory, with forward slashes */

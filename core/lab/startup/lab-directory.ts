@@ -5,7 +5,8 @@ import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts }
 import { countHosts, type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs/state.ts";
 import { AddressMove } from "../library/address-move.ts";
 import { repairLinks } from "../library/host-links.ts";
-import { type LabFile, LabDirectoryError, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
+import { type LabFile, LabDirectoryError, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
+import { lockLab } from "../library/lab-lock.ts";
 import { refuseLaterSideFiles } from "../side-files.ts";
 import type { LabOptions } from "./lab-options.ts";
 

@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import { laterFormat } from "../../contract/later-format.ts";
+import { laterFormat } from "../../base/schema/later-format.ts";
 
 const VERSION = 1;
 

@@ -8,7 +8,7 @@ import {
   UNNAMED_KUBERNETES,
   shapeProblem,
 } from "../../contract/labs/state.ts";
-import { laterFormat } from "../../contract/later-format.ts";
+import { laterFormat } from "../../base/schema/later-format.ts";
 import { missingMessage, type Problem, PROBLEMS_MAX } from "../../drills/format/drill.ts";
 import { reportDeepMarkdown } from "../../drills/format/markdown-limits.ts";
 import type { DrillFiles } from "../../drills/format/read-drill.ts";

@@ -4,7 +4,7 @@
  */
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import { laterFormat } from "../../../contract/later-format.ts";
+import { laterFormat } from "../../../base/schema/later-format.ts";
 import type { Result } from "../../findings/index.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import { acceptance, collapseError, DROP_THRESHOLD, dropBetween, lossBetween } from "./collapse.ts";
