@@ -110,7 +110,9 @@ describe("a packed class", () => {
     const file = await pack("intro");
     await store.add(file, own);
     write("classes/intro.1/class.json", "{");
-    expect(store.list(own)).toMatchObject([{ name: "intro", problem: "class.json is not valid JSON", drills: [] }]);
+    expect(store.list(own)).toMatchObject([
+      { name: "intro", problem: expect.stringMatching(/^class.json cannot be read: .*JSON/), drills: [] },
+    ]);
     expect((await store.add(file, own)).added.problem).toBe("");
   });
 
@@ -268,7 +270,11 @@ describe("a class file", () => {
     ["a name twice", withEntry({ path: "drills/new/DRILL.md" }), "another file has the same name"],
     ["a second manifest", withEntry({ path: "class.json" }), "is not part of"],
     ["an oversized file", withEntry({ path: "drills/a/b", size: 2 ** 20 + 1 }), "is larger than 1 MiB"],
-    ["a path as its name", () => archive({ name: "../x" }), "class.json has an invalid name"],
+    [
+      "a path as its name",
+      () => archive({ name: "../x" }),
+      "class.json cannot be read: name: expected the name of a class",
+    ],
     ["a later version", () => archive({ version: 2 }), "this class was written by a later release"],
     ["its end missing", async () => (await archive({})).subarray(0, -4), "corrupt"],
     [

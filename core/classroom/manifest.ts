@@ -1,7 +1,11 @@
 /** class.json, which describes a class. It is the first entry of a class file, and is kept with the unpacked class. */
+import * as v from "valibot";
+import { InputError } from "../base/platform/input-text.ts";
+import { LaterFormatError, parseVersionedJson } from "../base/platform/versioned-json.ts";
+import { matching, textUpTo } from "../base/schema/fields.ts";
+import type { Infer } from "../base/schema/validate.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { MATERIAL_NAME } from "../contract/classroom/state.ts";
-import { laterFormat } from "../base/schema/later-format.ts";
 
 export const MANIFEST = "class.json";
 /** The file that makes a directory the source of a class. */
@@ -13,19 +17,25 @@ export const DESCRIPTION_CHARS_MAX = 2000;
 /** The latest time that a Date can hold. */
 const TIME_MAX = 8.64e15;
 
-export interface Manifest {
-  readonly format: typeof FORMAT;
-  readonly version: typeof VERSION;
-  readonly name: string;
-  readonly title: string;
-  readonly description: string;
+/** The file comes from someone else, and its text is printed, so control characters are replaced. */
+const schema = v.object({
+  format: v.literal(FORMAT),
+  version: v.literal(VERSION),
+  name: matching(MATERIAL_NAME, "the name of a class"),
+  title: v.pipe(textUpTo(TITLE_CHARS_MAX), v.transform(plainLine), v.trim(), v.nonEmpty("a title")),
+  description: v.pipe(
+    textUpTo(DESCRIPTION_CHARS_MAX),
+    v.transform((text) => text.split("\n").map(plainLine).join("\n")),
+  ),
   /** an exam code, or "" */
-  readonly exam: string;
+  exam: v.pipe(textUpTo(100), v.transform(plainLine)),
   /** wall ms; decides which of two files of a class is newer */
-  readonly packedAt: number;
+  packedAt: v.pipe(v.number(), v.minValue(0, "a time"), v.maxValue(TIME_MAX, "a time")),
   /** version of the program that packed it */
-  readonly program: string;
-}
+  program: v.pipe(textUpTo(100), v.transform(plainLine)),
+});
+
+export type Manifest = Infer<typeof schema>;
 
 /** A problem that the user can solve. */
 export class ClassError extends Error {
@@ -34,31 +44,10 @@ export class ClassError extends Error {
 
 /** @throws ClassError */
 export function parseManifest(text: string): Manifest {
-  let value: Partial<Record<keyof Manifest, unknown>> | null;
   try {
-    value = JSON.parse(text) as typeof value;
+    return parseVersionedJson(text, MANIFEST, { version: VERSION, schema });
   } catch (error) {
-    throw new ClassError(`${MANIFEST} is not valid JSON`, { cause: error });
+    if (error instanceof LaterFormatError) throw new ClassError(`this class ${error.problem}`, { cause: error });
+    throw error instanceof InputError ? new ClassError(error.message, { cause: error }) : error;
   }
-  if (value?.format !== FORMAT) throw new ClassError("not a class file");
-  const later = laterFormat(value.version, VERSION);
-  if (later !== "") throw new ClassError(`this class ${later}`);
-  const invalid = (field: keyof Manifest): never => {
-    throw new ClassError(`${MANIFEST} has an invalid ${field}`);
-  };
-  const textOf = (field: keyof Manifest, charsMax: number): string => {
-    const given = value[field];
-    return typeof given === "string" && given.length <= charsMax ? given : invalid(field);
-  };
-  const { version, name, packedAt } = value;
-  return {
-    format: FORMAT,
-    version: version === VERSION ? version : invalid("version"),
-    name: typeof name === "string" && MATERIAL_NAME.test(name) ? name : invalid("name"),
-    title: plainLine(textOf("title", TITLE_CHARS_MAX)).trim() || invalid("title"),
-    description: textOf("description", DESCRIPTION_CHARS_MAX).split("\n").map(plainLine).join("\n"),
-    exam: plainLine(textOf("exam", 100)),
-    packedAt: typeof packedAt === "number" && packedAt >= 0 && packedAt <= TIME_MAX ? packedAt : invalid("packedAt"),
-    program: plainLine(textOf("program", 100)),
-  };
 }

@@ -2,9 +2,11 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { laterFormat } from "../base/schema/later-format.ts";
-import { anyText, integer, list, record } from "../contract/validators.ts";
-import { readJsonFile } from "../lab/json-file.ts";
+import * as v from "valibot";
+import { readVersionedJson } from "../base/platform/node/input-file.ts";
+import { LaterFormatError } from "../base/platform/versioned-json.ts";
+import { integer, listUpTo, textUpTo } from "../base/schema/fields.ts";
+import type { Infer } from "../base/schema/validate.ts";
 import type { Lesson } from "./format/lesson.ts";
 
 export interface Place {
@@ -20,12 +22,12 @@ export const BEGINNING: Place = { page: 0, answers: [], leader: "" };
 
 const VERSION = 1;
 const INDEX_MAX = 9999;
-const checkFile = record<Place & { version: number; outline: string }>({
-  version: integer(1, VERSION),
-  outline: anyText(64),
+const schema = v.object({
+  version: v.literal(VERSION),
+  outline: textUpTo(64),
   page: integer(0, INDEX_MAX),
-  answers: list(list(integer(0, INDEX_MAX), INDEX_MAX), INDEX_MAX),
-  leader: anyText(64),
+  answers: listUpTo(listUpTo(integer(0, INDEX_MAX), INDEX_MAX), INDEX_MAX),
+  leader: textUpTo(64),
 });
 
 /** Changes if a page or a choice is added or removed, after which a stored place means something else. */
@@ -41,7 +43,8 @@ export class Places {
 
   /** A place that cannot be used must not keep anyone from the lesson, so it counts as none. */
   read(lesson: Lesson): Place {
-    const stored = this.load(lesson, checkFile);
+    const stored = this.load(lesson);
+    if (stored instanceof LaterFormatError) return BEGINNING;
     if (stored?.outline !== outlineOf(lesson) || stored.page >= lesson.steps.length + lesson.questions.length)
       return BEGINNING;
     const { page, answers, leader } = stored;
@@ -51,8 +54,8 @@ export class Places {
   /** @throws Error if it cannot be written, or if a later release wrote the file */
   write(lesson: Lesson, place: Place): void {
     const file = this.fileOf(lesson);
-    const later = this.load(lesson, (value) => laterFormat((value as { version?: unknown }).version, VERSION)) ?? "";
-    if (later !== "") throw new Error(`${file} ${later}`);
+    const stored = this.load(lesson);
+    if (stored instanceof LaterFormatError) throw stored;
     if (place.page === 0) return rmSync(file, { force: true });
     mkdirSync(this.directory, { recursive: true });
     const draft = `${file}.${process.pid}`;
@@ -62,11 +65,11 @@ export class Places {
     renameSync(draft, file);
   }
 
-  private load<T>(lesson: Lesson, check: (value: unknown) => T): T | undefined {
+  private load(lesson: Lesson): Infer<typeof schema> | LaterFormatError | undefined {
     try {
-      return readJsonFile(this.fileOf(lesson), check);
-    } catch {
-      return undefined;
+      return readVersionedJson(this.fileOf(lesson), { version: VERSION, schema });
+    } catch (error) {
+      return error instanceof LaterFormatError ? error : undefined;
     }
   }
 

@@ -71,7 +71,7 @@ it("a saved lab whose manifest is null is refused by name", async () => {
   writeFileSync(at("a.qlab"), gzipSync(await buffer(tar)));
   expect(await command("lab", "open", "a.qlab")).toEqual({
     code: 1,
-    output: "quorum-lab: a.qlab: not a saved lab: the manifest is invalid\n",
+    output: "quorum-lab: a.qlab: not a saved lab: manifest.json cannot be read: expected an object\n",
   });
 });
 

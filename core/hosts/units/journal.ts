@@ -4,9 +4,11 @@
  */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import * as v from "valibot";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { isOutOfSpace } from "../../base/platform/errno-text.ts";
+import { parseJsonLines } from "../../base/schema/json-lines.ts";
 import type { JournalAccess, JournalLine } from "../../userland/world.ts";
 
 export const JOURNAL_VERSION = 1;
@@ -14,6 +16,15 @@ const LINES_IN_MEMORY = 4000;
 const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const LINE_CHARS_MAX = 8192;
 const FLUSH_MS = 200;
+
+const lineSchema = v.object({
+  at: v.number(),
+  unit: v.string(),
+  pid: v.number(),
+  text: v.string(),
+  tag: v.exactOptional(v.string()),
+  level: v.exactOptional(v.number()),
+} satisfies Record<keyof JournalLine, v.GenericSchema>);
 
 export class Journal implements JournalAccess {
   /** How often the computer's disk had no space. The lines of those writes are only in memory. */
@@ -93,8 +104,6 @@ export class Journal implements JournalAccess {
       renameSync(this.file, `${this.file}.1`);
       this.bytes = 0;
     }
-    // The version is part of the first line: readers that do not know the field would show a separate line as unit
-    // output.
     if (this.bytes === 0) lines[0] = { version: JOURNAL_VERSION, ...lines[0] };
     const text = lines.map((line) => `${JSON.stringify(line)}\n`).join("");
     if (this.bytes === 0) writeFileSync(this.file, text);
@@ -103,18 +112,6 @@ export class Journal implements JournalAccess {
   }
 }
 
-/** Skips a line that was torn by a crash. */
 function load(file: string): JournalLine[] {
-  if (!existsSync(file)) return [];
-  const lines: JournalLine[] = [];
-  for (const text of decodeText(readFileSync(file)).split("\n")) {
-    if (!text.endsWith("}")) continue;
-    try {
-      const { version: _, ...line } = JSON.parse(text) as JournalLine & { version?: number };
-      lines.push(line);
-    } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
-    }
-  }
-  return lines;
+  return existsSync(file) ? parseJsonLines(lineSchema, decodeText(readFileSync(file))) : [];
 }

@@ -50,7 +50,7 @@ it("refuses both without Kubernetes, and reports no control plane", async () => 
   expect(lab.snapshot().state.controlPlane).toBeUndefined();
 });
 
-it("restores an isolation and step mode, and needs version 2 of state.json only for them", async () => {
+it("restores an isolation and step mode", async () => {
   await reopenWith(ISOLATED, STEPPING, { ...base, kind: "slow-motion", amount: 2 });
   expect(lab.faults.lasting().slice(0, 2)).toEqual([ISOLATED, STEPPING]);
   expect(lab.snapshot().state.controlPlane?.step.stepping).toBe(true);
@@ -58,7 +58,10 @@ it("restores an isolation and step mode, and needs version 2 of state.json only 
   for (const id of ["component-isolated:m1/kubelet", "controller-steps"]) lab.faults.undo(id);
   expect(lab.snapshot().state.controlPlane?.step.stepping).toBe(false);
   await lab.close("discard");
-  expect(JSON.parse(readFileSync(join(directory, "state.json"), "utf8"))).toMatchObject({ version: 1 });
+  expect(JSON.parse(readFileSync(join(directory, "state.json"), "utf8"))).toMatchObject({
+    version: 2,
+    faults: [{ kind: "slow-motion" }],
+  });
 });
 
 it("refuses a stored isolation without its component", async () => {

@@ -17,6 +17,8 @@ import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 
 const DATA = "/var/lib/etcd";
+const FLIPPED = { id: "flipped-bit:m1:1", kind: "flipped-bit", host: "m1", to: "", amount: 0, since: 1, text: "" };
+
 let directory: string;
 let host: SimulatedHost;
 const running = { yes: false };
@@ -84,7 +86,7 @@ describe("file faults", () => {
   ])("an undo touches nothing outside of the lab ($how)", (undo) => {
     const lab = join(directory, "hosts");
     writeFileSync(join(directory, "mine"), "kept");
-    writeFileSync(join(lab, "file-faults.json"), JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]));
+    writeFileSync(join(lab, "file-faults.json"), JSON.stringify([{ fault: FLIPPED, undo: [undo] }]));
     expect(() => new FileFaults(lab, () => 7).undo("flipped-bit:m1:1")).toThrow("it names a file outside of the lab");
     expect(readFileSync(join(directory, "mine"), "utf8")).toBe("kept");
   });
@@ -94,10 +96,7 @@ describe("file faults", () => {
     writeFileSync(join(directory, "mine", "file"), "kept");
     symlinkSync("../../mine", join(host.files.root, "link"));
     const undo = { how: "bytes", path: "hosts/m1/link/file", offset: 0, before: btoa("lost"), after: btoa("kept") };
-    writeFileSync(
-      join(directory, "file-faults.json"),
-      JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]),
-    );
+    writeFileSync(join(directory, "file-faults.json"), JSON.stringify([{ fault: FLIPPED, undo: [undo] }]));
     expect(() => faults().undo("flipped-bit:m1:1")).toThrow("/link/file does not exist");
     expect(readFileSync(join(directory, "mine", "file"), "utf8")).toBe("kept");
   });

@@ -4,38 +4,53 @@
  */
 import { existsSync, realpathSync } from "node:fs";
 import { join } from "node:path";
+import * as v from "valibot";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import { keepingUnknownFields } from "../../base/platform/versioned-json.ts";
+import { finite, integer } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
-import { bad } from "../../contract/validators.ts";
+import { hostFaultKinds } from "../../contract/faults/host/index.ts";
 import type { ActiveFault } from "../../contract/state.ts";
-import { readJsonFile } from "../json-file.ts";
+import { readLabJson } from "../library/lab-file.ts";
 
 /** Paths are relative to the lab's directory, and contents are base64. */
-export interface BytesUndo {
-  readonly how: "bytes";
-  readonly path: string;
-  readonly offset: number;
-  readonly before: string;
-  readonly after: string;
-}
+const bytesUndo = keepingUnknownFields({
+  how: v.literal("bytes"),
+  path: v.string(),
+  offset: integer(0, Number.MAX_SAFE_INTEGER),
+  before: v.string(),
+  after: v.string(),
+});
 
-export interface MovedUndo {
-  readonly how: "moved";
-  readonly from: string;
-  readonly to: string;
+const movedUndo = keepingUnknownFields({
+  how: v.literal("moved"),
+  from: v.string(),
+  to: v.string(),
   /** what the fault put in its place; "" for nothing */
-  readonly written: string;
+  written: v.string(),
   /** the lab is changing its addresses in the file, so `written` is out of date */
-  readonly readdressing?: true;
-}
+  readdressing: v.exactOptional(v.literal(true)),
+});
 
+const fileFault: v.GenericSchema<unknown, ActiveFault> = keepingUnknownFields({
+  id: v.string(),
+  kind: v.picklist([...hostFaultKinds, "misconfigured"]),
+  host: v.string(),
+  to: v.string(),
+  amount: finite,
+  since: finite,
+  text: v.string(),
+  part: v.exactOptional(v.string()),
+});
+
+const undoRecord = v.object({ fault: fileFault, undo: v.array(v.variant("how", [bytesUndo, movedUndo])) });
+
+export type BytesUndo = Infer<typeof bytesUndo>;
+export type MovedUndo = Infer<typeof movedUndo>;
 export type Undo = BytesUndo | MovedUndo;
-
-export interface UndoRecord {
-  readonly fault: ActiveFault;
-  readonly undo: readonly Undo[];
-}
+export type UndoRecord = Infer<typeof undoRecord>;
 
 export const FAULTS_FILE = "file-faults.json";
 export const FAULTS_VERSION = 1;
@@ -44,32 +59,12 @@ export const ORIGINALS = "run/deleted";
 
 /** @throws LabDirectoryError */
 export function readUndoRecords(directory: string): readonly UndoRecord[] {
-  const check = (value: unknown): readonly UndoRecord[] =>
-    Array.isArray(value) && value.every(isRecord)
-      ? value.map(({ fault, undo }) => ({ fault, undo }))
-      : bad("it is not a list of faults with undo records");
-  return readJsonFile(join(directory, FAULTS_FILE), check) ?? [];
+  return readLabJson(join(directory, FAULTS_FILE), { version: FAULTS_VERSION, schema: v.array(undoRecord) }) ?? [];
 }
 
 export function writeUndoRecords(directory: string, records: readonly UndoRecord[]): void {
   const versioned = records.map((record) => ({ version: FAULTS_VERSION, ...record }));
   replaceFile(join(directory, FAULTS_FILE), `${JSON.stringify(versioned, null, 2)}\n`);
-}
-
-function isRecord(value: unknown): value is UndoRecord {
-  const { fault, undo } = (value ?? {}) as Partial<UndoRecord>;
-  return typeof fault?.id === "string" && Array.isArray(undo) && undo.every(isUndo);
-}
-
-function isUndo(value: Undo | null): boolean {
-  const areStrings = (...fields: unknown[]): boolean => fields.every((field) => typeof field === "string");
-  if (value?.how === "moved") return areStrings(value.from, value.to, value.written);
-  return (
-    value?.how === "bytes" &&
-    areStrings(value.path, value.before, value.after) &&
-    Number.isSafeInteger(value.offset) &&
-    value.offset >= 0
-  );
 }
 
 export const hostPathOf = (undo: Undo): string => (undo.how === "bytes" ? undo.path : undo.from);

@@ -10,16 +10,19 @@ import { mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
+import * as v from "valibot";
 import { goError } from "../../base/platform/errno-text.ts";
-import { InputError, parseInputJson } from "../../base/platform/input-text.ts";
+import { InputError } from "../../base/platform/input-text.ts";
 import { symlinkSync } from "../../base/platform/node/links.ts";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { lockFileNow } from "../../base/platform/node/file-lock.ts";
-import { laterFormat } from "../../base/schema/later-format.ts";
+import { LaterFormatError, parseVersionedJson } from "../../base/platform/versioned-json.ts";
+import { finite, integer, listUpTo, matching } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
 import type { LabFile } from "./lab-file.ts";
 import { spaceProblem } from "./free-space.ts";
 import { relativeTarget, staysOnHost, storedTarget } from "./host-links.ts";
-import { makeDirectoryWithMode, type TreeEntry, walkLab } from "./copy-tree.ts";
+import { makeDirectoryWithMode, walkLab } from "./copy-tree.ts";
 import { ArchiveError, readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
 
 export { ArchiveError };
@@ -37,7 +40,6 @@ const ENTRIES_MAX = 200_000;
 const MANIFEST_BYTES_MAX = 64 * 1024 * 1024;
 /** Limit on the total unpacked size. */
 const BYTES_MAX = 64 * 1024 ** 3;
-const ENTRY_FIELDS = ["path", "mode", "modifiedAt", "sha256"] as const;
 const CHUNK = 256 * 1024;
 
 /** Cancellation and progress of a long operation. */
@@ -47,24 +49,33 @@ export interface Progress {
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** `modifiedAt` and `absoluteTarget` are optional in manifest version 1, and a reader may ignore them. */
-interface ListedEntry extends Omit<TreeEntry, "modifiedAt"> {
-  readonly modifiedAt?: number;
+const listedEntry = v.object({
+  /** relative to the lab's directory, with forward slashes */
+  path: v.string(),
+  kind: v.picklist(["folder", "file", "link"]),
+  mode: finite,
+  size: integer(0, Number.MAX_SAFE_INTEGER),
+  /** wall ms */
+  modifiedAt: v.exactOptional(finite),
+  target: v.string(),
   /** for a link that is absolute on its host; `target` is always relative */
-  readonly absoluteTarget?: string;
-  /** hex; "" if the entry is not a file */
-  readonly sha256: string;
-}
+  absoluteTarget: v.exactOptional(v.string()),
+  /** "" if the entry is not a file */
+  sha256: matching(/^([0-9a-f]{64})?$/, "a SHA-256"),
+});
 
-export interface Manifest {
-  readonly format: typeof FORMAT;
-  readonly version: typeof VERSION;
-  readonly name: string;
-  readonly savedAt: number;
+const schema = v.object({
+  format: v.literal(FORMAT),
+  version: v.literal(VERSION),
+  name: v.string(),
+  savedAt: finite,
   /** version of the program that saved it */
-  readonly program: string;
-  readonly entries: readonly ListedEntry[];
-}
+  program: v.string(),
+  entries: listUpTo(listedEntry, ENTRIES_MAX),
+});
+
+type ListedEntry = Infer<typeof listedEntry>;
+export type Manifest = Infer<typeof schema>;
 
 /**
  * Saves a lab that no process has open.
@@ -212,28 +223,10 @@ async function readManifest(entries: Entries): Promise<Manifest> {
     throw new ArchiveError("not a saved lab: the archive does not begin with manifest.json");
   const parts: Buffer[] = [];
   for await (const part of data) parts.push(part);
-  const text = Buffer.concat(parts).toString("utf8");
-  let value: Partial<Manifest>;
-  try {
-    value = (parseInputJson(text, MANIFEST) ?? {}) as Partial<Manifest>;
-  } catch (error) {
-    if (error instanceof InputError) throw new ArchiveError(error.message, { cause: error });
-    throw new ArchiveError("the manifest is not valid JSON", { cause: error });
-  }
-  const later = value.format === FORMAT ? laterFormat(value.version, VERSION) : "";
-  if (later !== "") throw new ArchiveError(`this saved lab ${later}`);
-  if (
-    value.format !== FORMAT ||
-    value.version !== VERSION ||
-    typeof value.name !== "string" ||
-    !Array.isArray(value.entries) ||
-    !value.entries.every(isFlatObject)
-  )
-    throw new ArchiveError("not a saved lab: the manifest is invalid");
-  if (value.entries.length > ENTRIES_MAX) throw new ArchiveError(`the archive has more than ${ENTRIES_MAX} entries`);
+  const manifest = parseManifest(Buffer.concat(parts).toString("utf8"));
   const seen = new Set<string>();
   let bytes = 0;
-  for (const entry of value.entries as Partial<ListedEntry>[]) {
+  for (const entry of manifest.entries) {
     checkPath(entry.path);
     if (seen.has(entry.path)) throw new ArchiveError(`${entry.path}: duplicate entry`);
     // an entry's parent must be a directory that was listed before it
@@ -242,36 +235,36 @@ async function readManifest(entries: Entries): Promise<Manifest> {
       throw new ArchiveError(`${entry.path}: listed before its parent directory`);
     seen.add(entry.path);
     if (entry.kind === "folder") seen.add(`${entry.path}/`);
-    else if (entry.kind === "link") checkLink(entry.path, entry);
-    else if (entry.kind !== "file" || !/^[0-9a-f]{64}$/.test(entry.sha256 ?? ""))
-      throw new ArchiveError(`${entry.path}: not a file, a directory or a link`);
-    if (!Number.isSafeInteger(entry.size) || entry.size! < 0) throw new ArchiveError(`${entry.path}: invalid size`);
-    bytes += entry.size!;
+    else if (entry.kind === "link") checkLink(entry);
+    bytes += entry.size;
   }
   if (bytes > BYTES_MAX)
     throw new ArchiveError(`the archive is too large: ${Math.round(bytes / 1024 ** 3)} GiB unpacked`);
-  return value as Manifest;
+  return manifest;
 }
 
-/** The checks of an entry convert its fields to text or numbers, which can throw for an object. */
-function isFlatObject(entry: unknown): boolean {
-  const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
-  return isObject(entry) && !ENTRY_FIELDS.some((field) => isObject((entry as ListedEntry)[field]));
+function parseManifest(text: string): Manifest {
+  try {
+    return parseVersionedJson(text, MANIFEST, { version: VERSION, schema });
+  } catch (error) {
+    if (error instanceof LaterFormatError) throw new ArchiveError(`this saved lab ${error.problem}`, { cause: error });
+    throw error instanceof InputError ? new ArchiveError(`not a saved lab: ${error.message}`, { cause: error }) : error;
+  }
 }
 
-function checkPath(path: unknown): asserts path is string {
-  const parts = typeof path === "string" ? path.split("/") : [];
+function checkPath(path: string): void {
+  const parts = path.split("/");
   const wrong = (part: string): boolean =>
     part === "" || part === "." || part === ".." || part.length > 255 || part.includes("\0");
   // a host's files may have any Linux name: `storedPath` keeps Windows from reading one as a directory or a drive
   const ofTheLab = parts[0] === "hosts" ? parts.slice(0, 2) : parts;
-  if (parts.length === 0 || parts.some(wrong) || ofTheLab.some((part) => /\\|^[A-Za-z]:/.test(part)))
-    throw new ArchiveError(`${String(path).slice(0, 200)}: the path points outside the lab`);
+  if (parts.some(wrong) || ofTheLab.some((part) => /\\|^[A-Za-z]:/.test(part)))
+    throw new ArchiveError(`${path.slice(0, 200)}: the path points outside the lab`);
 }
 
-function checkLink(path: string, { target, absoluteTarget }: Partial<ListedEntry>): void {
+function checkLink({ path, target, absoluteTarget }: ListedEntry): void {
   const used = absoluteTarget ?? target;
-  if (typeof used !== "string" || used.startsWith("/") !== (absoluteTarget !== undefined) || !staysOnHost(path, used))
+  if (used.startsWith("/") !== (absoluteTarget !== undefined) || !staysOnHost(path, used))
     throw new ArchiveError(`${path}: the link points outside its host`);
 }
 

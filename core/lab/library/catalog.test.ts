@@ -158,22 +158,20 @@ describe("the library", () => {
       { id: "broken", shape: null, problem: expect.stringContaining("cannot be read") },
     ]);
   });
-  it.each([
-    [{ etcd: "3.7" }, 2],
-    [{ etcd: "3.6" }, 1],
-    [{ etcd: "3.6", kubernetes: true, kubernetesVersion: "1.32" }, 1],
-    [{ etcd: "3.6", kubernetes: true, kubernetesVersion: "1.36" }, 5],
-  ] as const)(
-    "writes a lab of %j in version %i, so earlier releases open only labs that they can run",
-    (own, version) => {
-      const id = catalog.create("a", { ...shape, ...own });
-      catalog.rename(id, "b");
-      expect(JSON.parse(readFileSync(join(catalog.directoryOf(id), "lab.json"), "utf8"))).toMatchObject({
-        version,
-        shape: own,
-      });
-    },
-  );
+  it.each([1, 2, 3, 4, 5, 6])("reads version %i, and writes version 6 with every field, known or not", (version) => {
+    const id = catalog.create("a", shape);
+    const path = join(catalog.directoryOf(id), "lab.json");
+    const address = { host: "m1", address: "127.0.1.1", clientPort: 1, peerPort: 2, apiserverPort: 3, note: "a" };
+    const file = {
+      ...(JSON.parse(readFileSync(path, "utf8")) as object),
+      shape: { ...WORKERS_SHAPE, note: "b" },
+      original: [address],
+      note: "c",
+    };
+    writeFileSync(path, JSON.stringify({ ...file, version }));
+    catalog.rename(id, "b");
+    expect(JSON.parse(readFileSync(path, "utf8"))).toEqual({ ...file, version: 6, name: "b" });
+  });
   it("keeps a stored lab that names no Kubernetes version on 1.32", () => {
     const id = catalog.create("a", { ...shape, kubernetes: true });
     const path = join(catalog.directoryOf(id), "lab.json");
@@ -183,36 +181,38 @@ describe("the library", () => {
       JSON.stringify({ ...file, version: 2, shape: { ...file.shape, kubernetesVersion: undefined } }),
     );
     catalog.rename(id, "b");
-    expect(JSON.parse(readFileSync(path, "utf8"))).toMatchObject({ version: 2, shape: { kubernetesVersion: "1.32" } });
+    expect(JSON.parse(readFileSync(path, "utf8"))).toMatchObject({ version: 6, shape: { kubernetesVersion: "1.32" } });
   });
   it.each([
-    [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "an invalid host name"],
-    [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
+    [
+      { addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] },
+      "addresses[0].host: expected a host name",
+    ],
+    [
+      { addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] },
+      "addresses[0].address: expected an address on loopback",
+    ],
     [{ shape: { ...shape, voters: 99 } }, "an invalid shape"],
     [{ version: 7 }, "was written by a later release of Quorum Lab: its format version is 7"],
-    [{ shape: { ...shape, kubernetesVersion: "1.30" } }, "the Kubernetes version must be 1.36 or 1.32"],
-    [{ shape: { ...shape, workers: "2" } }, "host counts must be non-negative integers"],
-    [{ shape: { ...shape, etcd: "3.5" } }, "an unknown shape"],
-    [{ shape: { ...shape, zones: "abc" } }, "zones must be a list of names"],
-    [{ shape: { ...shape, zones: ["a", "b", 3] } }, "zones must be a list of names"],
+    [{ shape: { ...shape, kubernetesVersion: "1.30" } }, "shape.kubernetesVersion: expected one of 1.36, 1.32"],
+    [{ shape: { ...shape, workers: "2" } }, "shape.workers: expected a number"],
+    [{ shape: { ...shape, workers: 0.5 } }, "host counts must be non-negative integers"],
+    [{ shape: { ...shape, etcd: "3.5" } }, "shape.etcd: expected one of 3.7, 3.6"],
+    [{ shape: { ...shape, zones: "abc" } }, "shape.zones: expected a list"],
+    [{ shape: { ...shape, zones: ["a", "b", 3] } }, "shape.zones[2]: expected a string"],
     [{ shape: { ...shape, zones: ["a", "b", "c\u009b\n"] } }, 'invalid zone "c?\\n"'],
-    [{ version: "1" }, "an unknown format version"],
+    [{ version: "1" }, "lab.json cannot be read: version: expected an integer from 1 to 6"],
+    [{ name: "a/b" }, "has an invalid lab name"],
+    [{ shape: undefined }, "has no hosts"],
+    [
+      { addresses: [{ host: "m1", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] },
+      "has 1 hosts, but its shape has",
+    ],
   ])("refuses a lab.json that %j", (change, words) => {
     const id = catalog.create("a", shape);
     const path = join(catalog.directoryOf(id), "lab.json");
     writeFileSync(path, JSON.stringify({ ...(JSON.parse(readFileSync(path, "utf8")) as object), ...change }));
     expect(() => catalog.fileOf(id)).toThrow(words);
-  });
-  it("writes version 6 only for a lab with workers", () => {
-    const stored = (name: string, workers: number): unknown =>
-      JSON.parse(
-        readFileSync(
-          join(catalog.directoryOf(catalog.create(name, { ...WORKERS_SHAPE, workers })), "lab.json"),
-          "utf8",
-        ),
-      );
-    expect(stored("a", 2)).toMatchObject({ version: 6, shape: { workers: 2 } });
-    expect(stored("b", 0)).toMatchObject({ version: 5 });
   });
   it("does not modify a lab that is open", async () => {
     const id = furnished("open");
@@ -540,18 +540,18 @@ describe("a saved lab", () => {
     [
       "a host path in lab.json that escapes the lab",
       replaceLabFile((text) => text.replaceAll('"m1"', '"../../m1"')),
-      "has an invalid host name",
+      ".host: expected a host name",
     ],
     [
       "an address that is not on loopback",
       replaceLabFile((text) => text.replaceAll("127.0.7.1", "0.0.0.0")),
-      "not on loopback",
+      ".address: expected an address on loopback",
     ],
-    ["a null entry", (manifest) => void Object.assign(manifest, { entries: [null] }), "the manifest is invalid"],
+    ["a null entry", (manifest) => void Object.assign(manifest, { entries: [null] }), "entries[0]: expected an object"],
     [
       "an object as a path",
       (manifest) => void Object.assign(manifest.entries[0]!, { path: { toString: 1 } }),
-      "the manifest is invalid",
+      "entries[0].path: expected a string",
     ],
     [
       "a deeply nested lab.json",

@@ -250,7 +250,7 @@ describe("the stored state", { timeout: 60_000 }, () => {
     ["state.json", "{", "state.json cannot be read"],
     ["state.json", '{"version": 3}', "written by a later release"],
     ["state.json", '{"faults": [{"kind": "cut", "host": "m9"}]}', "host: expected one of"],
-    ["file-faults.json", "[{}]", "file-faults.json cannot be read: it is not a list of faults"],
+    ["file-faults.json", "[{}]", "file-faults.json cannot be read: [0].fault: missing"],
   ])("is refused, and left as it is, if %s is %s", async (name, text, words) => {
     await (await create({ voters: 1 })).lab.close();
     writeFileSync(path(name), text);

@@ -6,36 +6,30 @@ import { spawnSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { existsSync, mkdirSync, realpathSync, rmSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import * as v from "valibot";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import { listUpTo, matching, textUpTo } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { RealEtcdChoice, RealEtcdRelease } from "../../contract/labs/state.ts";
-import { anyText, host, integer, list, record, text } from "../../contract/validators.ts";
 import { programIn, REAL_PROGRAMS } from "../../hosts/real-etcd/releases.ts";
-import { readJsonFile } from "../json-file.ts";
-import { hasLab } from "../library/lab-file.ts";
+import { hasLab, readLabJson } from "../library/lab-file.ts";
 
 const FORMAT = 1;
 const VERSION_MS = 30_000;
 const SUPPORTED = /^3\.[567]\.\d+$/;
 
-interface StoredChoice {
-  readonly version: number;
+const schema = v.object({
+  version: v.literal(FORMAT),
   /** for someone who reads the file */
-  readonly lab: string;
+  lab: textUpTo(4096),
   /** A directory that was copied to the same path is another lab. */
-  readonly inode: string;
-  readonly releases: readonly RealEtcdRelease[];
-}
-
-const storedChoice = record<StoredChoice>({
-  version: integer(FORMAT, FORMAT),
-  lab: anyText(4096),
-  inode: anyText(100),
-  releases: list(
-    record<RealEtcdRelease>({
-      directory: anyText(4096),
-      hosts: list(host, 100),
-      version: text(SUPPORTED, "an etcd version"),
+  inode: textUpTo(100),
+  releases: listUpTo(
+    v.object({
+      directory: textUpTo(4096),
+      hosts: listUpTo(textUpTo(63), 100),
+      version: matching(SUPPORTED, "an etcd version"),
     }),
     100,
   ),
@@ -49,7 +43,7 @@ export class RealEtcdChoices {
   /** @returns none for a lab that runs the built-in etcd @throws LabDirectoryError */
   of(lab: string): readonly RealEtcdRelease[] {
     if (!hasLab(lab)) return [];
-    const stored = readJsonFile(this.fileOf(lab), storedChoice);
+    const stored = readLabJson(this.fileOf(lab), { version: FORMAT, schema });
     return stored?.inode === inodeOf(lab) ? stored.releases : [];
   }
 
@@ -67,7 +61,7 @@ export class RealEtcdChoices {
   set(lab: string, releases: readonly RealEtcdRelease[]): void {
     if (releases.length === 0) return rmSync(this.fileOf(lab), { force: true });
     mkdirSync(this.directory, { recursive: true, mode: 0o700 });
-    const stored: StoredChoice = { version: FORMAT, lab, inode: inodeOf(lab), releases };
+    const stored: Infer<typeof schema> = { version: FORMAT, lab, inode: inodeOf(lab), releases };
     replaceFile(this.fileOf(lab), `${JSON.stringify(stored, null, 1)}\n`, 0o600);
   }
 

@@ -4,106 +4,90 @@
  */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
+import * as v from "valibot";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import type { LinkRule } from "../../userland/commands/network/link-rules.ts";
-import type { UnitState } from "../../hosts/units/unit-state.ts";
+import { finite, integer, listUpTo, matching, textUpTo } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { COMPONENT_NAMES } from "../../contract/control-plane/components.ts";
 import { diskFaultKinds } from "../../contract/faults/host/index.ts";
 import { linkFaultKinds } from "../../contract/faults/link/index.ts";
-import {
-  anyText,
-  bad,
-  type Check,
-  id,
-  integer,
-  list,
-  oneOf,
-  optional,
-  record,
-  text,
-} from "../../contract/validators.ts";
+import type { FaultKind } from "../../contract/state.ts";
 import { ZONE_FAULT_KINDS } from "../../contract/zones/state.ts";
 import type { StoredFault } from "../faults/active-faults.ts";
-import { readJsonFile } from "../json-file.ts";
-import { LabDirectoryError } from "../library/lab-file.ts";
+import { LabDirectoryError, readLabJson } from "../library/lab-file.ts";
 
 export const STATE_FILE = "state.json";
 export const STATE_VERSION = 2;
-/** A file without these faults is written as version 1, so that earlier releases open the lab. */
-const SINCE_VERSION_2 = ["component-isolated", "controller-steps", "stall", ...ZONE_FAULT_KINDS] as const;
-
-export interface HostState {
-  readonly name: string;
-  /** link faults refer to member IDs, and must be active before the peer has started; "" if unknown */
-  readonly memberId: string;
-  readonly units: readonly UnitState[];
-  /** containers that were still running after the kubelet had been stopped */
-  readonly containers: readonly string[];
-}
-
-export interface StoredState {
-  /** all but the file faults */
-  readonly faults: readonly StoredFault[];
-  readonly rules: readonly LinkRule[];
-  /** faults whose member was still running on the data directory that they deleted */
-  readonly deletedInUse: readonly string[];
-  readonly hosts: readonly HostState[];
-}
 
 const ENTRIES_MAX = 10_000;
-const words = anyText(4096);
-const whole = integer(0, Number.MAX_SAFE_INTEGER);
-const finite: Check<number> = (value, name) =>
-  typeof value === "number" && Number.isFinite(value) ? value : bad(`${name}: expected a number`);
-const many = <T>(check: Check<T>): Check<readonly T[]> => list(check, ENTRIES_MAX);
+const KINDS: readonly FaultKind[] = [
+  ...linkFaultKinds,
+  ...diskFaultKinds,
+  ...ZONE_FAULT_KINDS,
+  "clock-skew",
+  "paused",
+  "powered-off",
+  "slow-motion",
+  "step-mode",
+  "component-isolated",
+  "controller-steps",
+];
+const text = textUpTo(4096);
+const faultId = matching(/^[\x21-\x7e]{1,128}$/, "an ID");
+const unit = v.object({
+  name: text,
+  activity: v.picklist(["active", "inactive", "failed"]),
+  result: text,
+  outcome: text,
+});
+
+/** The return type is inferred, because `StoredState` derives from it. @param names the lab's host names */
+function schemaFor(names: readonly string[]) {
+  const host = v.picklist(names);
+  const hostOrNone = v.picklist([...names, ""], `one of ${names.join(", ")}, or ""`);
+  const fault: v.GenericSchema<unknown, StoredFault> = v.object({
+    kind: v.picklist(KINDS),
+    host: hostOrNone,
+    to: hostOrNone,
+    amount: finite,
+    since: finite,
+    part: v.optional(v.picklist(COMPONENT_NAMES)),
+    zones: v.optional(listUpTo(matching(/^[\w.-]{1,63}$/, "a zone's name"), 2)),
+    causedBy: v.optional(faultId),
+  } satisfies Record<keyof StoredFault, v.GenericSchema>);
+  const rule = v.object({
+    number: integer(0, Number.MAX_SAFE_INTEGER),
+    host,
+    program: v.picklist(["tc", "iptables", "nft"]),
+    text,
+    faults: listUpTo(faultId, ENTRIES_MAX),
+  });
+  const hostState = v.object({
+    name: host,
+    /** link faults refer to member IDs, and must be active before the peer has started; "" if unknown */
+    memberId: matching(/^[0-9a-f]{0,16}$/, "a member ID"),
+    units: listUpTo(unit, ENTRIES_MAX),
+    /** containers that were still running after the kubelet had been stopped */
+    containers: listUpTo(text, ENTRIES_MAX),
+  });
+  return v.object({
+    /** all but the file faults */
+    faults: listUpTo(fault, ENTRIES_MAX),
+    rules: listUpTo(rule, ENTRIES_MAX),
+    /** faults whose member was still running on the data directory that they deleted */
+    deletedInUse: listUpTo(faultId, ENTRIES_MAX),
+    hosts: listUpTo(hostState, ENTRIES_MAX),
+  });
+}
+
+export type StoredState = Infer<ReturnType<typeof schemaFor>>;
+export type HostState = StoredState["hosts"][number];
 
 /** @param names the lab's host names @throws LabDirectoryError */
 export function readState(directory: string, names: readonly string[]): StoredState {
-  const [host, hostOrNone] = [oneOf(...names), oneOf("", ...names)];
-  const kind = oneOf(
-    ...linkFaultKinds,
-    ...diskFaultKinds,
-    "clock-skew",
-    "paused",
-    "powered-off",
-    "slow-motion",
-    "step-mode",
-    ...SINCE_VERSION_2,
-  );
-  const unit = record<UnitState>({
-    name: words,
-    activity: oneOf("active", "inactive", "failed"),
-    result: words,
-    outcome: words,
-  });
-  const check = record<StoredState>({
-    faults: many(
-      record<StoredFault>({
-        kind,
-        host: hostOrNone,
-        to: hostOrNone,
-        amount: finite,
-        since: finite,
-        part: optional(oneOf(...COMPONENT_NAMES)),
-        zones: optional(list(text(/^[\w.-]{1,63}$/, "a zone's name"), 2)),
-        causedBy: optional(id),
-      }),
-    ),
-    rules: many(
-      record<LinkRule>({ number: whole, host, program: oneOf("tc", "iptables", "nft"), text: words, faults: many(id) }),
-    ),
-    deletedInUse: many(id),
-    hosts: many(
-      record<HostState>({
-        name: host,
-        memberId: text(/^[0-9a-f]{0,16}$/, "a member ID"),
-        units: many(unit),
-        containers: many(words),
-      }),
-    ),
-  });
-  return readJsonFile(join(directory, STATE_FILE), check) ?? { faults: [], rules: [], deletedInUse: [], hosts: [] };
+  const stored = readLabJson(join(directory, STATE_FILE), { version: STATE_VERSION, schema: schemaFor(names) });
+  return stored ?? { faults: [], rules: [], deletedInUse: [], hosts: [] };
 }
 
 /**
@@ -126,7 +110,6 @@ export function restoreFaults(
 
 export function writeState(directory: string, state: StoredState): void {
   const path = join(directory, STATE_FILE);
-  const version = state.faults.some(({ kind }) => SINCE_VERSION_2.some((one) => one === kind)) ? STATE_VERSION : 1;
   if (state.faults.length + state.deletedInUse.length + state.hosts.length === 0) rmSync(path, { force: true });
-  else replaceFile(path, `${JSON.stringify({ version, ...state }, null, 2)}\n`);
+  else replaceFile(path, `${JSON.stringify({ version: STATE_VERSION, ...state }, null, 2)}\n`);
 }

@@ -4,9 +4,10 @@
  */
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import * as v from "valibot";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import { laterFormat } from "../../base/schema/later-format.ts";
+import { LaterFormatError, parseVersionedJson } from "../../base/platform/versioned-json.ts";
 
 const VERSION = 1;
 
@@ -21,11 +22,11 @@ export class UiSettingsFile {
   /** Why the file is neither used nor overwritten; "" if it is usable. */
   get refusal(): string {
     try {
-      const later = laterFormat((JSON.parse(this.read()) as { readonly version?: unknown } | null)?.version, VERSION);
-      return later === "" ? "" : `${this.file} ${later}`;
-    } catch {
-      // invalid JSON cannot be from a later release
+      parseVersionedJson(this.read(), this.file, { version: VERSION, schema: v.unknown() });
       return "";
+    } catch (error) {
+      // invalid JSON cannot be from a later release
+      return error instanceof LaterFormatError ? error.message : "";
     }
   }
 

@@ -4,20 +4,25 @@
  * processes of the lab append to it.
  */
 import { closeSync, constants, existsSync, openSync, readFileSync, writeFileSync, writeSync } from "node:fs";
+import * as v from "valibot";
+import { parseJsonLines } from "../../schema/json-lines.ts";
+import type { Infer } from "../../schema/validate.ts";
 
 export const REGISTER_FILE = "addresses.jsonl";
 export const REGISTER_VERSION = 1;
 
-interface Line {
-  readonly url?: string;
+const lineSchema = v.object({
+  url: v.exactOptional(v.string()),
   /** the UID of the only Kubernetes object for which the URL is allowed */
-  readonly owner?: string;
+  owner: v.exactOptional(v.string()),
   /**
    * whether the existing objects of a lab that had no such file still need recording; the last line with this field
    * wins
    */
-  readonly migrate?: boolean;
-}
+  migrate: v.exactOptional(v.boolean()),
+});
+
+type Line = Infer<typeof lineSchema>;
 
 export class AddressRegister {
   constructor(private readonly path: string) {}
@@ -29,7 +34,7 @@ export class AddressRegister {
   }
 
   urls(owner?: string): string[] {
-    return this.lines().flatMap((line) => (typeof line.url === "string" && line.owner === owner ? [line.url] : []));
+    return this.lines().flatMap((line) => (line.url !== undefined && line.owner === owner ? [line.url] : []));
   }
 
   add(url: string, owner?: string): void {
@@ -58,18 +63,8 @@ export class AddressRegister {
     }
   }
 
+  /** The URL of a line that a crash truncated stays blocked. */
   private lines(): Line[] {
-    const text = existsSync(this.path) ? readFileSync(this.path, "utf8") : "";
-    return text
-      .split("\n")
-      .filter((line) => line.startsWith("{"))
-      .flatMap((line) => {
-        try {
-          return [JSON.parse(line) as Line];
-        } catch {
-          // truncated by a crash, so its URL stays blocked
-          return [];
-        }
-      });
+    return existsSync(this.path) ? parseJsonLines(lineSchema, readFileSync(this.path, "utf8")) : [];
   }
 }

@@ -1,9 +1,13 @@
 /** Reads the files that people give to Quorum Lab, up to a limit. docs/reference/limits.md lists the limits. */
-import { closeSync, openSync, readSync } from "node:fs";
+import { closeSync, existsSync, openSync, readSync } from "node:fs";
+import type { GenericSchema } from "valibot";
+import type { Infer } from "../../schema/validate.ts";
 import { goError } from "../errno-text.ts";
 import { decodeInput, InputError } from "../input-text.ts";
+import { type JsonFormat, parseVersionedJson } from "../versioned-json.ts";
 
 export const MEBIBYTE = 1024 * 1024;
+const JSON_BYTES_MAX = 64 * MEBIBYTE;
 const CHUNK_BYTES = 64 * 1024;
 
 const tooLarge = (name: string, bytesMax: number): InputError =>
@@ -36,6 +40,11 @@ export function readInputFile(path: string, bytesMax: number): Buffer {
 /** @throws InputError */
 export function readInputText(path: string, bytesMax: number): string {
   return decodeInput(readInputFile(path, bytesMax), path);
+}
+
+/** @returns undefined if the file does not exist @throws InputError */
+export function readVersionedJson<S extends GenericSchema>(path: string, format: JsonFormat<S>): Infer<S> | undefined {
+  return existsSync(path) ? parseVersionedJson(readInputText(path, JSON_BYTES_MAX), path, format) : undefined;
 }
 
 /** @throws InputError, or the stream's error */

@@ -9,18 +9,24 @@
  */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, sep } from "node:path";
+import * as v from "valibot";
+import { parseJsonLines } from "../../schema/json-lines.ts";
+import type { Infer } from "../../schema/validate.ts";
 import { shownName } from "../node/file-names.ts";
 import { replaceFile } from "../node/replace-file.ts";
 import { becomeUser, forgetUsers, type User } from "./user.ts";
 
-export interface Ownership {
-  readonly uid: number;
-  readonly gid: number;
+const id = v.pipe(v.number(), v.integer());
+const ownershipSchema = v.object({
+  uid: id,
+  gid: id,
   /** absent: as on the disk */
-  readonly mode?: number | undefined;
-}
+  mode: v.optional(v.number()),
+});
+const lineSchema = v.tuple([v.string(), v.nullable(ownershipSchema)]);
 
-type Line = readonly [path: string, ownership: Ownership | null];
+export type Ownership = Infer<typeof ownershipSchema>;
+type Line = Infer<typeof lineSchema>;
 
 export const OWNERS_VERSION = 1;
 const HEADING = JSON.stringify({ version: OWNERS_VERSION });
@@ -123,8 +129,7 @@ export class Owners {
 
   private take([key, ownership]: Line): void {
     if (ownership === null) this.table.delete(key);
-    else if (typeof key === "string" && Number.isInteger(ownership.uid) && Number.isInteger(ownership.gid))
-      this.table.set(key, ownership);
+    else this.table.set(key, ownership);
   }
 
   private read(): this {
@@ -132,16 +137,7 @@ export class Owners {
     const bytes = readFileSync(this.file);
     this.size = bytes.length;
     this.table.clear();
-    for (const line of bytes
-      .toString()
-      .split("\n")
-      .filter((one) => one.startsWith("["))) {
-      try {
-        this.take(JSON.parse(line) as Line);
-      } catch {
-        // the writer was killed in the middle of this line
-      }
-    }
+    for (const line of parseJsonLines(lineSchema, bytes.toString())) this.take(line);
     return this;
   }
 }

@@ -2,9 +2,12 @@
  * What a nightly job remembers: the last backup that had the cluster's data. Retention soon deletes that backup, and
  * the directory then looks like that of a healthy, smaller cluster.
  */
-import { isPlainObject } from "../../../base/proto/plain-object.ts";
+import * as v from "valibot";
+import { InputError } from "../../../base/platform/input-text.ts";
+import { LaterFormatError, parseVersionedJson } from "../../../base/platform/versioned-json.ts";
+import { finite } from "../../../base/schema/fields.ts";
+import type { Infer } from "../../../base/schema/validate.ts";
 import { visibleWord } from "../../../base/text/shell-quote.ts";
-import { laterFormat } from "../../../base/schema/later-format.ts";
 import type { Result } from "../../findings/index.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import { acceptance, collapseError, DROP_THRESHOLD, dropBetween, lossBetween } from "./collapse.ts";
@@ -13,25 +16,35 @@ import type { Restorable } from "./series.ts";
 
 const VERSION = 1;
 
+const whole = v.pipe(v.number(), v.safeInteger());
+
 /** This is a stored format. Like the cache, it has no key and no value of a backup. */
-export interface Baseline {
-  readonly version: typeof VERSION;
-  readonly name: string;
-  readonly contents: Contents;
+const schema = v.object({
+  version: v.literal(VERSION),
+  name: v.string(),
+  contents: v.object({
+    revision: whole,
+    objects: whole,
+    clusterMarks: v.pipe(v.array(v.string()), v.nonEmpty()),
+    isKubernetes: v.optional(v.boolean(), false),
+    sample: v.array(v.tuple([finite, finite])),
+  } satisfies Record<keyof Contents, v.GenericSchema>),
   /** the last run that found this data */
-  readonly confirmedMs: number;
+  confirmedMs: whole,
   /** the time of the first backup with this revision */
-  readonly firstMs: number;
+  firstMs: whole,
   /** false if that time may be the time of a copy */
-  readonly isDated: boolean;
+  isDated: v.optional(v.boolean(), false),
   /** the time in its name, and whether backups of later days have had the same time in their names */
-  readonly namedMs?: number | undefined;
-  readonly isLabel: boolean;
+  namedMs: v.optional(finite),
+  isLabel: v.optional(v.boolean(), false),
   /** A later backup has lost this data. */
-  readonly isLost?: boolean;
+  isLost: v.exactOptional(v.boolean()),
   /** the lower revision of a later backup */
-  readonly behind?: number;
-}
+  behind: v.exactOptional(finite),
+});
+
+export type Baseline = Infer<typeof schema>;
 
 export interface Comparison {
   /** by rule ID */
@@ -53,36 +66,14 @@ export interface Recalled {
 
 /** @param file names the text's source */
 export function recall(text: string, file: string): Recalled {
-  const damaged = { damage: `the remembered backup in ${file} is damaged` };
-  let value: unknown;
   try {
-    value = JSON.parse(text);
-  } catch {
-    return damaged;
+    return { baseline: parseVersionedJson(text, file, { version: VERSION, schema }) };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return {
+      damage: error instanceof LaterFormatError ? error.message : `the remembered backup in ${file} is damaged`,
+    };
   }
-  if (!isPlainObject(value)) return damaged;
-  // `of` says which directory a file is about, and is no part of the baseline.
-  const { of: _, ...fields } = value;
-  const later = laterFormat(fields["version"], VERSION);
-  if (later !== "") return { damage: `${file} ${later}` };
-  const isValid =
-    fields["version"] === VERSION &&
-    typeof fields["name"] === "string" &&
-    [fields["confirmedMs"], fields["firstMs"]].every((one) => Number.isSafeInteger(one)) &&
-    isContents(fields["contents"]);
-  return isValid ? { baseline: fields as unknown as Baseline } : damaged;
-}
-
-function isContents(value: unknown): boolean {
-  if (!isPlainObject(value)) return false;
-  const { revision, objects, clusterMarks, sample } = value;
-  return (
-    [revision, objects].every((one) => Number.isSafeInteger(one)) &&
-    Array.isArray(clusterMarks) &&
-    [clusterMarks[0], ...(clusterMarks as unknown[])].every((one) => typeof one === "string") &&
-    Array.isArray(sample) &&
-    sample.every((pair) => Array.isArray(pair))
-  );
 }
 
 export function isSameCluster({ contents }: Baseline, { clusterMarks }: Contents): boolean {

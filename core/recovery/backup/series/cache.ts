@@ -2,6 +2,7 @@
 import { createHash, scryptSync } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, sep } from "node:path";
+import * as v from "valibot";
 import { replaceFile } from "../../../base/platform/node/replace-file.ts";
 import type { Facts } from "./facts.ts";
 import type { Content } from "./selection.ts";
@@ -18,6 +19,9 @@ export interface Remembered {
   readonly facts?: Facts;
   readonly readMs?: number;
 }
+
+/** The checksum shows that this build wrote the entries, so their fields need no schema. */
+const schema = v.object({ checksum: v.string(), files: v.custom<[string, Remembered][]>(Array.isArray) });
 
 const sha256 = (...parts: unknown[]): string => createHash("sha256").update(JSON.stringify(parts)).digest("hex");
 
@@ -71,8 +75,8 @@ export class SeriesCache {
   /** The checksum rejects a file that is damaged, half written, or from another version or other keys. */
   private read(): [string, Remembered][] {
     if (this.path === undefined) return [];
-    const { checksum, files } = JSON.parse(readFileSync(this.path, "utf8")) as Record<string, unknown>;
-    return checksum === sha256(this.fingerprint, files) ? (files as [string, Remembered][]) : [];
+    const { checksum, files } = v.parse(schema, JSON.parse(readFileSync(this.path, "utf8")));
+    return checksum === sha256(this.fingerprint, files) ? files : [];
   }
 }
 

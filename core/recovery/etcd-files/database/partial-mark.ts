@@ -3,8 +3,9 @@
  * digest. bbolt never reads there, and `snapshot save` does not copy that space, so the mark stays with this file and
  * does not enter the restored cluster. It is a line "quorum-lab partial snapshot VERSION TXID", a line of JSON, and zeros.
  */
-import { isPlainObject } from "../../../base/proto/plain-object.ts";
-import type { DoubtfulKey, SalvageReport } from "../../../contract/diagnosis/report.ts";
+import * as v from "valibot";
+import { parseJsonLines } from "../../../base/schema/json-lines.ts";
+import type { Infer } from "../../../base/schema/validate.ts";
 import type { Meta } from "../../../etcd/bbolt/meta.ts";
 import type { PageFile } from "./page-file.ts";
 
@@ -13,12 +14,16 @@ const VERSION = 1;
 const HEADER = new RegExp(`^${SIGNATURE} (\\d+) (\\d+)\\n`);
 const HEADER_BYTES_MAX = 80;
 const BYTES_MAX = 256 * 1024 * 1024;
-const DOUBTS: readonly unknown[] = ["missing", "outdated", "back-from-deletion", "altered"];
 
-export interface PartialMark extends Pick<SalvageReport, "lostRevisions" | "warnings"> {
+const revision = v.pipe(v.number(), v.safeInteger());
+const schema = v.object({
+  lostRevisions: v.array(v.object({ from: revision, to: v.exactOptional(revision) })),
   /** The keys are Latin-1. */
-  readonly doubtfulKeys: readonly (readonly [string, DoubtfulKey["doubt"]])[];
-}
+  doubtfulKeys: v.array(v.tuple([v.string(), v.picklist(["missing", "outdated", "back-from-deletion", "altered"])])),
+  warnings: v.array(v.string()),
+});
+
+export type PartialMark = Infer<typeof schema>;
 
 /** @returns whole pages, because etcd recognizes a digest by the file's size */
 export function encodePartialMark(mark: PartialMark, { txid, pageSize }: Meta): Buffer {
@@ -37,34 +42,11 @@ export function readPartialMark(file: PageFile): PartialMark | undefined {
   if (Number(header[1]) > VERSION)
     return withoutDetails(`has format version ${header[1]}, and this release reads up to ${VERSION}`);
   const bytes = file.read(offset + header[0].length, Math.min(file.bytes - offset, BYTES_MAX));
-  return parse(bytes.toString("utf8", 0, Math.max(0, bytes.indexOf("\n")))) ?? withoutDetails("is damaged");
+  const [mark] = parseJsonLines(schema, bytes.toString("utf8", 0, Math.max(0, bytes.indexOf("\n"))));
+  return mark ?? withoutDetails("is damaged");
 }
 
 function withoutDetails(problem: string): PartialMark {
   const warnings = [`Any key may differ, because the snapshot's list of doubtful keys ${problem}.`];
   return { lostRevisions: [{ from: 1 }], doubtfulKeys: [], warnings };
 }
-
-function parse(json: string): PartialMark | undefined {
-  let mark: unknown;
-  try {
-    mark = JSON.parse(json);
-  } catch {
-    return undefined;
-  }
-  const isValid =
-    isPlainObject(mark) &&
-    isListOf(mark["warnings"], (warning) => typeof warning === "string") &&
-    isListOf(
-      mark["doubtfulKeys"],
-      (pair) => Array.isArray(pair) && typeof pair[0] === "string" && DOUBTS.includes(pair[1]),
-    ) &&
-    isListOf(
-      mark["lostRevisions"],
-      (range) => isPlainObject(range) && [range["from"], range["to"] ?? 0].every(Number.isSafeInteger),
-    );
-  return isValid ? (mark as PartialMark) : undefined;
-}
-
-const isListOf = (list: unknown, isValid: (item: unknown) => boolean): boolean =>
-  Array.isArray(list) && list.every(isValid);
