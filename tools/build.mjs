@@ -36,6 +36,7 @@ const RARE = [
   "node:perf_hooks",
   "node:timers/promises",
   "node:worker_threads",
+  "jschardet",
   "tar-stream",
   "ws",
   "yaml",

@@ -351,6 +351,7 @@ export const backupsText = {
     loaded: "loaded",
     notNeeded: "This backup does not need it.",
     tooLarge: (name: string) => `${name} is too large to be an encryption configuration or a token.`,
+    notText: (name: string) => `${name} is not text, or its encoding is not supported. Save it as UTF-8.`,
     hint: "Keys inside the backup or its archive, as OpenShift stores them, are used too. Your files are kept in memory only, until you close the backup.",
     done: "Done",
   },

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { goError } from "../../base/platform/errno-text.ts";
-import { decodeInput, InputError } from "../../base/platform/input-text.ts";
+import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputFile } from "../../base/platform/node/input-file.ts";
 import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { BackupError, checkpoint, type Task } from "../etcd-files/index.ts";
@@ -95,7 +95,7 @@ async function readTexts(paths: readonly string[], problems: string[], task: Tas
       const readable = stats.isFile() ? stats.size <= FILE_BYTES_MAX : named && stats.isFIFO();
       const text = readable ? textOf(path) : undefined;
       if (text !== undefined && !text.includes("\0")) texts.set(path, text.replace(/\r\n?/g, "\n"));
-      else if (named) problems.push(`${path}: not a text file of at most 1 MiB`);
+      else if (named) problems.push(`${path}: not a text file of at most 1 MiB, or its encoding is not supported`);
     } catch (error) {
       if (named) throw new BackupError("not-found", `cannot read ${path}: ${goError(error)}`, { cause: error });
       // A link whose target is gone is common in a copied directory.
@@ -107,15 +107,13 @@ async function readTexts(paths: readonly string[], problems: string[], task: Tas
 
 /** @returns undefined if it is too large @throws a system error */
 function textOf(path: string): string | undefined {
-  let bytes: Buffer | undefined;
   try {
-    bytes = readInputFile(path, FILE_BYTES_MAX);
-    return decodeInput(bytes, path);
+    // The host's programs detect no encoding either. Settings are ASCII, so a comment in another encoding does no harm.
+    return decodeText(readInputFile(path, FILE_BYTES_MAX));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     if (error.cause instanceof Error) throw error.cause;
-    // Settings are ASCII, so a comment in an unknown encoding does no harm.
-    return bytes && decodeText(bytes);
+    return undefined;
   }
 }
 

@@ -1,6 +1,6 @@
 <!-- Supplies the encryption configuration and the K3s or RKE2 token of a backup. -->
 <script lang="ts">
-  import { decodeInput } from "../../../core/base/platform/input-text.ts";
+  import { decodeText } from "../../../core/base/platform/decode-text.ts";
   import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
   import { chooseFile } from "../../parts/choose-file.ts";
   import Dialog from "../../parts/Dialog.svelte";
@@ -21,7 +21,9 @@
 
   async function readText(file: File): Promise<string> {
     if (file.size > BYTES_MAX) throw new Error(t.tooLarge(file.name));
-    return decodeInput(new Uint8Array(await file.arrayBuffer()), file.name);
+    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
+    if (text.includes("\0")) throw new Error(t.notText(file.name));
+    return text;
   }
 
   async function choose({ which, attempt }: (typeof inputs)[number]): Promise<void> {

@@ -3,8 +3,9 @@ import { closeSync, existsSync, openSync, readSync } from "node:fs";
 import type { GenericSchema } from "valibot";
 import type { Infer } from "../../schema/validate.ts";
 import { goError } from "../errno-text.ts";
-import { decodeInput, InputError } from "../input-text.ts";
+import { InputError } from "../input-text.ts";
 import { type JsonFormat, parseVersionedJson } from "../versioned-json.ts";
+import { decodeInput } from "./decode-input.ts";
 
 export const MEBIBYTE = 1024 * 1024;
 const JSON_BYTES_MAX = 64 * MEBIBYTE;

@@ -1,7 +1,8 @@
 /** The copy of /etc/kubernetes, or of its pki, that --pki names. */
 import { posix } from "node:path";
 import { goError } from "../../../base/platform/errno-text.ts";
-import { decodeInput, InputError } from "../../../base/platform/input-text.ts";
+import { InputError } from "../../../base/platform/input-text.ts";
+import { decodeInput } from "../../../base/platform/node/decode-input.ts";
 import { BackupError, isSystemError, listNames, type Task } from "../../etcd-files/index.ts";
 import { type ReadFiles, readFiles } from "./read-files.ts";
 
