@@ -12,7 +12,7 @@ import { manifest, project } from "./freshness.mjs";
 const USAGE = "usage: node tools/release.mjs make|next X.Y.Z";
 const VERSION = /^(?:0|[1-9]\d*)(?:\.(?:0|[1-9]\d*)){2}$/;
 const CHANGELOG = "CHANGELOG.md";
-const FORMATS = "docs/reference/lab-directory.md";
+const FORMATS = "docs/development/formats.md";
 const UNRELEASED = /^## Unreleased$/m;
 
 class Refusal extends Error {}

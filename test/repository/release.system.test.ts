@@ -16,8 +16,7 @@ const FILES = {
     packages: { "": { version: "0.10.0-dev" }, "node_modules/other": { version: "0.9.0" } },
   }),
   "CHANGELOG.md": CHANGELOG,
-  "docs/reference/lab-directory.md":
-    "| a | After 0.9.0 | New |\n| b | 0.9.0 | After 0.9.0 it has c, and after 0.9.0 d |\n",
+  "docs/development/formats.md": "| a | After 0.9.0 | New |\n| b | 0.9.0 | After 0.9.0 it has c, and after 0.9.0 d |\n",
   "test/released/0.9.0.tar.gz": "",
   // These three take the place of the slow steps.
   ".ci/nightly": '[ "$*" = all ]',
@@ -77,7 +76,7 @@ it("makes a release in one tagged commit, and then starts the next version", () 
     packages: { "": { version: "0.10.0" }, "node_modules/other": { version: "0.9.0" } },
   });
   expect(read("CHANGELOG.md")).toBe("# Changelog\n\n## 0.10.0\n\n- A fix.\n\n## 0.9.0\n\n- A feature.\n");
-  expect(read("docs/reference/lab-directory.md")).toBe(
+  expect(read("docs/development/formats.md")).toBe(
     "| a | 0.10.0 | New |\n| b | 0.9.0 | Since 0.10.0 it has c, and since 0.10.0 d |\n",
   );
   expect([git("show", `HEAD:${SET}`), read("built")]).toEqual(["0.10.0-dev", "0.10.0"]);
