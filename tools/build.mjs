@@ -26,6 +26,7 @@ const OPTIONAL = ["bufferutil", "utf-8-validate"];
 
 /** Loaded on first use: startup does not need them, and each costs milliseconds. */
 const RARE = [
+  "@exodus/bytes/encoding-lite.js",
   "node:child_process",
   "node:dgram",
   "node:dns/promises",
