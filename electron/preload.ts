@@ -3,7 +3,7 @@
  * nothing else from Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from "electron";
-import type { AppFilesLink } from "../core/contract/backups/commands.ts";
+import type { AppFilesLink } from "../core/contract/backups/state.ts";
 import type { AppMenuLink, HelpDialog } from "../core/contract/glossary/terms.ts";
 import type { BackendFrame, BackendConnection } from "../core/contract/protocol.ts";
 import { ADD_TO_DIAGNOSIS, COMMAND, FRAME, HELLO, HELP, OPEN_BACKUP, SAVE_SALVAGED, TAKEN } from "./channels.ts";

@@ -1,5 +1,5 @@
 /** Turns the field `exam` of class.yaml into an exam code. */
-import { DRILL_TOPICS } from "../contract/drills/state.ts";
+import { DRILL_TOPICS } from "../contract/drills/topics.ts";
 import { parseExamCode } from "../contract/drills/exam-code.ts";
 import { EXAM_TASKS_MAX, type ExamSettings, SEED_MAX } from "../contract/drills/exam.ts";
 import { createExam } from "../drills/exam/draw.ts";

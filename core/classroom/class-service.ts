@@ -1,7 +1,8 @@
 /** Serves the UI's classroom commands. */
 import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
-import type { ClassCommands, OverviewFormat } from "../contract/classroom/state.ts";
+import type { OverviewFormat } from "../contract/classroom/state.ts";
+import type { Args, CommandsOf, Reply, ServedBy } from "../contract/commands.ts";
 import type { DrillFile } from "../contract/drills/state.ts";
 import { dispatch, type Handlers } from "../contract/handlers.ts";
 import type { Material } from "../drills/format/material.ts";
@@ -31,15 +32,12 @@ export interface ClassServiceOptions {
   readonly now: () => number;
 }
 
-type Args<K extends keyof ClassCommands> = ClassCommands[K]["args"];
-type Reply<K extends keyof ClassCommands> = ClassCommands[K]["reply"];
-
 export class ClassService {
   private readonly uploads: Uploads;
   /** By their JSON, so that a file counts once however often it is dropped. */
   private collected = new Map<string, Progress>();
 
-  private readonly handlers: Handlers<ClassCommands> = {
+  private readonly handlers: Handlers<CommandsOf<"classroom">> = {
     "class.learner": () => this.learner(),
     "class.export": ({ learner }) => exportResults(this.options.record, learner, this.options.now()),
     "class.list": () => ({ classes: this.options.store.list(this.options.own) }),
@@ -68,7 +66,7 @@ export class ClassService {
   }
 
   /** @throws CommandError */
-  async execute(name: keyof ClassCommands, args: unknown): Promise<unknown> {
+  async execute(name: ServedBy<"classroom">, args: unknown): Promise<unknown> {
     try {
       return await dispatch(this.handlers, name, args);
     } catch (error) {

@@ -1,7 +1,7 @@
 /** The arguments of `quorum-lab exam`. */
 import type { CommandInput } from "./syntax/input.ts";
 import { UsageError } from "./syntax/usage-error.ts";
-import { DRILL_TOPICS } from "../contract/drills/state.ts";
+import { DRILL_TOPICS } from "../contract/drills/topics.ts";
 import { parseExamCode } from "../contract/drills/exam-code.ts";
 import { EXAM_TASKS_MAX, SEED_MAX, type ExamSettings } from "../contract/drills/exam.ts";
 

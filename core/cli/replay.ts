@@ -5,7 +5,7 @@ import { formatBytes, plural } from "../base/text/numbers.ts";
 import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
 import { readPackedSegment } from "../contract/recording/file.ts";
-import { NOTE_CHARS_MAX } from "../contract/recording/state.ts";
+import { NOTE_CHARS_MAX } from "../contract/recording/facts.ts";
 import { makeReplay } from "../contract/replay-file/replay-file.ts";
 import { RECORDING_START, TEMPLATE_FILE } from "../contract/replay-file/template.ts";
 import { openRecordingFile } from "../lab/recording/recording-backend.ts";

@@ -1,6 +1,6 @@
 /** Combines the services for drills, lessons, classes and rehearsals into the backend that the lab manager calls. */
 import { ClassService } from "../classroom/class-service.ts";
-import { isClassCommand, isLessonCommand, isRehearsalCommand } from "../contract/training.ts";
+import { isServedBy } from "../contract/commands.ts";
 import type { DrillLabOptions } from "../drills/service/drill-session.ts";
 import { createDrillManager } from "../drills/service/index.ts";
 import type { LabCatalog, LabManagerAccess, TrainingBackend } from "../lab/index.ts";
@@ -39,9 +39,9 @@ export function createTrainingBackend(
   const rehearsals = new RehearsalService({ backups, drills, lab: { ...lab, catalog } });
   return {
     execute(name, args) {
-      if (isLessonCommand(name)) return lessons.execute(name, args);
-      if (isClassCommand(name)) return classes.execute(name, args);
-      if (isRehearsalCommand(name)) return rehearsals.execute(name, args);
+      if (isServedBy(name, "lessons")) return lessons.execute(name, args);
+      if (isServedBy(name, "classroom")) return classes.execute(name, args);
+      if (isServedBy(name, "rehearsal")) return rehearsals.execute(name, args);
       return drills.execute(name, args);
     },
     labOf: (id) => drills.labOf(id) ?? lessons.labOf(id),

@@ -2,7 +2,8 @@
  * The interface that a lab offers to a transport: the loopback server, Electron's main process or a test. A transport
  * only validates arguments (`check.ts`), numbers replies and disconnects windows that stop reading.
  */
-import type { CommandName, BackendFrame } from "./protocol.ts";
+import type { BackendFrame } from "./protocol.ts";
+import type { CommandName } from "./commands.ts";
 import type { LabState } from "./state.ts";
 
 export type ChangesFrame = Extract<BackendFrame, { type: "changes" }>;

@@ -1,12 +1,12 @@
 /** Tables of command handlers, in which the compiler checks each handler's arguments and reply against the contract. */
 
-type CommandTable<C> = { readonly [K in keyof C]: { readonly args: unknown; readonly reply: unknown } };
+type CommandTypes<C> = { readonly [K in keyof C]: { readonly args: unknown; readonly reply: unknown } };
 
-/** A handler whose reply is null may return nothing: the transport sends null. */
+/** A handler whose reply is null may return nothing. */
 type Result<Reply> = [Reply] extends [null] ? null | void : Reply;
 
 /** One handler for each command of `C`. `Context` is the types of any further parameters. */
-export type Handlers<C extends CommandTable<C>, Context extends readonly unknown[] = []> = {
+export type Handlers<C extends CommandTypes<C>, Context extends readonly unknown[] = []> = {
   readonly [K in keyof C]: (
     args: C[K]["args"],
     ...context: Context
@@ -18,11 +18,11 @@ export type Handlers<C extends CommandTable<C>, Context extends readonly unknown
  * @param args as validated for this command by `check.ts`. The transports carry them as `unknown`, and this is where
  *   they get their type back
  */
-export async function dispatch<C extends CommandTable<C>, Context extends readonly unknown[]>(
+export async function dispatch<C extends CommandTypes<C>, Context extends readonly unknown[]>(
   handlers: Handlers<C, Context>,
   name: keyof C,
   args: unknown,
   ...context: Context
 ): Promise<unknown> {
-  return handlers[name](args as C[keyof C]["args"], ...context);
+  return (await handlers[name](args as C[keyof C]["args"], ...context)) ?? null;
 }

@@ -1,7 +1,11 @@
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { validate } from "../base/schema/validate.ts";
 import { compareHosts, reduce } from "./reduce.ts";
-import type { LabState, LogEntryView, MemberView } from "./state.ts";
-import { LOG_WINDOW, TIMELINE_WINDOW } from "./state.ts";
+import { labState, type LabState } from "./state.ts";
+import { type LogEntryView, LOG_WINDOW } from "./raft/state.ts";
+import type { MemberView } from "./members/state.ts";
+import { TIMELINE_WINDOW } from "./timeline/state.ts";
 
 const empty: LabState = {
   lab: { name: "lab", folder: "", version: "0", startedAt: 0 },
@@ -133,4 +137,16 @@ describe("other state", () => {
     const state = reduce(empty, { type: "terminals", terminals: [{ id: "t1", host: "m1" }] });
     expect(reduce(state, { type: "terminal.closed", id: "t1", code: 0 }).terminals).toEqual([]);
   });
+});
+
+test("a log stays valid for a recording, however its entries are repeated and batched", () => {
+  const entryAt = (index: number): LogEntryView => ({ index, term: 1, operation: "put", key: "", bytes: 0, at: 0 });
+  const log = { type: "log", host: "m1", truncatedFrom: 0, firstIndex: 0, durableIndex: 0 } as const;
+  fc.assert(
+    fc.property(fc.array(fc.array(fc.integer({ min: 1, max: 20 })), { minLength: 1 }), (batches) => {
+      const state = batches.reduce((now, batch) => reduce(now, { ...log, appended: batch.map(entryAt) }), empty);
+      const indexes = [...new Set(batches.flat())].sort((a, b) => a - b);
+      expect(validate(labState, state).logs[0]!.entries).toEqual(indexes.map(entryAt));
+    }),
+  );
 });

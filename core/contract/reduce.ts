@@ -2,10 +2,12 @@
  * The reducer that applies a change to the state, shared by the UI's store, the backend and the tests. Pure. Unchanged
  * parts keep their identity, so a view can detect changes with `===`.
  */
+import { type Change, isStateChange } from "./changes.ts";
 import { NO_CONTROL_PLANE } from "./control-plane/state.ts";
-import type { Change } from "./protocol.ts";
-import type { LabState, LogEntryView, LogView, MemberView } from "./state.ts";
-import { LOG_WINDOW, OVERWRITTEN_WINDOW, TIMELINE_WINDOW } from "./state.ts";
+import type { MemberView } from "./members/state.ts";
+import { LOG_WINDOW, type LogEntryView, type LogView, OVERWRITTEN_WINDOW } from "./raft/state.ts";
+import type { LabState } from "./state.ts";
+import { TIMELINE_WINDOW } from "./timeline/state.ts";
 
 type LogChange = Extract<Change, { type: "log" }>;
 
@@ -21,12 +23,12 @@ function withMember(members: readonly MemberView[], member: MemberView): readonl
   return [...members, member].sort((a, b) => compareHosts(a.host, b.host));
 }
 
-/** New entries almost always follow the last one. Any others are merged by index. */
+/** New entries almost always follow the last entry, in order. Other entries, such as repeats, are merged by index. */
 function withEntries(entries: readonly LogEntryView[], appended: readonly LogEntryView[]): readonly LogEntryView[] {
-  const first = appended[0];
-  if (first === undefined) return entries;
-  const last = entries.at(-1);
-  if (last === undefined || last.index < first.index) return [...entries, ...appended];
+  if (appended.length === 0) return entries;
+  const lastIndex = entries.at(-1)?.index ?? 0;
+  if (appended.every(({ index }, at) => index > (appended[at - 1]?.index ?? lastIndex)))
+    return [...entries, ...appended];
   const byIndex = new Map(entries.map((entry) => [entry.index, entry]));
   for (const entry of appended) {
     const known = byIndex.get(entry.index);
@@ -62,8 +64,9 @@ function withLog(logs: readonly LogView[], change: LogChange): readonly LogView[
   return at >= 0 ? logs.with(at, after) : [...logs, after].sort((a, b) => compareHosts(a.host, b.host));
 }
 
-/** The state after one change. Transient changes are only events for subscribers, and leave the state as it is. */
+/** Returns the state after one change. */
 export function reduce(state: LabState, change: Change): LabState {
+  if (!isStateChange(change)) return state;
   switch (change.type) {
     case "member":
       return { ...state, members: withMember(state.members, change.member) };
@@ -93,15 +96,5 @@ export function reduce(state: LabState, change: Change): LabState {
       return { ...state, terminals: state.terminals.filter((terminal) => terminal.id !== change.id) };
     case "control-plane":
       return { ...state, controlPlane: { ...(state.controlPlane ?? NO_CONTROL_PLANE), ...change.changed } };
-    case "messages":
-    case "traffic":
-    case "keys":
-    case "terminal.output":
-    case "snapshots":
-    case "meters":
-    case "watching":
-    case "journal":
-    case "kubernetes":
-      return state;
   }
 }

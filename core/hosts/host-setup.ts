@@ -5,7 +5,7 @@ import type { Owners } from "../base/platform/permissions/owners.ts";
 import type { ApiserverMessage } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses, MemberMessage } from "../base/probe/channel.ts";
 import type { ComponentFact, ReportingComponent } from "../base/probe/component-channel.ts";
-import type { ProcessState } from "../contract/state.ts";
+import type { ProcessState } from "../contract/members/state.ts";
 import type { EtcdFiles, ShellWorld } from "../userland/world.ts";
 import type { HostAddress } from "./addresses.ts";
 import type { UnansweredRequest } from "./control-plane/socket-owners.ts";

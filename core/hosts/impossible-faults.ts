@@ -3,7 +3,7 @@
  * state.
  */
 import { hostFaultKinds, hostFaults } from "../contract/faults/host/index.ts";
-import type { ImpossibleFaults } from "../contract/state.ts";
+import type { ImpossibleFaults } from "../contract/faults/state.ts";
 import { type LinkFaultKind, linkFaultKinds } from "../contract/faults/link/index.ts";
 
 export interface FaultConditions {

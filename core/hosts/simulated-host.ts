@@ -9,7 +9,7 @@ import { hostAddressBook } from "../programs/host-address-book.ts";
 import type { Address, HostAddressBook } from "../base/platform/address-book.ts";
 import { type EtcdFiles, type ProcessRow, type ShellHost, UnitError } from "../userland/world.ts";
 import { emulatedVersion } from "./member/emulated-version.ts";
-import type { MemberView } from "../contract/state.ts";
+import type { MemberView } from "../contract/members/state.ts";
 import { dataDirectoryOf, settingsOf } from "./member/etcd-command.ts";
 import { healthy, pageOf } from "./member/health-probe.ts";
 import { HostMember } from "./member/host-member.ts";

@@ -6,7 +6,7 @@ import type { ShellWorld } from "../userland/world.ts";
 import type { ChangeFeed } from "./observation/change-feed.ts";
 import { CommandError } from "../contract/backend.ts";
 import { LESSON_LAB } from "../contract/labs/state.ts";
-import { TERMINAL_REPLAY_BYTES } from "../contract/protocol.ts";
+import { TERMINAL_REPLAY_BYTES } from "../contract/terminals/state.ts";
 
 const TERMINALS_MAX = 32;
 

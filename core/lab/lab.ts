@@ -8,7 +8,7 @@ import type { SimulatedHost } from "../hosts/simulated-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import { executeCommand } from "./commands.ts";
 import type { ChangesFrame, LabBackend } from "../contract/backend.ts";
-import type { CommandName } from "../contract/protocol.ts";
+import type { CommandName } from "../contract/commands.ts";
 import type { LabState } from "../contract/state.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
 import type { Keys } from "./keys/keys.ts";

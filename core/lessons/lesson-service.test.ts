@@ -8,8 +8,7 @@ import { nodeClock } from "../base/platform/node/clock.ts";
 import type { WindowBackend } from "../contract/backend.ts";
 import { checkArgs } from "../contract/check.ts";
 import type { LessonView } from "../contract/lessons/state.ts";
-import type { CommandName, Commands } from "../contract/protocol.ts";
-import { isLessonCommand } from "../contract/training.ts";
+import { type CommandName, type Args, type Reply, isServedBy } from "../contract/commands.ts";
 import { readProgress } from "../drills/progress.ts";
 import { createLab, LabCatalog, LabManager, spawnNodeMember, type TrainingBackendFactory } from "../lab/index.ts";
 import { DIST } from "../lab/testing/test-library.ts";
@@ -41,8 +40,8 @@ function writeOneStep(name: string, settings: string, text = ""): void {
   write(name, new Map([["lesson.md", `${front}## One\n\`\`\`yaml step\n${settings}\n\`\`\`\n${text}`]]));
 }
 
-const call = <K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>
-  window.execute(name, checkArgs(name, args)) as Promise<Commands[K]["reply"]>;
+const call = <K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> =>
+  window.execute(name, checkArgs(name, args)) as Promise<Reply<K>>;
 const view = async (id: string): Promise<LessonView | null> => (await call("lessons.now", { id, after: -1 })).lesson;
 const reach = (id: string, page: number, expected: object): Promise<void> =>
   expect.poll(async () => (await view(id))?.pages[page], PATIENCE).toMatchObject(expected);
@@ -64,7 +63,8 @@ beforeEach(async () => {
   const drills: TrainingBackendFactory = (labs) => {
     const service = new LessonService({ library: new LessonLibrary(join(base, "lessons")), record, lab }, labs);
     return Promise.resolve({
-      execute: (name, args) => (isLessonCommand(name) ? service.execute(name, args) : Promise.reject(new Error(name))),
+      execute: (name, args) =>
+        isServedBy(name, "lessons") ? service.execute(name, args) : Promise.reject(new Error(name)),
       labOf: (id) => service.labOf(id),
       close: () => service.close(),
     });

@@ -3,7 +3,8 @@ import { rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { CommandError } from "../contract/backend.ts";
 import { LAB_NAME_CHARS_MAX, LESSON_LAB, nameProblem } from "../contract/labs/state.ts";
-import type { LessonCommands, LessonSummary } from "../contract/lessons/state.ts";
+import type { LessonSummary } from "../contract/lessons/state.ts";
+import type { Args, CommandsOf, Reply, ServedBy } from "../contract/commands.ts";
 import { dispatch, type Handlers } from "../contract/handlers.ts";
 import { ProgressError, readProgress, type RecordFile } from "../drills/progress.ts";
 import type { DrillLabOptions } from "../drills/service/drill-session.ts";
@@ -23,9 +24,6 @@ export interface LessonServiceOptions {
   readonly lab: DrillLabOptions;
 }
 
-type Args<K extends keyof LessonCommands> = LessonCommands[K]["args"];
-type Reply<K extends keyof LessonCommands> = LessonCommands[K]["reply"];
-
 /** How long `lessons.now` waits for a change. It is shorter than the UI's timeout for a command. */
 const LONG_POLL_MS = 10_000;
 
@@ -41,7 +39,7 @@ export class LessonService {
   /** serializes starting and ending lessons */
   private queue: Promise<unknown> = Promise.resolve();
 
-  private readonly handlers: Handlers<LessonCommands> = {
+  private readonly handlers: Handlers<CommandsOf<"lessons">> = {
     "lessons.list": () => ({ lessons: this.list() }),
     "lessons.start": (args) => this.inTurn(() => this.start(args)),
     "lessons.reset": ({ id }) => this.inTurn(() => this.reset(id)),
@@ -63,7 +61,7 @@ export class LessonService {
   }
 
   /** @throws CommandError, DrillFormatError */
-  execute(name: keyof LessonCommands, args: unknown): Promise<unknown> {
+  execute(name: ServedBy<"lessons">, args: unknown): Promise<unknown> {
     return dispatch(this.handlers, name, args);
   }
 

@@ -1,7 +1,8 @@
 /** Serves the UI's rehearsal commands. A rehearsal lasts as long as its backup is open. */
 import { BackupError } from "../recovery/etcd-files/index.ts";
 import { CommandError } from "../contract/backend.ts";
-import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../contract/rehearsal/commands.ts";
+import type { Args, CommandsOf, Reply, ServedBy } from "../contract/commands.ts";
+import type { RehearsalSettings, RehearsalView } from "../contract/rehearsal/commands.ts";
 import { drillNameOf, type Scenario, SCENARIOS } from "../contract/rehearsal/state.ts";
 import { dispatch, type Handlers } from "../contract/handlers.ts";
 import type { DrillManager } from "../drills/service/drill-manager.ts";
@@ -23,15 +24,12 @@ interface Planned {
   readonly queue: UnattendedQueue;
 }
 
-type Args<K extends keyof RehearsalCommands> = RehearsalCommands[K]["args"];
-type Reply<K extends keyof RehearsalCommands> = RehearsalCommands[K]["reply"];
-
 export class RehearsalService {
   private readonly planned = new Map<string, Planned>();
   /** cancellations in progress, which `close` waits for */
   private readonly ending = new Set<Promise<void>>();
 
-  private readonly handlers: Handlers<RehearsalCommands> = {
+  private readonly handlers: Handlers<CommandsOf<"rehearsal">> = {
     "rehearsal.plan": async ({ id, settings }) => ({ view: viewOf(await this.plan(id, settings)) }),
     "rehearsal.now": ({ id }) => ({ view: this.planned.has(id) ? viewOf(this.find(id)) : null }),
     "rehearsal.run": ({ id, scenarios }) => {
@@ -53,7 +51,7 @@ export class RehearsalService {
   constructor(private readonly options: RehearsalServiceOptions) {}
 
   /** @throws CommandError */
-  execute(name: keyof RehearsalCommands, args: unknown): Promise<unknown> {
+  execute(name: ServedBy<"rehearsal">, args: unknown): Promise<unknown> {
     return dispatch(this.handlers, name, args);
   }
 

@@ -1,6 +1,7 @@
 /** Runs the self-test for the UI. All windows share one run, which continues when its dialog is closed. */
 import { dispatch, type Handlers } from "../contract/handlers.ts";
-import type { SelfTestCommands, SelfTestReport } from "../contract/self-test/report.ts";
+import type { SelfTestReport } from "../contract/self-test/report.ts";
+import type { CommandsOf, ServedBy } from "../contract/commands.ts";
 import { SelfTest, type SelfTestOptions } from "./self-test.ts";
 
 export class SelfTestService {
@@ -8,7 +9,7 @@ export class SelfTestService {
     | { readonly test: SelfTest; readonly stop: AbortController; readonly done: Promise<unknown> }
     | undefined;
 
-  private readonly handlers: Handlers<SelfTestCommands> = {
+  private readonly handlers: Handlers<CommandsOf<"self-test">> = {
     "selfTest.start": () => this.start(),
     "selfTest.read": () => this.last?.test.report ?? null,
     "selfTest.cancel": () => this.last?.stop.abort("SIGTERM"),
@@ -16,7 +17,7 @@ export class SelfTestService {
 
   constructor(private readonly options: SelfTestOptions) {}
 
-  execute(name: keyof SelfTestCommands, args: unknown): Promise<unknown> {
+  execute(name: ServedBy<"self-test">, args: unknown): Promise<unknown> {
     return dispatch(this.handlers, name, args);
   }
 

@@ -1,16 +1,11 @@
 /** Sends commands to the backend, and explains why an action is unavailable. */
-import type { CommandName, Commands } from "../../core/contract/protocol.ts";
-import type { FaultKind } from "../../core/contract/state.ts";
+import type { CommandName, Args } from "../../core/contract/commands.ts";
+import type { FaultKind } from "../../core/contract/faults/state.ts";
 import { lab, rewind, screen } from "../state/app.ts";
 import { text } from "../text/index.ts";
 
 /** Runs a command and shows a notice if it fails. `over` is called with whether it succeeded. */
-export function act<K extends CommandName>(
-  what: string,
-  name: K,
-  args: Commands[K]["args"],
-  over?: (done: boolean) => void,
-): void {
+export function act<K extends CommandName>(what: string, name: K, args: Args<K>, over?: (done: boolean) => void): void {
   lab.call(name, args).then(
     () => over?.(true),
     (error: unknown) => {

@@ -6,7 +6,7 @@ import {
   type ComponentView,
 } from "../../core/contract/control-plane/components.ts";
 import type { ComponentFaultKind } from "../../core/contract/control-plane/state.ts";
-import type { ServiceView } from "../../core/contract/state.ts";
+import type { ServiceView } from "../../core/contract/members/state.ts";
 import { lab } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";

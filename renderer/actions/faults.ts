@@ -6,7 +6,7 @@ import {
   hostFaults,
   type HostFaultKind,
 } from "../../core/contract/faults/host/index.ts";
-import type { MemberView } from "../../core/contract/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { act, offlineOr } from "./act.ts";
 import { lab, screen } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";

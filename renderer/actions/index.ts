@@ -1,5 +1,5 @@
 /** The user's actions, each defined once for menus, buttons, shortcuts and the command palette. */
-import type { ActiveFault } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import { linkFaultKinds, linkFaults } from "../../core/contract/faults/link/index.ts";
 import { act, offlineOr, realEtcdReason } from "./act.ts";
 import { printableKey } from "../derive/bytes.ts";

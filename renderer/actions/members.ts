@@ -1,5 +1,6 @@
 /** Actions on an etcd member and its host. */
-import type { ActiveFault, MemberView } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { sidesOf } from "../derive/partition.ts";
 import { zoneFaultOf } from "../derive/zones.ts";
 import { lab, preferences, screen, terminals } from "../state/app.ts";

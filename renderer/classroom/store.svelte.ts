@@ -2,11 +2,11 @@
 import {
   CLASS_BYTES_MAX,
   CLASS_PART_BYTES,
-  type ClassCommands,
   type ClassView,
   type Overview,
   RESULTS_BYTES_MAX,
 } from "../../core/contract/classroom/state.ts";
+import type { Reply } from "../../core/contract/commands.ts";
 import type { LessonSummary } from "../../core/contract/lessons/state.ts";
 import { drills, lab } from "../state/app.ts";
 import { classText } from "../text/classroom.ts";
@@ -29,7 +29,7 @@ class ClassroomStore {
   /** undefined until they have been loaded */
   classes = $state.raw<readonly ClassView[] | undefined>(undefined);
   lessons = $state.raw<readonly LessonSummary[]>([]);
-  learner = $state.raw<ClassCommands["class.learner"]["reply"] | undefined>(undefined);
+  learner = $state.raw<Reply<"class.learner"> | undefined>(undefined);
   overview = $state.raw<Overview | undefined>(undefined);
   /** Why the tab could not be loaded completely. */
   failure = $state("");

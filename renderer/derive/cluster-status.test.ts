@@ -1,6 +1,9 @@
 /** The pure functions behind the status bar, recent events, active faults, the time slider and a few views. */
 import { describe, expect, test, vi } from "vitest";
-import type { ActiveFault, LabState, ProcessState, RaftView, TimelineEvent } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import type { ProcessState, RaftView } from "../../core/contract/members/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import { reduce } from "../../core/contract/reduce.ts";
 import { redactChange } from "../../core/lab/observation/redact.ts";
 import { diffLines } from "./diff.ts";

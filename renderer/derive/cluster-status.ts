@@ -1,6 +1,7 @@
 /** The status bar's summary of what the cluster can do, derived only from observed state. */
 import type { DisconnectReason } from "../../core/contract/protocol.ts";
-import type { LabState, MemberView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { headlineText } from "../text/headline.ts";
 import { text } from "../text/index.ts";
 import { controlPlaneProblems, hasControlPlane, runsKubernetes } from "./control-plane.ts";

@@ -4,7 +4,9 @@
  */
 import { type ComponentView, isComponent } from "../../core/contract/control-plane/components.ts";
 import { isLessonPace } from "../../core/contract/faults/severity.ts";
-import type { ActiveFault, LabState, MemberView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { clusterMembersOf } from "./cluster-status.ts";
 import { shapeOf } from "./member-display.ts";
 import { directFaultsOf } from "./zones.ts";

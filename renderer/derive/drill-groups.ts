@@ -1,5 +1,6 @@
 /** Groups drills by topic for the catalog, and gives the text by which they are found. */
-import { DRILL_TOPICS, type DrillSummary, type DrillTopic } from "../../core/contract/drills/state.ts";
+import type { DrillSummary } from "../../core/contract/drills/state.ts";
+import { DRILL_TOPICS, type DrillTopic } from "../../core/contract/drills/topics.ts";
 import { topicNames } from "../text/catalog.ts";
 
 export interface DrillGroup {

@@ -1,7 +1,7 @@
 /** Short labels for the faults on a link or a member. */
 import { hostFaults, isHostFault } from "../../core/contract/faults/host/index.ts";
 import { isLinkFault, linkFaults } from "../../core/contract/faults/link/index.ts";
-import type { ActiveFault } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import { text } from "../text/index.ts";
 
 export function badgeOf({ kind }: ActiveFault): string {

@@ -1,5 +1,5 @@
 /** Groups faults for display. Link cuts that belong together are listed and undone as one. */
-import type { ActiveFault } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
 
 export interface FaultRow {
   /** The first fault, which gives the row its kind and age. */

@@ -1,5 +1,5 @@
 /** Folds the repeats of an event into its first occurrence, so that a recurring event does not hide all others. */
-import type { TimelineEvent } from "../../core/contract/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 
 export interface FoldedEvent {
   /** The first occurrence. It identifies the line, so a line stays in place and selected while it repeats. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import type { LabState, ServiceView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ServiceView } from "../../core/contract/members/state.ts";
 import { RecordedLab } from "../testing/recorded-lab.ts";
 import { awaitedIn, workingIn } from "./kept-lab.ts";
 

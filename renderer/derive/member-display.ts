@@ -1,5 +1,5 @@
 /** How a member is displayed: one shape per role, and a hollow one when its process is not running. */
-import type { MemberView } from "../../core/contract/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { text } from "../text/index.ts";
 
 export type MemberShape = "leader" | "follower" | "candidate" | "learner" | "down" | "paused" | "starting" | "bare";

@@ -1,6 +1,9 @@
 /** The pure functions behind a member's color, the members listed as faults, and the folding of repeated events. */
 import { describe, expect, test } from "vitest";
-import type { ActiveFault, LabState, MemberView, RaftView, TimelineEvent } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import type { MemberView, RaftView } from "../../core/contract/members/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import { clusterStatusOf } from "./cluster-status.ts";
 import { downMembersOf } from "./down-members.ts";
 import { foldEvents } from "./fold-events.ts";

@@ -1,5 +1,5 @@
 /** A member's health, which is all that green, amber and red say about it. */
-import type { MemberView } from "../../core/contract/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { text } from "../text/index.ts";
 import { type ClusterStatus, follows } from "./cluster-status.ts";
 import { roleOf, shapeOf } from "./member-display.ts";

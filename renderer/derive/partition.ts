@@ -1,5 +1,5 @@
 /** Computes network partitions from the active link cuts, and the partition that a dragged member would join. */
-import type { ActiveFault } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import type { Point } from "../views/cluster/geometry.ts";
 
 /** A member dropped within this distance of an isolated member joins that member's partition, in px. */

@@ -1,5 +1,5 @@
 /** The recent events for the inspector, with repeats folded and identical events of several members merged. */
-import type { TimelineEvent } from "../../core/contract/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import { type FoldedEvent, foldEvents } from "./fold-events.ts";
 
 export interface RecentEvent extends FoldedEvent {

@@ -1,6 +1,6 @@
 /** Prepares a request trace for display: the time of each step, and the longest wait. */
 import type { RecordedReplies } from "../../core/contract/recording/state.ts";
-import type { RaftRequestTrace, TraceStep } from "../../core/contract/state.ts";
+import type { RaftRequestTrace, TraceStep } from "../../core/contract/raft/state.ts";
 import { text } from "../text/index.ts";
 
 export interface TraceRow {

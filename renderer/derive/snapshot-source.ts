@@ -1,5 +1,5 @@
 /** A snapshot copies one member's database, even a stale one. Picks the best member, and warns about other choices. */
-import type { MemberView } from "../../core/contract/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { text } from "../text/index.ts";
 
 const t = text.snapshots;

@@ -1,6 +1,6 @@
 /** The commands and faults that are named on the time strip. */
 import type { TypedCommand } from "../../core/contract/recording/state.ts";
-import type { TimelineEvent } from "../../core/contract/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 
 export interface TimeMark {
   readonly at: number;

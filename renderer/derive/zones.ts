@@ -1,5 +1,6 @@
 /** How the pictures group hosts by zone, and which faults belong to a zone. */
-import type { ActiveFault, LabState } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import { type Zone, type ZoneFaultKind, zonesOf } from "../../core/contract/zones/state.ts";
 import { zonesText } from "../text/zones.ts";
 

@@ -1,7 +1,9 @@
 // @vitest-environment happy-dom
 /** The headline and the Heal button in a lab with Kubernetes. */
 import { describe, expect, test } from "vitest";
-import type { ActiveFault, LabState, ServiceView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import type { ServiceView } from "../../core/contract/members/state.ts";
 import { statusMessageOf } from "../derive/cluster-status.ts";
 import { controlPlaneState } from "../testing/control-plane-state.ts";
 import { etcdLab, etcdLabWithout, NOW } from "../testing/lab-states.ts";

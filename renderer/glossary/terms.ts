@@ -1,6 +1,6 @@
 /** Glossary entries for labels that depend on the lab's state. */
 import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
-import type { MemberView } from "../../core/contract/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import { roleOf } from "../derive/member-display.ts";
 
 /** Undefined while the member has no role, for example because it is stopped. */

@@ -1,6 +1,7 @@
 <!-- A line diff of one key's values in a snapshot comparison. A Kubernetes object is compared as YAML. -->
 <script lang="ts">
-  import type { DifferenceRow, SnapshotCommands, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
+  import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
+  import type { Reply } from "../../core/contract/commands.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
   import { lab, screen } from "../state/app.ts";
@@ -10,7 +11,7 @@
 
   const { diff, row }: { diff: SnapshotDiff; row: DifferenceRow } = $props();
   const t = text.snapshots;
-  let values = $state.raw<SnapshotCommands["snapshots.values"]["reply"] | null>(null);
+  let values = $state.raw<Reply<"snapshots.values"> | null>(null);
   let failure = $state("");
 
   $effect(() => {

@@ -1,6 +1,6 @@
 <!-- A timeline event with its causes and effects. -->
 <script lang="ts">
-  import type { TimelineEvent } from "../../core/contract/state.ts";
+  import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
   import { untrack } from "svelte";
   import { causesOf, effectsOf } from "../../core/contract/timeline/causes.ts";
   import { clockMs, milliseconds } from "../derive/format.ts";

@@ -1,6 +1,6 @@
 <!-- A key's revisions, newest first. Selecting one shows its diff. -->
 <script lang="ts">
-  import type { KeyRevision } from "../../core/contract/protocol.ts";
+  import type { KeyRevision } from "../../core/contract/keys/state.ts";
   import { excerptOf } from "../derive/bytes.ts";
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";

@@ -1,7 +1,8 @@
 <!-- A key: its value as text, JSON or hex, its metadata and its history. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
-  import type { Commands, KeyDetail, KeyRevision } from "../../core/contract/protocol.ts";
+  import type { KeyDetail, KeyRevision } from "../../core/contract/keys/state.ts";
+  import type { Reply } from "../../core/contract/commands.ts";
   import { prettyJson, printableKey, textOf } from "../derive/bytes.ts";
   import { count, size as sizeOf } from "../derive/format.ts";
   import Icon from "../parts/Icon.svelte";
@@ -24,7 +25,7 @@
   const REFRESH_MS = 120;
 
   let found = $state.raw<KeyDetail | null>(null);
-  let history = $state.raw<Commands["keys.history"]["reply"] | null>(null);
+  let history = $state.raw<Reply<"keys.history"> | null>(null);
   let status = $state<"loading" | "ready" | "failed">("loading");
   let failure = $state("");
   let historyFailure = $state("");

@@ -1,7 +1,7 @@
 <!-- A member: its status, its actions, its services and its links in both directions. -->
 <script lang="ts">
   import { LEADS } from "../../core/contract/control-plane/components.ts";
-  import type { MemberView } from "../../core/contract/state.ts";
+  import type { MemberView } from "../../core/contract/members/state.ts";
   import { linkActions, memberActions, memberMenu, openMemberPage } from "../actions/index.ts";
   import { count, milliseconds, size } from "../derive/format.ts";
   import { marksOf } from "../derive/fault-marks.ts";

@@ -1,6 +1,6 @@
 <!-- A Raft message: its contents, its outcome, and the neighboring messages between the same two members. -->
 <script lang="ts">
-  import type { MessageMark } from "../../core/contract/state.ts";
+  import type { MessageMark } from "../../core/contract/raft/state.ts";
   import { clockMs, milliseconds, size } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
   import { lab, lastMessages, screen } from "../state/app.ts";

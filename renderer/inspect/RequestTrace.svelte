@@ -1,6 +1,6 @@
 <!-- The trace of the request behind a log entry: each step that a member reported, with its timing. -->
 <script lang="ts">
-  import type { RaftRequestTrace } from "../../core/contract/state.ts";
+  import type { RaftRequestTrace } from "../../core/contract/raft/state.ts";
   import { milliseconds } from "../derive/format.ts";
   import { summarizeTrace, recordedTrace } from "../derive/request-trace.ts";
   import { lab } from "../state/app.ts";

@@ -1,9 +1,5 @@
 /** Passes a backup that the user picked or dropped to the backend: in place in the desktop app, else as an upload. */
-import {
-  BACKUP_UPLOAD_CHECK_PATH,
-  BACKUP_UPLOAD_PATH,
-  type BackupOpening,
-} from "../../core/contract/backups/commands.ts";
+import { BACKUP_UPLOAD_CHECK_PATH, BACKUP_UPLOAD_PATH, type BackupOpening } from "../../core/contract/backups/state.ts";
 import { text } from "../text/index.ts";
 import { isReadable, post, type UploadOptions } from "./upload.ts";
 

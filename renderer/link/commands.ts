@@ -1,34 +1,9 @@
 /** Sends numbered commands and matches their replies. A command is rejected on a disconnect or a timeout. */
-import { isBackupCommand } from "../../core/contract/backups/commands.ts";
-import type { CommandName, Commands, BackendFrame, BackendConnection } from "../../core/contract/protocol.ts";
+import { entryOf, type CommandName, type Args, type Reply } from "../../core/contract/commands.ts";
+import type { BackendFrame, BackendConnection } from "../../core/contract/protocol.ts";
 import { text } from "../text/index.ts";
 
-const TIMEOUT_MS = 30_000;
-/** The timeout for commands that copy, pack or unpack whole labs, read whole files, or wait for members to exit. */
-const LONG_MS = 30 * 60_000;
-const LONG: ReadonlySet<CommandName> = new Set<CommandName>([
-  "labs.list",
-  "labs.clone",
-  "labs.save",
-  "labs.import",
-  "labs.delete",
-  "labs.open",
-  "labs.stop",
-  "lessons.start",
-  "lessons.reset",
-  "lessons.leave",
-  "lessons.keep",
-  "rehearsal.plan",
-  "rehearsal.cancel",
-  "snapshots.inspect",
-  "class.add",
-  "rehearsal.plan",
-  "rehearsal.cancel",
-  "drill.leave",
-  "drill.again",
-  "drill.exam.end",
-  "drill.check",
-]);
+const TIMEOUTS_MS = { short: 30_000, long: 30 * 60_000 };
 
 class CommandFailed extends Error {
   readonly code: string;
@@ -64,18 +39,15 @@ export class CommandChannel {
   }
 
   /** @throws CommandFailed with the backend's error code, "disconnected" or "timeout" */
-  call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
+  call<K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> {
     if (!this.#connected) return Promise.reject(new CommandFailed("disconnected", text.errors.disconnected));
     const id = this.#next;
     this.#next += 1;
-    return new Promise<Commands[K]["reply"]>((resolve, reject) => {
-      const timer = setTimeout(
-        () => {
-          this.#waiting.delete(id);
-          reject(new CommandFailed("timeout", text.errors.timeout));
-        },
-        LONG.has(name) || isBackupCommand(name) ? LONG_MS : TIMEOUT_MS,
-      );
+    return new Promise<Reply<K>>((resolve, reject) => {
+      const timer = setTimeout(() => {
+        this.#waiting.delete(id);
+        reject(new CommandFailed("timeout", text.errors.timeout));
+      }, TIMEOUTS_MS[entryOf(name).timeout]);
       this.#waiting.set(id, { resolve: resolve as (value: unknown) => void, reject, timer });
       this.#link.send({ type: "command", id, name, args });
     });

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { DataFile } from "../../core/contract/members/data-dir.ts";
-  import type { FileRegion } from "../../core/contract/faults/file-faults.ts";
+  import type { FileRegion } from "../../core/contract/faults/commands.ts";
   import { act } from "../actions/act.ts";
   import { size } from "../derive/format.ts";
   import Dialog from "../parts/Dialog.svelte";

@@ -1,7 +1,7 @@
 <!-- Saves a range of the recording to a file that can be shared: a replay for any browser, or a recording. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { NOTE_CHARS_MAX, type Omission } from "../../core/contract/recording/state.ts";
+  import { NOTE_CHARS_MAX, type Omission } from "../../core/contract/recording/facts.ts";
   import { clock, size, span } from "../derive/format.ts";
   import { LEAD_MS } from "../derive/time-marks.ts";
   import Dialog from "../parts/Dialog.svelte";

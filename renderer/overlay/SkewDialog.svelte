@@ -1,7 +1,7 @@
 <!-- Skews a member's clock, and explains what that does and does not affect. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { SKEW_MS_MAX } from "../../core/contract/state.ts";
+  import { SKEW_MS_MAX } from "../../core/contract/faults/state.ts";
   import { act } from "../actions/act.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";

@@ -1,7 +1,7 @@
 /** Writes a time range of a recording to a file. */
 import { writeFileParts } from "../../core/contract/recording/file.ts";
 import { type PackedRange, packRange, type WantedRange } from "../../core/contract/recording/range.ts";
-import type { KeyFacts } from "../../core/contract/recording/state.ts";
+import type { KeyFacts } from "../../core/contract/recording/keys.ts";
 import { makeReplay } from "../../core/contract/replay-file/replay-file.ts";
 import { TEMPLATE_FILE } from "../../core/contract/replay-file/template.ts";
 import { keysWithoutSecrets, packWithoutSecrets } from "../../core/contract/replay-file/without-secrets.ts";

@@ -12,7 +12,7 @@ import {
 import { pack, RecordingError } from "../../core/contract/recording/pack.ts";
 import type { Progress, WantedRange } from "../../core/contract/recording/range.ts";
 import type { KeyFrame, RecordingSpan, Segment } from "../../core/contract/recording/state.ts";
-import type { Commands } from "../../core/contract/protocol.ts";
+import type { Args, Reply } from "../../core/contract/commands.ts";
 import { bytesOf } from "../derive/bytes.ts";
 import type { KeyQuery, LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";
@@ -20,7 +20,7 @@ import { text } from "../text/index.ts";
 /** The approximate number of JSON characters in one part of a file. */
 const PART_CHARS = 2_000_000;
 
-type KeyPart = Omit<Commands["recording.keys.read"]["reply"], "packed"> & { readonly packed: Uint8Array<ArrayBuffer> };
+type KeyPart = Omit<Reply<"recording.keys.read">, "packed"> & { readonly packed: Uint8Array<ArrayBuffer> };
 
 export interface RecordingSource {
   span(): Promise<RecordingSpan>;
@@ -32,7 +32,7 @@ export interface RecordingSource {
    */
   keys(question: KeyQuery, at: number): Promise<unknown>;
   /** Reads a compressed batch of keys for a file. */
-  readKeys(args: Commands["recording.keys.read"]["args"]): Promise<KeyPart>;
+  readKeys(args: Args<"recording.keys.read">): Promise<KeyPart>;
 }
 
 export type FileMaker = (source: RecordingSource, wanted: WantedRange, onProgress: Progress) => Promise<Blob>;
@@ -54,10 +54,10 @@ export class LabSource implements RecordingSource {
   }
 
   keys({ name, args }: KeyQuery, at: number): Promise<unknown> {
-    return this.#lab.call(`recording.${name}`, { ...args, at } as Commands["recording.keys.list"]["args"]);
+    return this.#lab.call(`recording.${name}`, { ...args, at } as Args<"recording.keys.list">);
   }
 
-  async readKeys(args: Commands["recording.keys.read"]["args"]): Promise<KeyPart> {
+  async readKeys(args: Args<"recording.keys.read">): Promise<KeyPart> {
     const part = await this.#lab.call("recording.keys.read", args);
     return { ...part, packed: Uint8Array.from(bytesOf(part.packed)) };
   }
@@ -101,7 +101,7 @@ export class FileSource implements RecordingSource {
     return { revisions: book.history(args.key, args.limit, at), compactRevision: 0 };
   }
 
-  async readKeys({ from, to, after, values }: Commands["recording.keys.read"]["args"]): Promise<KeyPart> {
+  async readKeys({ from, to, after, values }: Args<"recording.keys.read">): Promise<KeyPart> {
     const { book } = this.#opened;
     if (book === null) throw new CommandError("gone", text.rewind.keysGone);
     const { text: lines, next } = book.lines({ from, to, after, values, charsMax: PART_CHARS });

@@ -2,7 +2,9 @@
  * The history of terms and faults for the time strip. It comes from the timeline until the window connects, and from
  * observed state after that. Pure functions over short lists.
  */
-import type { ActiveFault, LabState, TimelineEvent } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import { clusterStatusOf, votersOf } from "../derive/cluster-status.ts";
 import { faultOnsetsOf } from "../derive/down-members.ts";
 

@@ -2,7 +2,7 @@
  * The rows of a table of keys, in key order: loaded in pages as the user scrolls, possibly through a filter, and kept up
  * to date. Memory is bounded: once ROWS_MAX rows are loaded, the next rows replace them.
  */
-import type { SearchProgress } from "../../core/contract/protocol.ts";
+import type { SearchProgress } from "../../core/contract/keys/state.ts";
 
 const ROWS_MAX = 20_000;
 /** If more rows than this changed, reload the pages instead of reading each key. */

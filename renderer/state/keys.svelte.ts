@@ -2,7 +2,7 @@
  * The keys under one prefix, loaded in pages and updated from the lab's change events. Values are not stored here: they
  * are read when a key is displayed.
  */
-import type { KeySummary } from "../../core/contract/protocol.ts";
+import type { KeySummary } from "../../core/contract/keys/state.ts";
 import { printableKey } from "../derive/bytes.ts";
 import { ChangedKeys, KeyRows, type RowPage } from "./key-rows.svelte.ts";
 import type { LabStore } from "./lab.svelte.ts";

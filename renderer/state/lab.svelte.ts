@@ -2,20 +2,16 @@
  * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame. Events
  * (messages, key changes, terminal output) go to listeners immediately.
  */
-import { isBackupCommand } from "../../core/contract/backups/commands.ts";
-import { isTrainingCommand } from "../../core/contract/training.ts";
-import type {
-  Change,
-  CommandName,
-  Commands,
-  DisconnectReason,
-  BackendFrame,
-  BackendConnection,
-} from "../../core/contract/protocol.ts";
+import { isStateChange, type StateChange, type Change } from "../../core/contract/changes.ts";
+import { type Args, type CommandWith, entryOf, type CommandName, type Reply } from "../../core/contract/commands.ts";
+import type { DisconnectReason, BackendFrame, BackendConnection } from "../../core/contract/protocol.ts";
 import { reduce } from "../../core/contract/reduce.ts";
 import type { RecordedReplies, Views } from "../../core/contract/recording/state.ts";
-import type { LabState, StepModeView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
-import type { ViewTopic } from "../../core/contract/watching/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { StepModeView } from "../../core/contract/raft/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
+import type { ViewTopic } from "../../core/contract/window/commands.ts";
 import { downMembersOf, faultOnsetsOf, listedFaultsOf, stoppedComponentsOf } from "../derive/down-members.ts";
 import { directFaultsOf, hostGroupsOf, latenciesOf } from "../derive/zones.ts";
 import type { Zone } from "../../core/contract/zones/state.ts";
@@ -27,22 +23,8 @@ import type { FaultSpan, TermSpan } from "./history.ts";
 import { wantedLab, wantLab } from "./which-lab.ts";
 import { text } from "../text/index.ts";
 
-type EventChange = Extract<
-  Change,
-  {
-    type:
-      | "messages"
-      | "traffic"
-      | "keys"
-      | "snapshots"
-      | "meters"
-      | "watching"
-      | "journal"
-      | "kubernetes"
-      | "terminal.output"
-      | "terminal.closed";
-  }
->;
+/** A closed terminal changes the state too. */
+type EventChange = Exclude<Change, Exclude<StateChange, { type: "terminal.closed" }>>;
 type EventListener<T extends EventChange["type"]> = (change: Extract<EventChange, { type: T }>) => void;
 
 /** How long changes that no view displays may wait for the next render. */
@@ -59,45 +41,15 @@ const FLOOD_ENTRIES = 8;
 const FLOOD_MS = 50;
 /** The limit on changes that wait for an animation frame. A background window gets no frames. */
 const PENDING_MAX = 4000;
-const EVENTS: ReadonlySet<string> = new Set<EventChange["type"]>([
-  "messages",
-  "traffic",
-  "keys",
-  "snapshots",
-  "meters",
-  "watching",
-  "journal",
-  "kubernetes",
-  "terminal.output",
-  "terminal.closed",
-]);
-/** Commands that go to the backend even while the past is displayed. */
-const LIVE_COMMANDS: ReadonlySet<CommandName> = new Set<CommandName>([
-  "recording.span",
-  "recording.read",
-  "recording.keys.list",
-  "recording.keys.get",
-  "recording.keys.history",
-  "recording.keys.read",
-  "lessons.list",
-  "view.look",
-  "window.keep",
-  "terminal.open",
-  "terminal.attach",
-  "terminal.resize",
-]);
-/** Commands that the recording answers while the past is displayed. */
-const RECORDED_COMMANDS: ReadonlySet<CommandName> = new Set<CommandName>(["keys.list", "keys.get", "keys.history"]);
 const NOT_STEPPING: StepModeView = { stepping: false, letters: [] };
 
 function isEvent(change: Change): change is EventChange {
-  return EVENTS.has(change.type);
+  return !isStateChange(change) || change.type === "terminal.closed";
 }
 
+type RecordedCommand = CommandWith<{ inRewind: "recorded" }>;
 /** A query of the key-value store, live or recorded. */
-export type KeyQuery = {
-  [K in "keys.list" | "keys.get" | "keys.history"]: { readonly name: K; readonly args: Commands[K]["args"] };
-}["keys.list" | "keys.get" | "keys.history"];
+export type KeyQuery = { [K in RecordedCommand]: { readonly name: K; readonly args: Args<K> } }[RecordedCommand];
 
 /** A point in time in a recording. */
 export interface PastMoment {
@@ -218,14 +170,11 @@ export class LabStore {
     }, SILENT_MS);
   }
 
-  call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
-    // A live response must not be mistaken for one from the past.
-    if (this.past !== null && RECORDED_COMMANDS.has(name))
-      return this.past.keys({ name, args } as unknown as KeyQuery) as Promise<Commands[K]["reply"]>;
-    const aboutThisLab = !name.startsWith("labs.") && !isTrainingCommand(name) && !isBackupCommand(name);
-    if (this.past !== null && aboutThisLab && !LIVE_COMMANDS.has(name))
-      return Promise.reject(new Error(text.rewind.notThen));
-    return this.#commands.call(name, args);
+  call<K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> {
+    const { inRewind } = entryOf(name);
+    if (this.past === null || inRewind === "live") return this.#commands.call(name, args);
+    if (inRewind === "refused") return Promise.reject(new Error(text.rewind.notThen));
+    return this.past.keys({ name, args } as unknown as KeyQuery) as Promise<Reply<K>>;
   }
 
   /**

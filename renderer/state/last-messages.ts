@@ -1,5 +1,5 @@
 /** The most recent Raft messages, for the message panel. */
-import type { MessageMark } from "../../core/contract/state.ts";
+import type { MessageMark } from "../../core/contract/raft/state.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 const KEPT = 400;

@@ -3,11 +3,12 @@
  * during playback. No live state is mixed into the displayed state.
  */
 import type { WantedRange } from "../../core/contract/recording/range.ts";
-import type { RecordedChange, RecordingFacts, SegmentSpan, TypedCommand } from "../../core/contract/recording/state.ts";
+import type { SegmentSpan, TypedCommand, KeyFrame, Segment } from "../../core/contract/recording/state.ts";
+import type { RecordedChange } from "../../core/contract/changes.ts";
+import type { RecordingFacts } from "../../core/contract/recording/facts.ts";
 import { Replay } from "../../core/contract/recording/replay.ts";
 import { type TimeMark, timeMarks } from "../derive/time-marks.ts";
 import { type FileMaker, FileSource, LabSource, type RecordingSource } from "../rewind/source.ts";
-import type { KeyFrame, Segment } from "../../core/contract/recording/state.ts";
 import { text } from "../text/index.ts";
 import { axisOf, type Moment, type RecordedAxis } from "./history.ts";
 import type { LabStore } from "./lab.svelte.ts";

@@ -4,7 +4,8 @@ import type { LinkFaultKind } from "../../core/contract/faults/link/index.ts";
 import { createSubscriber } from "svelte/reactivity";
 import type { LabTemplate } from "../../core/contract/labs/state.ts";
 import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
-import type { LogEntryView, MessageMark, TimelineEvent } from "../../core/contract/state.ts";
+import type { LogEntryView, MessageMark } from "../../core/contract/raft/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 
 export type Selection =

@@ -1,11 +1,7 @@
 /** Made-up states of Kubernetes labs, for the picture of the control plane. */
 import { LEADS } from "../../core/contract/control-plane/components.ts";
-import {
-  type Connection,
-  type Endpoint,
-  type LeaseView,
-  NO_CONTROL_PLANE,
-} from "../../core/contract/control-plane/state.ts";
+import { type Connection, type LeaseView, NO_CONTROL_PLANE } from "../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 

@@ -4,21 +4,14 @@
  */
 import { linkFaults } from "../../core/contract/faults/link/index.ts";
 import { CommandError } from "../../core/contract/backend.ts";
-import type { Change, Commands } from "../../core/contract/protocol.ts";
+import type { Change } from "../../core/contract/changes.ts";
+import type { Args } from "../../core/contract/commands.ts";
 import { reduce } from "../../core/contract/reduce.ts";
-import type {
-  ActiveFault,
-  ImpossibleFaults,
-  LabState,
-  LogEntryView,
-  MemberView,
-  MessageMark,
-  ProcessState,
-  RaftView,
-  RaftRequestTrace,
-  TimelineEvent,
-  TraceStep,
-} from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault, ImpossibleFaults } from "../../core/contract/faults/state.ts";
+import type { LogEntryView, MessageMark, RaftRequestTrace, TraceStep } from "../../core/contract/raft/state.ts";
+import type { MemberView, ProcessState, RaftView } from "../../core/contract/members/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import { type RecordedKeys, toBase64 } from "./recorded-keys.ts";
 
 interface RaftState {
@@ -369,7 +362,7 @@ export class RecordedCluster {
     return null;
   }
 
-  linkFault(args: Commands["fault.link"]["args"]): ActiveFault {
+  linkFault(args: Args<"fault.link">): ActiveFault {
     this.raftState(args.from);
     this.raftState(args.to);
     return this.addFault({

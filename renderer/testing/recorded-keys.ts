@@ -1,6 +1,7 @@
 /** A small fake key-value store for the recorded lab, with sorted keys, revisions and history. */
 import { CommandError } from "../../core/contract/backend.ts";
-import type { Commands, KeyDetail, KeyRevision, KeySummary } from "../../core/contract/protocol.ts";
+import type { KeyDetail, KeyRevision, KeySummary } from "../../core/contract/keys/state.ts";
+import type { Args, Reply } from "../../core/contract/commands.ts";
 
 interface Step {
   readonly revision: number;
@@ -68,7 +69,7 @@ export class RecordedKeys {
     return last === undefined || last.deleted ? undefined : last.value;
   }
 
-  list(args: Commands["keys.list"]["args"]): Commands["keys.list"]["reply"] {
+  list(args: Args<"keys.list">): Reply<"keys.list"> {
     const prefix = fromBase64(args.prefix);
     const after = fromBase64(args.after);
     const all = args.revision === 0 ? this.#live() : this.#liveAt(args.revision);
@@ -83,7 +84,7 @@ export class RecordedKeys {
     return { keys, more: at + args.limit < end, count, revision: this.revision };
   }
 
-  find(args: Commands["keys.get"]["args"]): Commands["keys.get"]["reply"] {
+  find(args: Args<"keys.get">): Reply<"keys.get"> {
     const name = fromBase64(args.key);
     const last = stepAt(this.#keys.get(name), args.revision);
     if (last === undefined || last.deleted) return { found: null, revision: this.revision };
@@ -91,7 +92,7 @@ export class RecordedKeys {
     return { found, revision: this.revision };
   }
 
-  history(args: Commands["keys.history"]["args"]): Commands["keys.history"]["reply"] {
+  history(args: Args<"keys.history">): Reply<"keys.history"> {
     const known = this.#keys.get(fromBase64(args.key));
     if (known === undefined) throw new CommandError("failed", "no such key");
     const revisions: KeyRevision[] = known.steps

@@ -6,7 +6,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { diskFaults } from "../../core/contract/faults/host/index.ts";
 import { CommandError } from "../../core/contract/backend.ts";
 import type { ChangesFrame, LabBackend } from "../../core/contract/backend.ts";
-import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
+import type { Change } from "../../core/contract/changes.ts";
+import type { CommandName, Args } from "../../core/contract/commands.ts";
 import { RECORDED_VALUE_BYTES_MAX, KeyChangeLog } from "../../core/contract/recording/key-change-log.ts";
 import {
   type RecordedReplies,
@@ -18,7 +19,9 @@ import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { PastKeys } from "../../core/lab/recording/past-keys.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import type { ActiveFault, LabState, HeldMessageView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import type { HeldMessageView } from "../../core/contract/raft/state.ts";
 import { RecordedCluster } from "./recorded-cluster.ts";
 import { fillKeys, fromBase64, RecordedKeys, toBase64 } from "./recorded-keys.ts";
 import { RecordedViews } from "./recorded-views.ts";
@@ -184,9 +187,9 @@ export class RecordedLab implements LabBackend {
         this.#cluster.setProcess(a.host, "stopped", "plain", "etcd stopped");
         return this.#cluster.setProcess(a.host, "running", "good", "etcd is running");
       case "fault.link":
-        return this.#cluster.linkFault(args as Commands["fault.link"]["args"]);
+        return this.#cluster.linkFault(args as Args<"fault.link">);
       case "fault.disk": {
-        const disk = args as Commands["fault.disk"]["args"];
+        const disk = args as Args<"fault.disk">;
         const text = diskFaults[disk.kind].text(disk.host, disk.amount);
         return this.#cluster.addFault({
           id: `${disk.kind}-${disk.host}`,
@@ -219,7 +222,7 @@ export class RecordedLab implements LabBackend {
         }
         return null;
       case "fault.partition": {
-        const side = new Set((args as Commands["fault.partition"]["args"]).side);
+        const side = new Set((args as Args<"fault.partition">).side);
         for (const fault of this.state.faults)
           if (fault.kind === "cut" && side.has(fault.host) && side.has(fault.to)) this.#cluster.undo(fault.id);
         for (const from of side) {
@@ -232,7 +235,7 @@ export class RecordedLab implements LabBackend {
         return null;
       }
       case "fault.skew": {
-        const { host, amount } = args as Commands["fault.skew"]["args"];
+        const { host, amount } = args as Args<"fault.skew">;
         this.#cluster.addFault({
           id: `clock-skew-${host}`,
           kind: "clock-skew",
@@ -245,7 +248,7 @@ export class RecordedLab implements LabBackend {
         return null;
       }
       case "fault.flip": {
-        const { host, file, region, bit } = args as Commands["fault.flip"]["args"];
+        const { host, file, region, bit } = args as Args<"fault.flip">;
         return this.#cluster.addFault({
           id: `flipped-bit-${host}`,
           kind: "flipped-bit",
@@ -257,7 +260,7 @@ export class RecordedLab implements LabBackend {
         });
       }
       case "fault.file": {
-        const { host, kind } = args as Commands["fault.file"]["args"];
+        const { host, kind } = args as Args<"fault.file">;
         return this.#cluster.addFault({
           id: `${kind}-${host}`,
           kind,
@@ -321,7 +324,7 @@ export class RecordedLab implements LabBackend {
         return null;
       }
       case "step.settle": {
-        const gone = new Set((args as Commands["step.settle"]["args"]).letters);
+        const gone = new Set((args as Args<"step.settle">).letters);
         this.#cluster.add({
           type: "mail",
           mail: { stepping: true, letters: this.state.mail.letters.filter((letter) => !gone.has(letter.id)) },
@@ -336,11 +339,11 @@ export class RecordedLab implements LabBackend {
         for (const fault of this.state.faults) this.#cluster.undo(fault.id);
         return null;
       case "keys.list":
-        return this.keys.list(args as Commands["keys.list"]["args"]);
+        return this.keys.list(args as Args<"keys.list">);
       case "keys.get":
-        return this.keys.find(args as Commands["keys.get"]["args"]);
+        return this.keys.find(args as Args<"keys.get">);
       case "keys.history":
-        return this.keys.history(args as Commands["keys.history"]["args"]);
+        return this.keys.history(args as Args<"keys.history">);
       case "keys.put":
         if (!this.write(Buffer.from(a.key, "base64").toString(), fromBase64(a.value)))
           throw new CommandError("unavailable", "etcdserver: no leader");
@@ -366,13 +369,13 @@ export class RecordedLab implements LabBackend {
         this.#cluster.add({ type: "terminal.closed", id: a.id, code: 0 });
         return null;
       case "recording.keys.list":
-        return this.#past.list(args as Commands["recording.keys.list"]["args"]);
+        return this.#past.list(args as Args<"recording.keys.list">);
       case "recording.keys.get":
-        return this.#past.get(args as Commands["recording.keys.get"]["args"]);
+        return this.#past.get(args as Args<"recording.keys.get">);
       case "recording.keys.history":
-        return this.#past.history(args as Commands["recording.keys.history"]["args"]);
+        return this.#past.history(args as Args<"recording.keys.history">);
       case "recording.keys.read":
-        return this.#past.read(args as Commands["recording.keys.read"]["args"]);
+        return this.#past.read(args as Args<"recording.keys.read">);
       case "recording.span":
         return this.recorder.span();
       case "recording.read":

@@ -2,9 +2,10 @@
 import { CommandError } from "../../core/contract/backend.ts";
 import type { DataFile, PageRow, PairRow, WalRow } from "../../core/contract/members/data-dir.ts";
 import type { LogLineView, MeterSample } from "../../core/contract/members/page.ts";
-import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
+import type { Change } from "../../core/contract/changes.ts";
+import type { CommandName, Args } from "../../core/contract/commands.ts";
 import type { DifferenceRow, SnapshotSide, SnapshotView } from "../../core/contract/snapshots/state.ts";
-import type { ViewTopic } from "../../core/contract/watching/state.ts";
+import type { ViewTopic } from "../../core/contract/window/commands.ts";
 import { toBase64 } from "./recorded-keys.ts";
 
 export interface RecordedViewsOptions {
@@ -100,7 +101,7 @@ export class RecordedViews {
           command: `etcdutl snapshot restore ${(args as SnapshotSide).path} --name ${a.host} --data-dir /var/lib/etcd-restored`,
         };
       case "snapshots.diff": {
-        const { from, to } = args as Commands["snapshots.diff"]["args"];
+        const { from, to } = args as Args<"snapshots.diff">;
         const n = this.options.differences;
         return {
           diff: {
@@ -119,7 +120,7 @@ export class RecordedViews {
         };
       }
       case "snapshots.rows": {
-        const { kinds } = args as Commands["snapshots.rows"]["args"];
+        const { kinds } = args as Args<"snapshots.rows">;
         const rows = Array.from({ length: this.options.differences }, (_, at) => difference(at)).filter((row) =>
           kinds.includes(row.kind),
         );
@@ -195,7 +196,7 @@ export class RecordedViews {
         };
       }
       case "disk.pairs": {
-        const { bucket, after } = args as Commands["disk.pairs"]["args"];
+        const { bucket, after } = args as Args<"disk.pairs">;
         const start = after === "" ? 0 : Number(Buffer.from(after, "base64").toString()) + 1;
         const all = bucket === "key" ? 1180 : 3;
         return { pairs: pairs(start, Math.min(a.limit, all - start)), more: start + a.limit < all, damage: null };

@@ -1,6 +1,7 @@
 /** The main situations of the picture of the control plane, as states that need no cluster. */
 import type { ControlPlaneView } from "../../core/contract/control-plane/state.ts";
-import type { ActiveFault, LabState } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import type { StoredPod, StoredWorkload, StoryStep } from "../../core/contract/control-plane/workloads.ts";
 import { at, controlPlaneState } from "./control-plane-state.ts";
 import { RecordedLab } from "./recorded-lab.ts";

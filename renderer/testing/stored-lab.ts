@@ -1,11 +1,12 @@
 /** A backend that shows one state, sends the changes that a test gives it, and answers from a table. */
 import { type ChangesFrame, CommandError, type LabBackend } from "../../core/contract/backend.ts";
-import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
+import type { Change } from "../../core/contract/changes.ts";
+import type { CommandName, Args, Reply } from "../../core/contract/commands.ts";
 import { reduce } from "../../core/contract/reduce.ts";
 import type { LabState } from "../../core/contract/state.ts";
 
 /** A long poll answers with a promise that stays pending. */
-type Replies = { readonly [K in CommandName]?: (args: Commands[K]["args"]) => Commands[K]["reply"] | Promise<never> };
+type Replies = { readonly [K in CommandName]?: (args: Args<K>) => Reply<K> | Promise<never> };
 
 export class StoredLab implements LabBackend {
   readonly #listeners = new Set<(frame: ChangesFrame) => void>();

@@ -1,6 +1,7 @@
 /** Strings of the drill catalog. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { DrillSummary, DrillTopic } from "../../core/contract/drills/state.ts";
+import type { DrillSummary } from "../../core/contract/drills/state.ts";
+import type { DrillTopic } from "../../core/contract/drills/topics.ts";
 
 export const topicNames: Readonly<Record<DrillTopic, string>> = {
   "set-up": "Setup",

@@ -1,7 +1,8 @@
 /** Strings of the picture of the control plane. They load with the picture. */
 import { plural } from "../../core/base/text/numbers.ts";
 import { COMPONENT_LABELS } from "../../core/contract/control-plane/components.ts";
-import type { Endpoint, LeaseView, TrafficMark } from "../../core/contract/control-plane/state.ts";
+import type { LeaseView, TrafficMark } from "../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 
 const names = { ...COMPONENT_LABELS, etcd: "etcd", client: "clients" } as const;
 const outcomes = { refused: "refused", failed: "no answer" } as const;

@@ -1,7 +1,8 @@
 /** Strings of the panel of step mode for controllers. They load with the picture. */
 import { plural } from "../../core/base/text/numbers.ts";
 import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/control-plane/components.ts";
-import type { Endpoint, HeldWatchEvent, ObjectLabel } from "../../core/contract/control-plane/state.ts";
+import type { HeldWatchEvent, ObjectLabel } from "../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 import type { StepWrite } from "../../core/contract/control-plane/step-changes.ts";
 import { list } from "./wording.ts";
 

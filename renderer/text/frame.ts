@@ -1,6 +1,8 @@
 /** Strings of the frame around the views: status bar, time slider, actions, terminals and notices. */
 import { plural } from "../../core/base/text/numbers.ts";
-import type { FaultKind, MemberView, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
+import type { FaultKind } from "../../core/contract/faults/state.ts";
+import type { MemberView, ProcessState, Role } from "../../core/contract/members/state.ts";
+import type { MessageMark } from "../../core/contract/raft/state.ts";
 import type { HostFaultKind } from "../../core/contract/faults/host/index.ts";
 import type { LinkFaultKind } from "../../core/contract/faults/link/index.ts";
 import { COMPONENT_LABELS, type ComponentView } from "../../core/contract/control-plane/components.ts";

@@ -1,6 +1,6 @@
 /** Strings of the story of a command. They load with the picture. */
 import { COMPONENT_LABELS } from "../../core/contract/control-plane/components.ts";
-import type { Endpoint } from "../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 import type { StoryStep } from "../../core/contract/control-plane/workloads.ts";
 import { stagesText } from "./request-stages.ts";
 

@@ -6,7 +6,8 @@ import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
-import type { BackendFrame, CommandName, Commands } from "../../core/contract/protocol.ts";
+import type { BackendFrame } from "../../core/contract/protocol.ts";
+import type { CommandName, Args, Reply } from "../../core/contract/commands.ts";
 import { missing, needs, start } from "../shell/quorum-lab.ts";
 
 const WAIT = { timeout: 90_000 };
@@ -36,13 +37,13 @@ describe.skipIf(missing.length > 0)(`quorum-lab open with a backup${needs}`, { t
     socket.on("message", (data: Buffer) => frames.push(JSON.parse(data.toString()) as BackendFrame));
     await once(socket, "open");
     let calls = 0;
-    async function call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
+    async function call<K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> {
       const id = ++calls;
       socket.send(JSON.stringify({ type: "command", id, name, args }));
       const reply = () => frames.find((frame) => frame.type === "reply" && frame.id === id);
       await expect.poll(reply, WAIT).toBeDefined();
       expect(reply()).toMatchObject({ ok: true });
-      return (reply() as { value: Commands[K]["reply"] }).value;
+      return (reply() as { value: Reply<K> }).value;
     }
     async function upload(path: string): Promise<void> {
       const headers = { Origin: url.origin, Authorization: `Bearer ${token}` };

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { WebSocket } from "ws";
-import type { DrillCommands } from "../../core/contract/drills/state.ts";
+import type { Args, Reply, ServedBy } from "../../core/contract/commands.ts";
 import type { Figures } from "./figures.ts";
 import { builtProgram } from "./pair.ts";
 import { lookAt } from "./telemetry-cost.ts";
@@ -17,15 +17,11 @@ const READING_S = 10;
 
 let commands = 0;
 
-async function call<K extends keyof DrillCommands>(
-  socket: WebSocket,
-  name: K,
-  args: DrillCommands[K]["args"],
-): Promise<DrillCommands[K]["reply"]> {
+async function call<K extends ServedBy<"drills">>(socket: WebSocket, name: K, args: Args<K>): Promise<Reply<K>> {
   const id = ++commands;
   socket.send(JSON.stringify({ type: "command", id, name, args }));
   for await (const [data] of on(socket, "message", { close: ["close"] })) {
-    const frame = JSON.parse(String(data)) as { id?: number; value?: DrillCommands[K]["reply"] };
+    const frame = JSON.parse(String(data)) as { id?: number; value?: Reply<K> };
     if (frame.id !== id) continue;
     if (frame.value === undefined) throw new Error(`${name}: ${String(data)}`);
     return frame.value;

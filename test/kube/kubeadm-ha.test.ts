@@ -7,10 +7,11 @@ import { LEADS } from "../../core/contract/control-plane/components.ts";
 import { certificateMap } from "../../core/lab/registry/certificate-map.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { isLoopback, listening } from "../member/harness/listeners.ts";
-import type { Endpoint, TrafficMark } from "../../core/contract/control-plane/state.ts";
+import type { TrafficMark } from "../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 import { readSegment } from "../../core/contract/recording/file.ts";
 import { readMember, unpack } from "../../core/contract/recording/pack.ts";
-import type { Commands } from "../../core/contract/protocol.ts";
+import type { Reply } from "../../core/contract/commands.ts";
 import { scenario } from "../scenario.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };
@@ -139,7 +140,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", ()
       until k run told --image nginx; do sleep 0.2; done`);
       expect(output).toMatch(/pod\/told created\n$/);
       const reported = async (): Promise<unknown> =>
-        ((await hosts.lab.execute("kubernetes.trace", {})) as Commands["kubernetes.trace"]["reply"]).requests.find(
+        ((await hosts.lab.execute("kubernetes.trace", {})) as Reply<"kubernetes.trace">).requests.find(
           ({ name, subresource, verb, code }) =>
             name === "told" && subresource === "" && verb === "create" && code === 201,
         );
@@ -245,7 +246,7 @@ END
         (
           (await hosts.lab.execute("kubernetes.certificates", {
             host: "m2",
-          })) as Commands["kubernetes.certificates"]["reply"]
+          })) as Reply<"kubernetes.certificates">
         ).certificates
           .filter(({ use }) => use.startsWith("to-") || use === "kubelet" || use === "front-proxy")
           .map(

@@ -6,7 +6,7 @@ import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import type { ComponentName } from "../../core/contract/control-plane/components.ts";
-import type { Endpoint } from "../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 import { WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
 import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
 import { podsOf } from "../../renderer/views/control-plane/pods.ts";

@@ -8,9 +8,8 @@ import { onTestFinished } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { checkArgs } from "../../core/contract/check.ts";
 import type { LessonStepView, LessonView } from "../../core/contract/lessons/state.ts";
-import type { CommandName, Commands } from "../../core/contract/protocol.ts";
+import { type CommandName, type Args, type Reply, isServedBy } from "../../core/contract/commands.ts";
 import type { LabState } from "../../core/contract/state.ts";
-import { isLessonCommand } from "../../core/contract/training.ts";
 import { type Lab, LabCatalog, type LabOptions, spawnNodeMember } from "../../core/lab/index.ts";
 import { LessonService } from "../../core/lessons/lesson-service.ts";
 import type { LessonLibrary } from "../../core/lessons/library.ts";
@@ -71,10 +70,10 @@ export class Learner {
     return this.lab.snapshot().state;
   }
 
-  call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
+  call<K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> {
     const checked = checkArgs(name, args);
-    const reply = isLessonCommand(name) ? this.service.execute(name, checked) : this.lab.execute(name, checked);
-    return reply as Promise<Commands[K]["reply"]>;
+    const reply = isServedBy(name, "lessons") ? this.service.execute(name, checked) : this.lab.execute(name, checked);
+    return reply as Promise<Reply<K>>;
   }
 
   async view(): Promise<LessonView> {

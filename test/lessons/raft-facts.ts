@@ -1,6 +1,8 @@
 /** Reads names out of a lesson's text, and Raft's state out of the lab, for the claims of the lessons on Raft. */
 import { expect } from "vitest";
-import type { HeldMessageView, LabState, LogEntryView, RaftView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { HeldMessageView, LogEntryView } from "../../core/contract/raft/state.ts";
+import type { RaftView } from "../../core/contract/members/state.ts";
 
 export const TIMEOUT = "Error: context deadline exceeded";
 

@@ -4,8 +4,9 @@ import { stripVTControlCharacters } from "node:util";
 import { expect, vi } from "vitest";
 import { WebSocket } from "ws";
 import { SUBPROTOCOL, TOKEN_PREFIX } from "../../core/lab/ui-server/guard.ts";
-import type { CommandName, Commands, BackendFrame } from "../../core/contract/protocol.ts";
-import type { MemberView } from "../../core/contract/state.ts";
+import type { BackendFrame } from "../../core/contract/protocol.ts";
+import type { CommandName, Args, Reply } from "../../core/contract/commands.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
 import type { Laptop } from "./systems.ts";
 
 export const LONG_WAIT = { timeout: 120_000, interval: 20 };
@@ -41,10 +42,10 @@ export class OpenLab {
     await this.type("export ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=30s");
   }
 
-  ask<Name extends CommandName>(name: Name, args: Commands[Name]["args"]): Promise<Commands[Name]["reply"]> {
+  ask<Name extends CommandName>(name: Name, args: Args<Name>): Promise<Reply<Name>> {
     return new Promise((resolve, reject) => {
       const id = this.replies.push((frame) =>
-        frame.ok ? resolve(frame.value as Commands[Name]["reply"]) : reject(new Error(frame.error.message)),
+        frame.ok ? resolve(frame.value as Reply<Name>) : reject(new Error(frame.error.message)),
       );
       this.socket!.send(JSON.stringify({ type: "command", id, name, args }));
     });

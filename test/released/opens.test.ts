@@ -11,7 +11,7 @@ import { readProgress } from "../../core/drills/progress.ts";
 import { expiredCopy } from "../../core/base/tls/expired-copy.ts";
 import { openOwners } from "../../core/hosts/files/host-owners.ts";
 import { HostTree } from "../../core/hosts/files/host-tree.ts";
-import type { KeySpan } from "../../core/contract/recording/key-change-log.ts";
+import type { KeySpan } from "../../core/contract/recording/keys.ts";
 import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { killedAt } from "../../core/lab/testing/killed-at.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";

@@ -1,5 +1,5 @@
 /** Reads a stored recording as the UI does. */
-import type { Commands } from "../../core/contract/protocol.ts";
+import type { Args, Reply } from "../../core/contract/commands.ts";
 import { readPackedSegment } from "../../core/contract/recording/file.ts";
 import type { Segment } from "../../core/contract/recording/state.ts";
 import type { RecordingBackend } from "../../core/lab/recording/recording-backend.ts";
@@ -12,8 +12,8 @@ export async function keysAt(backend: RecordingBackend, at: number): Promise<str
     limit: 1000,
     revision: 0,
     at,
-  } satisfies Commands["recording.keys.list"]["args"];
-  const { keys } = (await backend.execute("recording.keys.list", asked)) as Commands["recording.keys.list"]["reply"];
+  } satisfies Args<"recording.keys.list">;
+  const { keys } = (await backend.execute("recording.keys.list", asked)) as Reply<"recording.keys.list">;
   return keys.map(({ key }) => Buffer.from(key, "base64").toString());
 }
 

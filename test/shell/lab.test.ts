@@ -6,10 +6,13 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import type { Change, Commands } from "../../core/contract/protocol.ts";
+import type { Change } from "../../core/contract/changes.ts";
+import type { Args, CommandName, Reply } from "../../core/contract/commands.ts";
 import { causesOf } from "../../core/contract/timeline/causes.ts";
 import { reduce } from "../../core/contract/reduce.ts";
-import type { LabState, MemberView, TimelineEvent } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { MemberView } from "../../core/contract/members/state.ts";
+import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
@@ -55,8 +58,8 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     state.members
       .filter((member) => member.process === "running" && member.raft?.role === "leader")
       .sort((a, b) => b.raft!.term - a.raft!.term)[0];
-  const run = <K extends keyof Commands>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>
-    lab.execute(name, args) as Promise<Commands[K]["reply"]>;
+  const run = <K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> =>
+    lab.execute(name, args) as Promise<Reply<K>>;
   const base64 = (text: string): string => Buffer.from(text).toString("base64");
 
   // Many tests pick the leader or a follower, which the lab shows only once their reports have arrived.

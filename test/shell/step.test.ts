@@ -6,9 +6,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Commands } from "../../core/contract/protocol.ts";
+import type { Args, CommandName, Reply } from "../../core/contract/commands.ts";
 import { reduce } from "../../core/contract/reduce.ts";
-import type { LabState, LogEntryView, LogView, RaftView, HeldMessageView } from "../../core/contract/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import type { LogEntryView, LogView, HeldMessageView } from "../../core/contract/raft/state.ts";
+import type { RaftView } from "../../core/contract/members/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
@@ -42,8 +44,8 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
     rmSync(directory, { recursive: true, force: true });
   });
 
-  const run = <K extends keyof Commands>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>
-    lab.execute(name, args) as Promise<Commands[K]["reply"]>;
+  const run = <K extends CommandName>(name: K, args: Args<K>): Promise<Reply<K>> =>
+    lab.execute(name, args) as Promise<Reply<K>>;
   const raft = (host: string): RaftView | null => state.members.find((member) => member.host === host)?.raft ?? null;
   const logOf = (host: string): LogView =>
     state.logs.find((log) => log.host === host) ?? { host, entries: [], overwritten: [], durableIndex: 0 };

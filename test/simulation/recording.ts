@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
 import { writeFileParts } from "../../core/contract/recording/file.ts";
-import type { MemberView, RaftView } from "../../core/contract/state.ts";
+import type { MemberView, RaftView } from "../../core/contract/members/state.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
 import { RaftRequestTraces } from "../../core/lab/observation/request-traces.ts";

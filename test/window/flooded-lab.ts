@@ -3,7 +3,7 @@
  */
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
 import type { ChangesFrame, LabBackend } from "../../core/contract/backend.ts";
-import type { CommandName } from "../../core/contract/protocol.ts";
+import type { CommandName } from "../../core/contract/commands.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { RecordedLab } from "../../renderer/testing/recorded-lab.ts";

@@ -1,7 +1,7 @@
 /** The tables of keys and of objects reach every row, however many there are, and never call a partial result empty. */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import type { Commands } from "../../core/contract/protocol.ts";
+import type { Args } from "../../core/contract/commands.ts";
 import { chromiumPath } from "./browser.ts";
 import { fromBase64, toBase64 } from "../../renderer/testing/recorded-keys.ts";
 import type { RecordedLab } from "../../renderer/testing/recorded-lab.ts";
@@ -14,7 +14,7 @@ function servePods(lab: RecordedLab, count: number): void {
     const resources = [{ resource: "pods", kind: "Pod", count, namespaces: [] }];
     if (name === "kubernetes.resources") return { resources, others: 0, revision: 1 };
     if (name !== "kubernetes.objects") return execute(name, args);
-    const { after, limit, containing = "" } = args as Commands["kubernetes.objects"]["args"];
+    const { after, limit, containing = "" } = args as Args<"kubernetes.objects">;
     const { keys, ...page } = lab.keys.list({ prefix: toBase64("/load/"), after, limit, revision: 0 });
     const pods = keys.map((key) => ({
       ...key,
@@ -35,7 +35,7 @@ function holdSearch(lab: RecordedLab): () => void {
   const held = new Promise<void>((resolve) => (release = resolve));
   const execute = lab.execute.bind(lab);
   lab.execute = async (name, args) => {
-    const { containing = "", after = "" } = args as Partial<Commands["keys.list"]["args"]>;
+    const { containing = "", after = "" } = args as Partial<Args<"keys.list">>;
     if (containing !== "" && after !== "") await held;
     return execute(name, args);
   };

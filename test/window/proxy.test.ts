@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect, onTestFinished, test, type TestContext } from "vitest";
-import { BACKUP_UPLOAD_CHECK_PATH, BACKUP_UPLOAD_PATH } from "../../core/contract/backups/commands.ts";
+import { BACKUP_UPLOAD_CHECK_PATH, BACKUP_UPLOAD_PATH } from "../../core/contract/backups/state.ts";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
 import { library } from "../lessons/selection.ts";
 import { freePorts } from "../peers/harness/ports.ts";

@@ -2,58 +2,71 @@
  * The records that a member reports to its lab: observed facts, timed by the member's own clock. The member buffers
  * them in a bounded ring; on overflow it drops records and reports their number. Times are wall-clock milliseconds with
  * fractions. IDs are lower-case hex, as etcd prints them.
+ *
+ * The parts that a recording stores are schemas. A member imports only their types.
  */
+import * as v from "valibot";
+import { base64, finite, listUpTo } from "../schema/fields.ts";
+import { byName, FEW, MANY } from "../schema/recorded.ts";
+import type { Infer } from "../schema/validate.ts";
 
-export type Role = "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
+const role = v.picklist(["leader", "follower", "candidate", "pre-candidate", "learner"]);
+export type Role = Infer<typeof role>;
 
 /** A leader's view of one follower. */
-export interface PeerProgress {
-  readonly id: string;
-  readonly match: number;
-  readonly next: number;
-  readonly state: "probe" | "replicate" | "snapshot";
-  readonly active: boolean;
-  readonly inflight: number;
-}
+const peerProgress = v.object({
+  id: v.string(),
+  match: finite,
+  next: finite,
+  state: v.picklist(["probe", "replicate", "snapshot"]),
+  active: v.boolean(),
+  inflight: finite,
+});
+export type PeerProgress = Infer<typeof peerProgress>;
 
-/** The member's overall state, reported on change and at least once a second. */
-export interface StateRecord {
-  readonly kind: "state";
-  readonly at: number;
-  readonly role: Role;
-  readonly term: number;
+/** The part of a state record that the UI receives. */
+export const memberStatus = v.object({
+  role,
+  term: finite,
   /** hex ID or "" */
-  readonly vote: string;
-  readonly lead: string;
-  readonly firstIndex: number;
-  readonly lastIndex: number;
-  /** the highest log index that survives a crash */
-  readonly durableIndex: number;
-  readonly commit: number;
-  readonly applied: number;
-  readonly revision: number;
-  readonly compactRevision: number;
+  vote: v.string(),
+  lead: v.string(),
+  firstIndex: finite,
+  lastIndex: finite,
+  commit: finite,
+  applied: finite,
+  revision: finite,
+  compactRevision: finite,
   /**
    * ticks since the last message from the leader (on a leader, since its last quorum check), and the randomized timeout
    */
-  readonly electionElapsed: number;
-  readonly electionTimeout: number;
-  readonly tickMs: number;
+  electionElapsed: finite,
+  electionTimeout: finite,
+  tickMs: finite,
   /** step mode: its Raft clock is paused and its messages are held */
-  readonly stepping: boolean;
+  stepping: v.boolean(),
   /** IDs of the members that granted or rejected a vote in the current election */
-  readonly votes: Readonly<Record<string, boolean>>;
-  readonly progress: readonly PeerProgress[];
-  readonly dbSize: number;
-  readonly dbSizeInUse: number;
+  votes: byName(v.boolean()),
+  progress: listUpTo(peerProgress, FEW),
+  dbSize: finite,
+  dbSizeInUse: finite,
   /** duration of the last WAL fsync */
-  readonly fsyncMs: number;
-  readonly watchers: number;
-  readonly leases: number;
-  readonly keys: number;
+  fsyncMs: finite,
+  watchers: finite,
+  leases: finite,
+  keys: finite,
   /** such as NOSPACE, CORRUPT */
-  readonly alarms: readonly string[];
-  readonly residentBytes: number;
+  alarms: listUpTo(v.string(), FEW),
+  residentBytes: finite,
+});
+export type MemberStatus = Infer<typeof memberStatus>;
+
+/** The member's overall state, reported on change and at least once a second. */
+export interface StateRecord extends MemberStatus {
+  readonly kind: "state";
+  readonly at: number;
+  /** the highest log index that survives a crash */
+  readonly durableIndex: number;
 }
 
 /** A Raft message that this member sent, received or dropped. */
@@ -157,35 +170,38 @@ export interface HeldMessageRecord {
   readonly reject: boolean;
 }
 
+export const MEMBER_EVENTS = [
+  "started",
+  "ready",
+  "campaign",
+  "leader-elected",
+  "leader-followed",
+  "leader-lost",
+  "hands-over",
+  "stepped-down",
+  "snapshot-saved",
+  "snapshot-sent",
+  "snapshot-received",
+  "compacted",
+  "defragmented",
+  "alarm-raised",
+  "alarm-disarmed",
+  "auth-turned",
+  "member-added",
+  "member-removed",
+  "member-promoted",
+  "peer-active",
+  "peer-inactive",
+  "slow-fsync",
+  "stopping",
+  "failed",
+] as const;
+
 /** An infrequent event for the timeline. */
 export interface TimelineEventRecord {
   readonly kind: "happening";
   readonly at: number;
-  readonly what:
-    | "started"
-    | "ready"
-    | "campaign"
-    | "leader-elected"
-    | "leader-followed"
-    | "leader-lost"
-    | "hands-over"
-    | "stepped-down"
-    | "snapshot-saved"
-    | "snapshot-sent"
-    | "snapshot-received"
-    | "compacted"
-    | "defragmented"
-    | "alarm-raised"
-    | "alarm-disarmed"
-    | "auth-turned"
-    | "member-added"
-    | "member-removed"
-    | "member-promoted"
-    | "peer-active"
-    | "peer-inactive"
-    | "slow-fsync"
-    | "stopping"
-    | "failed";
+  readonly what: (typeof MEMBER_EVENTS)[number];
   readonly term: number;
   /** hex ID of the other member involved, if any */
   readonly peer?: string;
@@ -212,38 +228,40 @@ export interface MetersRecord {
 }
 
 /** One watcher of a client. Keys are base64. */
-export interface WatcherFact {
+export const watcherFact = v.object({
   /** identifies the client's stream within this member process */
-  readonly stream: number;
-  readonly id: number;
+  stream: finite,
+  id: finite,
   /** the client's address; "" for the member's internal watchers */
-  readonly client: string;
+  client: v.string(),
   /** the client's user agent, such as grpc-node-js/1.9 */
-  readonly program: string;
-  readonly key: string;
+  program: v.string(),
+  key: base64,
   /** "" for a single key; AA== (one zero byte) for all keys greater than or equal to the key */
-  readonly rangeEnd: string;
+  rangeEnd: base64,
   /** as requested; 0 means from now */
-  readonly startRevision: number;
+  startRevision: finite,
   /** the next revision to deliver; earlier ones were delivered or did not match */
-  readonly nextRevision: number;
-  readonly synced: boolean;
-  readonly eventsSent: number;
-  readonly progressNotify: boolean;
+  nextRevision: finite,
+  synced: v.boolean(),
+  eventsSent: finite,
+  progressNotify: v.boolean(),
   /** wall-clock ms */
-  readonly since: number;
-}
+  since: finite,
+});
+export type WatcherFact = Infer<typeof watcherFact>;
 
-export interface LeaseFact {
+export const leaseFact = v.object({
   /** hex */
-  readonly id: string;
-  readonly grantedSeconds: number;
+  id: v.string(),
+  grantedSeconds: finite,
   /** ms; -1 on a member that does not track lease expiry */
-  readonly leftMs: number;
+  leftMs: finite,
   /** base64, the first few in key order */
-  readonly keys: readonly string[];
-  readonly keyCount: number;
-}
+  keys: listUpTo(base64, MANY),
+  keyCount: finite,
+});
+export type LeaseFact = Infer<typeof leaseFact>;
 
 /**
  * Reported once a second while the lab requests it. The most lagging watchers and the soonest-expiring leases come

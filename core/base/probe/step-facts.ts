@@ -1,30 +1,39 @@
 /** What a component reports in step mode: the watch events that it holds, and what it did after each delivery. */
+import * as v from "valibot";
+import { listUpTo } from "../schema/fields.ts";
+import { absentOrTrue, FEW, keyedList } from "../schema/recorded.ts";
+import type { Infer } from "../schema/validate.ts";
 
-export interface ObjectLabel {
-  readonly kind: string;
-  readonly namespace: string;
-  readonly name: string;
-}
+export const objectLabel = v.object({
+  kind: v.string(),
+  namespace: v.string(),
+  name: v.string(),
+});
+export type ObjectLabel = Infer<typeof objectLabel>;
 
 /** What one controller did with one object. */
-export interface Reconciliation {
+export const reconciliation = v.object({
   /** such as replicaset-controller, default-scheduler or kubelet */
-  readonly controller: string;
-  readonly object: ObjectLabel;
+  controller: v.string(),
+  object: objectLabel,
   /** what it compared: { what: "pods", desired: "2", actual: "0" } */
-  readonly compared: readonly { readonly what: string; readonly desired: string; readonly actual: string }[];
+  compared: keyedList(v.object({ what: v.string(), desired: v.string(), actual: v.string() }), FEW, ({ what }) => what),
   /** `error` is "" if the write succeeded */
-  readonly writes: readonly {
-    readonly verb: string;
-    readonly object: ObjectLabel;
-    readonly subresource: string;
-    readonly error: string;
-    /** of a binding that succeeded; absent in older recordings */
-    readonly node?: string;
-    /** a pod's status that reports more running containers than before; absent in older recordings */
-    readonly started?: true;
-  }[];
-}
+  writes: listUpTo(
+    v.object({
+      verb: v.string(),
+      object: objectLabel,
+      subresource: v.string(),
+      error: v.string(),
+      /** of a binding that succeeded; absent in older recordings */
+      node: v.exactOptional(v.string()),
+      /** a pod's status that reports more running containers than before; absent in older recordings */
+      started: absentOrTrue,
+    }),
+    FEW,
+  ),
+});
+export type Reconciliation = Infer<typeof reconciliation>;
 
 export interface HeldEventFact {
   /** unique in its component */

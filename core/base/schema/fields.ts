@@ -17,6 +17,14 @@ export function matching(pattern: RegExp, expected: string): v.GenericSchema<str
   return v.pipe(v.string(expected), v.regex(pattern, expected));
 }
 
-export function listUpTo<T>(item: v.GenericSchema<unknown, T>, most: number): v.GenericSchema<unknown, T[]> {
+export function listUpTo<Input, Item>(
+  item: v.GenericSchema<Input, Item>,
+  most: number,
+): v.GenericSchema<Input[], Item[]> {
   return v.pipe(v.array(item), v.maxLength(most, `a list of at most ${most}`));
 }
+
+/** A pattern with a group for each four characters would need stack space for each repetition. */
+const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z0-9+/]*={0,2}$/.test(text);
+
+export const base64 = v.pipe(v.string("base64"), v.check(isBase64, "base64"));

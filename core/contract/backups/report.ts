@@ -2,8 +2,9 @@
  * The reports on a user's backup. `quorum-lab backup ... --json` prints them and the Your cluster view shows them, so
  * their field names are a public interface. None of them contains the value of a Secret.
  */
-import type { FixStep } from "../diagnosis/report.ts";
 import type { DetectedPlatform } from "../diagnosis/platforms.ts";
+import type { FixStep } from "../diagnosis/report.ts";
+import type { ObjectSelection } from "./selection.ts";
 
 export type BackupContainer = "gzip" | "zlib" | "zstd" | "zip" | "tar";
 
@@ -169,17 +170,6 @@ export interface BackupObjectName {
   readonly namespace: string;
   /** the whole key, if it is not an object */
   readonly name: string;
-}
-
-/** Objects as kubectl's arguments select them. */
-export interface ObjectSelection {
-  /** "" with `allNamespaces`, or for cluster-scoped types */
-  readonly namespace: string;
-  readonly allNamespaces?: boolean | undefined;
-  /** Types as typed for kubectl, each with one name or none. Default: all types. */
-  readonly targets?: readonly { readonly type: string; readonly name?: string | undefined }[] | undefined;
-  /** a label selector */
-  readonly labels?: string | undefined;
 }
 
 export type ExtractSelection =

@@ -1,24 +1,29 @@
 /** A backup's history as the History tab asks for it: a histogram, and one page of rows at a time. */
+import * as v from "valibot";
+import { integer, textUpTo } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+import { KEY_CHARS_MAX } from "../fields.ts";
 import type { HistoryChange, HistoryReach, HistoryReport } from "./history.ts";
 
 export const EXPANDED_MAX = 100;
 
-/** From `start` to before `end`, in ms since 1970, or in revisions if the history has no times. */
-export interface TimelineSpan {
-  readonly start: number;
-  readonly end: number;
-}
+export const timelinePosition = integer(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 
-export interface TimelineSearch {
+/** From `start` to before `end`, in ms since 1970, or in revisions if the history has no times. */
+const timelineSpan = v.object({ start: timelinePosition, end: timelinePosition });
+export type TimelineSpan = Infer<typeof timelineSpan>;
+
+export const timelineSearch = v.object({
   /** words that must all occur in the resource, namespace, name or field manager, in any case */
-  readonly text: string;
+  text: textUpTo(1000),
   /** null for all */
-  readonly namespace: string | null;
+  namespace: v.nullable(textUpTo(KEY_CHARS_MAX)),
   /** Also list leases, events and status updates. */
-  readonly routine: boolean;
+  routine: v.boolean(),
   /** null for the whole history */
-  readonly span: TimelineSpan | null;
-}
+  span: v.nullable(timelineSpan),
+});
+export type TimelineSearch = Infer<typeof timelineSearch>;
 
 /** A cascade counts where it began, so that a bar leads to the rows that it counts. */
 export interface TimelineBar extends TimelineSpan {

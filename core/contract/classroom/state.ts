@@ -1,5 +1,4 @@
-/** The protocol between the UI and the classroom service (core/classroom). */
-import type { DrillFile } from "../drills/state.ts";
+/** Classes, and the overview of their learners' results. */
 
 export const CLASS_EXTENSION = ".qclass";
 export const CLASS_BYTES_MAX = 512 * 1024 ** 2;
@@ -81,25 +80,4 @@ export interface Overview {
   readonly failures: readonly CommonFailure[];
   /** sentences about records that were handed in under several names */
   readonly notes: readonly string[];
-}
-
-type None = Record<string, never>;
-
-export interface ClassCommands {
-  /** `learner` is "" until the learner has chosen a name. */
-  "class.learner": { args: None; reply: { learner: string; lessons: number; drills: number; exams: number } };
-  /** Stores the learner's name, and returns their record. */
-  "class.export": { args: { learner: string }; reply: DrillFile };
-  "class.list": { args: None; reply: { classes: readonly ClassView[] } };
-  /** Appends base64 data to a class file. The upload 0 starts a new one. */
-  "class.upload": { args: { upload: number; data: string }; reply: { upload: number } };
-  /** Adds the class of a complete upload. */
-  "class.add": { args: { upload: number }; reply: AddedClass };
-  "class.remove": { args: { name: string }; reply: null };
-  /** Adds a file, in base64, to the collected results, which are kept in memory. Returns what could not be read. */
-  "class.collect": { args: { file: string; data: string }; reply: { problems: readonly string[] } };
-  "class.clear": { args: None; reply: null };
-  /** Of the collected results. */
-  "class.summary": { args: None; reply: Overview };
-  "class.overview": { args: { format: OverviewFormat }; reply: DrillFile };
 }

@@ -1,5 +1,5 @@
 /** The control-plane components other than etcd: their service names on a host, and their display names. */
-import type { ServiceView } from "../state.ts";
+import type { ServiceView } from "../members/state.ts";
 
 export const COMPONENT_LABELS = {
   "kube-apiserver": "API server",

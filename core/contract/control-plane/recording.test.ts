@@ -63,7 +63,7 @@ it("omits the names of objects along with the keys", () => {
 it.each([
   [{ leases: [...view.leases, ...view.leases] }, [], "leases: expected no duplicates"],
   [{ embedded: [{ host: "m1", name: "other" }] }, [], "embedded[0].name: expected one of"],
-  [{ step: { stepping: true } }, [], "step.held: expected a list"],
+  [{ step: { stepping: true } }, [], "step.held: missing"],
   [{}, [{ ...mark, path: [] }], "path: expected a list of at least 2"],
 ])("refuses %j with the marks %j", (changed, marks, message) => {
   expect(() => readSegment(segmentText(segmentOf(changed, marks)), "a.qrec", 0)).toThrow(message);

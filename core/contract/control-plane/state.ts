@@ -2,105 +2,111 @@
  * What the picture of the control plane draws: connections, traffic, Leases, and step mode for controllers. All of it
  * was observed. It names objects, but holds no object's data and no credential, because recordings store it.
  */
-import type { ObjectLabel, Reconciliation } from "../../base/probe/step-facts.ts";
-import type { ComponentName } from "./components.ts";
-import type { ActiveFault } from "../state.ts";
-import type { Restart, RunningPod, StoredView, Story } from "./workloads.ts";
+import * as v from "valibot";
+import { objectLabel, type ObjectLabel, reconciliation, type Reconciliation } from "../../base/probe/step-facts.ts";
+import { finite, listUpTo } from "../../base/schema/fields.ts";
+import { absentOrTrue, FEW, keyedList, MANY } from "../../base/schema/recorded.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+import { endpoint, type Endpoint } from "./endpoint.ts";
+import { restart, runningPod, storedView, story } from "./workloads.ts";
 
 export type { ObjectLabel, Reconciliation };
 
-/** A program on a host. "client" is any other client of the API, such as kubectl; its host is "" outside the lab. */
-export interface Endpoint {
-  readonly host: string;
-  readonly name: ComponentName | "etcd" | "client";
-}
-
 /** A connection that is open, or that recently carried a request. One through a load balancer is two connections. */
-export interface Connection {
-  readonly from: Endpoint;
-  readonly to: Endpoint;
+const connection = v.object({
+  from: endpoint,
+  to: endpoint,
   /** number of open watches on it */
-  readonly watches: number;
+  watches: finite,
   /** `from` has no connection that works, and this was its last */
-  readonly lost?: true;
-}
+  lost: absentOrTrue,
+});
+export type Connection = Infer<typeof connection>;
 
 /** A request or a watch event, for the animation. Sampled when there are too many. */
-export interface TrafficMark {
-  readonly id: number;
-  readonly at: number;
-  readonly kind: "request" | "event";
+export const trafficMark = v.object({
+  id: finite,
+  at: finite,
+  kind: v.picklist(["request", "event"]),
   /** the programs that it passed, in order: kubectl, haproxy, kube-apiserver, etcd for a write; an event starts at etcd */
-  readonly path: readonly Endpoint[];
+  path: v.pipe(listUpTo(endpoint, FEW), v.minLength(2, "a list of at least 2")),
   /** a request's verb, or an event's type such as ADDED */
-  readonly verb: string;
+  verb: v.string(),
   /** plural, with any subresource: pods/binding */
-  readonly resource: string;
-  readonly name: string;
+  resource: v.string(),
+  name: v.string(),
   /** "refused": the API server answered with an error. "failed": the last program of `path` did not answer */
-  readonly outcome: "done" | "refused" | "failed";
+  outcome: v.picklist(["done", "refused", "failed"]),
   /** the revision that a request wrote, or that of an event; otherwise 0 */
-  readonly revision: number;
+  revision: finite,
   /** periodic work, such as renewing a Lease or reporting a node's status, or an event that it caused */
-  readonly heartbeat: boolean;
+  heartbeat: v.boolean(),
   /** number of similar marks that were merged into this mark; absent means one */
-  readonly like?: number;
-}
+  like: v.exactOptional(finite),
+});
+export type TrafficMark = Infer<typeof trafficMark>;
 
 /** A Lease as it was last written: of a leader election, or of a node. */
-export interface LeaseView {
-  readonly namespace: string;
-  readonly name: string;
+const leaseView = v.object({
+  namespace: v.string(),
+  name: v.string(),
   /** spec.holderIdentity; "" if it was released */
-  readonly holder: string;
+  holder: v.string(),
   /** the program with that identity; null if it is not known */
-  readonly holderAt: Endpoint | null;
+  holderAt: v.nullable(endpoint),
   /** wall ms */
-  readonly renewedAt: number;
-  readonly durationMs: number;
-  readonly transitions: number;
-}
+  renewedAt: finite,
+  durationMs: finite,
+  transitions: finite,
+});
+export type LeaseView = Infer<typeof leaseView>;
 
 /** A watch event that step mode holds before it reaches a component's cache. */
-export interface HeldWatchEvent {
+const heldWatchEvent = v.object({
   /** unique in the lab */
-  readonly id: string;
-  readonly at: number;
-  readonly to: Endpoint;
-  readonly type: "ADDED" | "MODIFIED" | "DELETED";
-  readonly object: ObjectLabel;
-  readonly revision: number;
-}
+  id: v.string(),
+  at: finite,
+  to: endpoint,
+  type: v.picklist(["ADDED", "MODIFIED", "DELETED"]),
+  object: objectLabel,
+  revision: finite,
+});
+export type HeldWatchEvent = Infer<typeof heldWatchEvent>;
 
-export interface DeliveredEvent {
-  readonly event: HeldWatchEvent;
+const deliveredEvent = v.object({
+  event: heldWatchEvent,
   /** empty if no controller had anything to do with it */
-  readonly reconciliations: readonly Reconciliation[];
+  reconciliations: listUpTo(reconciliation, FEW),
   /** false while the component is still reacting */
-  readonly done: boolean;
-}
+  done: v.boolean(),
+});
+export type DeliveredEvent = Infer<typeof deliveredEvent>;
 
 /** Step mode for controllers. Leases are never held, so leaders and nodes stay alive. */
-export interface ControllerStepView {
-  readonly stepping: boolean;
+const controllerStepView = v.object({
+  stepping: v.boolean(),
   /** by revision, so a cause precedes its effects */
-  readonly held: readonly HeldWatchEvent[];
+  held: keyedList(heldWatchEvent, MANY, ({ id }) => id),
   /** the latest deliveries since step mode was turned on, newest last */
-  readonly delivered: readonly DeliveredEvent[];
-}
+  delivered: keyedList(deliveredEvent, FEW, ({ event }) => event.id),
+});
+export type ControllerStepView = Infer<typeof controllerStepView>;
 
-export interface ControlPlaneView {
-  readonly connections: readonly Connection[];
-  readonly leases: readonly LeaseView[];
+const keyOf = ({ host, name }: Endpoint): string => `${host} ${name}`;
+
+export const controlPlaneView = v.object({
+  connections: keyedList(connection, MANY, ({ from, to }) => `${keyOf(from)} ${keyOf(to)}`),
+  leases: keyedList(leaseView, FEW, ({ namespace, name }) => `${namespace}/${name}`),
   /** components that run inside their host's API server process, and so are no service and have no connection */
-  readonly embedded: readonly Endpoint[];
-  readonly step: ControllerStepView;
+  embedded: keyedList(endpoint, MANY, keyOf),
+  step: controllerStepView,
   /** These four are absent in recordings of release 0.5.0. `stored` is null in a rehearsal's lab, and while no window is open. */
-  readonly stored?: StoredView | null;
-  readonly running?: readonly RunningPod[];
-  readonly restarts?: readonly Restart[];
-  readonly story?: Story | null;
-}
+  stored: v.exactOptional(v.nullable(storedView)),
+  running: v.exactOptional(listUpTo(runningPod, MANY)),
+  restarts: v.exactOptional(listUpTo(restart, MANY)),
+  story: v.exactOptional(v.nullable(story)),
+});
+export type ControlPlaneView = Infer<typeof controlPlaneView>;
 
 export const NO_CONTROL_PLANE: ControlPlaneView = {
   connections: [],
@@ -110,15 +116,5 @@ export const NO_CONTROL_PLANE: ControlPlaneView = {
 };
 
 /** A paused component does nothing. An isolated component runs, but none of its connections carries anything. */
-export type ComponentFaultKind = "component-paused" | "component-isolated";
-
-export interface ControlPlaneCommands {
-  /** `fault.undo` and `fault.heal` end the fault. */
-  "fault.component": { args: { host: string; part: ComponentName; kind: ComponentFaultKind }; reply: ActiveFault };
-  /** Turning step mode off delivers all held events. */
-  "controllers.step": { args: { on: boolean }; reply: null };
-  /** Delivers a held event, after the earlier events of the same watch. An event that is no longer held is skipped. */
-  "controllers.deliver": { args: { event: string }; reply: null };
-  /** Delivers the oldest events, until an event causes a change (see `isChange`) or no event is left. */
-  "controllers.nextChange": { args: Record<string, never>; reply: null };
-}
+export const COMPONENT_FAULT_KINDS = ["component-paused", "component-isolated"] as const;
+export type ComponentFaultKind = (typeof COMPONENT_FAULT_KINDS)[number];

@@ -1,82 +1,95 @@
 /** What the picture of the control plane draws of the cluster's work: what etcd stores, what runs, and who did what. */
-import type { Stage } from "../../base/probe/request-stages.ts";
-import type { Endpoint } from "./state.ts";
+import * as v from "valibot";
+import { STAGES } from "../../base/probe/request-stages.ts";
+import { finite, listUpTo } from "../../base/schema/fields.ts";
+import { absentOrTrue, FEW, keyedList } from "../../base/schema/recorded.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+import { endpoint } from "./endpoint.ts";
 
 export const WORKLOAD_KINDS = ["Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job"] as const;
 export const POD_PHASES = ["Pending", "Running", "Succeeded", "Failed", "Unknown"] as const;
 /** Further objects of a resource are left out. */
 export const STORED_MAX = 400;
 
-export interface StoredObject {
-  readonly uid: string;
-  readonly namespace: string;
-  readonly name: string;
+const storedObject = v.object({
+  uid: v.string(),
+  namespace: v.string(),
+  name: v.string(),
   /** the UID of its controller; "" if it has none */
-  readonly owner: string;
+  owner: v.string(),
   /** the revision that created it */
-  readonly created: number;
-}
+  created: finite,
+});
+export type StoredObject = Infer<typeof storedObject>;
 
-export interface StoredWorkload extends StoredObject {
-  readonly kind: (typeof WORKLOAD_KINDS)[number];
+const storedWorkload = v.object({
+  ...storedObject.entries,
+  kind: v.picklist(WORKLOAD_KINDS),
   /** from its spec; for a Job, its completions */
-  readonly desired: number;
+  desired: finite,
   /** from its status: the ready pods; for a Job, those that have succeeded */
-  readonly actual: number;
-}
+  actual: finite,
+});
+export type StoredWorkload = Infer<typeof storedWorkload>;
 
-export interface StoredPod extends StoredObject {
+const storedPod = v.object({
+  ...storedObject.entries,
   /** "" until it is bound */
-  readonly node: string;
-  readonly phase: (typeof POD_PHASES)[number];
+  node: v.string(),
+  phase: v.picklist(POD_PHASES),
   /** Its status has a running container. */
-  readonly runs: boolean;
+  runs: v.boolean(),
   /** Why it has no node, in the scheduler's words, or why a container waits, such as CrashLoopBackOff; otherwise "". */
-  readonly reason: string;
-  readonly terminating?: true;
-}
+  reason: v.string(),
+  terminating: absentOrTrue,
+});
+export type StoredPod = Infer<typeof storedPod>;
 
 /** Whether a container of a bound pod waits for more than its start. */
 export const isFailing = ({ node, reason }: StoredPod): boolean =>
   node !== "" && !["", "ContainerCreating", "PodInitializing"].includes(reason);
 
-export interface StoredNode {
-  readonly name: string;
+const storedNode = v.object({
+  name: v.string(),
   /** "" if no kubelet of the lab has registered it */
-  readonly host: string;
-  readonly ready: boolean;
-  readonly cordoned: boolean;
+  host: v.string(),
+  ready: v.boolean(),
+  cordoned: v.boolean(),
   /** the percentages of its allocatable resources that all of its pods request */
-  readonly cpu: number;
-  readonly memory: number;
+  cpu: finite,
+  memory: finite,
   /** They are folded away, and are not among `pods`. */
-  readonly systemPods: number;
-}
+  systemPods: finite,
+});
+export type StoredNode = Infer<typeof storedNode>;
 
 /** As the lab last read it from an etcd member. System namespaces and mirror pods are left out. */
-export interface StoredView {
-  readonly workloads: readonly StoredWorkload[];
-  readonly pods: readonly StoredPod[];
-  readonly nodes: readonly StoredNode[];
+export const storedView = v.object({
+  workloads: keyedList(storedWorkload, STORED_MAX * WORKLOAD_KINDS.length, ({ uid }) => uid),
+  pods: keyedList(storedPod, STORED_MAX, ({ uid }) => uid),
+  nodes: listUpTo(storedNode, STORED_MAX),
   /** There are more than `STORED_MAX` pods. */
-  readonly isPartial?: true;
-}
+  isPartial: absentOrTrue,
+});
+export type StoredView = Infer<typeof storedView>;
 
 /** A pod that runs on a host, whatever etcd says of it. */
-export interface RunningPod {
-  readonly host: string;
-  readonly uid: string;
-  readonly name: string;
-}
+export const runningPod = v.object({
+  host: v.string(),
+  uid: v.string(),
+  name: v.string(),
+});
+export type RunningPod = Infer<typeof runningPod>;
 
 /** A kubelet has restarted a static pod's container. */
-export interface Restart {
-  readonly program: Endpoint;
+export const restart = v.object({
+  program: endpoint,
   /** wall ms */
-  readonly at: number;
-}
+  at: finite,
+});
+export type Restart = Infer<typeof restart>;
 
-export const STORY_ACTIONS = [
+const STORY_ACTIONS = [
   "create",
   "update",
   "delete",
@@ -90,44 +103,46 @@ export const STORY_ACTIONS = [
   "evict",
   "lose",
 ] as const;
-export const STORY_OUTCOMES = ["done", "waiting", "refused", "timed-out", "failed"] as const;
+const STORY_OUTCOMES = ["done", "waiting", "refused", "timed-out", "failed"] as const;
 export const STEPS_MAX = 40;
 /** Of one step. */
 export const NAMES_MAX = 50;
 
 /** One request, or several that did the same to several objects. */
-export interface StoryStep {
+const storyStep = v.object({
   /** from the actor to the last program that the request reached */
-  readonly path: readonly Endpoint[];
+  path: v.pipe(listUpTo(endpoint, FEW), v.minLength(1, "a list of at least 1")),
   /** such as replicaset-controller; "" unless the actor is a controller manager that names its controller */
-  readonly controller: string;
+  controller: v.string(),
   /** leave: a pod stays without a node. remove: a kubelet deletes a pod that it has stopped. lose: a node becomes NotReady. */
-  readonly action: (typeof STORY_ACTIONS)[number];
+  action: v.picklist(STORY_ACTIONS),
   /** such as Deployment; the plural of the resource if its kind is not known */
-  readonly kind: string;
-  readonly names: readonly string[];
+  kind: v.string(),
+  names: listUpTo(v.string(), NAMES_MAX),
   /** of the objects; it can exceed the number of names */
-  readonly count: number;
+  count: finite,
   /** for "bind" */
-  readonly nodes?: readonly string[];
+  nodes: v.exactOptional(listUpTo(v.string(), STORED_MAX)),
   /** for "fail": why a container waits, such as ErrImagePull */
-  readonly reason?: string;
-  /** for "scale" */
-  readonly replicas?: readonly [from: number, to: number];
+  reason: v.exactOptional(v.string()),
+  /** for "scale": the numbers before and after */
+  replicas: v.exactOptional(v.strictTuple([finite, finite])),
   /** failed: the last program of `path` did not answer */
-  readonly outcome: (typeof STORY_OUTCOMES)[number];
+  outcome: v.picklist(STORY_OUTCOMES),
   /** for a refusal */
-  readonly code?: number;
-  readonly stage?: Stage;
+  code: v.exactOptional(finite),
+  stage: v.exactOptional(v.picklist(STAGES)),
   /** for a write: etcd's leader, and the members that were seen to have the write soon afterward */
-  readonly replication?: { readonly leader: string; readonly copies: readonly string[] };
-}
+  replication: v.exactOptional(v.object({ leader: v.string(), copies: listUpTo(v.string(), FEW) })),
+});
+export type StoryStep = Infer<typeof storyStep>;
 
 /** What the last command did and caused, without bookkeeping. */
-export interface Story {
+export const story = v.object({
   /** ascending while the lab is open */
-  readonly id: number;
+  id: finite,
   /** such as "kubectl apply"; "" if the components acted on their own, or the client is not kubectl */
-  readonly command: string;
-  readonly steps: readonly StoryStep[];
-}
+  command: v.string(),
+  steps: v.pipe(listUpTo(storyStep, STEPS_MAX), v.minLength(1, "a list of at least 1")),
+});
+export type Story = Infer<typeof story>;

@@ -2,9 +2,14 @@
  * The commands of the diagnosis in the Your cluster view. The app has one diagnosis, for all windows. Like the other
  * commands of that view they are replies only, so nothing is recorded, and `backups.list` has the status.
  */
+import * as v from "valibot";
+import { listUpTo, textUpTo } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
 import type { BackupProgress } from "../backups/report.ts";
+import { type CommandTable, noReply, replyOf, servedBy } from "../command-entry.ts";
+import { noArguments, wholeNumber } from "../fields.ts";
+import { type Platform, PLATFORMS } from "./platforms.ts";
 import type { DiagnosisReport, SalvageReport } from "./report.ts";
-import type { Platform } from "./platforms.ts";
 
 /** As JSON. A pasted log has to fit in one command. */
 export const PASTED_BYTES_MAX = 4_000_000;
@@ -33,14 +38,15 @@ export interface DiagnosisStatus {
   readonly salvage: JobStatus | null;
 }
 
-export interface UploadEntry {
+const uploadEntry = v.object({
   /** with slashes; it begins with the name of the uploaded file or directory */
-  readonly path: string;
-  readonly kind: "file" | "directory";
-  readonly bytes: number;
+  path: textUpTo(4096),
+  kind: v.picklist(["file", "directory"]),
+  bytes: wholeNumber,
   /** in ms since 1970; 0 if unknown */
-  readonly modifiedAt: number;
-}
+  modifiedAt: wholeNumber,
+});
+export type UploadEntry = Infer<typeof uploadEntry>;
 
 /** `report.doubtfulKeys` has only the first ones. The saved report has all. */
 export interface SalvageSummary {
@@ -48,32 +54,55 @@ export interface SalvageSummary {
   readonly doubtfulKeys: number;
 }
 
-type None = Record<string, never>;
+const DIAGNOSIS = { ...servedBy("diagnosis"), timeout: "long" } as const;
+const inputName = textUpTo(4096);
 
-export interface DiagnosisCommands {
-  "backups.diagnosis.paste": { args: { text: string }; reply: null };
+/** The only paths in the arguments are those inside an upload. */
+export const diagnosisCommands = {
+  "backups.diagnosis.paste": { ...DIAGNOSIS, args: v.object({ text: textUpTo(PASTED_BYTES_MAX) }), reply: noReply },
   /** Checks the upload of one file or directory before it is sent. The first entry is that file or directory. */
-  "backups.diagnosis.announce": { args: { entries: readonly UploadEntry[] }; reply: { ticket: string } };
+  "backups.diagnosis.announce": {
+    ...DIAGNOSIS,
+    args: v.object({ entries: listUpTo(uploadEntry, UPLOAD_ENTRIES_MAX) }),
+    reply: replyOf<{ ticket: string }>(),
+  },
   /** Also deletes its temporary copy. */
-  "backups.diagnosis.remove": { args: { name: string }; reply: null };
+  "backups.diagnosis.remove": { ...DIAGNOSIS, args: v.object({ name: inputName }), reply: noReply },
   /** Starts the diagnosis of all inputs. */
-  "backups.diagnosis.run": { args: None; reply: null };
+  "backups.diagnosis.run": { ...DIAGNOSIS, args: noArguments, reply: noReply },
   /** Repeats the diagnosis with the commands of this platform; null detects it. */
-  "backups.diagnosis.platform": { args: { platform: Platform | null }; reply: null };
+  "backups.diagnosis.platform": {
+    ...DIAGNOSIS,
+    args: v.object({ platform: v.nullable(v.picklist(PLATFORMS)) }),
+    reply: noReply,
+  },
   /** Starts to salvage the data directories that the diagnosis found. It replaces an earlier result. */
-  "backups.diagnosis.salvage": { args: None; reply: null };
-  "backups.diagnosis.cancel": { args: { job: "diagnosis" | "salvage" }; reply: null };
+  "backups.diagnosis.salvage": { ...DIAGNOSIS, args: noArguments, reply: noReply },
+  "backups.diagnosis.cancel": {
+    ...DIAGNOSIS,
+    args: v.object({ job: v.picklist(["diagnosis", "salvage"]) }),
+    reply: noReply,
+  },
   /** Each is null unless its job is done. */
   "backups.diagnosis.reports": {
-    args: None;
-    reply: { diagnosis: DiagnosisReport | null; salvage: SalvageSummary | null };
-  };
-  "backups.diagnosis.download": { args: { file: SalvagedFile }; reply: { ticket: string } };
+    ...DIAGNOSIS,
+    args: noArguments,
+    reply: replyOf<{ diagnosis: DiagnosisReport | null; salvage: SalvageSummary | null }>(),
+  },
+  "backups.diagnosis.download": {
+    ...DIAGNOSIS,
+    args: v.object({ file: v.picklist(["snapshot", "report"]) }),
+    reply: replyOf<{ ticket: string }>(),
+  },
   /** Opens an input, or with null the salvaged snapshot, as a backup that outlasts the diagnosis. */
-  "backups.diagnosis.open": { args: { name: string | null }; reply: { id: string } };
+  "backups.diagnosis.open": {
+    ...DIAGNOSIS,
+    args: v.object({ name: v.nullable(inputName) }),
+    reply: replyOf<{ id: string }>(),
+  },
   /** Forgets the inputs and results, and deletes all temporary files, including the salvaged snapshot. */
-  "backups.diagnosis.close": { args: None; reply: null };
-}
+  "backups.diagnosis.close": { ...DIAGNOSIS, args: noArguments, reply: noReply },
+} satisfies CommandTable;
 
 /**
  * `POST /backups/diagnosis?ticket=TICKET`, with the UI's token as a bearer token. The body is the contents of the

@@ -1,6 +1,6 @@
 /** Tests that exam codes keep their settings, and that typing errors are detected. */
 import { describe, expect, it } from "vitest";
-import { DRILL_TOPICS } from "./state.ts";
+import { DRILL_TOPICS } from "./topics.ts";
 import { examCode, parseExamCode } from "./exam-code.ts";
 import { type ExamSettings, SEED_MAX } from "./exam.ts";
 

@@ -1,5 +1,8 @@
 /** The settings and the state of an exam. `exam-code.ts` turns the settings into a code. */
-import type { DrillTopic } from "./topics.ts";
+import * as v from "valibot";
+import { integer } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+import { DRILL_TOPICS } from "./topics.ts";
 
 export const EXAM_TASKS_MAX = 20;
 export const EXAM_FINGERPRINTS = 512;
@@ -7,22 +10,23 @@ export const EXAM_FINGERPRINTS = 512;
 export const EXAM_LABS_MAX = 3;
 export const SEED_MAX = 4_294_967_295;
 
-export interface ExamSettings {
+export const examSettings = v.object({
   /** maximum number of tasks */
-  readonly tasks: number;
+  tasks: integer(1, EXAM_TASKS_MAX),
   /** maximum level */
-  readonly level: number;
-  readonly topic: DrillTopic;
+  level: integer(1, 5),
+  topic: v.picklist(["", ...DRILL_TOPICS]),
   /** 0 picks a random seed */
-  readonly seed: number;
+  seed: integer(0, SEED_MAX),
   /** only drills on a kubeadm cluster */
-  readonly kubernetes?: boolean | undefined;
+  kubernetes: v.optional(v.boolean()),
   /**
    * A hash of the tasks, from 1 to EXAM_FINGERPRINTS - 1. If present, the exam is refused unless the installed drills
    * give the same tasks. 0 stands for a code without a fingerprint, which the exam then keeps.
    */
-  readonly fingerprint?: number | undefined;
-}
+  fingerprint: v.optional(integer(0, EXAM_FINGERPRINTS - 1)),
+});
+export type ExamSettings = Infer<typeof examSettings>;
 
 export interface ExamTaskView {
   readonly name: string;

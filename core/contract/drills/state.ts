@@ -1,11 +1,5 @@
-/**
- * The protocol between the UI and the drill service (core/drills): the list of drills, the running drill and its
- * report.
- */
+/** The list of drills, the running drill and its report. */
 import type { DrillTopic } from "./topics.ts";
-import type { ExamSettings, ExamView } from "./exam.ts";
-
-export { DRILL_TOPICS, type DrillTopic } from "./topics.ts";
 
 export type DrillFlavour = "systemd" | "kubeadm";
 
@@ -232,51 +226,14 @@ export interface ExamDebrief {
   readonly report: DrillReport | null;
 }
 
-export type ReportFormat = "markdown" | "html" | "json";
+export const REPORT_FORMATS = ["markdown", "html", "json"] as const;
+export type ReportFormat = (typeof REPORT_FORMATS)[number];
 
 /** A file for the learner or the teacher. The backend generates it, and the UI saves it. */
 export interface DrillFile {
   readonly name: string;
   readonly type: string;
   readonly text: string;
-}
-
-export interface DrillCommands {
-  "drills.list": { args: Record<string, never>; reply: { drills: readonly DrillSummary[]; learner: string } };
-  /** Long poll: replies as soon as the version differs from `after`, or after a few seconds. -1 replies at once. */
-  "drill.now": { args: { after: number }; reply: { version: number; drill: DrillView | null; exam: ExamView | null } };
-  /** A hint that the user may start this drill soon, with a random seed. The backend may begin its setup. */
-  "drill.prepare": { args: { name: string }; reply: null };
-  /**
-   * Replies when the setup has started. The lab can be displayed (`labs.open`) once the setup is complete. Seed 0 picks
-   * a random seed.
-   */
-  "drill.start": { args: { name: string; seed: number }; reply: { id: string } };
-  "drill.hint": { args: Record<string, never>; reply: { hint: string | null } };
-  /** Shows what a troubleshooting drill hides, at the cost of a hint. */
-  "drill.reveal": { args: Record<string, never>; reply: null };
-  /** Evaluates every check now. */
-  "drill.check": { args: Record<string, never>; reply: null };
-  /** Submits the drill. Replies when the final evaluation has started. */
-  "drill.finish": { args: Record<string, never>; reply: null };
-  /** Like `drill.finish`, without waiting for checks that are about to pass. */
-  "drill.giveUp": { args: Record<string, never>; reply: null };
-  /**
-   * Closes the drill's lab in any phase. Windows that show it return to their previous lab. The lab of an open exam
-   * task keeps running, and `drill.start` returns to it.
-   */
-  "drill.leave": { args: Record<string, never>; reply: null };
-  /** Replaces the drill with a new attempt at it, or at the drill `name`. Seed 0 picks a new random seed. */
-  "drill.again": { args: { seed: number; name?: string | undefined }; reply: { id: string } };
-  /** Creates an exam. During an exam, `drill.start` starts one of its tasks, without checks, hints or a debrief. */
-  "drill.exam": { args: ExamSettings; reply: null };
-  "drill.exam.flag": { args: { name: string; flagged: boolean }; reply: null };
-  /** Submits the exam, or dismisses one that is already over. Started tasks are graded as they are. */
-  "drill.exam.end": { args: Record<string, never>; reply: null };
-  /** Available when the exam is over. */
-  "drill.exam.debrief": { args: { name: string }; reply: ExamDebrief };
-  /** Exports the debrief of the drill, or of the exam. */
-  "drill.export": { args: { format: ReportFormat }; reply: DrillFile };
 }
 
 /** Levels of block quotes and lists in the Markdown of a drill or lesson. */

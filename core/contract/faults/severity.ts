@@ -1,6 +1,6 @@
 import { hostFaults, isHostFault } from "./host/index.ts";
 import { LESSON_LAB } from "../labs/state.ts";
-import type { FaultKind } from "../state.ts";
+import type { FaultKind } from "./state.ts";
 
 /** Whether the fault makes something unavailable, rather than only slow or inaccurate. The UI shows these in red. */
 export function isSevere(kind: FaultKind): boolean {

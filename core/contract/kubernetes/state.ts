@@ -2,6 +2,7 @@
  * Types of the Kubernetes view: objects with their etcd keys, and the requests, watches and caches that API servers
  * report. Everything was read from a member or reported by an API server; nothing is inferred.
  */
+import type { DefinitionSummary } from "./object-relations.ts";
 import type {
   ApiserverHello,
   CacheFact,
@@ -13,8 +14,6 @@ import type {
   StreamFact,
 } from "../../base/probe/apiserver-channel.ts";
 import type { NodeScore, SchedulingFact } from "../../base/probe/scheduling-fact.ts";
-import type { DefinitionSummary, DeletionTree, ObjectRelations } from "./object-relations.ts";
-import type { SearchProgress } from "../protocol.ts";
 
 export type { CacheFact, DeletionStep, EtcdOperation, NodeScore, ObservedEtcd, ObjectName, RequestFact, StreamFact };
 export {
@@ -240,61 +239,6 @@ export interface AuditFile {
   readonly path: string;
   /** "partly": the file is larger than what is read */
   readonly read: "whole" | "partly" | "failed";
-}
-
-export interface KubernetesCommands {
-  /** The newest requests in the audit logs whose rows contain all these words (ignoring case), newest first. */
-  "kubernetes.audit": {
-    args: { containing: string; heartbeats: boolean };
-    reply: { files: readonly AuditFile[]; rows: readonly AuditRow[]; more: boolean };
-  };
-  "kubernetes.certificates": { args: { host: string }; reply: { certificates: readonly HostCertificate[] } };
-  /** Objects by resource and namespace, as of a revision (0: now). */
-  "kubernetes.resources": {
-    args: { revision: number };
-    reply: { resources: readonly ResourceCount[]; others: number; revision: number };
-  };
-  /**
-   * Objects of one resource in one namespace ("": all), after a key (base64, exclusive), whose names contain a text
-   * (ignoring case). A page can be empty although there is `more`. `count` is of all objects after the key.
-   */
-  "kubernetes.objects": {
-    args: {
-      resource: string;
-      namespace: string;
-      after: string;
-      limit: number;
-      revision: number;
-      containing?: string | undefined;
-    };
-    reply: {
-      objects: readonly ObjectSummary[];
-      more: boolean;
-      count: number;
-      revision: number;
-      searched: SearchProgress;
-    };
-  };
-  "kubernetes.object": {
-    args: { key: string; revision: number };
-    reply: { found: ObjectDetail | null; revision: number };
-  };
-  /** An object's owners and dependents, and what its deletion waits for; null if it is not stored or is unreadable. */
-  "kubernetes.relations": { args: { key: string }; reply: ObjectRelations | null };
-  /** The deletion in which the given requests (named by `requestName`) took part. */
-  "kubernetes.deletion": { args: { requests: readonly string[] }; reply: DeletionTree };
-  /** Null if no decision for the pod with this UID was reported, or if it is no longer kept. */
-  "kubernetes.scheduling": { args: { uid: string }; reply: SchedulingDecision | null };
-  /** The current trace. Updates follow while a window is subscribed to "kubernetes". */
-  "kubernetes.trace": {
-    args: Record<string, never>;
-    reply: { apiservers: readonly ApiserverView[]; requests: readonly KubeRequest[] };
-  };
-  /** The given requests (named by `requestName`) and their consequences. */
-  "kubernetes.follow": {
-    args: { requests: readonly string[] };
-    reply: { requests: readonly FollowedRequest[]; more: boolean };
-  };
 }
 
 /** Identifies a request across all API servers. */

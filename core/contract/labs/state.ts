@@ -1,11 +1,17 @@
 /**
- * The lab library: a lab's shape, the templates and the library commands. Pure, so that the CLI, the backend and the UI
+ * The lab library: a lab's shape, the templates and the list of labs. Pure, so that the CLI, the backend and the UI
  * validate a shape in the same way.
  */
+import * as v from "valibot";
+import { integer, listUpTo } from "../../base/schema/fields.ts";
+import { absentOrTrue } from "../../base/schema/recorded.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+import { hostName, pathText } from "../fields.ts";
 import { type HostZones, zonesProblem } from "../zones/state.ts";
 
 /** The etcd version installed on a lab's hosts. Version 1 of lab.json implies 3.6. */
-export type LabEtcd = "3.7" | "3.6";
+const LAB_ETCDS = ["3.7", "3.6"] as const;
+export type LabEtcd = (typeof LAB_ETCDS)[number];
 
 /** The Kubernetes versions that a lab's hosts can begin with, default first. */
 export const LAB_KUBERNETES = ["1.36", "1.32"] as const;
@@ -14,49 +20,53 @@ export type LabKubernetes = (typeof LAB_KUBERNETES)[number];
 export const UNNAMED_KUBERNETES: LabKubernetes = "1.32";
 
 /** How a lab's hosts configure etcd. */
-export type FlagStyle = "3.6" | "3.4";
+export type FlagStyle = LabShape["flags"];
 
 /** How the hosts run the control plane: as systemd units, or as static pods set up by kubeadm. */
-export type Flavour = "systemd" | "kubeadm";
+export type Flavour = LabShape["flavour"];
+
+export const HOSTS_MAX = 9;
+const hostCount = integer(0, HOSTS_MAX);
 
 /** The configuration of a new lab. Its hosts are m1, m2, ... in this order: voters, learners, workers, spare hosts. */
-export interface LabShape {
+export const labShape = v.object({
   /** voting members of the initial cluster */
-  readonly voters: number;
+  voters: hostCount,
   /** members that join as learners as soon as there is a leader */
-  readonly learners: number;
+  learners: hostCount,
   /**
    * kubeadm only: worker nodes; absent if there are none. The first worker also runs a load balancer for the API servers,
    * and the control-plane nodes are tainted.
    */
-  readonly workers?: number;
+  workers: v.exactOptional(hostCount),
   /** hosts on which etcd is not set up yet: no unit, no configuration. They have the lab's keys, unless `empty` is set */
-  readonly spare: number;
+  spare: hostCount,
   /** clients and peers use mTLS, with certificates from the lab's own CA */
-  readonly tls: boolean;
+  tls: v.boolean(),
   /** auth is enabled, with the user root and a user with a sample role */
-  readonly auth: boolean;
-  readonly etcd: LabEtcd;
+  auth: v.boolean(),
+  etcd: v.picklist(LAB_ETCDS),
   /** 3.6: a configuration file; 3.4: flags on the unit's command line, with their 3.4 names */
-  readonly flags: FlagStyle;
-  readonly flavour: Flavour;
+  flags: v.picklist(["3.6", "3.4"]),
+  flavour: v.picklist(["systemd", "kubeadm"]),
   /**
    * kube-apiserver runs on every host with a member. Otherwise it is installed but not enabled, because three of them
    * use 200 MB.
    */
-  readonly kubernetes: boolean;
+  kubernetes: v.boolean(),
   /** the version that the hosts begin with; an upgrade does not change it */
-  readonly kubernetesVersion: LabKubernetes;
+  kubernetesVersion: v.picklist(LAB_KUBERNETES),
   /** absent if no host is in a zone */
-  readonly zones?: HostZones;
+  zones: v.exactOptional(listUpTo(v.string(), HOSTS_MAX)),
   /** kubeadm only, with all hosts spare: the packages are installed, but nothing is set up, not even certificates */
-  readonly empty?: true;
+  empty: absentOrTrue,
   /**
    * The lab holds a copy of a user's backup. Nothing in it writes to etcd by itself, and it is private. Only the
    * backend sets this.
    */
-  readonly rehearsal?: true;
-}
+  rehearsal: absentOrTrue,
+});
+export type LabShape = Infer<typeof labShape>;
 
 /** Applies the implied settings: kubeadm hosts always have an API server, and etcd with TLS. */
 export function normalizeShape(shape: LabShape): LabShape {
@@ -70,7 +80,6 @@ export function normalizeShape(shape: LabShape): LabShape {
   return { ...rest, kubernetes: true, tls: true, ...(empty === true && shape.voters === 0 && { empty }) };
 }
 
-export const HOSTS_MAX = 9;
 export const LEARNERS_MAX = 2;
 
 export const countHosts = ({ voters, learners, workers = 0, spare }: LabShape): number =>
@@ -83,7 +92,7 @@ export function shapeProblem(shape: LabShape): string {
   if (counts.some((one) => !Number.isInteger(one) || one < 0)) return "host counts must be non-negative integers";
   const hosts = countHosts(shape);
   if (hosts < 1 || hosts > HOSTS_MAX) return `a lab must have 1 to ${HOSTS_MAX} hosts`;
-  if (!["3.7", "3.6"].includes(shape.etcd)) return "the etcd version must be 3.7 or 3.6";
+  if (!LAB_ETCDS.includes(shape.etcd)) return "the etcd version must be 3.7 or 3.6";
   if (!LAB_KUBERNETES.includes(shape.kubernetesVersion))
     return `the Kubernetes version must be ${LAB_KUBERNETES.join(" or ")}`;
   if (shape.learners > LEARNERS_MAX) return `a lab can have at most ${LEARNERS_MAX} learners`;
@@ -178,12 +187,16 @@ export function nameProblem(name: string): string {
   return /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}/\\]/u.test(name) ? "a name must not contain slashes or invisible characters" : "";
 }
 
+/** A path on the user's computer, not on a lab's host. */
+export const computerPath = v.pipe(pathText, v.regex(/^(\/|[A-Za-z]:[\\/])/, "an absolute path"));
+
 /** A directory with the user's own etcd, etcdctl and etcdutl. It is not part of a shape, which a saved lab carries. */
-export interface RealEtcdChoice {
-  readonly directory: string;
+export const realEtcdChoice = v.object({
+  directory: computerPath,
   /** the hosts that run it, unless an earlier choice names them; none: those that no choice names */
-  readonly hosts: readonly string[];
-}
+  hosts: listUpTo(hostName, HOSTS_MAX),
+});
+export type RealEtcdChoice = Infer<typeof realEtcdChoice>;
 
 export interface RealEtcdRelease extends RealEtcdChoice {
   /** "3.6.17" */
@@ -225,37 +238,11 @@ export function isTemporaryLab(id: string): boolean {
 }
 
 /** What happens to a window's previous lab when it switches to another. */
-export type PreviousLabAction = "runs" | "stops";
+export const PREVIOUS_LAB_ACTIONS = ["runs", "stops"] as const;
+export type PreviousLabAction = (typeof PREVIOUS_LAB_ACTIONS)[number];
 
 /** Bytes of a saved lab's files; both are 0 until its manifest has been read. */
 export interface ImportProgress {
   readonly done: number;
   readonly total: number;
-}
-
-export interface LabsCommands {
-  "labs.list": { args: Record<string, never>; reply: { labs: readonly LabSummary[]; folder: string; saved: string } };
-  "labs.create": {
-    args: { name: string; shape: LabShape; realEtcd?: readonly RealEtcdChoice[] | undefined };
-    reply: { id: string };
-  };
-  /**
-   * Copies a stopped lab's directory. A running lab is rejected ("lab-running") unless `stopFirst` is set; then it is
-   * stopped, copied and started again.
-   */
-  "labs.clone": { args: { id: string; name: string; stopFirst: boolean }; reply: { id: string } };
-  "labs.rename": { args: { id: string; name: string }; reply: null };
-  /** `confirm` is the lab's name, typed by the user. */
-  "labs.delete": { args: { id: string; confirm: string }; reply: null };
-  /** Writes one archive to the saved-labs directory. A running lab is handled as in `labs.clone`. */
-  "labs.save": { args: { id: string; stopFirst: boolean }; reply: { path: string; bytes: number } };
-  /** Creates a lab from such an archive. The name "" keeps the saved name. */
-  "labs.import": { args: { path: string; name: string }; reply: { id: string; name: string } };
-  /** Of this window's `labs.import`; null if none is running. */
-  "labs.importProgress": { args: Record<string, never>; reply: ImportProgress | null };
-  /** Makes this window's `labs.import` fail, and removes what it has unpacked. */
-  "labs.cancelImport": { args: Record<string, never>; reply: null };
-  /** Shows that lab in this window, and starts it if necessary. Its snapshot frame arrives before the reply. */
-  "labs.open": { args: { id: string; left: PreviousLabAction }; reply: null };
-  "labs.stop": { args: { id: string }; reply: null };
 }

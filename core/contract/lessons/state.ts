@@ -1,4 +1,4 @@
-/** The protocol between the UI and the lesson service (core/lessons). */
+/** The list of lessons, and the pages of the running lesson. */
 import type { LessonPart } from "./parts.ts";
 
 export interface LessonSummary {
@@ -152,30 +152,4 @@ export interface LessonView {
   readonly placeNotSaved?: string;
   /** why the lesson cannot go on without a reset; otherwise "" */
   readonly problem: string;
-}
-
-/** Names the current page. A command for any other page is ignored, so a repeated key press does no harm. */
-export interface LessonPlace {
-  readonly id: string;
-  readonly page: number;
-}
-
-export interface LessonCommands {
-  /** In the order of the course. */
-  "lessons.list": { args: Record<string, never>; reply: { lessons: readonly LessonSummary[] } };
-  /** Ends the running lesson, and creates the lab of this one. The setup continues after the reply. */
-  "lessons.start": { args: { name: string; resume?: boolean }; reply: { id: string } };
-  /** Replaces the lab by one at the start of the last step that was reached. The reply has its ID. */
-  "lessons.reset": { args: { id: string }; reply: { id: string } };
-  /** Replies when the version differs from `after`, or after some seconds. `lesson` is null if it is over. */
-  "lessons.now": { args: { id: string; after: number }; reply: { version: number; lesson: LessonView | null } };
-  /** Makes the prediction of a step, or answers a closing question. */
-  "lessons.answer": { args: LessonPlace & { choice: number }; reply: null };
-  "lessons.act": { args: LessonPlace; reply: null };
-  "lessons.hurry": { args: LessonPlace; reply: null };
-  "lessons.next": { args: LessonPlace; reply: null };
-  /** Ends the lesson and deletes its lab. Its place is kept. */
-  "lessons.leave": { args: { id: string }; reply: null };
-  /** Ends the lesson and moves its lab into the library. The reply has its ID there. */
-  "lessons.keep": { args: { id: string }; reply: { id: string } };
 }

@@ -1,5 +1,4 @@
 /** Read-only, paginated views of a member's data directory: its files, WAL records and database pages. */
-import type { Damage } from "../snapshots/damage.ts";
 
 export type DataFileKind = "wal" | "snap" | "database" | "other";
 
@@ -110,34 +109,4 @@ export interface SnapFileView {
   /** the membership as JSON, truncated if long */
   readonly data: string;
   readonly dataBytes: number;
-}
-
-interface FileArgs {
-  readonly host: string;
-  /** relative to the data directory, as returned by `disk.files` */
-  readonly file: string;
-}
-
-export interface DataDirCommands {
-  "disk.files": { args: { host: string }; reply: { directory: string; files: readonly DataFile[]; more: number } };
-  /**
-   * Records in file order, starting at number `from`. Reading stops at the end of the file, at unwritten zeros, or at
-   * corruption, which is reported in `damage`.
-   */
-  "disk.wal": {
-    args: FileArgs & { from: number; limit: number };
-    reply: { rows: readonly WalRow[]; total: number; end: number; fileBytes: number; damage: Damage | null };
-  };
-  "disk.snap": { args: FileArgs; reply: { snap: SnapFileView | null; damage: Damage | null } };
-  "disk.database": { args: FileArgs; reply: { database: DatabaseView | null; damage: Damage | null } };
-  "disk.pages": {
-    args: FileArgs & { from: number; limit: number };
-    reply: { rows: readonly PageRow[]; total: number; txid: number };
-  };
-  "disk.page": { args: FileArgs & { page: number }; reply: { page: PageView | null; damage: Damage | null } };
-  /** Pairs of a bucket in key order, after the key `after` (base64; "" starts at the first). */
-  "disk.pairs": {
-    args: FileArgs & { bucket: string; after: string; limit: number };
-    reply: { pairs: readonly PairRow[]; more: boolean; damage: Damage | null };
-  };
 }

@@ -1,4 +1,8 @@
 /** Types of the member page: one member's configuration, metrics and log. */
+import * as v from "valibot";
+import { finite } from "../../base/schema/fields.ts";
+import { byName } from "../../base/schema/recorded.ts";
+import type { Infer } from "../../base/schema/validate.ts";
 
 export interface Setting {
   readonly name: string;
@@ -22,21 +26,22 @@ export interface MemberConfiguration {
 }
 
 /** Metrics for the interval that ends at `at`. A mean is -1 if the interval had no observations. */
-export interface MeterSample {
+export const meterSample = v.object({
   /** wall ms */
-  readonly at: number;
-  readonly fsyncMs: number;
+  at: finite,
+  fsyncMs: finite,
   /** backend commit */
-  readonly commitMs: number;
+  commitMs: finite,
   /** entries committed per second */
-  readonly committed: number;
-  readonly pending: number;
-  readonly dbBytes: number;
-  readonly dbBytesInUse: number;
-  readonly residentBytes: number;
+  committed: finite,
+  pending: finite,
+  dbBytes: finite,
+  dbBytesInUse: finite,
+  residentBytes: finite,
   /** round-trip times to the other members in ms, by hex ID */
-  readonly roundTripMs: Readonly<Record<string, number>>;
-}
+  roundTripMs: byName(finite),
+});
+export type MeterSample = Infer<typeof meterSample>;
 
 /** Samples kept per member: one per second for ten minutes. */
 export const SAMPLES_MAX = 600;
@@ -55,10 +60,3 @@ export interface LogLineView {
 
 /** Maximum lines in one reply or change. */
 export const LOG_LINES_MAX = 2000;
-
-export interface MemberPageCommands {
-  "member.configuration": { args: { host: string }; reply: MemberConfiguration };
-  "member.samples": { args: { host: string }; reply: { samples: readonly MeterSample[] } };
-  /** The newest lines of the member's log, oldest first. */
-  "member.log": { args: { host: string; limit: number }; reply: { lines: readonly LogLineView[]; more: boolean } };
-}

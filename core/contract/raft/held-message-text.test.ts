@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { heldMessageText } from "./held-message-text.ts";
-import type { HeldMessageView } from "../state.ts";
+import type { HeldMessageView } from "./state.ts";
 
 const heldMessage: HeldMessageView = {
   id: "m1/1",

@@ -1,5 +1,5 @@
 /** Describes a Raft message held in step mode, with the numbers that determine how the receiver will handle it. */
-import type { HeldMessageView } from "../state.ts";
+import type { HeldMessageView } from "./state.ts";
 
 /**
  * The description omits the sender and the receiver.

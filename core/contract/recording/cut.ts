@@ -1,8 +1,12 @@
 /** Prepares a recording for saving: trims it to the selected period and redacts what the user omits. Pure. */
 import type { ControlPlaneView, HeldWatchEvent, ObjectLabel } from "../control-plane/state.ts";
-import type { Omission, RecordedChange, RecordedFrame, Segment } from "./state.ts";
+import type { RecordedFrame, Segment } from "./state.ts";
+import type { Omission } from "./facts.ts";
+import type { RecordedChange } from "../changes.ts";
 import { Replay } from "./replay.ts";
-import type { LabState, LogEntryView, StepModeView, TimelineEvent } from "../state.ts";
+import type { LabState } from "../state.ts";
+import type { LogEntryView, StepModeView } from "../raft/state.ts";
+import type { TimelineEvent } from "../timeline/state.ts";
 
 /** Trims a segment to a period. The new key frame is computed by replaying the frames before `from`. */
 export function cutSegment(segment: Segment, from: number, to: number): Segment {

@@ -3,9 +3,12 @@ import { describe, expect, test } from "vitest";
 import { Redactor, cutSegment } from "./cut.ts";
 import { openRecording, readSegment, segmentText, writeFileParts } from "./file.ts";
 import { pack, readMember, RecordingError, unpack } from "./pack.ts";
-import type { RecordingFacts, Segment } from "./state.ts";
+import type { Segment } from "./state.ts";
+import type { RecordingFacts } from "./facts.ts";
 import { Replay } from "./replay.ts";
-import type { LabState, LogEntryView, TimelineEvent } from "../state.ts";
+import type { LabState } from "../state.ts";
+import type { LogEntryView } from "../raft/state.ts";
+import type { TimelineEvent } from "../timeline/state.ts";
 
 const empty: LabState = {
   lab: { name: "lab", folder: "", version: "0", startedAt: 0 },
@@ -184,7 +187,9 @@ describe("a recording file", () => {
     expect((await refusal(await pack('{"format":"quorum-lab-recording","version":4}\n'))).found).toBe(
       "version 4; this program reads versions 1 to 3",
     );
-    expect((await refusal(await pack('{"format":"diary","version":1}\n'))).found).toBe('format "diary"');
+    expect((await refusal(await pack('{"format":"diary","version":1}\n'))).found).toBe(
+      "header.format: expected the name of Quorum Lab's recording format",
+    );
     expect((await refusal(await pack("[\n"))).expected).toContain("as JSON");
     const bytes = await file();
     const more = new Uint8Array(bytes.length + 3);
@@ -192,9 +197,13 @@ describe("a recording file", () => {
     expect(await refusal(more)).toMatchObject({ offset: bytes.length, found: "3 more bytes" });
   });
 
-  test("rejects a deeply nested line, and names the file", () => {
-    const lines = segmentText(segment(0)).replace("{", `{"extra":${"[".repeat(50_000)}${"]".repeat(50_000)},`);
-    expect(() => readSegment(lines, "a.qrec", 7)).toThrow(/^a\.qrec: .* nested more than 128 levels deep/);
+  test("drops a deeply nested unknown field, and rejects a deeply nested known field", () => {
+    const nested = `${"[".repeat(50_000)}${"]".repeat(50_000)}`;
+    const lines = segmentText(segment(0));
+    expect(readSegment(lines.replace("{", `{"extra":${nested},`), "a.qrec", 7)).toEqual(segment(0));
+    expect(() => readSegment(lines.replace('"members":[]', `"members":${nested}`), "a.qrec", 7)).toThrow(
+      /^a\.qrec: .* key\.state\.members\[0\]\.host: missing/,
+    );
   });
 
   test("rejects data that the UI cannot display, and names the field", async () => {
@@ -202,10 +211,10 @@ describe("a recording file", () => {
       ...segment(0),
       key: { at: 0, state: { ...empty, members: [{ host: "m1" }] }, terminals: {} },
     } as unknown as Segment;
-    expect((await refusal(await file([broken]))).found).toContain("key.state.members[0].id: expected a string");
+    expect((await refusal(await file([broken]))).found).toContain("key.state.members[0].id: missing");
     const lines = segmentText(segment(0)).replace('"type":"log"', '"type":"explode"');
     expect(() => readSegment(lines, "a.qrec", 7)).toThrow(
-      'a.qrec: at offset 7: expected a frame in line 2, found frame.changes[0].type: expected a change, found "explode"',
+      "a.qrec: at offset 7: expected a frame in line 2, found frame.changes[0].type: expected one of lab, member, ",
     );
     const twice = { ...empty, terminals: [...empty.terminals, ...empty.terminals] };
     expect((await refusal(await file([{ ...segment(0), key: { at: 0, state: twice, terminals: {} } }]))).found).toBe(

@@ -1,30 +1,56 @@
 /** The recording file format: header, segments, and the checks that reject a corrupt, truncated or foreign file. */
-import { parseInputJson } from "../../base/platform/input-text.ts";
+import * as v from "valibot";
+import { finite, listUpTo } from "../../base/schema/fields.ts";
+import { type Infer, SchemaError, validate } from "../../base/schema/validate.ts";
 import { CommandError } from "../backend.ts";
-import { KeyChangeLog, type RecordedKey } from "./key-change-log.ts";
-import { type PackedMember, pack, readMember, RecordingError, unpack } from "./pack.ts";
-import { checkFacts, checkFrame, checkRecordedKey, checkKeyFrame } from "./schema.ts";
-import type { KeyFrame, RecordedFrame, RecordingFacts, Segment, SegmentSpan, TypedCommand } from "./state.ts";
 import { TypedCommands } from "../terminals/text.ts";
+import { recordingFacts, type RecordingFacts } from "./facts.ts";
+import { KeyChangeLog } from "./key-change-log.ts";
+import { recordedKey, type RecordedKey } from "./keys.ts";
+import { pack, type PackedMember, readMember, RecordingError, unpack } from "./pack.ts";
+import {
+  keyFrame,
+  type KeyFrame,
+  recordedFrame,
+  type RecordedFrame,
+  type Segment,
+  type SegmentSpan,
+  type TypedCommand,
+} from "./state.ts";
 
 const FORMAT = "quorum-lab-recording";
 /** In version 2, the store's keys follow the segments. Version 3 has the changes of the control plane. */
 const VERSION = 3;
 /** Limit on the total uncompressed size of the key parts, which the UI must hold in memory. */
 const KEYS_BYTES_MAX = 256 * 1024 * 1024;
-/** Of the JSON in one line. */
-const DEPTH_MAX = 128;
+const SEGMENTS_MAX = 100_000;
 /** Far larger than any recording that the app saves. */
 export const FILE_BYTES_MAX = 256 * 1024 * 1024;
 
+/** A later version may have other fields, so the version is checked first. */
+const formatMark = v.object({
+  format: v.literal(FORMAT, "the name of Quorum Lab's recording format"),
+  version: finite,
+});
+
 /** The first line of a file. */
-interface Header extends RecordingFacts {
-  readonly format: typeof FORMAT;
-  readonly version: number;
-  readonly segments: readonly { readonly from: number; readonly to: number }[];
-  /** number of key parts after the segments */
-  readonly keyParts?: number;
-}
+export const fileHeader = v.pipe(
+  v.object({
+    ...formatMark.entries,
+    ...recordingFacts.entries,
+    segments: listUpTo(v.object({ from: finite, to: finite }), SEGMENTS_MAX),
+    /** number of key parts after the segments */
+    keyParts: v.exactOptional(finite, 0),
+  }),
+  v.forward(
+    v.check(({ from, to, segments }) => {
+      const times = [from, ...segments.flatMap((span) => [span.from, span.to]), to];
+      return segments.length > 0 && times.every((time, at) => time >= (times[at - 1] ?? time));
+    }, "at least one, in chronological order, and within the recording's period"),
+    ["segments"],
+  ),
+);
+type Header = Infer<typeof fileHeader>;
 
 export function segmentText({ key, frames }: Segment): string {
   return `${[key, ...frames].map((line) => JSON.stringify(line)).join("\n")}\n`;
@@ -37,20 +63,20 @@ const REORDERING_OR_ESCAPE = /[\u202a-\u202e\u2066-\u2069]|\\u(?:202[a-eA-E]|206
 const withoutReordering = (line: string): string =>
   line.replace(REORDERING_OR_ESCAPE, (found) => (found === "\\\\" ? found : "\ufffd"));
 
+/** The result has only the declared fields, so it is shallow however deeply the line is nested. */
 function parsed<T>(line: string, check: (value: unknown) => T, file: string, offset: number, what: string): T {
-  let value: unknown;
   try {
-    value = parseInputJson(withoutReordering(line), "it", DEPTH_MAX);
+    return check(JSON.parse(withoutReordering(line)));
   } catch (error) {
-    throw new RecordingError(file, offset, `${what} as JSON`, error instanceof Error ? error.message : String(error));
-  }
-  try {
-    return check(value);
-  } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    throw new RecordingError(file, offset, what, error.message);
+    if (error instanceof SyntaxError) throw new RecordingError(file, offset, `${what} as JSON`, error.message);
+    if (error instanceof SchemaError) throw new RecordingError(file, offset, what, error.message);
+    throw error;
   }
 }
+
+const checkKeyFrame = (value: unknown): KeyFrame => validate(keyFrame, value, "key");
+const checkFrame = (value: unknown): RecordedFrame => validate(recordedFrame, value, "frame");
+const checkRecordedKey = (value: unknown): RecordedKey => validate(recordedKey, value, "key");
 
 /** @param offset of the compressed segment in the file, for error messages */
 export function readSegment(text: string, file: string, offset: number): Segment {
@@ -124,17 +150,10 @@ export interface OpenedRecording {
 }
 
 function checkHeader(value: unknown): Header {
-  const given = (typeof value === "object" && value !== null ? value : {}) as Readonly<Record<string, unknown>>;
-  if (given["format"] !== FORMAT)
-    throw new CommandError("bad-argument", `format ${JSON.stringify(given["format"]) ?? "none"}`);
-  const version = given["version"];
-  if (typeof version !== "number" || version < 1 || version > VERSION)
-    throw new CommandError(
-      "bad-argument",
-      `version ${JSON.stringify(version)}; this program reads versions 1 to ${VERSION}`,
-    );
-  checkFacts(value);
-  return value as Header;
+  const { version } = validate(formatMark, value, "header");
+  if (version < 1 || version > VERSION)
+    throw new SchemaError(`version ${version}; this program reads versions 1 to ${VERSION}`);
+  return validate(fileHeader, value, "header");
 }
 
 /**
@@ -165,7 +184,7 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
   }
   const kept: RecordedKey[] = [];
   let unpacked = 0;
-  for (let at = 0; at < (header.keyParts ?? 0); at++) {
+  for (let at = 0; at < header.keyParts; at++) {
     if (offset >= bytes.length)
       throw new RecordingError(file, offset, `part ${at + 1} of ${header.keyParts} of the keys`, "the end of the file");
     const member = readMember(bytes, offset, file);
@@ -180,13 +199,13 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
   }
   if (offset < bytes.length)
     throw new RecordingError(file, offset, "the end of the file", `${bytes.length - offset} more bytes`);
-  const { lab, product, from, to, savedAt, note, leftOut, keys: keyFacts } = header;
+  const facts = validate(recordingFacts, header);
   return {
-    facts: { lab, product, from, to, savedAt, note, leftOut, ...(keyFacts !== undefined && { keys: keyFacts }) },
-    book: keyFacts === undefined ? null : KeyChangeLog.of(kept, keyFacts),
+    facts,
+    book: facts.keys === undefined ? null : KeyChangeLog.of(kept, facts.keys),
     segments: header.segments.map((span, id) => ({ id, ...span })),
     keys,
-    commands: commands!.since(from),
+    commands: commands!.since(facts.from),
     file,
     bytes: bytes.length,
     packedSegment: (id) => {

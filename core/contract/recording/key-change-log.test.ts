@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { KeyChangeLog, type KeyVersion, type RecordedKey } from "./key-change-log.ts";
+import { KeyChangeLog } from "./key-change-log.ts";
+import type { KeyVersion, RecordedKey } from "./keys.ts";
 
 const b64 = (text: string): string => Buffer.from(text, "latin1").toString("base64");
 const step = (at: number, revision: number, value: string | null, more: Partial<KeyVersion> = {}): KeyVersion => ({

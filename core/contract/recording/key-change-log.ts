@@ -3,7 +3,9 @@
  * after a compaction or a restore, and without a cluster. Memory is bounded: the oldest versions are merged into later
  * ones, and only the size of a long value is kept. Pure.
  */
-import type { Commands, KeyDetail, KeyRevision, KeySummary } from "../protocol.ts";
+import type { Reply } from "../commands.ts";
+import type { KeyDetail, KeyRevision, KeySummary } from "../keys/state.ts";
+import type { KeySpan, KeyVersion, RecordedKey, TimeResolution } from "./keys.ts";
 
 /** For a longer value, only the size is recorded. */
 export const RECORDED_VALUE_BYTES_MAX = 16 * 1024;
@@ -23,39 +25,7 @@ const BUSY_MS = 250;
 const SWEEP_MS = 30_000;
 const COUNTS_MAX = 200;
 
-export interface KeyVersion {
-  /** wall ms when the lab saw it */
-  readonly at: number;
-  readonly revision: number;
-  readonly createRevision: number;
-  /** 0 for a deletion */
-  readonly version: number;
-  readonly lease: string;
-  /** -1 if the value was not read */
-  readonly valueBytes: number;
-  /** base64; null if the value was not recorded */
-  readonly value: string | null;
-}
-
-/** Before `until`, a change may be shown up to `ms` late. */
-export interface TimeResolution {
-  readonly ms: number;
-  readonly until: number;
-}
-
-/** A period during which key changes were recorded. */
-export interface KeySpan {
-  readonly from: number;
-  readonly to: number;
-}
-
-export interface RecordedKey {
-  /** base64 */
-  readonly key: string;
-  readonly steps: readonly KeyVersion[];
-}
-
-type Page = Commands["keys.list"]["reply"];
+type Page = Reply<"keys.list">;
 
 const sizeOf = (step: KeyVersion): number => STEP_BYTES + (step.value?.length ?? 0);
 

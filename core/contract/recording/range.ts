@@ -2,7 +2,8 @@
 import { cutSegment, Redactor } from "./cut.ts";
 import { segmentText } from "./file.ts";
 import { pack } from "./pack.ts";
-import type { RecordingFacts, RecordingSpan, Segment } from "./state.ts";
+import type { RecordingSpan, Segment } from "./state.ts";
+import type { RecordingFacts } from "./facts.ts";
 
 export interface SegmentSource {
   span(): Promise<Pick<RecordingSpan, "segments">>;

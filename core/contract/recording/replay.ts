@@ -1,9 +1,8 @@
 /** Replays a segment of a recording to any point in time, using the same reducer as the live state. */
-import type { Change } from "../protocol.ts";
+import type { Change, RecordedChange } from "../changes.ts";
 import {
   type RecordedReplies,
   NO_VIEWS,
-  type RecordedChange,
   type RecordedFrame,
   type Segment,
   TERMINAL_TAIL_CHARS,

@@ -1,22 +1,40 @@
 /** The commands of the Rehearse tab. `id` is that of an open backup, which has at most one rehearsal. */
+import * as v from "valibot";
+import { listUpTo, matching, textUpTo } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+import { type CommandTable, noReply, replyOf, servedBy } from "../command-entry.ts";
 import type { DrillFile } from "../drills/state.ts";
-import type { ClusterProfile, Distribution, Scenario, ScenarioResult, StepResult } from "./state.ts";
+import { base64UpTo, identifier, onId } from "../fields.ts";
+import {
+  type ClusterProfile,
+  DISTRIBUTIONS,
+  type Scenario,
+  type ScenarioResult,
+  SCENARIOS,
+  type StepResult,
+} from "./state.ts";
 
 export const CONFIG_FILES_MAX = 20;
 export const CONFIG_FILE_BYTES_MAX = 64 * 1024;
 
-export interface RehearsalSettings {
+const configFile = v.object({
+  // It becomes the name of a file.
+  name: matching(/^(?!\.\.?$)[^/\\:\p{Cc}]{1,200}$/u, "a file name"),
+  content: base64UpTo(4 * Math.ceil(CONFIG_FILE_BYTES_MAX / 3)),
+});
+
+const rehearsalSettings = v.object({
   /** "": detected */
-  readonly distribution: Distribution | "";
+  distribution: v.picklist(["", ...DISTRIBUTIONS]),
   /** for deleted-namespace; "": one of typical size */
-  readonly namespace: string;
+  namespace: textUpTo(253),
   /** of the user's own etcd; "": the built-in one */
-  readonly etcdDirectory: string;
-  /** `content` is base64 */
-  readonly configFiles: readonly { readonly name: string; readonly content: string }[];
+  etcdDirectory: textUpTo(4096),
+  configFiles: listUpTo(configFile, CONFIG_FILES_MAX),
   /** the values of `backup rehearse --set`, each `[MEMBER:]KEY=VALUE` */
-  readonly overrides?: readonly string[] | undefined;
-}
+  overrides: v.optional(listUpTo(textUpTo(4096), 200)),
+});
+export type RehearsalSettings = Infer<typeof rehearsalSettings>;
 
 export interface ScenarioView {
   readonly scenario: Scenario;
@@ -40,15 +58,30 @@ export interface RehearsalView {
   readonly scenarios: readonly ScenarioView[];
 }
 
-export interface RehearsalCommands {
+const REHEARSAL = servedBy("rehearsal");
+
+export const rehearsalCommands = {
   /** Reads the backup with these settings. This replaces its rehearsal, with the results. */
-  "rehearsal.plan": { args: { id: string; settings: RehearsalSettings }; reply: { view: RehearsalView } };
-  "rehearsal.now": { args: { id: string }; reply: { view: RehearsalView | null } };
+  "rehearsal.plan": {
+    ...REHEARSAL,
+    timeout: "long",
+    args: v.object({ id: identifier, settings: rehearsalSettings }),
+    reply: replyOf<{ view: RehearsalView }>(),
+  },
+  "rehearsal.now": { ...REHEARSAL, args: onId, reply: replyOf<{ view: RehearsalView | null }>() },
   /** Begins to run the runbook's commands for each scenario in turn, in labs that no window shows. */
-  "rehearsal.run": { args: { id: string; scenarios: readonly Scenario[] }; reply: null };
+  "rehearsal.run": {
+    ...REHEARSAL,
+    args: v.object({ id: identifier, scenarios: listUpTo(v.picklist(SCENARIOS), SCENARIOS.length) }),
+    reply: noReply,
+  },
   /** Replies when the lab of the unattended run has been deleted. */
-  "rehearsal.cancel": { args: { id: string }; reply: null };
+  "rehearsal.cancel": { ...REHEARSAL, timeout: "long", args: onId, reply: noReply },
   /** Starts the scenario as a drill, and replies as `drill.start` does. */
-  "rehearsal.start": { args: { id: string; scenario: Scenario }; reply: { id: string } };
-  "rehearsal.runbook": { args: { id: string }; reply: DrillFile };
-}
+  "rehearsal.start": {
+    ...REHEARSAL,
+    args: v.object({ id: identifier, scenario: v.picklist(SCENARIOS) }),
+    reply: replyOf<{ id: string }>(),
+  },
+  "rehearsal.runbook": { ...REHEARSAL, args: onId, reply: replyOf<DrillFile>() },
+} satisfies CommandTable;

@@ -1,7 +1,8 @@
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { openRecording, readPackedSegment } from "../recording/file.ts";
-import type { RecordedChange, Segment } from "../recording/state.ts";
+import type { Segment } from "../recording/state.ts";
+import type { RecordedChange } from "../changes.ts";
 import { Replay, withTail } from "../recording/replay.ts";
 import type { LabState } from "../state.ts";
 import { visibleText } from "../terminals/text.ts";

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
-import type { RecordedKey } from "../recording/key-change-log.ts";
+import type { RecordedKey } from "../recording/keys.ts";
 import { readPackedSegment } from "../recording/file.ts";
 import { pack, readMember, unpack } from "../recording/pack.ts";
-import type { RecordedChange, Segment, Views } from "../recording/state.ts";
+import type { Segment, Views } from "../recording/state.ts";
+import type { RecordedChange } from "../changes.ts";
 import type { LabState } from "../state.ts";
 import { typedSession } from "../testing/typed-session.ts";
 import { keysWithoutSecrets, packWithoutSecrets } from "./without-secrets.ts";

@@ -1,5 +1,5 @@
 /** Hides the secrets in a range of a recording, for a replay or a recording file. */
-import type { RecordedKey } from "../recording/key-change-log.ts";
+import type { RecordedKey } from "../recording/keys.ts";
 import { pack, readMember, unpack } from "../recording/pack.ts";
 import {
   type PackedRange,
@@ -8,7 +8,8 @@ import {
   type SegmentSource,
   type WantedRange,
 } from "../recording/range.ts";
-import type { RecordedChange, Segment, Views } from "../recording/state.ts";
+import type { Segment, Views } from "../recording/state.ts";
+import type { RecordedChange } from "../changes.ts";
 import { withTail } from "../recording/replay.ts";
 import type { SnapshotView } from "../snapshots/state.ts";
 import { base64Of, textOf } from "./base64.ts";

@@ -1,5 +1,5 @@
-/** The self-test, which tries whether labs run on this computer: its report, and its commands. */
-import type { MemberView } from "../state.ts";
+/** The report of the self-test, which tries whether labs run on this computer. */
+import type { MemberView } from "../members/state.ts";
 
 /** Follows the message of a lab that failed to start. */
 export const SELF_TEST_ADVICE = "To test whether labs can run on this computer, run: quorum-lab info --check";
@@ -67,14 +67,3 @@ export interface SelfTestReport {
   /** the checks that have not; the first is in progress */
   readonly pending: readonly SelfTestCheckId[];
 }
-
-export interface SelfTestCommands {
-  /** Starts the self-test, unless it is running. */
-  "selfTest.start": { args: Record<string, never>; reply: SelfTestReport };
-  /** The running or the last self-test; null if none was started. */
-  "selfTest.read": { args: Record<string, never>; reply: SelfTestReport | null };
-  /** The result becomes "canceled" once the test's labs are deleted. */
-  "selfTest.cancel": { args: Record<string, never>; reply: null };
-}
-
-export const isSelfTestCommand = (name: string): name is keyof SelfTestCommands => name.startsWith("selfTest.");

@@ -1,12 +1,17 @@
 /** Corruption found in a file, located as precisely as possible. */
-export interface Damage {
+import * as v from "valibot";
+import { finite } from "../../base/schema/fields.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+
+export const damage = v.object({
   /** path on the host */
-  readonly file: string;
+  file: v.string(),
   /** byte offset; null if the whole file is affected */
-  readonly offset: number | null;
+  offset: v.nullable(finite),
   /** "" if unknown */
-  readonly expected: string;
-  readonly found: string;
+  expected: v.string(),
+  found: v.string(),
   /** one plain sentence */
-  readonly text: string;
-}
+  text: v.string(),
+});
+export type Damage = Infer<typeof damage>;

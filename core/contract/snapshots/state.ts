@@ -1,48 +1,55 @@
-/**
- * Types and commands for the snapshot files on a lab's hosts: their contents, and the differences between two of them.
- */
-import type { Damage } from "./damage.ts";
+/** The snapshot files on a lab's hosts: their contents, and the differences between two of them. */
+import * as v from "valibot";
+import { finite, listUpTo } from "../../base/schema/fields.ts";
+import { FEW, keyedList, MANY } from "../../base/schema/recorded.ts";
+import type { Infer } from "../../base/schema/validate.ts";
+import { damage } from "./damage.ts";
 
 /**
  * file: written by `etcdctl snapshot save`, or a copy of a database. database: a member's own `member/snap/db`, or one
  * received from its leader. raft: a `.snap` file, which has the membership but no keys.
  */
-export type SnapshotKind = "file" | "database" | "raft";
+const snapshotKind = v.picklist(["file", "database", "raft"]);
+export type SnapshotKind = Infer<typeof snapshotKind>;
 
 /** The status of a database, as `etcdutl snapshot status` prints it. */
-export interface SnapshotReport {
+const snapshotReport = v.object({
   /** CRC-32C over all buckets, in hex without leading zeros; "" if not computed */
-  readonly hash: string;
-  readonly revision: number;
-  readonly keys: number;
+  hash: v.string(),
+  revision: finite,
+  keys: finite,
   /** bytes of pages in use, as etcdutl counts them */
-  readonly size: number;
+  size: finite,
   /** storage version; "" before 3.6 */
-  readonly version: string;
+  version: v.string(),
   /** the Raft term and index of its last applied entry */
-  readonly term: number;
-  readonly index: number;
+  term: finite,
+  index: finite,
   /** member names; a member without a name is listed by its ID */
-  readonly members: readonly string[];
-}
+  members: listUpTo(v.string(), FEW),
+});
+export type SnapshotReport = Infer<typeof snapshotReport>;
 
-export interface SnapshotView {
-  readonly host: string;
+const snapshotView = v.object({
+  host: v.string(),
   /** path on the host */
-  readonly path: string;
-  readonly kind: SnapshotKind;
-  readonly bytes: number;
+  path: v.string(),
+  kind: snapshotKind,
+  bytes: finite,
   /** modification time, wall ms */
-  readonly at: number;
+  at: finite,
   /**
    * waiting: not read yet. checking: being read. live: a running member writes to it, so it is read only on request.
    */
-  readonly state: "waiting" | "checking" | "sound" | "damaged" | "live";
+  state: v.picklist(["waiting", "checking", "sound", "damaged", "live"]),
   /** status of the SHA-256 that etcdctl appends; a copy of a database has none */
-  readonly digest: "right" | "wrong" | "none" | "unread";
-  readonly report: SnapshotReport | null;
-  readonly damage: Damage | null;
-}
+  digest: v.picklist(["right", "wrong", "none", "unread"]),
+  report: v.nullable(snapshotReport),
+  damage: v.nullable(damage),
+});
+export type SnapshotView = Infer<typeof snapshotView>;
+
+export const snapshotViews = keyedList(snapshotView, MANY, ({ host, path }) => `${host}:${path}`);
 
 /** One side of a comparison: a file, or the live cluster if host and path are "". */
 export interface SnapshotSide {
@@ -50,7 +57,8 @@ export interface SnapshotSide {
   readonly path: string;
 }
 
-export type DifferenceKind = "added" | "changed" | "removed";
+export const DIFFERENCE_KINDS = ["added", "changed", "removed"] as const;
+export type DifferenceKind = (typeof DIFFERENCE_KINDS)[number];
 
 /** A cached comparison. The counts cover all keys, and `rows` only those that can be fetched. */
 export interface SnapshotDiff {
@@ -85,25 +93,3 @@ export type SideValue = string | null;
 
 /** Maximum rows kept for a comparison. A larger one is counted in full, but its rows are truncated. */
 export const DIFF_ROWS_MAX = 250_000;
-
-export interface SnapshotCommands {
-  /** Searches the hosts' files now. */
-  "snapshots.list": { args: Record<string, never>; reply: { snapshots: readonly SnapshotView[]; searched: boolean } };
-  /** Reads one file now, even a member's live database. */
-  "snapshots.inspect": { args: SnapshotSide; reply: { snapshot: SnapshotView } };
-  /** Runs `etcdctl snapshot save PATH` on that host, unless PATH exists. The reply has the path as it is listed. */
-  "snapshots.save": { args: SnapshotSide; reply: { output: string; path: string } };
-  /** Returns the command line that restores this host's member from the file, for the terminal. */
-  "snapshots.restore": { args: SnapshotSide; reply: { command: string } };
-  "snapshots.diff": { args: { from: SnapshotSide; to: SnapshotSide }; reply: { diff: SnapshotDiff } };
-  /** Rows of the given kinds, in key order. */
-  "snapshots.rows": {
-    args: { id: string; kinds: readonly DifferenceKind[]; from: number; limit: number };
-    reply: { rows: readonly DifferenceRow[]; total: number };
-  };
-  /** `yaml`: for a Kubernetes object, both sides as text; "" for a side without the key */
-  "snapshots.values": {
-    args: { id: string; key: string };
-    reply: { from: SideValue; to: SideValue; yaml?: { readonly from: string; readonly to: string } };
-  };
-}

@@ -47,11 +47,3 @@ export interface SurvivalReport {
 
 /** The user agent of the probes' requests to API servers. */
 export const PROBE_AGENT = "quorum-lab-probe";
-
-export interface SurvivalCommands {
-  /**
-   * Reads the running lab. With `probe`, it also sends a write that changes nothing and two reads to etcd. Refused
-   * while a drill hides its faults, because a correct table would name them.
-   */
-  "survival.read": { args: { probe: boolean }; reply: SurvivalReport };
-}

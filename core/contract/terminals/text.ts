@@ -1,8 +1,8 @@
 /** Reads the recorded output of a lab's terminal: the text without control sequences, and the commands. Pure. */
 import { markedLine } from "../../base/text/plain-line.ts";
-import type { Change } from "../protocol.ts";
+import type { Change } from "../changes.ts";
 import type { TypedCommand } from "../recording/state.ts";
-import type { TerminalView } from "../state.ts";
+import type { TerminalView } from "./state.ts";
 
 /** The shell turns bracketed paste on before each prompt, and off when it runs the command. */
 export const PROMPT_START = "\x1b[?2004h";

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { causeOf, causesOf, effectsOf } from "./causes.ts";
-import { ALL_PEERS, type MemberView, type TimelineEvent } from "../state.ts";
+import { ALL_PEERS, type TimelineEvent } from "./state.ts";
+import type { MemberView } from "../members/state.ts";
 
 const members = ["m1", "m2", "m3"].map((host, at) => ({ host, id: `a${at + 1}` }) as MemberView);
 let id = 0;

@@ -4,7 +4,8 @@
  * follow because it was elected. A fault that had already been removed explains nothing, and no cause is guessed when
  * no recorded event fits.
  */
-import { ALL_PEERS, type LabState, type TimelineEvent } from "../state.ts";
+import type { LabState } from "../state.ts";
+import { ALL_PEERS, type TimelineEvent } from "./state.ts";
 
 /** How far back to search for a cause: the longest election timeout at the maximum slowdown. */
 const LOOK_BACK_MS = 10 * 60_000;

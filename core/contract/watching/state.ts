@@ -1,28 +1,24 @@
 /** A member's watchers and leases, which it reports while a window is subscribed. */
-import type { LeaseFact, WatcherFact } from "../../base/probe/records.ts";
+import * as v from "valibot";
+import { leaseFact, type LeaseFact, watcherFact, type WatcherFact } from "../../base/probe/records.ts";
+import { finite } from "../../base/schema/fields.ts";
+import { keyedList, MANY } from "../../base/schema/recorded.ts";
+import type { Infer } from "../../base/schema/validate.ts";
 
 export type { LeaseFact, WatcherFact };
 
 /** The last report of one member. */
-export interface WatchingView {
-  readonly host: string;
+export const watchingView = v.object({
+  host: v.string(),
   /** wall ms */
-  readonly at: number;
-  readonly revision: number;
-  readonly watchers: readonly WatcherFact[];
-  readonly watcherCount: number;
-  readonly streamCount: number;
+  at: finite,
+  revision: finite,
+  watchers: keyedList(watcherFact, MANY, ({ stream, id }) => `${stream} ${id}`),
+  watcherCount: finite,
+  streamCount: finite,
   /** this member is the leader, so its clock determines lease expiry */
-  readonly timesLeases: boolean;
-  readonly leases: readonly LeaseFact[];
-  readonly leaseCount: number;
-}
-
-/** A topic that a window can subscribe to. */
-export type ViewTopic = "watching" | "snapshots" | "journal" | "kubernetes";
-
-export interface WatchingCommands {
-  /** Subscribes or unsubscribes. `viewer` is an ID that the window chooses; `host` applies only to "journal". */
-  "view.look": { args: { viewer: string; topic: ViewTopic; host: string; on: boolean }; reply: null };
-  "lease.revoke": { args: { lease: string }; reply: null };
-}
+  timesLeases: v.boolean(),
+  leases: keyedList(leaseFact, MANY, ({ id }) => id),
+  leaseCount: finite,
+});
+export type WatchingView = Infer<typeof watchingView>;

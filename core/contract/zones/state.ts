@@ -1,6 +1,6 @@
-/** Zones: the failure domains that a lab's hosts are in, and the faults of a whole zone. */
+/** Zones: the failure domains that a lab's hosts are in. */
+import { textUpTo } from "../../base/schema/fields.ts";
 import { plural } from "../../base/text/numbers.ts";
-import type { ActiveFault } from "../state.ts";
 
 /** The zone of each host, in the order m1, m2, ...; "" for a host that is in no zone. */
 export type HostZones = readonly string[];
@@ -19,7 +19,8 @@ export const zoneFaultId = (kind: ZoneFaultKind, zones: readonly string[]): stri
 /** The ID of a link's fault that a zone's fault causes. It differs from `id`, because the link can have both. */
 export const causedFaultId = (causeId: string, id: string): string => `${causeId}/${id}`;
 
-export const ZONE_NAME_CHARS_MAX = 63;
+const ZONE_NAME_CHARS_MAX = 63;
+export const zoneName = textUpTo(ZONE_NAME_CHARS_MAX);
 
 /** Why the name is invalid; "" if it is valid. It must be a valid value of the label topology.kubernetes.io/zone. */
 export function zoneNameProblem(name: string): string {
@@ -73,13 +74,4 @@ export function zonesOf(members: readonly { readonly host: string; readonly zone
     name,
     hosts: members.filter(({ zone }) => zone === name).map(({ host }) => host),
   }));
-}
-
-/** Each reply is the zone's fault. `fault.undo` with its ID reverses everything that it did. */
-export interface ZoneCommands {
-  "zone.powerOff": { args: { zone: string }; reply: ActiveFault };
-  /** Cuts the zone's hosts off from all other hosts, in both directions. */
-  "zone.isolate": { args: { zone: string }; reply: ActiveFault };
-  /** Adds `amount` ms in each direction. Setting it again replaces it. */
-  "zone.latency": { args: { zone: string; other: string; amount: number }; reply: ActiveFault };
 }

@@ -3,7 +3,7 @@ import { plainLine } from "../../base/text/plain-line.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { HealthSpec } from "./health-spec.ts";
-import type { DrillTopic } from "../../contract/drills/state.ts";
+import type { DrillTopic } from "../../contract/drills/topics.ts";
 import type { LabKubernetes } from "../../contract/labs/state.ts";
 import type { HostZones } from "../../contract/zones/state.ts";
 

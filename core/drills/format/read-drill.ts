@@ -33,7 +33,7 @@ import {
   substitute,
   type VariableTable,
 } from "./variables.ts";
-import { DRILL_TOPICS } from "../../contract/drills/state.ts";
+import { DRILL_TOPICS } from "../../contract/drills/topics.ts";
 
 /** The name of the drill's directory, and its file contents by file name. */
 export interface DrillFiles {

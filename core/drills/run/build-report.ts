@@ -1,5 +1,5 @@
 /** Builds the report of a finished attempt from what was observed. Pure. */
-import type { TimelineEvent } from "../../contract/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import type { Drill } from "../format/drill.ts";
 import { type Availability, downtime, type Outage } from "../records/availability.ts";
 import { type Danger, DANGER_EXPLANATIONS } from "../records/dangers.ts";

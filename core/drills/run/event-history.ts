@@ -1,6 +1,6 @@
 /** Records when things happened during a drill, for checks of their order. A journal keeps only its latest lines. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { ActiveFault } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { MemberEvent } from "../checks/cluster-inspector.ts";
 

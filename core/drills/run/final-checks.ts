@@ -1,5 +1,5 @@
 /** Connects a drill's final checks to its lab. */
-import type { ActiveFault } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
 import type { Zone } from "../../contract/zones/state.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { FinalCheck, FinalCheckOptions } from "./final-check.ts";

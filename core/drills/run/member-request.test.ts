@@ -1,6 +1,6 @@
 /** Tests how long a check waits for a member. */
 import { expect, it } from "vitest";
-import type { ProcessState, RaftView } from "../../contract/state.ts";
+import type { ProcessState, RaftView } from "../../contract/members/state.ts";
 import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { type Reach, requestMember } from "./member-request.ts";
 

@@ -1,6 +1,6 @@
 /** Decides how long a check waits for a member: briefly if it cannot respond, and patiently if it is only slow. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { MemberView } from "../../contract/state.ts";
+import type { MemberView } from "../../contract/members/state.ts";
 import type { CallOptions } from "../../etcd/client/index.ts";
 import { Deadline } from "./deadline.ts";
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
-import type { DrillCommands } from "../../contract/drills/state.ts";
+import type { Args, Reply, ServedBy } from "../../contract/commands.ts";
 import { EXAM_LABS_MAX } from "../../contract/drills/exam.ts";
 import type { Lab } from "../../lab/index.ts";
 import { createExam } from "../exam/draw.ts";
@@ -96,8 +96,7 @@ afterEach(async () => {
   rmSync(base, { recursive: true });
 });
 
-const call = <K extends keyof DrillCommands>(name: K, args: DrillCommands[K]["args"]) =>
-  manager.execute(name, args) as Promise<DrillCommands[K]["reply"]>;
+const call = <K extends ServedBy<"drills">>(name: K, args: Args<K>) => manager.execute(name, args) as Promise<Reply<K>>;
 const now = () => call("drill.now", { after: -1 });
 const progress = (): Progress => readProgress(join(base, "drills.json"), "ada");
 const reaches = (phase: string): Promise<void> => expect.poll(async () => (await now()).drill?.phase).toBe(phase);

@@ -4,7 +4,8 @@
  * changes.
  */
 import { CommandError } from "../../contract/backend.ts";
-import type { DrillCommands, DrillFile } from "../../contract/drills/state.ts";
+import type { DrillFile } from "../../contract/drills/state.ts";
+import type { Args, CommandsOf, Reply, ServedBy } from "../../contract/commands.ts";
 import type { LabManagerAccess, Lab } from "../../lab/index.ts";
 import type { DrillLibrary } from "../format/library.ts";
 import { type Progress, ProgressError, readProgress, type RecordFile } from "../progress.ts";
@@ -38,9 +39,6 @@ const WAIT_MS = 10_000;
 const TYPES = { markdown: "text/markdown", html: "text/html", json: "application/json" } as const;
 const EXTENSIONS = { markdown: "md", html: "html", json: "json" } as const;
 
-type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
-type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
-
 export class DrillManager {
   private session: DrillSession | undefined;
   private generated: GeneratedDrill | undefined;
@@ -54,7 +52,7 @@ export class DrillManager {
   /** Serializes the commands that start and close drills. */
   private queue: Promise<unknown> = Promise.resolve();
 
-  private readonly handlers: Handlers<DrillCommands> = {
+  private readonly handlers: Handlers<CommandsOf<"drills">> = {
     "drills.list": () => this.list(),
     "drill.now": ({ after }) => this.now(after),
     "drill.prepare": ({ name }) => this.inTurn(() => Promise.resolve(this.prepare(name))),
@@ -115,7 +113,7 @@ export class DrillManager {
     this.standby = new Standby(options.lab.clock, STANDBY_MS);
   }
 
-  execute(name: keyof DrillCommands, args: unknown): Promise<unknown> {
+  execute(name: ServedBy<"drills">, args: unknown): Promise<unknown> {
     return dispatch(this.handlers, name, args);
   }
 

@@ -3,7 +3,7 @@
  * them the way an operator would.
  */
 import { LEADS, type ComponentName } from "../../contract/control-plane/components.ts";
-import type { ServiceView } from "../../contract/state.ts";
+import type { ServiceView } from "../../contract/members/state.ts";
 import { LISTENING_MESSAGE } from "../apiserver/apiserver-service.ts";
 import { UNIT_DIRECTORY } from "../host-files.ts";
 import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";

@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import type { Address, ConnectionObserver } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { serverOf, socketKey, type SocketPeer } from "../../base/probe/traffic-facts.ts";
-import type { Endpoint } from "../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../contract/control-plane/endpoint.ts";
 import { requestSummary, type RequestSummary } from "../../kubernetes/server/http/request-info.ts";
 
 /** An API server reports a request after it has ended, so what has ended is remembered for a while. */

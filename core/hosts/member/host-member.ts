@@ -4,7 +4,8 @@
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { LabMessage } from "../../base/probe/channel.ts";
-import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../../contract/state.ts";
+import type { ImpossibleFaults } from "../../contract/faults/state.ts";
+import type { MemberView, ProcessState, RaftView } from "../../contract/members/state.ts";
 import { type CertificateFiles, certificateFiles } from "../files/certificate-files.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { impossibleFaults } from "../impossible-faults.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { FIXTURES, type Write } from "../../recovery/backup/testing/backups.ts";
 import { PASSWORD, writeMistakes } from "../../recovery/backup/testing/mistakes.ts";
-import type { BackupSearch } from "../../contract/backups/commands.ts";
+import type { BackupSearch } from "../../contract/backups/selection.ts";
 import { checkArgs } from "../../contract/check.ts";
 import { compact, logOf, put, remove, writeDirectory } from "../../recovery/salvage/testing/directories.ts";
 import { READER, RUN_READER, TestLibrary } from "../testing/test-library.ts";

@@ -10,9 +10,8 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import type { RehearsalSource } from "../../recovery/cluster-profile/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { BackupCommands } from "../../contract/backups/commands.ts";
-import type { DiagnosisCommands } from "../../contract/diagnosis/commands.ts";
 import type { RehearsalSettings } from "../../contract/rehearsal/commands.ts";
+import { type Args, type CommandsOf, type ServedBy, isServedBy } from "../../contract/commands.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { type Action, BackupSession } from "./backup-session.ts";
 import { checkCopy } from "./copy-limit.ts";
@@ -35,8 +34,6 @@ export interface Upload {
   readonly content: Readable;
 }
 
-type Args<K extends keyof BackupCommands> = BackupCommands[K]["args"];
-
 export class BackupService {
   readonly diagnosis: DiagnosisService;
   private readonly sessions = new Map<string, BackupSession>();
@@ -45,7 +42,7 @@ export class BackupService {
   private reader: ReaderProcess | undefined;
   private closed = false;
 
-  private readonly handlers: Handlers<Omit<BackupCommands, keyof DiagnosisCommands>> = {
+  private readonly handlers: Handlers<CommandsOf<"backups">> = {
     "backups.list": () => ({
       backups: [...this.sessions.values()].flatMap(({ view }) => view ?? []),
       diagnosis: this.diagnosis.status,
@@ -110,8 +107,10 @@ export class BackupService {
   }
 
   /** @throws CommandError */
-  execute(name: keyof BackupCommands, args: unknown): Promise<unknown> {
-    return dispatch<BackupCommands, []>({ ...this.handlers, ...this.diagnosis.handlers }, name, args);
+  execute(name: ServedBy<"backups" | "diagnosis">, args: unknown): Promise<unknown> {
+    return isServedBy(name, "diagnosis")
+      ? dispatch(this.diagnosis.handlers, name, args)
+      : dispatch(this.handlers, name, args);
   }
 
   /** @throws CommandError */

@@ -1,7 +1,7 @@
 /** One open backup as the lab process sees it: its state, its running commands and its temporary directory. */
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { OpenBackup } from "../../contract/backups/commands.ts";
+import type { OpenBackup } from "../../contract/backups/state.ts";
 import type { BackupProgress } from "../../contract/backups/report.ts";
 import type { TemporaryDirectory } from "../library/catalog.ts";
 

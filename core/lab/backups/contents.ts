@@ -7,7 +7,7 @@ import {
   type ObjectStore,
 } from "../../recovery/backup/index.ts";
 import { ChangeTimeline, listHistory } from "../../recovery/history/index.ts";
-import type { BackupSelection } from "../../contract/backups/commands.ts";
+import type { BackupSelection } from "../../contract/backups/selection.ts";
 import type { ExtractSelection, SizeReport } from "../../contract/backups/report.ts";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 

@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { ETCD_RELEASES, isEtcdMinor, isSince37, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { BackupCommands } from "../../contract/backups/commands.ts";
+import type { Reply } from "../../contract/commands.ts";
 import { LAB_NAME_CHARS_MAX, type LabEtcd, nameProblem, PLAIN_SHAPE } from "../../contract/labs/state.ts";
 import { CONFIG_FILE } from "../../hosts/member/member-files.ts";
 import { cleanEnvironment, spawnNodeMember } from "../../hosts/member/member-process.ts";
@@ -34,7 +34,7 @@ export async function createLabFrom(
   fileName: string,
   source: RestoreSource,
   task: Required<Task>,
-): Promise<BackupCommands["backups.createLab"]["reply"]> {
+): Promise<Reply<"backups.createLab">> {
   const etcd = labVersionFor(source.etcdVersion);
   const problem = await spaceProblem(catalog.directory, [source.bytes]);
   if (problem !== "") throw new CommandError("too-large", problem);

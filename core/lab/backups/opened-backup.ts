@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { Backup, type BackupOptions } from "../../recovery/backup/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { BackupCommands } from "../../contract/backups/commands.ts";
+import type { Reply } from "../../contract/commands.ts";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { extendHistory } from "../../recovery/history/index.ts";
 import { Contents } from "./contents.ts";
@@ -57,7 +57,7 @@ export class OpenedBackup {
   }
 
   /** The history in a WAL takes no space in the database. */
-  async measure(task: Task): Promise<BackupCommands["backups.size"]["reply"]> {
+  async measure(task: Task): Promise<Reply<"backups.size">> {
     const { database, contents } = this;
     return { report: await database.size(task), contents: contents === database ? null : await contents.size(task) };
   }

@@ -9,7 +9,7 @@ import {
   warningsAt,
 } from "../../recovery/backup/index.ts";
 import { writesOf } from "../../recovery/history/index.ts";
-import type { BackupExport } from "../../contract/backups/commands.ts";
+import type { BackupExport } from "../../contract/backups/state.ts";
 import type { BackupObjectName, ExtractSelection } from "../../contract/backups/report.ts";
 import { REPLY_BYTES_MAX } from "./reader-protocol.ts";
 import { tooLarge } from "./too-large.ts";

@@ -1,8 +1,8 @@
 /** The messages between the lab process and the process that reads its backups. */
 import type { RehearsalSource, SourceOptions } from "../../recovery/cluster-profile/index.ts";
-import type { BackupCommands } from "../../contract/backups/commands.ts";
 import type { BackupProgress } from "../../contract/backups/report.ts";
-import type { DiagnosisCommands, SalvageSummary } from "../../contract/diagnosis/commands.ts";
+import type { SalvageSummary } from "../../contract/diagnosis/commands.ts";
+import type { CommandsOf } from "../../contract/commands.ts";
 import type { DiagnosisReport } from "../../contract/diagnosis/report.ts";
 import type { Platform } from "../../contract/diagnosis/platforms.ts";
 
@@ -37,9 +37,9 @@ export interface RestoreSource {
   readonly notes: readonly string[];
 }
 
-type InLabProcess = "backups.list" | "backups.cancel" | "backups.createLab" | keyof DiagnosisCommands;
+type InLabProcess = "backups.list" | "backups.cancel" | "backups.createLab";
 
-export interface ReaderCommands extends Omit<BackupCommands, InLabProcess>, JobCommands {
+export interface ReaderCommands extends Omit<CommandsOf<"backups">, InLabProcess>, JobCommands {
   "backups.open": { args: { id: string; path: string; name: string; temporaryDirectory: string }; reply: null };
   "backups.restoreSource": { args: { id: string }; reply: RestoreSource };
   "backups.rehearsalSource": {

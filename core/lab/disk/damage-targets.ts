@@ -6,7 +6,7 @@ import { openSync, readSync, closeSync, fstatSync } from "node:fs";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { FRAME_WORD_BYTES, readFrameWord } from "../../etcd/wal/record.ts";
 import type { DataFileKind, WalRow } from "../../contract/members/data-dir.ts";
-import type { FileRegion } from "../../contract/faults/file-faults.ts";
+import type { FileRegion } from "../../contract/faults/commands.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { PageMap } from "./page-map.ts";
 import { stableRead } from "./stable-read.ts";

@@ -20,16 +20,13 @@ import type {
   SnapFileView,
 } from "../../contract/members/data-dir.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { Commands } from "../../contract/protocol.ts";
+import type { Args, Reply } from "../../contract/commands.ts";
 import { damageOf } from "../library/damage.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { PageMap } from "./page-map.ts";
 import { metaOf, pageView, pairRow } from "./page-view.ts";
 import { UnstableReadError, stableRead } from "./stable-read.ts";
 import { WalRecords } from "./wal-records.ts";
-
-type Reply<K extends keyof Commands> = Commands[K]["reply"];
-type Args<K extends keyof Commands> = Commands[K]["args"];
 
 const FILES_MAX = 500;
 const DEPTH_MAX = 6;

@@ -8,7 +8,7 @@ import { COMPONENT_LABELS, type ComponentName } from "../../contract/control-pla
 import type { ComponentFaultKind } from "../../contract/control-plane/state.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/faults/link/index.ts";
-import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/state.ts";
+import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/faults/state.ts";
 import { type Zone, zoneFaultId } from "../../contract/zones/state.ts";
 import { isZoneLinkFault, ZoneLayout } from "./zone-layout.ts";
 

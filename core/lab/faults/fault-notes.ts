@@ -1,7 +1,8 @@
 /** The timeline events for injecting and removing faults. `contract/timeline/causes.ts` reads their `what` and `peer`. Pure. */
 import { isSevere } from "../../contract/faults/severity.ts";
 import { hostFaults, isHostFault } from "../../contract/faults/host/index.ts";
-import { type ActiveFault, ALL_PEERS, type TimelineEvent } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
+import { ALL_PEERS, type TimelineEvent } from "../../contract/timeline/state.ts";
 import type { TimelineNote } from "../observation/observation.ts";
 import { isZoneLinkFault } from "./zone-layout.ts";
 

@@ -11,7 +11,7 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { type FileFaultKind, hostFaults } from "../../contract/faults/host/index.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { ActiveFault, FaultKind } from "../../contract/state.ts";
+import type { ActiveFault, FaultKind } from "../../contract/faults/state.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
 import * as catalog from "./damage/catalog.ts";
 import type { FileChange, DamagePlanner, DamagePlan } from "./damage/damage.ts";

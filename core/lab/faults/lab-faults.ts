@@ -16,7 +16,7 @@ import {
   isHostFault,
 } from "../../contract/faults/host/index.ts";
 import type { LinkFaultKind } from "../../contract/faults/link/index.ts";
-import type { ActiveFault, FaultKind } from "../../contract/state.ts";
+import type { ActiveFault, FaultKind } from "../../contract/faults/state.ts";
 import type { Zone } from "../../contract/zones/state.ts";
 import {
   ActiveFaults,

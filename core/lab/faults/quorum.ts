@@ -3,7 +3,7 @@
  * know which members vote.
  */
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
-import type { ActiveFault } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
 
 export function mayElectLeader(hosts: readonly SimulatedHost[], faults: readonly ActiveFault[]): boolean {
   if (faults.some(({ kind }) => kind === "step-mode" || kind === "slow-motion")) return false;

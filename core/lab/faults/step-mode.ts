@@ -5,7 +5,7 @@
 import type { LabMessage } from "../../base/probe/channel.ts";
 import type { HeldMessageRecord } from "../../base/probe/records.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { StepModeView, HeldMessageView } from "../../contract/state.ts";
+import type { StepModeView, HeldMessageView } from "../../contract/raft/state.ts";
 
 /** The lab-wide ID of a held message: host/number. */
 function idOf(host: string, heldMessage: number): string {

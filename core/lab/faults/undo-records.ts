@@ -12,7 +12,7 @@ import { finite, integer } from "../../base/schema/fields.ts";
 import type { Infer } from "../../base/schema/validate.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { hostFaultKinds } from "../../contract/faults/host/index.ts";
-import type { ActiveFault } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
 import { readLabJson } from "../library/lab-file.ts";
 
 /** Paths are relative to the lab's directory, and contents are base64. */

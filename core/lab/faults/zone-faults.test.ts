@@ -5,10 +5,11 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { causeOf } from "../../contract/timeline/causes.ts";
+import { validate } from "../../base/schema/validate.ts";
 import { checkArgs } from "../../contract/check.ts";
 import { PLAIN_SHAPE } from "../../contract/labs/state.ts";
-import { checkKeyFrame } from "../../contract/recording/schema.ts";
-import type { TimelineEvent } from "../../contract/state.ts";
+import { keyFrame } from "../../contract/recording/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import { runScript } from "../../userland/script-runner.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
 import { createLab, type Lab } from "../lab.ts";
@@ -145,9 +146,9 @@ describe("the faults of zones", { timeout: 60_000 }, () => {
   it("can be recorded, and a recording with malformed zones is refused", async () => {
     await lab.execute("zone.latency", checkArgs("zone.latency", { zone: "a", other: "b", amount: 7 }));
     const key = JSON.stringify({ at: 0, state: lab.snapshot().state, terminals: {} });
-    expect(checkKeyFrame(JSON.parse(key)).state.members.map(({ zone }) => zone)).toEqual(["a", "a", "b", undefined]);
+    expect(validate(keyFrame, JSON.parse(key)).state.members.map(({ zone }) => zone)).toEqual(["a", "a", "b", undefined]);
     for (const field of ["zone", "zones", "causedBy", "hosts", "peers"])
-      expect(() => checkKeyFrame(JSON.parse(key.replace(`"${field}":`, `"${field}":1,"x":`)))).toThrow(field);
+      expect(() => validate(keyFrame, JSON.parse(key.replace(`"${field}":`, `"${field}":1,"x":`)))).toThrow(field);
   });
 
   it("are one timeline event each, which explains what follows until the fault is undone", async () => {

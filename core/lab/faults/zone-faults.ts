@@ -3,7 +3,7 @@
  * never touched. Power is a state of each host, so a host has one `powered-off` fault, which may name the zone's fault
  * as its cause.
  */
-import type { ActiveFault, FaultKind } from "../../contract/state.ts";
+import type { ActiveFault, FaultKind } from "../../contract/faults/state.ts";
 import { type Zone, type ZoneFaultKind, zoneFaultId } from "../../contract/zones/state.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import type { ZoneFaultControl } from "../../userland/fault-control.ts";

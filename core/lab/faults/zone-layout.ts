@@ -1,7 +1,7 @@
 /** A lab's zones, and what the fault of a zone means for its hosts and links. Pure. */
 import { CommandError } from "../../contract/backend.ts";
 import { linkFaults } from "../../contract/faults/link/index.ts";
-import type { ActiveFault } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
 import { causedFaultId, type Zone, type ZoneFaultKind, zoneFaultId } from "../../contract/zones/state.ts";
 
 /** The fault that a zone's fault puts on each link between its two sides. */

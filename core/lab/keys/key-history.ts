@@ -7,10 +7,11 @@ import type { Client } from "../../etcd/client/index.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { Commands, KeyRevision } from "../../contract/protocol.ts";
+import type { KeyRevision } from "../../contract/keys/state.ts";
+import type { Reply } from "../../contract/commands.ts";
 import { rangeAt } from "./range-pages.ts";
 
-type History = Commands["keys.history"]["reply"];
+type History = Reply<"keys.history">;
 
 /** Time limit of the search for earlier generations. */
 const SEARCH_MS = 2000;

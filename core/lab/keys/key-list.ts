@@ -3,7 +3,8 @@ import type { Client } from "../../etcd/client/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
-import type { Commands, KeySummary } from "../../contract/protocol.ts";
+import type { KeySummary } from "../../contract/keys/state.ts";
+import type { Args, Reply } from "../../contract/commands.ts";
 import { type FoundKeys, searchKeys, withValues } from "./key-search.ts";
 import { justAfter, rangeAt } from "./range-pages.ts";
 
@@ -61,9 +62,9 @@ async function readSizes(
 /** @throws StatusError */
 export async function listKeys(
   client: Client,
-  { prefix, after, limit, revision, namesOnly, containing = "" }: Commands["keys.list"]["args"],
+  { prefix, after, limit, revision, namesOnly, containing = "" }: Args<"keys.list">,
   knownSize?: KnownSize,
-): Promise<Commands["keys.list"]["reply"]> {
+): Promise<Reply<"keys.list">> {
   const first = prefix === "" ? ZERO : Buffer.from(prefix, "base64");
   const end = prefixEnd(Buffer.from(prefix, "base64"));
   const found = await searchKeys(client, {

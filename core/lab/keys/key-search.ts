@@ -3,7 +3,7 @@
  * bounded part of the range, and the caller continues from where it stopped.
  */
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import type { SearchProgress } from "../../contract/protocol.ts";
+import type { SearchProgress } from "../../contract/keys/state.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import { justAfter, rangePages } from "./range-pages.ts";
 

@@ -10,7 +10,8 @@ import {
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { Commands, KeyDetail } from "../../contract/protocol.ts";
+import type { KeyDetail } from "../../contract/keys/state.ts";
+import type { Args, Reply } from "../../contract/commands.ts";
 import { keyHistory } from "./key-history.ts";
 import { type KnownSize, listKeys, summary } from "./key-list.ts";
 import { FailoverChannel } from "./failover-channel.ts";
@@ -81,11 +82,11 @@ export class Keys {
   }
 
   /** @param knownSize value sizes that the lab has already seen; the API reveals a size only by returning the value */
-  async list(args: Commands["keys.list"]["args"], knownSize?: KnownSize): Promise<Commands["keys.list"]["reply"]> {
+  async list(args: Args<"keys.list">, knownSize?: KnownSize): Promise<Reply<"keys.list">> {
     return this.answer(listKeys(this.client, args, knownSize));
   }
 
-  async get(args: Commands["keys.get"]["args"]): Promise<Commands["keys.get"]["reply"]> {
+  async get(args: Args<"keys.get">): Promise<Reply<"keys.get">> {
     const response = await this.answer(
       this.client.range({ key: bytes(args.key), revision: args.revision }, { timeoutMs: CALL_MS }),
     );
@@ -94,19 +95,19 @@ export class Keys {
     return { found, revision: response.header?.revision ?? 0 };
   }
 
-  async put(args: Commands["keys.put"]["args"]): Promise<Commands["keys.put"]["reply"]> {
+  async put(args: Args<"keys.put">): Promise<Reply<"keys.put">> {
     const response = await this.answer(
       this.client.put({ key: bytes(args.key), value: bytes(args.value) }, { timeoutMs: CALL_MS }),
     );
     return { revision: response.header?.revision ?? 0 };
   }
 
-  async delete(args: Commands["keys.delete"]["args"]): Promise<Commands["keys.delete"]["reply"]> {
+  async delete(args: Args<"keys.delete">): Promise<Reply<"keys.delete">> {
     const response = await this.answer(this.client.deleteRange({ key: bytes(args.key) }, { timeoutMs: CALL_MS }));
     return { revision: response.header?.revision ?? 0, deleted: response.deleted };
   }
 
-  async history(args: Commands["keys.history"]["args"]): Promise<Commands["keys.history"]["reply"]> {
+  async history(args: Args<"keys.history">): Promise<Reply<"keys.history">> {
     return this.answer(keyHistory(this.client, bytes(args.key), args.limit));
   }
 

@@ -3,13 +3,12 @@
  * leaves a lab, the user chooses whether it keeps running. No lab outlives the process.
  */
 import { CommandError, type MultiLabBackend, type WindowBackend } from "../../contract/backend.ts";
-import { isBackupCommand } from "../../contract/backups/commands.ts";
-import { isTemporaryLab, type LabsCommands, type LabSummary, LESSON_LAB } from "../../contract/labs/state.ts";
-import { isSelfTestCommand, type SelfTestCommands } from "../../contract/self-test/report.ts";
+import { TRAINING_SERVICES } from "../../contract/command-entry.ts";
+import { isServedBy, type Args, type CommandsOf, type Reply, type ServedBy } from "../../contract/commands.ts";
+import { isTemporaryLab, type LabSummary, LESSON_LAB } from "../../contract/labs/state.ts";
 import { BackupService } from "../backups/backup-service.ts";
 import type { LabLibrary } from "../backups/create-lab.ts";
 import type { Lab } from "../lab.ts";
-import { isTrainingCommand } from "../../contract/training.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
 import { Imports } from "./imports.ts";
@@ -19,7 +18,7 @@ import { type ManagerCommand, LabWindow } from "./lab-window.ts";
 
 /** The self-test starts labs, so this module may not import it. */
 interface SelfTestBackend {
-  execute(name: keyof SelfTestCommands, args: unknown): Promise<unknown>;
+  execute(name: ServedBy<"self-test">, args: unknown): Promise<unknown>;
   close(): Promise<void>;
 }
 
@@ -32,9 +31,6 @@ export interface LabManagerOptions extends LabLibrary {
 
 /** Maximum running labs. Each can have nine member processes. */
 const RUNNING_MAX = 8;
-
-type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
-type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
 
 export class LabManager implements MultiLabBackend {
   readonly backups: BackupService;
@@ -49,7 +45,7 @@ export class LabManager implements MultiLabBackend {
   private readonly imports: Imports;
   private closed = false;
 
-  private readonly handlers: Handlers<LabsCommands, [window: LabWindow]> = {
+  private readonly handlers: Handlers<CommandsOf<"library">, [window: LabWindow]> = {
     "labs.list": (_args, window) => this.list(window),
     "labs.create": ({ name, shape, realEtcd }) => ({ id: this.options.catalog.create(name, shape, realEtcd) }),
     "labs.clone": async ({ id, name, stopFirst }) => ({
@@ -135,9 +131,9 @@ export class LabManager implements MultiLabBackend {
   }
 
   private async execute(window: LabWindow, name: ManagerCommand, args: unknown): Promise<unknown> {
-    if (isTrainingCommand(name)) return (await this.drillsHost()).execute(name, args);
-    if (isBackupCommand(name)) return this.backups.execute(name, args);
-    if (isSelfTestCommand(name)) return (await this.selfTestHost()).execute(name, args);
+    if (isServedBy(name, ...TRAINING_SERVICES)) return (await this.drillsHost()).execute(name, args);
+    if (isServedBy(name, "backups", "diagnosis")) return this.backups.execute(name, args);
+    if (isServedBy(name, "self-test")) return (await this.selfTestHost()).execute(name, args);
     return dispatch(this.handlers, name, args, window);
   }
 

@@ -1,19 +1,11 @@
 /** The backend of one window: forwards to the lab that it currently shows, and can switch to another. */
 import { type ChangesFrame, type WindowBackend } from "../../contract/backend.ts";
-import { type BackupCommands, isBackupCommand } from "../../contract/backups/commands.ts";
-import type { LabsCommands } from "../../contract/labs/state.ts";
-import type { CommandName } from "../../contract/protocol.ts";
-import { isSelfTestCommand, type SelfTestCommands } from "../../contract/self-test/report.ts";
+import { type CommandName, isServedBy, type ServedBy } from "../../contract/commands.ts";
 import type { LabState } from "../../contract/state.ts";
-import { isTrainingCommand, type TrainingCommands } from "../../contract/training.ts";
 import type { Lab } from "../lab.ts";
 
 /** Commands that do not belong to a single lab. */
-export type ManagerCommand =
-  | keyof LabsCommands
-  | keyof BackupCommands
-  | keyof TrainingCommands
-  | keyof SelfTestCommands;
+export type ManagerCommand = Exclude<CommandName, ServedBy<"lab" | "recording" | "window">>;
 
 export interface LabWindowOptions {
   readonly command: (name: ManagerCommand, args: unknown) => Promise<unknown>;
@@ -54,7 +46,7 @@ export class LabWindow implements WindowBackend {
   }
 
   execute(name: CommandName, args: unknown): Promise<unknown> {
-    return isManagerCommand(name) ? this.options.command(name, args) : this.lab.execute(name, args);
+    return isServedBy(name, "lab", "recording", "window") ? this.lab.execute(name, args) : this.options.command(name, args);
   }
 
   show(lab: Lab, id: string): void {
@@ -70,8 +62,4 @@ export class LabWindow implements WindowBackend {
     this.stop();
     this.options.closed();
   }
-}
-
-function isManagerCommand(name: CommandName): name is ManagerCommand {
-  return name.startsWith("labs.") || isTrainingCommand(name) || isBackupCommand(name) || isSelfTestCommand(name);
 }

@@ -2,13 +2,14 @@
  * How the lab manager reaches the drills, lessons and classes, which it may not import: the CLI or Electron gives it a factory for this
  * interface. A drill runs in its own lab, outside the library, and windows show it like any other.
  */
-import type { TrainingCommands } from "../../contract/training.ts";
+import type { TrainingService } from "../../contract/command-entry.ts";
+import type { ServedBy } from "../../contract/commands.ts";
 import type { Lab } from "../lab.ts";
 import type { LabCatalog } from "./catalog.ts";
 
 export interface TrainingBackend {
   /** @throws CommandError */
-  execute(name: keyof TrainingCommands, args: unknown): Promise<unknown>;
+  execute(name: ServedBy<TrainingService>, args: unknown): Promise<unknown>;
   /** the lab of a lesson, or of a drill whose setup is complete */
   labOf(id: string): Lab | undefined;
   close(): Promise<void>;

@@ -5,21 +5,14 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ChangesFrame } from "../../contract/backend.ts";
 import type { ControlPlaneView } from "../../contract/control-plane/state.ts";
-import type { Change } from "../../contract/protocol.ts";
+import type { Change } from "../../contract/changes.ts";
 import { reduce } from "../../contract/reduce.ts";
-import {
-  type ActiveFault,
-  type LabState,
-  type LogEntryView,
-  LOG_WINDOW,
-  type StepModeView,
-  type MemberView,
-  type MessageMark,
-  type RaftView,
-  type ServiceView,
-  type TerminalView,
-  type TimelineEvent,
-} from "../../contract/state.ts";
+import type { LabState } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
+import { type LogEntryView, LOG_WINDOW, type StepModeView, type MessageMark } from "../../contract/raft/state.ts";
+import type { MemberView, RaftView, ServiceView } from "../../contract/members/state.ts";
+import type { TerminalView } from "../../contract/terminals/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import { Marks } from "./marks.ts";
 import { Throttle } from "./throttle.ts";
 

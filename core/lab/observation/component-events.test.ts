@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
-import type { ServiceView } from "../../contract/state.ts";
+import type { ServiceView } from "../../contract/members/state.ts";
 import { NodeEvents, ComponentEvents } from "./component-events.ts";
 
 const unit = (name: string, active: ServiceView["active"], detail = ""): ServiceView => ({

@@ -4,7 +4,8 @@
  */
 import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
 import { isComponent, LEADS, COMPONENT_LABELS, type ComponentView } from "../../contract/control-plane/components.ts";
-import type { ServiceView, TimelineEvent } from "../../contract/state.ts";
+import type { ServiceView } from "../../contract/members/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import type { TimelineNote } from "./observation.ts";
 
 /** A unit that has exited and is waiting for its restart is "activating". */

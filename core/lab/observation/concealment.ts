@@ -4,9 +4,12 @@
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { Change } from "../../contract/protocol.ts";
+import type { Change } from "../../contract/changes.ts";
 import { reduce } from "../../contract/reduce.ts";
-import type { ActiveFault, LabState, RaftRequestTrace, TimelineEvent } from "../../contract/state.ts";
+import type { LabState } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
+import type { RaftRequestTrace } from "../../contract/raft/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import type { Recorder } from "../recording/recorder.ts";
 import type { ChangeFeed } from "./change-feed.ts";
 import { isVisible, redactChange, redactTrace } from "./redact.ts";

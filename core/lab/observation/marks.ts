@@ -3,7 +3,7 @@
  * one mark, with their count and combined payload. Frequent heartbeats are sent as one pulse for all routes, so that
  * the UI is idle in between and saves power. Infrequent heartbeats are sent individually.
  */
-import type { MessageMark } from "../../contract/state.ts";
+import type { MessageMark } from "../../contract/raft/state.ts";
 
 /** Interval between heartbeat pulses, in ms. */
 const BEAT_MS = 3000;

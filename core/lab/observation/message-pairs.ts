@@ -3,7 +3,7 @@
  * once for a dropped message. A message with an unknown outcome gets no mark.
  */
 import type { MessageRecord } from "../../base/probe/records.ts";
-import type { MessageMark } from "../../contract/state.ts";
+import type { MessageMark } from "../../contract/raft/state.ts";
 
 /** Maximum unmatched records. The oldest are evicted first. */
 const WAITING_MAX = 4096;

@@ -5,7 +5,8 @@
 import type { Clock } from "../../base/platform/clock.ts";
 import type { MetersRecord } from "../../base/probe/records.ts";
 import { type RecordedReplies, SAMPLES_RECORDED, TRACES_RECORDED } from "../../contract/recording/state.ts";
-import type { LabState, TimelineEvent } from "../../contract/state.ts";
+import type { LabState } from "../../contract/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import { MeterHistory } from "../member-page/meter-history.ts";
 import { deflateQuickly } from "../recording/deflate.ts";
 import { Recorder } from "../recording/recorder.ts";

@@ -2,8 +2,10 @@
  * Removes causes from what a lab reports, and keeps the symptoms: that a process exited stays, and why it exited goes.
  * Pure.
  */
-import type { Change } from "../../contract/protocol.ts";
-import type { ActiveFault, FaultKind, RaftRequestTrace, TimelineEvent } from "../../contract/state.ts";
+import type { Change } from "../../contract/changes.ts";
+import type { ActiveFault, FaultKind } from "../../contract/faults/state.ts";
+import type { RaftRequestTrace } from "../../contract/raft/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 
 /** Faults whose effect is obvious, so the learner may still inject and undo them. */
 const OBVIOUS: ReadonlySet<FaultKind> = new Set<FaultKind>([

@@ -5,7 +5,7 @@
  * only when it is requested. All members use this computer's clock.
  */
 import type { EntryRecord, MessageRecord, ProbeRecord, RequestRecord } from "../../base/probe/records.ts";
-import type { RaftRequestTrace, TraceStep } from "../../contract/state.ts";
+import type { RaftRequestTrace, TraceStep } from "../../contract/raft/state.ts";
 
 /** Maximum traces. The oldest are evicted first. */
 const WAYS_MAX = 1024;

@@ -1,6 +1,6 @@
 /** Reports the status of control-plane components to the UI and the timeline, batching simultaneous changes. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { ServiceView } from "../../contract/state.ts";
+import type { ServiceView } from "../../contract/members/state.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import type { Observation } from "./observation.ts";
 import { ComponentEvents, STEADY_MS } from "./component-events.ts";

@@ -13,7 +13,8 @@ import type {
   WatchingRecord,
 } from "../../base/probe/records.ts";
 import type { ChangeFeed } from "./change-feed.ts";
-import type { LogEntryView, RaftView } from "../../contract/state.ts";
+import type { LogEntryView } from "../../contract/raft/state.ts";
+import type { RaftView } from "../../contract/members/state.ts";
 import type { StepMode } from "../faults/step-mode.ts";
 import { MessagePairs } from "./message-pairs.ts";
 import { isTraceRecord, type RaftRequestTraces } from "./request-traces.ts";

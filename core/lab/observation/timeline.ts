@@ -1,6 +1,6 @@
 /** Builds timeline events from the members' reports and the lab's own actions. */
 import type { TimelineEventRecord } from "../../base/probe/records.ts";
-import type { TimelineEvent } from "../../contract/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 
 type Look = readonly [kind: TimelineEvent["kind"], tone: TimelineEvent["tone"]];
 

@@ -1,5 +1,5 @@
 /** Tracks which windows are subscribed to which topics, so that the lab collects detailed data only on demand. */
-import type { ViewTopic } from "../../contract/watching/state.ts";
+import type { ViewTopic } from "../../contract/window/commands.ts";
 
 /** Maximum subscribers per topic. Further ones are ignored. */
 const VIEWERS_MAX = 64;

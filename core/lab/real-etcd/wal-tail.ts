@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import type { EntryRecord, TruncationRecord } from "../../base/probe/records.ts";
 import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
-import { LOG_WINDOW } from "../../contract/state.ts";
+import { LOG_WINDOW } from "../../contract/raft/state.ts";
 import { entryRecord } from "../../etcd/server/instrumentation/telemetry.ts";
 import { RecordDecoder } from "../../etcd/wal/record-decoder.ts";
 import { recordTypes } from "../../etcd/wal/record.ts";

@@ -8,11 +8,8 @@ import type { Clock } from "../../base/platform/clock.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../base/proto/gen/mvccpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
-import {
-  type KeyChangeLog,
-  type KeyVersion,
-  RECORDED_VALUE_BYTES_MAX,
-} from "../../contract/recording/key-change-log.ts";
+import { type KeyChangeLog, RECORDED_VALUE_BYTES_MAX } from "../../contract/recording/key-change-log.ts";
+import type { KeyVersion } from "../../contract/recording/keys.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { holdsSecret } from "./secrets.ts";
 

@@ -5,7 +5,7 @@
 import { crc32 } from "node:zlib";
 import { CommandError } from "../../contract/backend.ts";
 import type { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
-import type { Commands } from "../../contract/protocol.ts";
+import type { Args, Reply } from "../../contract/commands.ts";
 import { wrapMember } from "../../contract/recording/pack.ts";
 import type { KnownSize } from "../keys/key-list.ts";
 import type { Keys } from "../keys/keys.ts";
@@ -13,9 +13,6 @@ import { deflateQuickly } from "./deflate.ts";
 
 /** Approximate characters of JSON in one part of a file. */
 const PART_CHARS = 2_000_000;
-
-type Args<K extends keyof Commands> = Commands[K]["args"];
-type Reply<K extends keyof Commands> = Commands[K]["reply"];
 
 export class PastKeys {
   constructor(

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ChangesFrame } from "../../contract/backend.ts";
-import type { Change } from "../../contract/protocol.ts";
+import type { Change } from "../../contract/changes.ts";
 import { readSegment, segmentText, writeFileParts } from "../../contract/recording/file.ts";
 import { pack, readMember, unpack } from "../../contract/recording/pack.ts";
 import type { Segment } from "../../contract/recording/state.ts";

@@ -6,12 +6,11 @@
 import { crc32 } from "node:zlib";
 import type { Clock } from "../../base/platform/clock.ts";
 import { type ChangesFrame, CommandError } from "../../contract/backend.ts";
-import type { Change } from "../../contract/protocol.ts";
+import { isRecordedChange, type RecordedChange } from "../../contract/changes.ts";
 import { wrapMember } from "../../contract/recording/pack.ts";
 import {
   type RecordedReplies,
   NO_VIEWS,
-  type RecordedChange,
   RECORDING_BYTES_MAX,
   RECORDING_MS_MAX,
   type RecordingSpan,
@@ -34,8 +33,6 @@ const SEGMENT_CHARS_MAX = 8_000_000;
 /** Tolerance for the timing of periodic reports. */
 const SLACK_MS = 500;
 
-const PASSED_BY: ReadonlySet<Change["type"]> = new Set<Change["type"]>(["keys", "meters", "journal", "kubernetes"]);
-
 export interface RecorderOptions {
   readonly clock: Clock;
   /** returns the state: initially, and after each frame */
@@ -56,10 +53,6 @@ interface Kept {
   lines: string[];
   chars: number;
   packed?: Buffer;
-}
-
-function isRecorded(change: Change): change is RecordedChange {
-  return !PASSED_BY.has(change.type);
 }
 
 /** Removes the lab's directory and library ID, which do not belong in a recording. */
@@ -93,7 +86,7 @@ export class Recorder {
   take(frame: ChangesFrame): void {
     if (this.stopped) return;
     const changes = frame.changes
-      .filter(isRecorded)
+      .filter(isRecordedChange)
       .filter((change) => !this.isSoon(change))
       .map((change) => (change.type === "lab" ? { ...change, lab: placeless(change.lab) } : change));
     const before = this.before;

@@ -7,7 +7,7 @@ import { readInputFile } from "../../base/platform/node/input-file.ts";
 import { type ChangesFrame, CommandError, type LabBackend } from "../../contract/backend.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { KeyChangeLog } from "../../contract/recording/key-change-log.ts";
-import type { CommandName, Commands } from "../../contract/protocol.ts";
+import { type CommandName, type CommandsOf, isServedBy } from "../../contract/commands.ts";
 import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording/file.ts";
 import type { LabState } from "../../contract/state.ts";
 import { PastKeys } from "./past-keys.ts";
@@ -17,16 +17,11 @@ export async function openRecordingFile(path: string): Promise<RecordingBackend>
   return new RecordingBackend(await openRecording(new Uint8Array(readInputFile(path, FILE_BYTES_MAX)), basename(path)));
 }
 
-type ServedCommands = Pick<
-  Commands,
-  "recording.span" | "recording.read" | `recording.keys.${"list" | "get" | "history" | "read"}` | "view.look"
->;
-
 export class RecordingBackend implements LabBackend {
   private readonly state: LabState;
   private readonly keys: PastKeys;
 
-  private readonly handlers: Handlers<ServedCommands> = {
+  private readonly handlers: Handlers<CommandsOf<"recording">> = {
     "recording.span": () => {
       const { segments, bytes, commands } = this.recording;
       return { segments, bytes, commands };
@@ -38,7 +33,6 @@ export class RecordingBackend implements LabBackend {
     "recording.keys.get": (args) => this.keys.get(args),
     "recording.keys.history": (args) => this.keys.history(args),
     "recording.keys.read": (args) => this.keys.read(args),
-    "view.look": () => null,
   };
 
   constructor(readonly recording: OpenedRecording) {
@@ -57,11 +51,7 @@ export class RecordingBackend implements LabBackend {
   }
 
   async execute(name: CommandName, args: unknown): Promise<unknown> {
-    if (!this.serves(name)) throw new CommandError("recorded", "this is a recording: there is no live cluster");
+    if (!isServedBy(name, "recording")) throw new CommandError("recorded", "this is a recording: there is no live cluster");
     return dispatch(this.handlers, name, args);
-  }
-
-  private serves(name: CommandName): name is keyof ServedCommands {
-    return Object.hasOwn(this.handlers, name);
   }
 }

@@ -1,7 +1,8 @@
 /** Reads the end of the audit logs that the API servers wrote. A user can put anything into those files. */
 import { constants } from "node:fs";
 import { open } from "node:fs/promises";
-import type { AuditFile, AuditRow, KubernetesCommands } from "../../contract/kubernetes/state.ts";
+import type { AuditFile, AuditRow } from "../../contract/kubernetes/state.ts";
+import type { Commands } from "../../contract/commands.ts";
 import { listAt, numberAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { HostFiles } from "../../userland/world.ts";
 
@@ -12,7 +13,7 @@ const FIELD_CHARS_MAX = 300;
 const HEARTBEAT =
   /"requestURI":"\/(?:healthz|livez|readyz)|"userAgent":"kube(?:let|-scheduler|-controller-manager)\/[^"]*","objectRef":\{"resource":"leases"/;
 
-type Command = KubernetesCommands["kubernetes.audit"];
+type Command = Commands["kubernetes.audit"];
 
 export interface AuditSource {
   readonly host: string;

@@ -3,7 +3,8 @@
  * many keys remain, so after each page the rest of its last namespace is skipped, and counted by subtraction.
  */
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
-import type { KubernetesCommands, RegistryLocation, ResourceCount } from "../../contract/kubernetes/state.ts";
+import type { RegistryLocation, ResourceCount } from "../../contract/kubernetes/state.ts";
+import type { Reply } from "../../contract/commands.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import type { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { justAfter, KEY_ROWS_MAX, rangeAt } from "../keys/range-pages.ts";
@@ -25,7 +26,7 @@ export async function countResources(
   layout: KeyLayout,
   revision: number,
   pageKeys = KEY_ROWS_MAX,
-): Promise<KubernetesCommands["kubernetes.resources"]["reply"]> {
+): Promise<Reply<"kubernetes.resources">> {
   const counts = new Map<string, Map<string, number>>();
   let others = 0;
   const add = (place: RegistryLocation | undefined, keys: number): void => {

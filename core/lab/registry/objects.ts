@@ -4,7 +4,8 @@
 import type { Client } from "../../etcd/client/index.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
-import type { KubeRequest, KubernetesCommands, ObjectSummary } from "../../contract/kubernetes/state.ts";
+import type { KubeRequest, ObjectSummary } from "../../contract/kubernetes/state.ts";
+import type { Args, Reply } from "../../contract/commands.ts";
 import { searchKeys, withValues } from "../keys/key-search.ts";
 import { justAfter } from "../keys/range-pages.ts";
 import { countResources } from "./count-resources.ts";
@@ -14,8 +15,6 @@ const CALL_MS = 5000;
 /** Maximum objects in one reply. */
 const OBJECTS_MAX = 500;
 
-type Args<K extends keyof KubernetesCommands> = KubernetesCommands[K]["args"];
-type Reply<K extends keyof KubernetesCommands> = Promise<KubernetesCommands[K]["reply"]>;
 const loadDecoder = () => import("./decode-object.ts");
 
 export class Objects {
@@ -28,16 +27,16 @@ export class Objects {
     private readonly root: () => string,
   ) {}
 
-  async resources({ revision }: Args<"kubernetes.resources">): Reply<"kubernetes.resources"> {
+  async resources({ revision }: Args<"kubernetes.resources">): Promise<Reply<"kubernetes.resources">> {
     const { layoutOf } = await loadDecoder();
     return this.answer(countResources(this.client(), layoutOf(this.root()), revision));
   }
 
-  objects(args: Args<"kubernetes.objects">): Reply<"kubernetes.objects"> {
+  objects(args: Args<"kubernetes.objects">): Promise<Reply<"kubernetes.objects">> {
     return this.answer(this.page(args));
   }
 
-  async object({ key, revision }: Args<"kubernetes.object">): Reply<"kubernetes.object"> {
+  async object({ key, revision }: Args<"kubernetes.object">): Promise<Reply<"kubernetes.object">> {
     const { detailOf, layoutOf, readObject } = await loadDecoder();
     const { kvs, header } = await this.answer(
       this.client().range({ key: Buffer.from(key, "base64"), revision }, { timeoutMs: CALL_MS }),
@@ -47,11 +46,11 @@ export class Objects {
     return { found, revision: header?.revision ?? 0 };
   }
 
-  async relations({ key }: Args<"kubernetes.relations">): Reply<"kubernetes.relations"> {
+  async relations({ key }: Args<"kubernetes.relations">): Promise<Reply<"kubernetes.relations">> {
     return this.answer((await this.loadRelations()).of(Buffer.from(key, "base64")));
   }
 
-  async deletion(names: readonly string[], requests: readonly KubeRequest[]): Reply<"kubernetes.deletion"> {
+  async deletion(names: readonly string[], requests: readonly KubeRequest[]): Promise<Reply<"kubernetes.deletion">> {
     return (await this.loadRelations()).deletion(names, requests);
   }
 
@@ -65,7 +64,7 @@ export class Objects {
     after,
     revision,
     ...args
-  }: Args<"kubernetes.objects">): Reply<"kubernetes.objects"> {
+  }: Args<"kubernetes.objects">): Promise<Reply<"kubernetes.objects">> {
     const { layoutOf, readObject } = await loadDecoder();
     const layout = layoutOf(this.root());
     const client = this.client();

@@ -2,14 +2,10 @@
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
-import type {
-  ApiserverView,
-  KubernetesCommands,
-  KubeRequest,
-  WrittenRevision,
-} from "../../contract/kubernetes/state.ts";
+import type { ApiserverView, KubeRequest, WrittenRevision } from "../../contract/kubernetes/state.ts";
+import type { Args, Reply } from "../../contract/commands.ts";
 import type { DeletionTree } from "../../contract/kubernetes/object-relations.ts";
-import type { RaftRequestTrace } from "../../contract/state.ts";
+import type { RaftRequestTrace } from "../../contract/raft/state.ts";
 import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
@@ -76,13 +72,11 @@ export class Registry {
     this.requests = [];
   }
 
-  trace(): KubernetesCommands["kubernetes.trace"]["reply"] {
+  trace(): Reply<"kubernetes.trace"> {
     return { apiservers: this.servers.views(), requests: this.servers.requests };
   }
 
-  follow({
-    requests,
-  }: KubernetesCommands["kubernetes.follow"]["args"]): KubernetesCommands["kubernetes.follow"]["reply"] {
+  follow({ requests }: Args<"kubernetes.follow">): Reply<"kubernetes.follow"> {
     const { servers } = this;
     return follow(requests, {
       requests: servers.requests,

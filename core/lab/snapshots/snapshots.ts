@@ -11,7 +11,7 @@ import type { User } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { StatusError } from "../../base/proto/errors.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { Commands } from "../../contract/protocol.ts";
+import type { Args, Reply } from "../../contract/commands.ts";
 import type {
   DifferenceKind,
   SideValue,
@@ -90,7 +90,7 @@ export class Snapshots {
     void this.search();
   }
 
-  async list(): Promise<Commands["snapshots.list"]["reply"]> {
+  async list(): Promise<Reply<"snapshots.list">> {
     await this.search();
     return { snapshots: this.views(), searched: this.searched };
   }
@@ -111,7 +111,7 @@ export class Snapshots {
   }
 
   /** Unlike etcdctl, it replaces no file. @throws CommandError, usually with etcdctl's error message */
-  async save({ host, path }: SnapshotSide): Promise<Commands["snapshots.save"]["reply"]> {
+  async save({ host, path }: SnapshotSide): Promise<Reply<"snapshots.save">> {
     const { etcdctl } = this.options;
     const machine = this.machine(host);
     if (etcdctl === undefined) throw new CommandError("failed", "this lab has no etcdctl");
@@ -179,7 +179,7 @@ export class Snapshots {
     return { diff };
   }
 
-  rows({ id, kinds, from, limit }: Commands["snapshots.rows"]["args"]): Commands["snapshots.rows"]["reply"] {
+  rows({ id, kinds, from, limit }: Args<"snapshots.rows">): Reply<"snapshots.rows"> {
     const kept = this.kept(id);
     const name = [...kinds].sort().join();
     if (kept.filtered.kinds !== name) {
@@ -193,7 +193,7 @@ export class Snapshots {
     return { rows: rows.slice(from, from + limit).map(rowOf), total: rows.length };
   }
 
-  async values({ id, key }: Commands["snapshots.values"]["args"]): Promise<Commands["snapshots.values"]["reply"]> {
+  async values({ id, key }: Args<"snapshots.values">): Promise<Reply<"snapshots.values">> {
     const { diff, comparison } = this.kept(id);
     const name = Buffer.from(key, "base64").toString("latin1");
     const row = comparison.rows.find((one) => one.key === name);

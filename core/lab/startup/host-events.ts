@@ -2,7 +2,8 @@
 import type { Clock } from "../../base/platform/clock.ts";
 import { REPORTING_COMPONENTS } from "../../base/probe/component-channel.ts";
 import { COMPONENT_NAMES } from "../../contract/control-plane/components.ts";
-import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
+import type { ProcessState, RaftView } from "../../contract/members/state.ts";
+import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import { removeRules, rulesIn } from "../../userland/commands/network/link-rules.ts";
 import type { ControllerSteps } from "../faults/controller-steps.ts";
 import type { ControlPlane } from "../observation/control-plane/control-plane.ts";

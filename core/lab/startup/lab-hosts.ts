@@ -30,7 +30,7 @@ import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
 import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { LabShape } from "../../contract/labs/state.ts";
-import type { ProcessState } from "../../contract/state.ts";
+import type { ProcessState } from "../../contract/members/state.ts";
 import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
 import { type LabRelease, releasesOf } from "../../hosts/real-etcd/releases.ts";

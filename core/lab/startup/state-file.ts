@@ -12,7 +12,7 @@ import { CommandError } from "../../contract/backend.ts";
 import { COMPONENT_NAMES } from "../../contract/control-plane/components.ts";
 import { diskFaultKinds } from "../../contract/faults/host/index.ts";
 import { linkFaultKinds } from "../../contract/faults/link/index.ts";
-import type { FaultKind } from "../../contract/state.ts";
+import type { FaultKind } from "../../contract/faults/state.ts";
 import { ZONE_FAULT_KINDS } from "../../contract/zones/state.ts";
 import type { StoredFault } from "../faults/active-faults.ts";
 import { LabDirectoryError, readLabJson } from "../library/lab-file.ts";

@@ -1,7 +1,7 @@
 /** Reads the settings of the API servers and load balancers that run in a lab. */
 import { readFileSync } from "../../base/platform/confinement/fs.ts";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
-import type { ActiveFault } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
 import { flagValues } from "../../hosts/flag-values.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { backendOf, type Proxy, readConfiguration, type Server } from "../../userland/tools/haproxy/configuration.ts";

@@ -1,7 +1,7 @@
 /** Answers "What does this survive?" for a running lab. It sends requests only when a window asks. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { ActiveFault, FaultKind } from "../../contract/state.ts";
+import type { ActiveFault, FaultKind } from "../../contract/faults/state.ts";
 import type { Effects, SurvivalReport } from "../../contract/survival/state.ts";
 import { zonesOf } from "../../contract/zones/state.ts";
 import type { User } from "../../etcd/client/index.ts";

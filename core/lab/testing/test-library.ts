@@ -4,7 +4,8 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { TestBackups } from "../../recovery/backup/testing/backups.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import type { BackupCommands, OpenBackup } from "../../contract/backups/commands.ts";
+import type { OpenBackup } from "../../contract/backups/state.ts";
+import type { Args, Reply, ServedBy } from "../../contract/commands.ts";
 import { checkArgs } from "../../contract/check.ts";
 import { spawnNodeMember } from "../../hosts/member/member-process.ts";
 import { withInstalledPrograms } from "../../userland/programs.ts";
@@ -57,8 +58,8 @@ export class TestLibrary {
     return readdirSync(this.catalog.directory);
   }
 
-  call<K extends keyof BackupCommands>(name: K, args: BackupCommands[K]["args"]): Promise<BackupCommands[K]["reply"]> {
-    return this.service.execute(name, checkArgs(name, args)) as Promise<BackupCommands[K]["reply"]>;
+  call<K extends ServedBy<"backups" | "diagnosis">>(name: K, args: Args<K>): Promise<Reply<K>> {
+    return this.service.execute(name, checkArgs(name, args)) as Promise<Reply<K>>;
   }
 
   async list(): Promise<readonly OpenBackup[]> {

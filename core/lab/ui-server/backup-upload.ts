@@ -1,6 +1,6 @@
 /** Receives a backup or an input of the diagnosis as one streamed request. The caller has checked its origin and token. */
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
-import { BACKUP_UPLOAD_CHECK_PATH, BACKUP_UPLOAD_PATH, type BackupOpening } from "../../contract/backups/commands.ts";
+import { BACKUP_UPLOAD_CHECK_PATH, BACKUP_UPLOAD_PATH, type BackupOpening } from "../../contract/backups/state.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { DIAGNOSIS_UPLOAD_PATH } from "../../contract/diagnosis/commands.ts";
 import type { BackupService } from "../backups/backup-service.ts";

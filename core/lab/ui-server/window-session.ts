@@ -2,16 +2,18 @@
  * One window's session, independent of the transport: a snapshot, then changes in order, and replies to commands by ID.
  * The transport provides a send function and calls `receive`.
  */
+import { type CommandsOf, isServedBy, type CommandName, type Args } from "../../contract/commands.ts";
+import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { checkFrame } from "../../contract/check.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { LabBackend, MultiLabBackend, WindowBackend } from "../../contract/backend.ts";
-import type { CommandName, Commands, BackendFrame } from "../../contract/protocol.ts";
+import type { BackendFrame } from "../../contract/protocol.ts";
 import type { UiSettingsFile } from "./ui-settings.ts";
 
 /** Maximum commands in flight per window. Further ones are rejected as "busy". */
 const COMMANDS_IN_FLIGHT_MAX = 128;
 
-type Look = Commands["view.look"]["args"];
+type Look = Args<"view.look">;
 type ReplyFrame = Extract<BackendFrame, { type: "reply" }>;
 
 function failure(id: number, error: unknown): ReplyFrame {
@@ -45,6 +47,10 @@ export class WindowSession {
   #stop: () => void = () => undefined;
 
   /** @param send sends one frame to the window; must not throw */
+  readonly #handlers: Handlers<CommandsOf<"window">> = {
+    "window.keep": ({ settings }) => this.#settings?.keep(settings),
+  };
+
   constructor(host: LabBackend | MultiLabBackend, send: (frame: BackendFrame) => void, settings?: UiSettingsFile) {
     this.#window = "forWindow" in host ? host.forWindow() : undefined;
     this.#host = "forWindow" in host ? this.#window! : host;
@@ -94,8 +100,7 @@ export class WindowSession {
   }
 
   async #execute(name: CommandName, args: unknown): Promise<unknown> {
-    // independent of the lab or recording that is shown
-    if (name === "window.keep") return this.#settings?.keep((args as Commands["window.keep"]["args"]).settings);
+    if (isServedBy(name, "window")) return dispatch(this.#handlers, name, args);
     return this.#host.execute(name, name === "view.look" ? this.#remember(args as Look) : args);
   }
 

@@ -1,7 +1,7 @@
 /** Reads one step of a lesson: its texts, its prediction, and the settings in its `yaml step` block. */
 import { LESSON_PARTS, type LessonPart } from "../../contract/lessons/parts.ts";
 import { LESSON_SELECTIONS, LESSON_VIEWS, type LessonDisplay } from "../../contract/lessons/state.ts";
-import { SLOWDOWN_MAX } from "../../contract/state.ts";
+import { SLOWDOWN_MAX } from "../../contract/faults/state.ts";
 import { Fields, isRecord } from "./fields.ts";
 import type { Capture, LessonNeeds, RaftArgs, Report, Step, StepSettings } from "./lesson.ts";
 import { readQuestion, type Section, sectionsOf, textOf } from "./markdown.ts";

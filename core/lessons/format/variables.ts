@@ -1,5 +1,5 @@
 /** A lesson's {{variables}}: the built-in ones, which describe the lab, and their substitution. */
-import type { MemberView, RaftView } from "../../contract/state.ts";
+import type { MemberView, RaftView } from "../../contract/members/state.ts";
 import { addressVariables, expand, sampleAddresses } from "../../drills/format/variables.ts";
 import type { LessonNeeds } from "./lesson.ts";
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import type { ActiveFault, MemberView } from "../../contract/state.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
+import type { MemberView } from "../../contract/members/state.ts";
 import { raftVariables } from "../format/variables.ts";
 import { commandDifference } from "./conditions.ts";
 import { matchingHost, raftUnmet } from "./raft-condition.ts";

@@ -1,7 +1,8 @@
 /** The lab of a running lesson: its setup, its hidden scripts, and the values of the lesson's variables. */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { LessonStage } from "../../contract/lessons/state.ts";
-import type { LabState, MemberView } from "../../contract/state.ts";
+import type { LabState } from "../../contract/state.ts";
+import type { MemberView } from "../../contract/members/state.ts";
 import { addressVariables } from "../../drills/format/variables.ts";
 import { Deadline, HANG } from "../../drills/run/deadline.ts";
 import { LabInspector } from "../../drills/run/lab-inspector.ts";

@@ -1,5 +1,6 @@
 /** Evaluates a `raft` condition on what the members report. */
-import type { LabState, MemberView } from "../../contract/state.ts";
+import type { LabState } from "../../contract/state.ts";
+import type { MemberView } from "../../contract/members/state.ts";
 import type { RaftArgs } from "../format/lesson.ts";
 import { COMPARISON } from "../format/read-conditions.ts";
 import { RAFT_NUMBERS, raftVariables } from "../format/variables.ts";

@@ -1,5 +1,7 @@
 /** What every step takes for granted: which members run and lead, the faults, and step mode. */
-import type { ActiveFault, FaultKind, LabState, MemberView } from "../../contract/state.ts";
+import type { LabState } from "../../contract/state.ts";
+import type { ActiveFault, FaultKind } from "../../contract/faults/state.ts";
+import type { MemberView } from "../../contract/members/state.ts";
 import { raftVariables } from "../format/variables.ts";
 
 /** These are compared as a member's state or as step mode. The pace is the learner's choice. */

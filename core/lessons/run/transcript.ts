@@ -1,7 +1,7 @@
 /** What the learner has run, and what the terminals have printed, since the current step began. */
 import { stripVTControlCharacters } from "node:util";
 import { editDistance } from "../../base/text/edit-distance.ts";
-import type { CommandName } from "../../contract/protocol.ts";
+import { type CommandName, entryOf } from "../../contract/commands.ts";
 import type { CommandObserver } from "../../userland/world.ts";
 
 const OUTPUT_CHARS_MAX = 65_536;
@@ -12,9 +12,6 @@ const SLIPS_MAX = 3;
 const PROMPT_LINE = /\w+@[\w.-]+:\S*[#$] .*/g;
 /** Common command lines that certainly change nothing. */
 const READ = /^(ls|cat|clear|help|pwd|etcdctl +(get|member +list|endpoint)|kubectl +(get|describe))( [\w ./=:,-]*)?$/;
-/** The UI's commands that change the lab. */
-const CONTROL =
-  /^(fault\.|zone\.|step\.|controllers\.|part\.|lease\.|member\.(kill|pause|resume|stop|start|restart)|keys\.(put|delete)|snapshots\.(save|restore))/;
 
 export interface TypedCommand {
   readonly host: string;
@@ -71,7 +68,8 @@ export class Transcript {
   }
 
   addControl(name: CommandName): void {
-    this.strayed ||= CONTROL.test(name);
+    const entry = entryOf(name);
+    this.strayed ||= entry.servedBy === "lab" && entry.changesLab;
   }
 
   addOutput(terminal: string, data: string): void {

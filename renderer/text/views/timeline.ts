@@ -1,6 +1,6 @@
 /** Strings of the Timeline view. */
 import { plural } from "../../../core/base/text/numbers.ts";
-import type { TimelineEvent } from "../../../core/contract/state.ts";
+import type { TimelineEvent } from "../../../core/contract/timeline/state.ts";
 import { count } from "../../derive/format.ts";
 
 export const timelineText = {

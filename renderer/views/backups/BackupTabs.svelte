@@ -1,7 +1,7 @@
 <!-- An open backup: its tabs, its verdict in brief, and the actions on the whole file. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/state.ts";
   import { hasLibrary } from "../../actions/labs.ts";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";

@@ -1,7 +1,7 @@
 <!-- Chooses a second backup, and compares the two with the lower revision as the old one. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/state.ts";
   import { count } from "../../derive/format.ts";
   import { focusView } from "../../frame/pane-focus.ts";
   import Empty from "../../parts/Empty.svelte";

@@ -1,7 +1,7 @@
 <!-- Supplies the encryption configuration and the K3s or RKE2 token of a backup. -->
 <script lang="ts">
   import { decodeText } from "../../../core/base/platform/decode-text.ts";
-  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/state.ts";
   import { chooseFile } from "../../parts/choose-file.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import { Attempt } from "../../state/attempt.svelte.ts";

@@ -1,7 +1,7 @@
 <!-- One object: its YAML at any stored revision, what that revision changed, and its history. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { BackupObjectDetail, BackupRow } from "../../../core/contract/backups/commands.ts";
+  import type { BackupObjectDetail, BackupRow } from "../../../core/contract/backups/state.ts";
   import { diffLines, visibleDiffLines } from "../../derive/diff.ts";
   import { count } from "../../derive/format.ts";
   import DiffLines from "../../parts/DiffLines.svelte";

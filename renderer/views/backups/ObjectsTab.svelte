@@ -1,7 +1,7 @@
 <!-- All objects of a backup, including deleted ones: search, select and export them, or read one. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/state.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";

@@ -1,6 +1,6 @@
 <!-- A backup that is not ready: the progress of opening it, or why that failed. -->
 <script lang="ts">
-  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/state.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import DiagnoseButton from "./diagnosis/DiagnoseButton.svelte";
   import NotOpened from "./NotOpened.svelte";

@@ -1,6 +1,6 @@
 <!-- Restores a backup in a new lab, and switches this window to it. -->
 <script lang="ts">
-  import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../core/contract/backups/state.ts";
   import type { CheckReport } from "../../../core/contract/backups/report.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import DialogFooter from "../../parts/DialogFooter.svelte";

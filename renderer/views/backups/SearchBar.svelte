@@ -1,6 +1,6 @@
 <!-- The search over a backup's objects: words, kind, namespace, and whether they were deleted. -->
 <script lang="ts">
-  import type { BackupSearch } from "../../../core/contract/backups/commands.ts";
+  import type { BackupSearch } from "../../../core/contract/backups/selection.ts";
   import type { NamedUsage } from "../../../core/contract/backups/report.ts";
   import Segments from "../../parts/Segments.svelte";
   import { backupsText } from "../../text/backups.ts";

@@ -1,7 +1,7 @@
 <!-- The numbers of the size report, by kind, namespace or key. Each name leads to its objects. -->
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
-  import type { BackupSearch } from "../../../core/contract/backups/commands.ts";
+  import type { BackupSearch } from "../../../core/contract/backups/selection.ts";
   import type { NamedUsage, SizeReport } from "../../../core/contract/backups/report.ts";
   import { count, size } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";

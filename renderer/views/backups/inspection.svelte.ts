@@ -1,6 +1,7 @@
 /** What the view knows about one open backup: its reports, the search, and the objects selected for export. */
 import { SvelteSet } from "svelte/reactivity";
-import type { BackupRow, BackupSearch } from "../../../core/contract/backups/commands.ts";
+import type { BackupRow } from "../../../core/contract/backups/state.ts";
+import type { BackupSearch } from "../../../core/contract/backups/selection.ts";
 import type { CheckReport, SizeReport } from "../../../core/contract/backups/report.ts";
 import { lab } from "../../state/app.ts";
 import { Paged } from "../../state/paged.svelte.ts";

@@ -2,7 +2,8 @@
  * The backups that are open in the app, and which of them this window shows. A reload keeps the IDs, the tab and the
  * words that the user typed. Nothing that was read from a backup is stored.
  */
-import type { BackupSearch, OpenBackup } from "../../../core/contract/backups/commands.ts";
+import type { BackupSearch } from "../../../core/contract/backups/selection.ts";
+import type { OpenBackup } from "../../../core/contract/backups/state.ts";
 import type { DiagnosisStatus } from "../../../core/contract/diagnosis/commands.ts";
 import { act } from "../../actions/act.ts";
 import { focusView, inView } from "../../frame/pane-focus.ts";

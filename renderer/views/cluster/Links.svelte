@@ -3,7 +3,7 @@
   A click opens the link's menu. The inspector has the same actions for keyboard users.
 -->
 <script lang="ts">
-  import type { ActiveFault } from "../../../core/contract/state.ts";
+  import type { ActiveFault } from "../../../core/contract/faults/state.ts";
   import { pairMenu } from "../../actions/index.ts";
   import { shapeOf } from "../../derive/member-display.ts";
   import { marksOf } from "../../derive/fault-marks.ts";

@@ -1,6 +1,6 @@
 <!-- Icon buttons for a member's most common actions, and one that opens its full menu. -->
 <script lang="ts">
-  import type { MemberView } from "../../../core/contract/state.ts";
+  import type { MemberView } from "../../../core/contract/members/state.ts";
   import { memberActions, memberMenu } from "../../actions/index.ts";
   import ActionIcon from "../../parts/ActionIcon.svelte";
   import Icon from "../../parts/Icon.svelte";

@@ -1,6 +1,6 @@
 <!-- The card beside a member: its key figures and its three most common actions. -->
 <script lang="ts">
-  import type { MemberView } from "../../../core/contract/state.ts";
+  import type { MemberView } from "../../../core/contract/members/state.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import { hasNoEtcd, isLive, roleOf, memberLabel } from "../../derive/member-display.ts";
   import { shows } from "../../parts/visible.svelte.ts";

@@ -1,6 +1,6 @@
 <!-- A member on the ring. Shape shows its role, and color its health, which a caption also says unless it is good. -->
 <script lang="ts">
-  import type { MemberView } from "../../../core/contract/state.ts";
+  import type { MemberView } from "../../../core/contract/members/state.ts";
   import { memberActions, memberMenu } from "../../actions/index.ts";
   import { votersOf } from "../../derive/cluster-status.ts";
   import { span } from "../../derive/format.ts";

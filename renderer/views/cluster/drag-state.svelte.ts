@@ -3,7 +3,7 @@
  * or back with the rest. Only positions are stored here. The lab stores the link cuts, and a member returns to the ring
  * when they are healed.
  */
-import type { ActiveFault } from "../../../core/contract/state.ts";
+import type { ActiveFault } from "../../../core/contract/faults/state.ts";
 import { HOME, sideAt, sidesOf } from "../../derive/partition.ts";
 import { draggedPlace, type Place, type Point } from "./geometry.ts";
 

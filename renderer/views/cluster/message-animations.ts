@@ -3,7 +3,7 @@
  * and the excess is counted. A mark pauses under the pointer, and a click selects its message. With reduced motion, it
  * is shown at both ends for the duration of the flight.
  */
-import type { MessageMark } from "../../../core/contract/state.ts";
+import type { MessageMark } from "../../../core/contract/raft/state.ts";
 import { termClass } from "../../derive/member-display.ts";
 import { text } from "../../text/index.ts";
 import { along, labelOffset, rims } from "./geometry.ts";

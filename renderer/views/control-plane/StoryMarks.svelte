@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
+  import type { Endpoint } from "../../../core/contract/control-plane/endpoint.ts";
   import type { StoryStep } from "../../../core/contract/control-plane/workloads.ts";
   import { preferences } from "../../state/app.ts";
   import type { Point } from "../cluster/geometry.ts";

@@ -1,7 +1,8 @@
 /** The pure functions behind the picture of the control plane, tested without a browser. */
 import { describe, expect, test } from "vitest";
 import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
-import type { ActiveFault, LabState } from "../../../core/contract/state.ts";
+import type { LabState } from "../../../core/contract/state.ts";
+import type { ActiveFault } from "../../../core/contract/faults/state.ts";
 import { clusterStatusOf } from "../../derive/cluster-status.ts";
 import { hasControlPlane } from "../../derive/control-plane.ts";
 import { draggedPlace, FACTS_WIDTH, NODE_RADIUS, type Point } from "../cluster/geometry.ts";

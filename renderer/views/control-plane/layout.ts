@@ -3,7 +3,7 @@
  * the API, load balancers, API servers, and etcd. Lines run only between layers, so none can join two components.
  * A host's pods are above its programs, where no line runs. The last column has the tray, the clients and what is stored.
  */
-import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../../core/contract/control-plane/endpoint.ts";
 import { LABEL_HEIGHT, type ZoneFrame } from "../zones/frames.ts";
 import { CHIP } from "./pod-chips.ts";
 import { CLIENTS, type HostColumn, keyOf, type ProgramName } from "./topology.ts";

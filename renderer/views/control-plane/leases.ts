@@ -1,5 +1,6 @@
 /** The Leases that the picture shows, and their countdowns. Pure. */
-import type { Endpoint, LeaseView } from "../../../core/contract/control-plane/state.ts";
+import type { LeaseView } from "../../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../../core/contract/control-plane/endpoint.ts";
 import { isSame } from "./topology.ts";
 
 const NODE_LEASES = "kube-node-lease";

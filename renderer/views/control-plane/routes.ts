@@ -1,5 +1,5 @@
 /** The course of the line between two boxes. It stays in the space between the layers, so it crosses no box. Pure. */
-import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
+import type { Endpoint } from "../../../core/contract/control-plane/endpoint.ts";
 import type { Point } from "../cluster/geometry.ts";
 import { type Box, Layer, type Layout } from "./layout.ts";
 import { keyOf } from "./topology.ts";

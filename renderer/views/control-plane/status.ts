@@ -1,7 +1,8 @@
 /** What a box in the picture says about its program. Pure. */
 import { LEADS } from "../../../core/contract/control-plane/components.ts";
-import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
-import type { ActiveFault, LabState } from "../../../core/contract/state.ts";
+import type { Endpoint } from "../../../core/contract/control-plane/endpoint.ts";
+import type { LabState } from "../../../core/contract/state.ts";
+import type { ActiveFault } from "../../../core/contract/faults/state.ts";
 import type { ClusterStatus } from "../../derive/cluster-status.ts";
 import { marksOf } from "../../derive/fault-marks.ts";
 import { memberLabel, roleOf } from "../../derive/member-display.ts";

@@ -1,7 +1,7 @@
 <!-- Asks for an exam's settings, or for a code that contains them. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
-  import { DRILL_TOPICS } from "../../../core/contract/drills/state.ts";
+  import { DRILL_TOPICS } from "../../../core/contract/drills/topics.ts";
   import { parseExamCode } from "../../../core/contract/drills/exam-code.ts";
   import { type ExamSettings } from "../../../core/contract/drills/exam.ts";
   import Dialog from "../../parts/Dialog.svelte";

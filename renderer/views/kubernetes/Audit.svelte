@@ -1,6 +1,6 @@
 <!-- The audit logs on the API servers' hosts, as one table, newest first. -->
 <script lang="ts">
-  import type { KubernetesCommands } from "../../../core/contract/kubernetes/state.ts";
+  import type { Reply } from "../../../core/contract/commands.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
@@ -17,7 +17,7 @@
   const ACCOUNT_CHARS = 18;
   let containing = $state("");
   let heartbeats = $state(false);
-  let log = $state.raw<KubernetesCommands["kubernetes.audit"]["reply"] | undefined>();
+  let log = $state.raw<Reply<"kubernetes.audit"> | undefined>();
   let failure = $state("");
   let chosen = $state<string | null>(null);
   const selected = $derived(log?.rows.find(({ id }) => id === chosen));

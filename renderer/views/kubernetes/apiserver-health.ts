@@ -1,7 +1,7 @@
 /** Derives an API server's status from its own reports and those of the members. Pure. */
 import { isWrite } from "../../../core/contract/kubernetes/request-groups.ts";
 import type { ApiserverView, KubeRequest } from "../../../core/contract/kubernetes/state.ts";
-import type { MemberView } from "../../../core/contract/state.ts";
+import type { MemberView } from "../../../core/contract/members/state.ts";
 import { isLive } from "../../derive/member-display.ts";
 
 export type ApiserverCondition = "ended" | "silent" | "serves" | "ahead" | "haunted" | "away" | "refused";

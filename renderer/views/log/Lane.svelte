@@ -4,7 +4,8 @@
 -->
 <script lang="ts">
   import { shows } from "../../parts/visible.svelte.ts";
-  import type { LogView, MemberView, PeerProgress } from "../../../core/contract/state.ts";
+  import type { LogView } from "../../../core/contract/raft/state.ts";
+  import type { MemberView, PeerProgress } from "../../../core/contract/members/state.ts";
   import { roleOf, termClass, memberLabel } from "../../derive/member-display.ts";
   import type { Selection } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";

@@ -1,6 +1,8 @@
 /** What the Log view says about the safety of an entry, checked against the Raft paper. */
 import { expect, test } from "vitest";
-import type { LabState, LogEntryView, Role } from "../../../core/contract/state.ts";
+import type { LabState } from "../../../core/contract/state.ts";
+import type { LogEntryView } from "../../../core/contract/raft/state.ts";
+import type { Role } from "../../../core/contract/members/state.ts";
 import { text } from "../../text/index.ts";
 import { explainSafety } from "./entry-safety.ts";
 import { entryStatusOf } from "./lanes.ts";

@@ -1,5 +1,7 @@
 /** Computes the log view's columns and cells, and the replication status of an entry. Pure. */
-import type { LabState, LogEntryView, LogView, MemberView } from "../../../core/contract/state.ts";
+import type { LabState } from "../../../core/contract/state.ts";
+import type { LogEntryView, LogView } from "../../../core/contract/raft/state.ts";
+import type { MemberView } from "../../../core/contract/members/state.ts";
 import { clusterMembersOf } from "../../derive/cluster-status.ts";
 
 export type CellState = "committed" | "durable" | "pending" | "overwritten";

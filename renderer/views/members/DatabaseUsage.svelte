@@ -1,6 +1,6 @@
 <!-- A running member's DB size as a bar: the part in use and the free part, against the quota. -->
 <script lang="ts">
-  import type { RaftView } from "../../../core/contract/state.ts";
+  import type { RaftView } from "../../../core/contract/members/state.ts";
   import { size } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
   import { lab } from "../../state/app.ts";

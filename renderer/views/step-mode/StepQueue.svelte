@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import { heldMessageText } from "../../../core/contract/raft/held-message-text.ts";
-  import type { HeldMessageView } from "../../../core/contract/state.ts";
+  import type { HeldMessageView } from "../../../core/contract/raft/state.ts";
   import { act } from "../../actions/act.ts";
   import { isLive, shapeOf } from "../../derive/member-display.ts";
   import TermChip from "../../parts/TermChip.svelte";

@@ -2,7 +2,7 @@
  * Decides which table is displayed. A table counts the hosts that are off as lost, so powering off a row's hosts would
  * change every row, including the prediction that is being checked. So the earlier table stays. Pure.
  */
-import type { ActiveFault } from "../../../core/contract/state.ts";
+import type { ActiveFault } from "../../../core/contract/faults/state.ts";
 import type { SurvivalRow, SurvivalTable } from "../../../core/contract/survival/state.ts";
 
 /** How long the table waits for the cluster to return to its earlier state, after the hosts are powered on. */

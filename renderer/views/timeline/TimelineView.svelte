@@ -1,7 +1,7 @@
 <!-- All events, newest first, with a lane per member on the left and the description on the right. -->
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
-  import type { TimelineEvent } from "../../../core/contract/state.ts";
+  import type { TimelineEvent } from "../../../core/contract/timeline/state.ts";
   import { foldEvents } from "../../derive/fold-events.ts";
   import { clock, clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";

@@ -1,6 +1,7 @@
 /** How the pictures and the form of a new lab arrange zones, tested without a browser. */
 import { describe, expect, test } from "vitest";
-import type { ActiveFault, LabState } from "../../../core/contract/state.ts";
+import type { LabState } from "../../../core/contract/state.ts";
+import type { ActiveFault } from "../../../core/contract/faults/state.ts";
 import type { Zone } from "../../../core/contract/zones/state.ts";
 import { clusterStatusOf } from "../../derive/cluster-status.ts";
 import { listedFaultsOf } from "../../derive/down-members.ts";

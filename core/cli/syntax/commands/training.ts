@@ -1,5 +1,5 @@
 /** `quorum-lab drill`, `exam` and `lesson`. */
-import { DRILL_TOPICS } from "../../../contract/drills/state.ts";
+import { DRILL_TOPICS } from "../../../contract/drills/topics.ts";
 import { EXAM_TASKS_MAX } from "../../../contract/drills/exam.ts";
 import type { CommandDefinition, CommandGroup } from "../definition.ts";
 import { directory, drills, file, FORMERLY_GLOBAL as ignores, json, one } from "./common.ts";

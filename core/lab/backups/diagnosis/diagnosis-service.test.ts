@@ -65,7 +65,7 @@ it("refuses inputs beyond its limits", async () => {
   await expect(announce()).rejects.toThrow("the upload is empty");
   await expect(announce(ROOT, file("etcd/db", 33 * 1024 ** 3))).rejects.toThrow("limit of 32 GiB");
   await expect(announce(...Array<UploadEntry>(UPLOAD_ENTRIES_MAX + 1).fill(ROOT))).rejects.toThrow("at most 5000");
-  await expect(paste("x".repeat(PASTED_BYTES_MAX + 1))).rejects.toThrow("longer than");
+  await expect(paste("x".repeat(PASTED_BYTES_MAX + 1))).rejects.toThrow("text: expected a string of at most 4000000 characters");
   for (let count = 0; count < INPUTS_MAX; count++) await paste("x");
   await expect(paste("x")).rejects.toMatchObject({ code: "too-many" });
   await expect(announce(ROOT)).rejects.toMatchObject({ code: "too-many" });

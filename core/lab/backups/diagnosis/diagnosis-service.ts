@@ -3,7 +3,6 @@ import { join } from "node:path";
 import type { Readable } from "node:stream";
 import { CommandError } from "../../../contract/backend.ts";
 import {
-  type DiagnosisCommands,
   type DiagnosisStatus,
   isInInput,
   SALVAGED_NAMES,
@@ -11,10 +10,10 @@ import {
   type SalvageSummary,
   type UploadEntry,
 } from "../../../contract/diagnosis/commands.ts";
+import type { CommandsOf } from "../../../contract/commands.ts";
 import type { DiagnosisReport } from "../../../contract/diagnosis/report.ts";
 import type { Handlers } from "../../../contract/handlers.ts";
 import type { Platform } from "../../../contract/diagnosis/platforms.ts";
-import { bad } from "../../../contract/validators.ts";
 import { checkCopy } from "../copy-limit.ts";
 import type { LabLibrary } from "../create-lab.ts";
 import type { NamedPath } from "../reader-protocol.ts";
@@ -38,7 +37,7 @@ export class DiagnosisService {
   /** resolves when all discarded jobs have exited, and their files are removed */
   private discarded: Promise<unknown> = Promise.resolve();
 
-  readonly handlers: Handlers<DiagnosisCommands> = {
+  readonly handlers: Handlers<CommandsOf<"diagnosis">> = {
     "backups.diagnosis.paste": ({ text }) => {
       this.inputs.add({ text, name: "pasted log" });
       this.discard("diagnosis");
@@ -92,7 +91,7 @@ export class DiagnosisService {
   /** @throws CommandError, or a system error */
   async upload(ticket: string, bytes: number, content: Readable): Promise<void> {
     const entries = this.announced.redeem(ticket);
-    if (bytes !== totalBytes(entries)) bad("the upload does not have the announced size");
+    if (bytes !== totalBytes(entries)) throw new CommandError("bad-argument", "the upload does not have the announced size");
     await this.inputs.upload(entries, content);
     this.discard("diagnosis");
   }
@@ -138,7 +137,8 @@ export class DiagnosisService {
 
   private openAsBackup(name: string | null): string | Promise<string> {
     if (name === null) return this.backups.openCopy(this.salvaged("snapshot"));
-    const input = this.inputs.files.find((one) => one.name === name) ?? bad("the diagnosis has no such file");
+    const input = this.inputs.files.find((one) => one.name === name);
+    if (input === undefined) throw new CommandError("bad-argument", "the diagnosis has no such file");
     return this.inputs.isCopy(name) ? this.backups.openCopy(input) : this.backups.openInPlace(input.path);
   }
 

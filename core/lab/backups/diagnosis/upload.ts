@@ -2,16 +2,16 @@
 import { mkdir, utimes, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { storedPath } from "../../../base/platform/node/file-names.ts";
+import { CommandError } from "../../../contract/backend.ts";
 import type { UploadEntry } from "../../../contract/diagnosis/commands.ts";
-import { bad } from "../../../contract/validators.ts";
 
 /** @throws CommandError unless the first entry is a plain name, and all others are below it */
 export function checkEntries(entries: readonly UploadEntry[]): void {
-  const name = entries[0]?.path ?? bad("the upload is empty");
+  const name = entries[0]?.path ?? refuse("the upload is empty");
   for (const { path } of entries) {
     const parts = path.split("/");
     if (parts[0] !== name || parts.some((part) => /^\.{0,2}$/.test(part) || part.includes("\0")))
-      bad(`${JSON.stringify(path)} is not a path inside the upload`);
+      refuse(`${JSON.stringify(path)} is not a path inside the upload`);
   }
 }
 
@@ -45,11 +45,15 @@ function splitter(content: AsyncIterable<Buffer>): (bytes: number) => AsyncItera
   let rest: Buffer = Buffer.alloc(0);
   return async function* (bytes) {
     for (let left = bytes; left > 0;) {
-      if (rest.length === 0) rest = (await source.next()).value ?? bad("the upload is incomplete");
+      if (rest.length === 0) rest = (await source.next()).value ?? refuse("the upload is incomplete");
       const part = rest.subarray(0, left);
       rest = rest.subarray(part.length);
       left -= part.length;
       yield part;
     }
   };
+}
+
+function refuse(problem: string): never {
+  throw new CommandError("bad-argument", problem);
 }

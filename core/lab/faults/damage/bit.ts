@@ -1,6 +1,6 @@
 /** Flips one bit at a location that readers of the file will encounter. */
 import { posix } from "node:path";
-import type { FileRegion } from "../../../contract/faults/file-faults.ts";
+import type { FileRegion } from "../../../contract/faults/commands.ts";
 import { kindOf } from "../../disk/data-dir.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
 import { readAt, findDamageTarget } from "../../disk/damage-targets.ts";

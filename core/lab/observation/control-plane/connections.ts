@@ -1,5 +1,6 @@
 /** The connections between programs: those with open watches, and those that have recently carried something. */
-import type { Connection, Endpoint } from "../../../contract/control-plane/state.ts";
+import type { Connection } from "../../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 
 /** Longer than the 10 s between a kubelet's heartbeats. */
 const RECENT_MS = 12_000;

@@ -7,7 +7,8 @@ import type { ApiserverMessage, ApiserverOrder } from "../../../base/probe/apise
 import type { TrafficFact, WatchesFact } from "../../../base/probe/traffic-facts.ts";
 import type { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { ComponentName } from "../../../contract/control-plane/components.ts";
-import type { ControlPlaneView, Endpoint } from "../../../contract/control-plane/state.ts";
+import type { ControlPlaneView } from "../../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 import type { UnansweredRequest } from "../../../hosts/control-plane/socket-owners.ts";
 import type { ChangeFeed } from "../change-feed.ts";
 import { Connections, endpointKey } from "./connections.ts";

@@ -1,5 +1,6 @@
 /** The Leases that etcd stores, and the programs that hold them. */
-import type { Endpoint, LeaseView } from "../../../contract/control-plane/state.ts";
+import type { LeaseView } from "../../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 import type { Client } from "../../../etcd/client/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { countOf, StoredObjects, textOf } from "./stored-objects.ts";

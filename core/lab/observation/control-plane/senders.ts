@@ -1,7 +1,7 @@
 /** Finds the programs at the far end of an API server's sockets, from what the hosts saw when they opened them. */
 import type { Address } from "../../../base/platform/address-book.ts";
 import { type Peer, serverOf, type SocketPeer } from "../../../base/probe/traffic-facts.ts";
-import type { Endpoint } from "../../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 import type { SocketOwners } from "../../../hosts/control-plane/socket-owners.ts";
 
 export interface SendingHost {

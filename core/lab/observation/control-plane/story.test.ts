@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Endpoint } from "../../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 import { Stories, type StoryRequest } from "./story.ts";
 import type { Effect } from "./workloads.ts";
 

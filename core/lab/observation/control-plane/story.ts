@@ -1,7 +1,7 @@
 /** Turns the requests that followed a command into a short list of who did what. */
 import type { RequestDetail } from "../../../base/probe/traffic-facts.ts";
 import { isSystemNamespace } from "../../../base/text/system-namespace.ts";
-import type { Endpoint } from "../../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 import { NAMES_MAX, STEPS_MAX, type Story, type StoryStep } from "../../../contract/control-plane/workloads.ts";
 import { endpointKey } from "./connections.ts";
 import type { Effect } from "./workloads.ts";

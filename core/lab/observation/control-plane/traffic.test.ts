@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import { expect, it } from "vitest";
 import { ManualClock } from "../../../base/platform/testing/manual-clock.ts";
 import { socketKey } from "../../../base/probe/traffic-facts.ts";
-import type { Endpoint } from "../../../contract/control-plane/state.ts";
+import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 import { SocketOwners } from "../../../hosts/control-plane/socket-owners.ts";
 import { Connections, endpointKey } from "./connections.ts";
 import { Senders } from "./senders.ts";

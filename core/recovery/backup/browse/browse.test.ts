@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { BackupSearch } from "../../../contract/backups/commands.ts";
+import type { BackupSearch } from "../../../contract/backups/selection.ts";
 import { encodeStored, type KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { Backup } from "../backup.ts";
 import { measureSize } from "../size/index.ts";

@@ -1,6 +1,6 @@
 /** One key of a backup for the Your cluster view: its history, and its value at one revision as text. */
 import { formatBytes, formatCount } from "../../../base/text/numbers.ts";
-import type { BackupObjectDetail } from "../../../contract/backups/commands.ts";
+import type { BackupObjectDetail } from "../../../contract/backups/state.ts";
 import { hexDump } from "../../../contract/keys/hex-dump.ts";
 import { isUnavailable } from "../../findings/index.ts";
 import { yamlText } from "../../../kubernetes/schema/index.ts";

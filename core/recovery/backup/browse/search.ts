@@ -1,6 +1,7 @@
 /** Searches the names of all keys of a backup, deleted ones too. No value is read. */
 import { isDeepStrictEqual } from "node:util";
-import type { BackupRow, BackupSearch } from "../../../contract/backups/commands.ts";
+import type { BackupRow } from "../../../contract/backups/state.ts";
+import type { BackupSearch } from "../../../contract/backups/selection.ts";
 import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { Backup } from "../backup.ts";
 import { KeyGroups } from "../size/key-groups.ts";

@@ -1,5 +1,6 @@
 /** Turns what the user asked for into the stored states to export. */
-import type { ExtractSelection, ObjectSelection } from "../../../contract/backups/report.ts";
+import type { ExtractSelection } from "../../../contract/backups/report.ts";
+import type { ObjectSelection } from "../../../contract/backups/selection.ts";
 import { nameOf } from "../../findings/index.ts";
 import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
 import { resolveTargets } from "../get/targets.ts";

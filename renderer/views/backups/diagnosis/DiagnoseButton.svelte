@@ -1,6 +1,6 @@
 <!-- Diagnoses what this window opened as a backup: an archive may hold logs or a damaged data directory. -->
 <script lang="ts">
-  import type { OpenBackup } from "../../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../../core/contract/backups/state.ts";
   import { lab } from "../../../state/app.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import { backups } from "../store.svelte.ts";

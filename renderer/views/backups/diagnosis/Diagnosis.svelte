@@ -1,7 +1,7 @@
 <!-- The diagnosis of the user's logs and data directories: its inputs, and the cause or the salvage. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { DiagnosisCommands } from "../../../../core/contract/diagnosis/commands.ts";
+  import type { Reply } from "../../../../core/contract/commands.ts";
   import Empty from "../../../parts/Empty.svelte";
   import { lab } from "../../../state/app.ts";
   import { backupsText } from "../../../text/backups.ts";
@@ -20,7 +20,7 @@
 
   const status = $derived(backups.diagnosis);
   const { upload } = $derived(diagnosis);
-  const reports = new Query<DiagnosisCommands["backups.diagnosis.reports"]["reply"]>();
+  const reports = new Query<Reply<"backups.diagnosis.reports">>();
   /** It changes only when the reports do, although each poll replaces the status. */
   const finished = $derived([status.diagnosis, status.salvage].map((job) => job?.state === "done" && job.id).join());
   const report = $derived(reports.value?.diagnosis ?? null);

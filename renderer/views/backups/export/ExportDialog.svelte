@@ -1,7 +1,7 @@
 <!-- Exports objects as YAML or other keys as a script, after a preview of what the file will and will not contain. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { BackupExport, OpenBackup } from "../../../../core/contract/backups/commands.ts";
+  import type { BackupExport, OpenBackup } from "../../../../core/contract/backups/state.ts";
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";

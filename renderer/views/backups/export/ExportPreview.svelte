@@ -1,6 +1,6 @@
 <!-- What an export contains, what it leaves out and why, its notes and its commands. It shows no values. -->
 <script lang="ts">
-  import type { BackupExport } from "../../../../core/contract/backups/commands.ts";
+  import type { BackupExport } from "../../../../core/contract/backups/state.ts";
   import type { BackupObjectName } from "../../../../core/contract/backups/report.ts";
   import { backupsText } from "../../../text/backups.ts";
   import Command from "../Command.svelte";

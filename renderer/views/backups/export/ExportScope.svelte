@@ -1,7 +1,7 @@
 <!-- The ways to select what is exported, and the fields of the chosen one. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import type { HelmReleaseName } from "../../../../core/contract/backups/commands.ts";
+  import type { HelmReleaseName } from "../../../../core/contract/backups/state.ts";
   import Segments from "../../../parts/Segments.svelte";
   import { lab } from "../../../state/app.ts";
   import { backupsText } from "../../../text/backups.ts";

@@ -1,5 +1,6 @@
 /** What the export dialog selects. It begins with what its tab shows, which cannot change while it is open. */
-import type { BackupSearch, BackupSelection, HelmReleaseName } from "../../../../core/contract/backups/commands.ts";
+import type { BackupSearch, BackupSelection } from "../../../../core/contract/backups/selection.ts";
+import type { HelmReleaseName } from "../../../../core/contract/backups/state.ts";
 import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
 import type { Inspection } from "../inspection.svelte.ts";
 

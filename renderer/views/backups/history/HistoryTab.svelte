@@ -1,7 +1,7 @@
 <!-- What changed and when: the reach, a histogram, the changes, and the diff of the selected change. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { OpenBackup } from "../../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../../core/contract/backups/state.ts";
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import { focusView } from "../../../frame/pane-focus.ts";
   import Empty from "../../../parts/Empty.svelte";

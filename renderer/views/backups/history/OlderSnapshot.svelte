@@ -1,6 +1,6 @@
 <!-- Chooses another open backup as the source of the values that were last written before the WAL begins. -->
 <script lang="ts">
-  import type { OpenBackup } from "../../../../core/contract/backups/commands.ts";
+  import type { OpenBackup } from "../../../../core/contract/backups/state.ts";
   import { lab } from "../../../state/app.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";

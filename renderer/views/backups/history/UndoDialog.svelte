@@ -1,7 +1,7 @@
 <!-- Plans the undo of one change, lets the user decide its conflicts, and saves its script. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { BackupCommands } from "../../../../core/contract/backups/commands.ts";
+  import type { Reply } from "../../../../core/contract/commands.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";
   import { lab } from "../../../state/app.ts";
@@ -15,7 +15,7 @@
 
   const { id, revision, onclose }: { id: string; revision: number; onclose: () => void } = $props();
   const t = historyText.undo;
-  const query = new Query<BackupCommands["backups.undo"]["reply"]>();
+  const query = new Query<Reply<"backups.undo">>();
   /** in the order in which they were chosen */
   let force: readonly string[] = [];
   let saved = $state("");
