@@ -383,7 +383,7 @@ const may = {
     "contract",
     "etcd/membership",
   ],
-  contract: ["base/probe", "base/platform"],
+  contract: ["base/probe"],
   drills: [
     "base/schedule",
     "base/systemd",
@@ -526,8 +526,7 @@ module.exports = {
       from: { path: "^renderer/", pathNot: tests },
       to: {
         path: "^(core|electron|test|tools)/",
-        pathNot:
-          "^core/(contract|base/text|base/schema)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
+        pathNot: "^core/(contract|base/text|base/schema)/|^core/base/(probe/records|platform/decode-text)\\.ts$",
       },
     },
     {
@@ -535,12 +534,6 @@ module.exports = {
       severity: "error",
       from: { path: "^(renderer|electron)/", pathNot: tests },
       to: { path: tests, pathNot: "node_modules/" },
-    },
-    {
-      name: "the contract imports from the platform only what the renderer may",
-      severity: "error",
-      from: { path: "^core/contract/" },
-      to: { path: "^core/base/platform/", pathNot: "/input-text\\.ts$" },
     },
     {
       name: "core imports neither electron nor svelte",

@@ -1,6 +1,6 @@
-/** Parses the files that people give to Quorum Lab. The UI imports this file too. */
+/** Parses the files that people give to Quorum Lab. */
 
-/** Apart from recordings, the deepest of our formats, a list of results, has 5 levels. */
+/** The deepest of these formats, a list of results, has 5 levels. */
 const JSON_DEPTH_MAX = 16;
 
 /** A file that cannot be used. */
@@ -18,7 +18,7 @@ export class InputError extends Error {
 }
 
 /** JSON.parse accepts any depth, but JSON.stringify and other recursive code do not. @throws InputError, SyntaxError */
-export function parseInputJson(text: string, file: string, depthMax = JSON_DEPTH_MAX): unknown {
+export function parseInputJson(text: string, file: string): unknown {
   let depth = 0;
   let inString = false;
   for (let at = 0; at < text.length; at++) {
@@ -26,8 +26,8 @@ export function parseInputJson(text: string, file: string, depthMax = JSON_DEPTH
     if (char === '"') inString = !inString;
     else if (inString) at += char === "\\" ? 1 : 0;
     else if (char === "]" || char === "}") depth--;
-    else if ((char === "[" || char === "{") && ++depth > depthMax)
-      throw new InputError(file, `is nested more than ${depthMax} levels deep`);
+    else if ((char === "[" || char === "{") && ++depth > JSON_DEPTH_MAX)
+      throw new InputError(file, `is nested more than ${JSON_DEPTH_MAX} levels deep`);
   }
   return JSON.parse(text);
 }

@@ -3,7 +3,7 @@
  * validate a shape in the same way.
  */
 import * as v from "valibot";
-import { integer, listUpTo } from "../../base/schema/fields.ts";
+import { finite, listUpTo } from "../../base/schema/fields.ts";
 import { absentOrTrue } from "../../base/schema/recorded.ts";
 import type { Infer } from "../../base/schema/validate.ts";
 import { hostName, pathText } from "../fields.ts";
@@ -26,21 +26,20 @@ export type FlagStyle = LabShape["flags"];
 export type Flavour = LabShape["flavour"];
 
 export const HOSTS_MAX = 9;
-const hostCount = integer(0, HOSTS_MAX);
 
 /** The configuration of a new lab. Its hosts are m1, m2, ... in this order: voters, learners, workers, spare hosts. */
 export const labShape = v.object({
   /** voting members of the initial cluster */
-  voters: hostCount,
+  voters: finite,
   /** members that join as learners as soon as there is a leader */
-  learners: hostCount,
+  learners: finite,
   /**
    * kubeadm only: worker nodes; absent if there are none. The first worker also runs a load balancer for the API servers,
    * and the control-plane nodes are tainted.
    */
-  workers: v.exactOptional(hostCount),
+  workers: v.exactOptional(finite),
   /** hosts on which etcd is not set up yet: no unit, no configuration. They have the lab's keys, unless `empty` is set */
-  spare: hostCount,
+  spare: finite,
   /** clients and peers use mTLS, with certificates from the lab's own CA */
   tls: v.boolean(),
   /** auth is enabled, with the user root and a user with a sample role */

@@ -8,11 +8,11 @@ import * as v from "valibot";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { keepingUnknownFields } from "../../base/platform/versioned-json.ts";
-import { finite, integer } from "../../base/schema/fields.ts";
+import { integer } from "../../base/schema/fields.ts";
 import type { Infer } from "../../base/schema/validate.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { hostFaultKinds } from "../../contract/faults/host/index.ts";
-import type { ActiveFault } from "../../contract/faults/state.ts";
+import { activeFault } from "../../contract/faults/state.ts";
 import { readLabJson } from "../library/lab-file.ts";
 
 /** Paths are relative to the lab's directory, and contents are base64. */
@@ -34,15 +34,9 @@ const movedUndo = keepingUnknownFields({
   readdressing: v.exactOptional(v.literal(true)),
 });
 
-const fileFault: v.GenericSchema<unknown, ActiveFault> = keepingUnknownFields({
-  id: v.string(),
-  kind: v.picklist([...hostFaultKinds, "misconfigured"]),
-  host: v.string(),
-  to: v.string(),
-  amount: finite,
-  since: finite,
-  text: v.string(),
-  part: v.exactOptional(v.string()),
+const fileFault = keepingUnknownFields({
+  ...activeFault.entries,
+  kind: v.pipe(activeFault.entries.kind, v.values([...hostFaultKinds, "misconfigured"], "the kind of a file fault")),
 });
 
 const undoRecord = v.object({ fault: fileFault, undo: v.array(v.variant("how", [bytesUndo, movedUndo])) });

@@ -11,7 +11,7 @@ import type { Infer } from "../../base/schema/validate.ts";
 import { APISERVER_PORT } from "../../hosts/addresses.ts";
 import {
   countHosts,
-  LAB_KUBERNETES,
+  labShape,
   type LabShape,
   nameProblem,
   PLAIN_SHAPE,
@@ -36,22 +36,14 @@ const addresses = v.array(
   }),
 );
 
+/** The defaults are what earlier versions of the file imply. */
 const storedShape = keepingUnknownFields({
-  voters: finite,
-  learners: finite,
-  workers: v.exactOptional(finite),
-  spare: finite,
-  tls: v.boolean(),
-  auth: v.boolean(),
-  etcd: v.optional(v.picklist(["3.7", "3.6"]), "3.6"),
-  flags: v.picklist(["3.6", "3.4"]),
-  flavour: v.optional(v.picklist(["systemd", "kubeadm"]), "systemd"),
-  kubernetes: v.optional(v.boolean(), false),
-  kubernetesVersion: v.optional(v.picklist(LAB_KUBERNETES), UNNAMED_KUBERNETES),
-  zones: v.exactOptional(v.array(v.string())),
-  empty: v.exactOptional(v.literal(true)),
-  rehearsal: v.exactOptional(v.literal(true)),
-} satisfies Record<keyof LabShape, v.GenericSchema>);
+  ...labShape.entries,
+  etcd: v.optional(labShape.entries.etcd, "3.6"),
+  flavour: v.optional(labShape.entries.flavour, "systemd"),
+  kubernetes: v.optional(labShape.entries.kubernetes, false),
+  kubernetesVersion: v.optional(labShape.entries.kubernetesVersion, UNNAMED_KUBERNETES),
+});
 
 const schema = keepingUnknownFields({
   version: integer(1, VERSION),

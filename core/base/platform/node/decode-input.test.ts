@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeInput } from "./decode-input.ts";
+import { decodeInput, decodeStored } from "./decode-input.ts";
 
 const latin1 = (text: string): Buffer => Buffer.from(text, "latin1");
 
@@ -49,4 +49,10 @@ describe("a text file", () => {
   ])("is refused by name if it is %s", (_, bytes) => {
     expect(() => decodeInput(bytes, "a.yaml")).toThrow(/^a.yaml is .*encoding.*; save it as UTF-8$/);
   });
+});
+
+it("a stored file may be in UTF-8 or UTF-16, and is refused by name in another encoding", () => {
+  for (const bytes of [Buffer.from("Søren"), Buffer.from("\uFEFFSøren"), Buffer.from("\uFEFFSøren", "utf16le")])
+    expect(decodeStored(bytes, "lab.json")).toBe("Søren");
+  expect(() => decodeStored(latin1("Søren"), "lab.json")).toThrow(/^lab.json .*encoding.*; save it as UTF-8$/);
 });

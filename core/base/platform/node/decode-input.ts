@@ -24,16 +24,21 @@ const DETECTION: chardet.DetectOptions = {
 
 /** @throws InputError */
 export function decodeInput(bytes: Uint8Array, file: string): string {
-  const { encoding } = chardet.detect(bytes, DETECTION);
+  // Without a name, the decoder requires UTF-8. The detector takes a token that begins with "MZ" for a program.
+  return decodeAs(SUPPORTED[chardet.detect(bytes, DETECTION).encoding ?? ""], bytes, file);
+}
+
+/** Quorum Lab writes its own files in UTF-8, so they need no detector, whose models take 50 MB. @throws InputError */
+export function decodeStored(bytes: Uint8Array, file: string): string {
+  return decodeAs("utf-8", bytes, file);
+}
+
+function decodeAs(encoding: string | undefined, bytes: Uint8Array, file: string): string {
   try {
-    // Without a name, the decoder requires UTF-8. The detector takes a token that begins with "MZ" for a program.
-    const text = new TextDecoder(getBOMEncoding(bytes) ?? SUPPORTED[encoding ?? ""], { fatal: true }).decode(bytes);
+    const text = new TextDecoder(getBOMEncoding(bytes) ?? encoding, { fatal: true }).decode(bytes);
     if (!text.includes("\0")) return text;
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
   }
-  throw new InputError(
-    file,
-    "is in an encoding other than UTF-8, UTF-16 and Windows-1252, or is not text; save it as UTF-8",
-  );
+  throw new InputError(file, "is not a text file, or its encoding is not supported; save it as UTF-8");
 }

@@ -5,7 +5,7 @@ import type { Infer } from "../../schema/validate.ts";
 import { goError } from "../errno-text.ts";
 import { InputError } from "../input-text.ts";
 import { type JsonFormat, parseVersionedJson } from "../versioned-json.ts";
-import { decodeInput } from "./decode-input.ts";
+import { decodeInput, decodeStored } from "./decode-input.ts";
 
 export const MEBIBYTE = 1024 * 1024;
 const JSON_BYTES_MAX = 64 * MEBIBYTE;
@@ -45,7 +45,8 @@ export function readInputText(path: string, bytesMax: number): string {
 
 /** @returns undefined if the file does not exist @throws InputError */
 export function readVersionedJson<S extends GenericSchema>(path: string, format: JsonFormat<S>): Infer<S> | undefined {
-  return existsSync(path) ? parseVersionedJson(readInputText(path, JSON_BYTES_MAX), path, format) : undefined;
+  if (!existsSync(path)) return undefined;
+  return parseVersionedJson(decodeStored(readInputFile(path, JSON_BYTES_MAX), path), path, format);
 }
 
 /** @throws InputError, or the stream's error */
