@@ -1,9 +1,5 @@
-/**
- * Bootstraps clusters through a discovery service (--discovery-endpoints, and --discovery with v2 keys), with our etcd
- * and a real one as the service.
- */
-import { rm } from "node:fs/promises";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+/** Bootstraps clusters through a discovery service (--discovery-endpoints), with our etcd and a real one as the service. */
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { etcdctl, havePeers, needsPeers } from "../peers/harness/programs.ts";
 
@@ -56,69 +52,23 @@ describe.skipIf(!havePeers)(`v3 discovery (${needsPeers})`, () => {
 });
 
 describe.skipIf(!havePeers)(`v2 discovery (${needsPeers})`, () => {
-  let service: ClusterProcesses;
-  let cluster: ClusterProcesses;
-  beforeEach(async () => {
-    service = await ClusterProcesses.create();
-    cluster = await ClusterProcesses.create();
-  });
-  afterEach(async () => {
-    await cluster.end();
-    await service.end();
-  });
-
-  it.each([
-    ["our members discover each other through real etcd", true, [false, false]],
-    ["our members discover each other through our etcd", false, [false, false]],
-    ["our member and a real one discover each other through our etcd", false, [false, true]],
-    ["real members discover each other through our etcd", false, [true, true]],
-  ] as const)("%s, and an extra member is rejected", async (_what, real, kinds) => {
-    await service.startNew([real], ["--enable-v2=true"]);
-    const at = service.members[0]!;
-    const size = await fetch(`${at.clientUrl}/v2/keys/meeting/_config/size`, {
-      method: "PUT",
-      headers: { "content-type": "application/x-www-form-urlencoded" },
-      body: "value=2",
-    });
-    expect(size.status).toBe(201);
-    const flags = [`--discovery=${at.clientUrl}/v2/keys/meeting`];
-    for (const [place, isReal] of kinds.entries()) await cluster.add(["a", "b"][place]!, { real: isReal });
-    await Promise.all(cluster.members.map((member) => member.start("", "new", flags)));
-    await Promise.all(cluster.members.map((member) => member.ready(60_000)));
-    expect((await etcdctl(cluster.endpoints, "put", "found", "each other")).stdout).toBe("OK\n");
-    expect((await cluster.members[0]!.ctl("member", "list")).match(/started, [ab], /g)?.sort()).toEqual([
-      "started, a, ",
-      "started, b, ",
-    ]);
-
-    const third = await cluster.add("c");
-    await third.start("", "new", flags);
-    expect(await third.ended()).toBe(1);
-    expect(third.output).toContain("V2 discovery is deprecated!");
-    expect(third.output).toContain(
-      `"msg":"failed to bootstrap; discovery token was already used","discovery-token":"${at.clientUrl}/v2/keys/meeting","error":"failed to join discovery cluster (discovery: cluster is full)"`,
-    );
-  });
-
-  it("a member that lost its data reports that its ID is taken, and what to do", async () => {
-    await service.startNew([false], ["--enable-v2=true"]);
-    const at = service.members[0]!;
-    await fetch(`${at.clientUrl}/v2/keys/meeting/_config/size`, {
-      method: "PUT",
-      headers: { "content-type": "application/x-www-form-urlencoded" },
-      body: "value=1",
-    });
+  it("is refused at a member's first start, and ignored once the member has data", async () => {
+    const cluster = await ClusterProcesses.create();
+    onTestFinished(() => cluster.end());
     const member = await cluster.add("a");
-    const flags = [`--discovery=${at.clientUrl}/v2/keys/meeting`];
-    await member.start("", "new", flags);
-    await member.ready(60_000);
-    await member.stop("SIGKILL");
-    await rm(member.dataDir, { recursive: true });
+    const flags = [`--discovery=${member.clientUrl}/v2/keys/meeting`];
     await member.start("", "new", flags);
     expect(await member.ended()).toBe(1);
     expect(member.lastOutput).toContain(
-      `"msg":"member has been registered with discovery service","name":"a","discovery-token":"${at.clientUrl}/v2/keys/meeting","error":"discovery: found duplicate id"`,
+      "--discovery is not supported by this program: use v3 discovery, with --discovery-endpoints and --discovery-token",
     );
-    expect(member.lastOutput).toContain("or use a new discovery token if previous bootstrap failed");
+
+    await member.start(`a=${member.peerUrl}`, "new");
+    await member.ready(60_000);
+    await member.puts([["kept", "value"]]);
+    await member.stop("SIGKILL");
+    await member.start("", "new", flags);
+    await member.ready(60_000);
+    expect(await member.ctl("get", "kept")).toBe("kept\nvalue\n");
   });
 });

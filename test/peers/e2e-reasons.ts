@@ -7,8 +7,20 @@ const liveKeys = "changed in 3.6: snapshot status counts live keys, not all reco
 
 const noErrorField = 'changed in 3.6: gateway errors have no "error" field';
 const failsToo = "changed in 3.6: real etcd 3.6.14 also fails this test";
+const v2Auth = "changed in 3.6: the v2 API was removed, and our programs have none of its authentication";
+const v2Backup = "changed in 3.6: the v2 command backup was removed";
 
 export const reasons: Readonly<Record<string, string>> = {
+  TestCtlV2GetRoleUser: v2Auth,
+  TestCtlV2UserListUsername: v2Auth,
+  TestCtlV2UserListRoot: v2Auth,
+  TestCtlV2RoleList: v2Auth,
+  TestCtlV2AuthWithCommonName: v2Auth,
+  TestV2CurlIssue5182: v2Auth,
+  TestCtlV2Backup: v2Backup,
+  TestCtlV2BackupSnapshot: v2Backup,
+  TestCtlV2BackupV3: v2Backup,
+  TestCtlV2BackupV3Snapshot: v2Backup,
   TestCtlV3Alarm: 'changed in 3.6: /health reports a reason along with "false"',
   TestCtlV3AuthSnapshot: liveKeys,
   TestCtlV3AuthSnapshotJWT: liveKeys,

@@ -128,27 +128,7 @@ const SCRIPT: Readonly<Record<string, readonly string[]>> = {
     "PUT /keys/m?wait=true value=1",
     "PUT /keys/m?recursive=T value=1",
   ],
-  "members, machines, auth": [
-    "GET /members",
-    "GET /members/",
-    "GET /members/leader",
-    "GET /members/123",
-    "DELETE /members/zz",
-    "DELETE /members/123",
-    "POST /members peerURLs=x",
-    "GET /machines",
-    "PUT /machines",
-    "PUT /stats/self",
-    "GET /stats",
-    "GET /stats/leader",
-    "GET /auth/enable",
-    "PUT /auth/enable",
-    "DELETE /auth/enable",
-    "GET /auth/users",
-    "GET /auth/roles",
-    "GET /auth/users/v",
-    "GET /auth/roles/v",
-  ],
+  "the list of members": ["GET /members"],
 };
 
 interface Answer {

@@ -172,12 +172,7 @@ const V2: readonly Line[] = [
   // these exit after one event, which they print in two writes
   line("watch --after-index 1 /b"),
   line("watch -r --after-index 1 /d"),
-  line("member list"),
   line("cluster-health"),
-  line("user list"),
-  line("role list"),
-  line("user get nobody"),
-  line("auth enable"),
 ];
 
 interface Outcome {

@@ -62,36 +62,16 @@ interface Handshake {
 }
 
 const commonNames = new WeakMap<object, string>();
-const verified = new WeakMap<object, TLSSocket>();
 
 /** With --client-cert-auth, the common name of the client's verified certificate; undefined for any other socket. */
 export function verifiedCommonName(socket: object): string | undefined {
   return commonNames.get(socket);
 }
 
-/**
- * With --client-cert-auth, the common names in the client's chain up to the CA; the v2 API accepts any of them as the
- * user.
- */
-export function verifiedChainNames(socket: object): readonly string[] {
-  const names: string[] = [];
-  const seen = new Set<string>();
-  let certificate = verified.get(socket)?.getPeerCertificate(true);
-  while (certificate?.fingerprint256 !== undefined && !seen.has(certificate.fingerprint256)) {
-    seen.add(certificate.fingerprint256);
-    const { CN } = certificate.subject;
-    if (typeof CN === "string") names.push(CN);
-    certificate = certificate.issuerCertificate;
-  }
-  return names;
-}
-
 /** Associates a connection's verified certificate with an object that wraps the connection. */
 export function passCommonName(from: object, to: object): void {
   const name = commonNames.get(from);
   if (name !== undefined) commonNames.set(to, name);
-  const socket = verified.get(from);
-  if (socket !== undefined) verified.set(to, socket);
 }
 
 export class TlsAcceptor {
@@ -245,7 +225,6 @@ export class TlsAcceptor {
         return;
       }
       if (socket.destroyed) return;
-      if (info.clientCertAuth) verified.set(socket, socket);
       if (info.clientCertAuth && names.commonName !== "") commonNames.set(socket, names.commonName);
     }
     socket.removeListener("error", ignore);

@@ -57,7 +57,6 @@ const COMPANIONS: readonly (readonly [RegExp, Readonly<Record<string, string>>])
   [/lease-checkpoint-persist$/, { "feature-gates": "LeaseCheckpoint=true" }],
   [/^enable-log-rotation$/, { "log-outputs": "etcd.log" }],
   [/^log-rotation-config-json$/, { "log-outputs": "etcd.log", "enable-log-rotation": "true" }],
-  [/^discovery-proxy$/, { discovery: "http://127.0.0.1:7/token" }],
   [/^discovery-srv/, { "discovery-srv": "example.test" }],
   [/^discovery-/, { "discovery-endpoints": "127.0.0.1:7", "discovery-token": "token" }],
 ];

@@ -205,11 +205,6 @@ const discovery: readonly Row[] = [
   ["discovery-srv-name", "string", "", "Suffix appended to the SRV service names, after a dash."],
 ];
 
-const v2Discovery: readonly Row[] = [
-  ["discovery", "string", "", "URL of a v2 discovery service."],
-  ["discovery-proxy", "string", "", "HTTP proxy for connecting to the v2 discovery service."],
-];
-
 const logging: readonly Row[] = [
   ["logger", "string", "zap", 'Logger type; only "zap" is supported.'],
   ["log-outputs", "strings", "default", "Comma-separated log destinations: default, stderr, stdout or file paths."],
@@ -395,6 +390,7 @@ const NO_V2_PROXY = "the v2 proxy is not part of this program";
 /** Accepted without an effect, with the reason. */
 const ineffective: readonly Row[] = [
   ["backend-bbolt-freelist-type", "string", "map", "the database has only one type of freelist here"],
+  ["discovery-proxy", "string", "", "v2 discovery is not part of this program"],
   ["proxy-failure-wait", "uint", "5000", NO_V2_PROXY],
   ["proxy-refresh-interval", "uint", "30000", NO_V2_PROXY],
   ["proxy-dial-timeout", "uint", "1000", NO_V2_PROXY],
@@ -420,7 +416,6 @@ function flags(): FlagSpec[] {
     ...section("Security", tls),
     ...section("Auth", auth),
     ...section("Discovery", discovery),
-    ...section("Discovery", v2Discovery),
     ...section("Logging", logging),
     ...section("Monitoring", monitoring),
     ...section("Tracing", tracing),
@@ -455,7 +450,8 @@ function flags(): FlagSpec[] {
     deprecated: "--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.",
   });
   add("socket-reuse-address", "bool", "false", "SO_REUSEADDR. Node.js always sets it, as Go does.");
-  add("enable-v2", "bool", "false", "Serve the v2 API as etcd 3.4 did, backed by the v3 store.");
+  add("enable-v2", "bool", "false", "Serve the keys of the v2 API as etcd 3.4 did, backed by the v3 store.");
+  add("discovery", "string", "", "URL of a v2 discovery service. Only a member that already has data starts with it.");
   add(
     "v2-deprecation",
     "v2-stage",

@@ -12,7 +12,6 @@ import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import type { ZapLog } from "./log.ts";
 import type { Settings } from "./settings.ts";
 import { type SrvResolver, SrvError, clusterFromSrv } from "./srv-discovery.ts";
-import { V2Discovery } from "./v2-discovery.ts";
 import { V3Discovery } from "./v3-discovery.ts";
 import { ValueError, parseInitialCluster } from "./values.ts";
 import { readdirSync } from "../../base/platform/permissions/fs.ts";
@@ -42,7 +41,11 @@ export async function resolveInitialMembers(
   resolver: SrvResolver,
   log: ZapLog,
 ): Promise<Names> {
-  if (discovery?.kind === "v2" || discovery?.kind === "v3") return new Map([[member.name, member.advertisePeerUrls]]);
+  if (discovery?.kind === "v2")
+    throw new BootstrapError(
+      "--discovery is not supported by this program: use v3 discovery, with --discovery-endpoints and --discovery-token",
+    );
+  if (discovery?.kind === "v3") return new Map([[member.name, member.advertisePeerUrls]]);
   try {
     if (discovery === undefined) return parseInitialCluster(initialCluster);
     const question = {
@@ -68,12 +71,6 @@ export function discoverWith(
   log: ZapLog,
   stop: AbortSignal,
 ): Discover | undefined {
-  if (discovery?.kind === "v2") {
-    return (id, self) => {
-      log.warn("V2 discovery is deprecated!");
-      return new V2Discovery(discovery.plan, addressBook, nodeClock, log, stop).join(id, self);
-    };
-  }
   if (discovery?.kind !== "v3") return undefined;
   return async (id, self) => {
     log.info("Bootstrapping cluster using v3 discovery.");

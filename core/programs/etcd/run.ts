@@ -241,7 +241,8 @@ function failStart(log: ZapLog, error: Error, settings: Settings): never {
     panic(log, "failed to recover v3 backend from snapshot", { error: error.message });
   if (error.name === "NoVoterLeft") panicAsLearner(error, settings);
   if (error.name === "DiscoveryError") {
-    reportDiscoveryFailure(log, error, settings);
+    log.warn("failed to bootstrap; discovery token was already used", { "discovery-token": "", error: error.message });
+    log.warn("do not reuse discovery token; generate a new one to bootstrap a cluster");
     process.exit(1);
   }
   if (error.message.includes("include") && error.message.includes("--initial-cluster")) {
@@ -277,22 +278,4 @@ function panicAsLearner({ message }: Error, { member }: Settings): never {
       `If no voting member is left, create a new cluster from its database: "etcdutl snapshot restore ${member.dataDir}/member/snap/db --skip-hash-check".\n`,
   );
   process.exit(2);
-}
-
-/** Logs advice after the discovery service rejected this member. */
-function reportDiscoveryFailure(log: ZapLog, error: Error, { member, discovery }: Settings): void {
-  const token = { "discovery-token": discovery?.kind === "v2" ? discovery.plan.url : "" };
-  const { code, message } = error.cause as Error & { readonly code?: unknown };
-  if (code === "discovery.duplicate_id") {
-    log.warn("member has been registered with discovery service", { name: member.name, ...token, error: message });
-    log.warn("but could not find valid cluster configuration", { "data-dir": member.dataDir });
-    log.warn("check data dir if previous bootstrap succeeded");
-    log.warn("or use a new discovery token if previous bootstrap failed");
-    return;
-  }
-  if (code === "discovery.duplicate_name") {
-    log.warn("member with duplicated name has already been registered", { ...token, error: message });
-    log.warn("cURL the discovery token URL for details");
-  } else log.warn("failed to bootstrap; discovery token was already used", { ...token, error: error.message });
-  log.warn("do not reuse discovery token; generate a new one to bootstrap a cluster");
 }

@@ -215,11 +215,6 @@ describe("settings", () => {
       dialTimeoutMs: 1000,
       keepaliveTimeoutMs: 6000,
     });
-    expect(settings("--discovery=http://h:1/v2/keys/t", "--discovery-proxy=p:1")).toMatchObject({
-      initialCluster: "",
-      discovery: { kind: "v2", plan: { url: "http://h:1/v2/keys/t", proxy: "p:1" } },
-      member: { initialClusterToken: "http://h:1/v2/keys/t" },
-    });
     expect(settings("--discovery-srv=example.com", "--discovery-srv-name=lab")).toMatchObject({
       initialCluster: "",
       discovery: { kind: "srv", domain: "example.com", serviceName: "lab" },
@@ -251,10 +246,6 @@ describe("settings", () => {
     [
       ["--discovery-token=t", "--discovery-endpoints=h:1", "--discovery-srv=example.com"],
       "multiple discovery or bootstrap flags are set",
-    ],
-    [
-      ["--discovery-token=t", "--discovery-endpoints=h:1", "--discovery-proxy=http://p"],
-      "both v2 discovery settings (discovery, discovery-proxy) and v3 discovery settings",
     ],
     [["--discovery-fallback=proxy"], "--discovery-fallback can't be configured as"],
     [

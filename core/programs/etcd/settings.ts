@@ -9,7 +9,6 @@ import { experimental, flagTable } from "./flag-table.ts";
 import { type TlsSettings, tlsSettings } from "./tls-settings.ts";
 import type { TracePlan } from "./trace-exporter.ts";
 import { type TlsInfo, noTls } from "../../base/tls/tls-info.ts";
-import type { V2DiscoveryPlan } from "./v2-discovery.ts";
 import type { V3DiscoveryPlan } from "./v3-discovery.ts";
 import { ValueError, addressOf, parseBool, durationFlagMs, parseInteger, parseUrls } from "./values.ts";
 import { ETCD_RELEASES, ETCD_VERSION, isEtcdMinor, minorOf } from "../../base/platform/etcd-versions.ts";
@@ -47,7 +46,8 @@ interface ServiceSettings {
 /** `--discovery-*`: the source of the initial members, if they are not on the command line. */
 type DiscoverySettings =
   | { readonly kind: "srv"; readonly domain: string; readonly serviceName: string }
-  | { readonly kind: "v2"; readonly plan: V2DiscoveryPlan }
+  /** `--discovery`. A member with data ignores the flag, as in etcd 3.6. A new member refuses it. */
+  | { readonly kind: "v2" }
   | {
       readonly kind: "v3";
       readonly plan: V3DiscoveryPlan;
@@ -217,21 +217,13 @@ function discoverySettings(values: FlagValues): DiscoverySettings | undefined {
       'multiple discovery or bootstrap flags are set. Choose one of "initial-cluster", "discovery", "discovery-endpoints" or "discovery-srv"',
     );
   }
-  const usesV3 =
-    endpoints.length > 0 || ["token", "cert", "key", "cacert", "user", "password"].some((name) => text(name) !== "");
-  if (text("proxy") !== "" && usesV3) {
-    throw new SettingsError(
-      "both v2 discovery settings (discovery, discovery-proxy) and v3 discovery settings (discovery-token, discovery-endpoints, discovery-cert, discovery-key, discovery-cacert, discovery-user, discovery-password) are set",
-    );
-  }
   if ((text("token") !== "") !== endpoints.length > 0)
     throw new SettingsError("both --discovery-token and --discovery-endpoints must be set");
   if (endpoints.some((endpoint) => endpoint.trim() === ""))
     throw new SettingsError("--discovery-endpoints must not contain empty endpoints");
   if (text("fallback") === "proxy")
     throw new SettingsError('v2 proxy is deprecated, and --discovery-fallback can\'t be configured as "proxy"');
-  const url = values.text("discovery");
-  if (url !== "") return { kind: "v2", plan: { url, proxy: text("proxy") } };
+  if (values.text("discovery") !== "") return { kind: "v2" };
   if (text("srv") !== "") return { kind: "srv", domain: text("srv"), serviceName: text("srv-name") };
   if (endpoints.length === 0) return undefined;
   const tls: TlsInfo = {
@@ -352,12 +344,7 @@ export function settingsOf(values: FlagValues, programVersion = ETCD_VERSION): S
       advertisePeerUrls,
       advertiseClientUrls,
       initialCluster: new Map(),
-      initialClusterToken:
-        discovery?.kind === "v3"
-          ? discovery.plan.token
-          : discovery?.kind === "v2"
-            ? discovery.plan.url
-            : values.text("initial-cluster-token"),
+      initialClusterToken: discovery?.kind === "v3" ? discovery.plan.token : values.text("initial-cluster-token"),
       newCluster: values.text("initial-cluster-state") === "new",
       forceNewCluster: values.bool("force-new-cluster"),
       heartbeatMs,

@@ -1,6 +1,6 @@
 /**
- * etcdctl: the v3 commands of etcd 3.7, or with ETCDCTL_API=2 the v2 commands of 3.4. The offline snapshot commands
- * that 3.6 moved to etcdutl still work as in 3.5, with its deprecation notice on stderr.
+ * etcdctl: the v3 commands of etcd 3.7, or with ETCDCTL_API=2 the v2 key commands of 3.4. The offline snapshot
+ * commands that 3.6 moved to etcdutl still work as in 3.5, with its deprecation notice on stderr.
  */
 import type { Program } from "../program.ts";
 

@@ -6,12 +6,14 @@
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { readStorageVersion, saveStorageVersion } from "../../etcd/membership/cluster-records.ts";
 import { programDisk } from "../../base/platform/node/disk.ts";
+import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import { type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { knowsSchemaOf, versionIn } from "../../base/platform/etcd-versions.ts";
 import { furthestSnapshot, readWal, validSnapshotEntries } from "../../etcd/wal/read-records.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
-import { requestOf } from "./backup/log.ts";
 import { openOfflineBackend } from "./offline-backend.ts";
 import { withExitErrors } from "./failure.ts";
 import { databaseOf, existing, walOf } from "./paths.ts";
@@ -83,6 +85,17 @@ async function neededByLog(dataDir: string): Promise<Version | undefined> {
       if (needed === undefined || isLess(needed, version)) needed = version;
   }
   return needed;
+}
+
+/** Returns undefined for a bare v2 request, or an entry without a request. */
+function requestOf(entry: Entry): InternalRaftRequest | undefined {
+  if (entry.type !== EntryType.EntryNormal || entry.data === undefined || entry.data.length === 0) return undefined;
+  try {
+    return InternalRaftRequest.decode(entry.data);
+  } catch (error) {
+    if (error instanceof WireError) return undefined;
+    throw error;
+  }
 }
 
 /** Why the schema cannot be migrated between these versions; undefined if it can. */

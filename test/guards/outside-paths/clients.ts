@@ -18,7 +18,6 @@ cp /etc/kubernetes/admin.conf /tmp/admin.conf; etcdctl snapshot save ${SNAPSHOT}
 /** Complete commands, because a command without its operands stops before it uses its flags. The first match wins. */
 const OPERANDS: readonly (readonly [command: RegExp, complete: string])[] = [
   [/^(?:etcdctl|env .* etcdctl)$/, "$& get key"],
-  [/etcdctl backup$/, "$& --data-dir /var/lib/etcd --backup-dir data"],
   [/^etcdctl member add$/, "$& other --learner"],
   [/^etcdctl make-mirror$/, "$& https://127.0.0.1:2379 --prefix /none --dest-prefix /copy"],
   [/^etcdctl (?:put|lock|elect)$/, "$& key true"],

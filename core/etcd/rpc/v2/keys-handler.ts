@@ -5,14 +5,11 @@ import { idHex } from "../../../base/proto/id-hex.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { allowMethod, type HttpExchange, readBody } from "../http/reply.ts";
-import { mayUseKey, NO_CREDENTIALS } from "./auth-check.ts";
-import type { V2AuthStore } from "./auth-store.ts";
 import { V2Error } from "./errors.ts";
 import { concerns, eventJson, isCreation } from "./event.ts";
 import { cleanPath } from "./keys.ts";
 import { goString } from "./node.ts";
 import { type KeyRequest, parseKeyRequest } from "./request.ts";
-import type { StoreStats } from "./stats.ts";
 import { type Outcome, V2Store } from "./store.ts";
 import { eventsFrom } from "./watch.ts";
 
@@ -21,12 +18,10 @@ const ROOT_PATH = "/v2/keys";
 export interface KeysOptions {
   readonly bodyBytesMax: number;
   readonly now: () => number;
-  readonly stats: StoreStats;
-  readonly auth: V2AuthStore;
 }
 
 export function addV2Keys(http: Http1Server, server: EtcdServer, options: KeysOptions): void {
-  const store = new V2Store(server, options.stats, options.now);
+  const store = new V2Store(server, options.now);
   const handle = async (exchange: HttpExchange): Promise<void> => {
     if (!allowMethod(exchange, "HEAD", "GET", "PUT", "POST", "DELETE")) return;
     exchange.response.setHeader("X-Etcd-Cluster-Id", idHex(server.clusterId));
@@ -45,9 +40,7 @@ async function serve(exchange: HttpExchange, server: EtcdServer, store: V2Store,
   const { request, response } = exchange;
   const method = request.method ?? "GET";
   const parsed = parseKeyRequest(method, exchange.query, await formOf(exchange, options.bodyBytesMax));
-  const asked = exchange.path.slice(ROOT_PATH.length);
-  if (!(await mayUseKey(options.auth, request, asked, parsed.recursive))) throw new V2Error(110, NO_CREDENTIALS, 0);
-  const path = cleanPath(asked);
+  const path = cleanPath(exchange.path.slice(ROOT_PATH.length));
   if (parsed.wait) {
     await watch(exchange, server, store, path, parsed, options);
     return;
@@ -101,7 +94,6 @@ async function watch(
   const { response, signal } = exchange;
   const index = store.index();
   const events = eventsFrom(server, request.waitIndex === 0 ? index + 1 : request.waitIndex, signal, options.now);
-  options.stats.watchers++;
   try {
     // send the headers immediately so that the client knows the watch is active, unless its history is already
     // compacted
@@ -118,7 +110,6 @@ async function watch(
     if (early !== "waiting") first = Promise.resolve(early);
     for (let next = await first; next.done !== true; next = await events.next()) {
       const event = next.value;
-      if (event.action === "expire") options.stats.expireCount++;
       const eventIndex = event.node.modifiedIndex ?? 0;
       if (!concerns(event, path, request.recursive, eventIndex > index)) continue;
       response.write(eventJson(event));
@@ -126,7 +117,6 @@ async function watch(
     }
     response.end();
   } finally {
-    options.stats.watchers--;
     await events.return(undefined);
   }
 }

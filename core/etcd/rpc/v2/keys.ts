@@ -3,12 +3,13 @@
  * directory are one range. `<prefix>/act` holds the last event; its earlier revisions are the event history.
  */
 
-import { V2_ACTION_KEY, V2_PREFIX, v2Range } from "../../mvcc/v2-range.ts";
+/** No v3 user is likely to have keys here. */
+const V2_PREFIX = "/_etcd_v2";
 
-export const ACTION_KEY = V2_ACTION_KEY;
+export const ACTION_KEY = Buffer.from(`${V2_PREFIX}/act`);
 /** The range of the whole tree, so that one watcher can cover it. */
-export const TREE_START = v2Range.key;
-export const TREE_END = v2Range.rangeEnd;
+export const TREE_START = Buffer.from(`${V2_PREFIX}/`);
+export const TREE_END = Buffer.from(`${V2_PREFIX}0`);
 
 /** Maximum path depth. Each ancestor adds a comparison to every write below it. */
 export const DEPTH_MAX = 63;

@@ -18,7 +18,6 @@ import {
   viewNode,
   writeNode,
 } from "./node.ts";
-import type { StoreStats } from "./stats.ts";
 
 /** Attempts before a conflicting change fails. */
 const ATTEMPTS_MAX = 64;
@@ -55,7 +54,6 @@ export interface Outcome {
 export class V2Store {
   constructor(
     private readonly server: EtcdServer,
-    private readonly stats: StoreStats,
     private readonly now: () => number,
   ) {}
 
@@ -65,16 +63,15 @@ export class V2Store {
 
   async get(path: string, recursive: boolean, context: RequestContext): Promise<Outcome> {
     const state = await this.readPath(path, context);
-    const node = this.found(state, "gets");
+    const node = this.found(state);
     const view = node.dir
       ? viewNode(node, this.now(), await this.children(state, recursive, context))
       : viewNode(node, this.now());
-    this.stats.count("gets", true);
     return { event: { action: "get", node: view }, index: state.index };
   }
 
   set(path: string, dir: boolean, value: string, expiry: Expiry, context: RequestContext): Promise<Outcome> {
-    return this.change(path, expiry, "sets", context, (state, lease, expiration) => {
+    return this.change(path, expiry, context, (state, lease, expiration) => {
       const existing = this.existing(state);
       if (expiry.refresh && existing === undefined) throw this.missing(state);
       return this.creation(
@@ -100,13 +97,13 @@ export class V2Store {
     context: RequestContext,
   ): Promise<Outcome> {
     const name = (): string => (unique ? cleanPath(`${path}/${String(this.index() + 1).padStart(20, "0")}`) : path);
-    return this.change(name, expiry, "create", context, (state, lease, expiration) =>
+    return this.change(name, expiry, context, (state, lease, expiration) =>
       this.creation("create", state, dir, value, false, expiry, lease, expiration),
     );
   }
 
   update(path: string, value: string, expiry: Expiry, context: RequestContext): Promise<Outcome> {
-    return this.change(path, expiry, "update", context, (state, lease, expiration) => {
+    return this.change(path, expiry, context, (state, lease, expiration) => {
       this.writable(state);
       const node = this.found(state);
       if (node.dir && value !== "") throw new V2Error(102, node.path, state.index);
@@ -122,7 +119,7 @@ export class V2Store {
     expiry: Expiry,
     context: RequestContext,
   ): Promise<Outcome> {
-    return this.change(path, expiry, "compareAndSwap", context, (state, lease, expiration) => {
+    return this.change(path, expiry, context, (state, lease, expiration) => {
       this.writable(state);
       const node = this.found(state);
       if (node.dir) throw new V2Error(102, node.path, state.index);
@@ -132,7 +129,7 @@ export class V2Store {
   }
 
   delete(path: string, dir: boolean, recursive: boolean, context: RequestContext): Promise<Outcome> {
-    return this.change(path, undefined, "delete", context, async (state) => {
+    return this.change(path, undefined, context, async (state) => {
       this.writable(state);
       const node = this.found(state);
       if (!node.dir) return this.removal("delete", node);
@@ -152,7 +149,7 @@ export class V2Store {
   }
 
   compareAndDelete(path: string, prevValue: string, prevIndex: number, context: RequestContext): Promise<Outcome> {
-    return this.change(path, undefined, "compareAndDelete", context, (state) => {
+    return this.change(path, undefined, context, (state) => {
       const node = this.found(state);
       if (node.dir) throw new V2Error(102, node.path, state.index);
       compare(node, prevValue, prevIndex, state.index);
@@ -199,15 +196,10 @@ export class V2Store {
     return state.chain.at(-1)!.node;
   }
 
-  private found(state: PathState, kind?: "gets"): V2Node {
-    try {
-      const node = this.existing(state);
-      if (node === undefined) throw this.missing(state);
-      return node;
-    } catch (error) {
-      if (kind !== undefined) this.stats.count(kind, false);
-      throw error;
-    }
+  private found(state: PathState): V2Node {
+    const node = this.existing(state);
+    if (node === undefined) throw this.missing(state);
+    return node;
   }
 
   private missing(state: PathState): V2Error {
@@ -360,30 +352,22 @@ export class V2Store {
   private async change(
     path: string | (() => string),
     expiry: Expiry | undefined,
-    kind: "sets" | "create" | "update" | "compareAndSwap" | "delete" | "compareAndDelete",
     context: RequestContext,
     decide: (state: PathState, lease: bigint, expiration: string | undefined) => Change | Promise<Change>,
   ): Promise<Outcome> {
     const ttl = expiry?.ttlSeconds;
     const expiration = ttl === undefined ? undefined : formatTime(this.now() + ttl * 1000);
     let lease = 0n;
-    try {
-      for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
-        await this.server.linearizable(context);
-        const state = await this.readPath(typeof path === "string" ? path : path(), context);
-        await decide(state, 0n, expiration); // dry run, to fail before granting a lease
-        if (ttl !== undefined && lease === 0n)
-          lease = (await this.server.leases.grant(pb.LeaseGrantRequest.create({ TTL: Math.max(1, ttl) }), context)).ID;
-        const change = await decide(state, lease, expiration);
-        await this.clearLeftovers(state, change, context);
-        const index = await this.commit(state, change, context);
-        if (index === undefined) continue;
-        this.stats.count(kind, true);
-        return { event: atIndex(change.event, index), index };
-      }
-    } catch (error) {
-      if (error instanceof V2Error) this.stats.count(kind, false);
-      throw error;
+    for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      await this.server.linearizable(context);
+      const state = await this.readPath(typeof path === "string" ? path : path(), context);
+      await decide(state, 0n, expiration); // dry run, to fail before granting a lease
+      if (ttl !== undefined && lease === 0n)
+        lease = (await this.server.leases.grant(pb.LeaseGrantRequest.create({ TTL: Math.max(1, ttl) }), context)).ID;
+      const change = await decide(state, lease, expiration);
+      await this.clearLeftovers(state, change, context);
+      const index = await this.commit(state, change, context);
+      if (index !== undefined) return { event: atIndex(change.event, index), index };
     }
     throw new V2Error(300, "too many concurrent changes", 0);
   }

@@ -16,11 +16,8 @@ export class V2Exit extends Error {
   }
 }
 
-/** A failure of a member, user or role command, printed without a prefix. */
-export const failure = (message: string): V2Exit => new V2Exit(1, message, "plain");
-
 export interface V2Context {
-  /** Prompts for a missing password, and first fetches the members' addresses. @throws V2Exit, V2ConnectionError */
+  /** First fetches the members' addresses. @throws V2Exit, V2ConnectionError */
   client(options?: { readonly sync: boolean }): Promise<V2Client>;
   readonly io: ProgramIo;
   readonly flags: V2Flags;
@@ -34,7 +31,5 @@ export interface V2Command {
   readonly argsUsage?: string;
   readonly description?: string;
   readonly flags?: readonly V2Flag[];
-  /** a command with subcommands has no action of its own */
-  readonly commands?: readonly V2Command[];
-  run?(context: V2Context): Promise<number>;
+  run(context: V2Context): Promise<number>;
 }

@@ -5,8 +5,7 @@
 
 export interface V2Flag {
   readonly names: readonly string[];
-  /** "strings" may be given more than once */
-  readonly kind: "bool" | "string" | "strings" | "int" | "duration";
+  readonly kind: "bool" | "string" | "int" | "duration";
   readonly usage: string;
   /** the value's placeholder in the help; defaults to "value" */
   readonly placeholder?: string;
@@ -20,8 +19,6 @@ export class V2FlagError extends Error {
 
 export interface V2Flags {
   readonly values: ReadonlyMap<string, string>;
-  /** the values of repeatable flags */
-  readonly lists: ReadonlyMap<string, readonly string[]>;
   readonly args: readonly string[];
 }
 
@@ -30,7 +27,6 @@ export const isOn = ({ values }: V2Flags, name: string): boolean => values.get(n
 /** @param stopAtWord true for global flags, which end at the command name @throws V2FlagError with Go's message */
 export function parseV2Flags(argv: readonly string[], definitions: readonly V2Flag[], stopAtWord: boolean): V2Flags {
   const values = new Map<string, string>();
-  const lists = new Map<string, string[]>();
   const args: string[] = [];
   for (let index = 0; index < argv.length; index++) {
     const arg = argv[index]!;
@@ -55,9 +51,8 @@ export function parseV2Flags(argv: readonly string[], definitions: readonly V2Fl
     if (flag.kind === "int" && !/^[+-]?(?:0[xX][0-9a-fA-F]+|\d+)$/.test(value))
       throw invalid(value, name!, `strconv.ParseInt: parsing ${JSON.stringify(value)}: invalid syntax`);
     values.set(flag.names[0]!, value);
-    if (flag.kind === "strings") lists.set(flag.names[0]!, [...(lists.get(flag.names[0]!) ?? []), value]);
   }
-  return { values, lists, args };
+  return { values, args };
 }
 
 function invalid(value: string, name: string, reason: string): V2FlagError {

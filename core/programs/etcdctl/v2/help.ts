@@ -2,7 +2,6 @@
 import type { V2Command } from "./command.ts";
 import type { V2Flag } from "./flags.ts";
 
-const helpFlag: V2Flag = { names: ["help", "h"], kind: "bool", usage: "show help" };
 const helpRow = ["help, h", "Shows a list of commands or help for one command"] as const;
 
 function table(rows: readonly (readonly [string, string])[]): string {
@@ -27,13 +26,9 @@ export function programHelp(commands: readonly V2Command[], flags: readonly V2Fl
   );
 }
 
-/** @param path the command path, ending with the command's own name */
-export function commandHelp(command: V2Command, path: readonly string[]): string {
-  const name = ["etcdctl", ...path].join(" ");
+export function commandHelp(command: V2Command): string {
+  const name = `etcdctl ${command.name}`;
   const head = `NAME:\n   ${name} - ${command.usage}\n\nUSAGE:\n   ${name}`;
-  if (command.commands !== undefined) {
-    return `${head} command [command options] [arguments...]\n\nCOMMANDS:\n${table(command.commands.map(commandRow))}\nOPTIONS:\n${table([flagRow(helpFlag)])}   \n`;
-  }
   const flags = command.flags ?? [];
   const usage = `${head}${flags.length > 0 ? " [command options]" : ""} ${command.argsUsage ?? "[arguments...]"}\n`;
   const description = command.description === undefined ? "" : `\nDESCRIPTION:\n   ${command.description}\n`;

@@ -76,8 +76,6 @@ export class V2Client {
     private readonly timeoutMs: number,
     /** for https endpoints; defaults to the system CAs */
     dialer: TlsDialer = new TlsDialer(noTls, []),
-    /** "name:password" */
-    private readonly credentials: string | undefined = undefined,
     /** called with each request before it is sent */
     private readonly reported: (curl: string) => void = () => undefined,
   ) {
@@ -100,39 +98,6 @@ export class V2Client {
     const { status, body } = await this.ask("GET", "/v2/members");
     if (status !== 200) throw new V2ServerError(0, `unexpected status code ${status}`);
     return (JSON.parse(body) as { members: V2Member[] }).members;
-  }
-
-  /**
-   * A request whose responses, including errors, are JSON. @param accepted the success status codes @returns the
-   * response; undefined if it is empty @throws V2ServerError with the response's message, V2ConnectionError
-   */
-  async json(method: string, path: string, accepted: readonly number[], body?: object): Promise<unknown> {
-    const { status, body: text } = await this.ask(
-      method,
-      path,
-      body === undefined ? undefined : JSON.stringify(body),
-      false,
-      "application/json",
-    );
-    let answer: unknown;
-    try {
-      answer = text === "" ? undefined : JSON.parse(text);
-    } catch (error) {
-      throw new V2ServerError(0, (error as Error).message);
-    }
-    // an unexpected non-error response has no message, so 3.4 prints an empty line
-    if (!accepted.includes(status))
-      throw new V2ServerError(
-        0,
-        answer === undefined ? `unexpected status code ${status}` : ((answer as { message?: string }).message ?? ""),
-      );
-    return answer;
-  }
-
-  /** @returns the leader's ID, or "" if there is no leader */
-  async leaderId(): Promise<string> {
-    const { status, body } = await this.ask("GET", "/v2/members/leader");
-    return status === 200 ? (JSON.parse(body) as { id: string }).id : "";
   }
 
   /** A request to the keys API. @throws V2ServerError, V2ConnectionError */
@@ -166,17 +131,11 @@ export class V2Client {
   }
 
   /** Any request; endpoints are tried in turn. @throws V2ConnectionError */
-  async ask(
-    method: string,
-    path: string,
-    body?: string,
-    wait = false,
-    type = "application/x-www-form-urlencoded",
-  ): Promise<Answer> {
+  private async ask(method: string, path: string, body?: string, wait = false): Promise<Answer> {
     const failures: string[] = [];
     for (const endpoint of this.endpoints) {
       try {
-        const answer = await this.once(endpoint, method, path, body, wait, type);
+        const answer = await this.once(endpoint, method, path, body, wait);
         if (answer.status < 500) return answer;
         const leaderless = answer.status === 500 || answer.status === 503;
         failures.push(
@@ -193,14 +152,7 @@ export class V2Client {
     throw new V2ConnectionError(failures);
   }
 
-  once(
-    endpoint: string,
-    method: string,
-    path: string,
-    body?: string,
-    wait = false,
-    type = "application/x-www-form-urlencoded",
-  ): Promise<Answer> {
+  once(endpoint: string, method: string, path: string, body?: string, wait = false): Promise<Answer> {
     const refusal = this.named.includes(endpoint)
       ? undefined
       : memberRefusal(this.io.addressBook.stored, this.named, endpoint);
@@ -219,10 +171,9 @@ export class V2Client {
       ...(secure ? { agent: this.secure, verifiedHost: url.hostname } : {}),
       headers: {
         host: url.host,
-        ...(this.credentials === undefined
+        ...(body === undefined
           ? {}
-          : { authorization: `Basic ${Buffer.from(this.credentials).toString("base64")}` }),
-        ...(body === undefined ? {} : { "content-type": type, "content-length": Buffer.byteLength(body) }),
+          : { "content-type": "application/x-www-form-urlencoded", "content-length": Buffer.byteLength(body) }),
       },
     };
     const data = body === undefined ? "" : ` -d ${JSON.stringify(body)}`;

@@ -1,18 +1,18 @@
-/** `ETCDCTL_API=2 etcdctl`: the commands of etcd 3.4 (etcdctl/ctlv2). Global flags must precede the command. */
+/**
+ * `ETCDCTL_API=2 etcdctl`: the key commands and `cluster-health` of etcd 3.4 (etcdctl/ctlv2). Global flags must
+ * precede the command.
+ */
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { TlsError, noTls, readTlsFile } from "../../../base/tls/tls-info.ts";
 import { parseDurationNs } from "../../go/duration.ts";
-import { askPassword } from "../../password-prompt.ts";
 import type { Program, ProgramIo } from "../../program.ts";
 import { versionIn } from "../../../base/platform/etcd-versions.ts";
-import { authCommands } from "./auth.ts";
-import { backupCommand } from "./backup.ts";
-import { failure, type V2Command, type V2Context, V2Exit } from "./command.ts";
+import { clusterHealthCommand } from "./cluster-health.ts";
+import { type V2Command, type V2Context, V2Exit } from "./command.ts";
 import { isOn, parseV2Flags, type V2Flag, V2FlagError, type V2Flags } from "./flags.ts";
 import { commandHelp, programHelp } from "./help.ts";
 import { V2Client, V2ConnectionError, V2ServerError } from "./http.ts";
 import { keyCommands } from "./keys.ts";
-import { clusterHealthCommand, memberCommand } from "./members.ts";
 import { hostTime } from "../../host-time.ts";
 
 const help: V2Flag = { names: ["help", "h"], kind: "bool", usage: "show help" };
@@ -44,11 +44,6 @@ const globals: readonly V2Flag[] = [
   { names: ["cert-file"], kind: "string", usage: "identify HTTPS client using this SSL certificate file" },
   { names: ["key-file"], kind: "string", usage: "identify HTTPS client using this SSL key file" },
   { names: ["ca-file"], kind: "string", usage: "verify certificates of HTTPS-enabled servers using this CA bundle" },
-  {
-    names: ["username", "u"],
-    kind: "string",
-    usage: "provide username[:password] and prompt if password is not supplied.",
-  },
   { names: ["timeout"], kind: "duration", usage: "connection timeout per request", default: "2s" },
   {
     names: ["total-timeout"],
@@ -60,13 +55,16 @@ const globals: readonly V2Flag[] = [
 ];
 const version: V2Flag = { names: ["version", "v"], kind: "bool", usage: "print the version" };
 
-const commands: readonly V2Command[] = [
-  backupCommand,
-  clusterHealthCommand,
-  ...keyCommands,
-  memberCommand,
-  ...authCommands,
-];
+const commands: readonly V2Command[] = [clusterHealthCommand, ...keyCommands];
+
+/** The other commands of etcd 3.4, each with the v3 command that replaces it. */
+const V3_REPLACEMENTS: ReadonlyMap<string, string> = new Map([
+  ["auth", "auth"],
+  ["backup", "snapshot save FILE"],
+  ["member", "member"],
+  ["role", "role"],
+  ["user", "user"],
+]);
 
 async function endpointsOf({ values }: V2Flags, io: ProgramIo): Promise<readonly string[]> {
   const domain = values.get("discovery-srv") || io.env.ETCDCTL_DISCOVERY_SRV || "";
@@ -106,19 +104,8 @@ function dialerOf({ values }: V2Flags, io: ProgramIo): TlsDialer | undefined {
       () => hostTime(io),
     );
   } catch (error) {
-    if (error instanceof TlsError) throw failure(error.message);
+    if (error instanceof TlsError) throw new V2Exit(1, error.message, "plain");
     throw error;
-  }
-}
-
-/** Returns "name:password", and prompts if only the name is given. */
-async function credentialsOf({ values }: V2Flags, io: ProgramIo): Promise<string | undefined> {
-  const given = values.get("username") || io.env.ETCDCTL_USERNAME || "";
-  if (given === "" || given.includes(":")) return given === "" ? undefined : given;
-  try {
-    return `${given}:${await askPassword(io, "Password: ")}`;
-  } catch (error) {
-    throw failure((error as Error).message);
   }
 }
 
@@ -132,7 +119,6 @@ async function connect(global: V2Flags, io: ProgramIo, sync: boolean): Promise<V
     io,
     parseDurationNs(global.values.get("timeout") ?? "2s") / 1e6,
     dialerOf(global, io),
-    await credentialsOf(global, io),
     debug,
   );
   if (sync && !isOn(global, "no-sync")) {
@@ -141,7 +127,7 @@ async function connect(global: V2Flags, io: ProgramIo, sync: boolean): Promise<V
       await client.sync();
     } catch (error) {
       if (error instanceof V2ConnectionError) throw new SyncFailed(error);
-      // a user who may not list members can still make other requests
+      // as in etcd 3.4, the command then uses the given endpoints
       if (!(error instanceof V2ServerError)) throw error;
     }
     debug(`got endpoints(${client.list.join(",")}) after sync`);
@@ -158,12 +144,7 @@ class SyncFailed extends Error {
   }
 }
 
-/** Key commands print server errors as `Error:  100: ...`; other commands print them without the prefix. */
-function isOnKeys(path: readonly string[]): boolean {
-  return keyCommands.some(({ name }) => name === path[0]) || path[0] === "cluster-health";
-}
-
-function exitCodeOf(error: unknown, path: readonly string[], io: ProgramIo): number | undefined {
+function exitCodeOf(error: unknown, io: ProgramIo): number | undefined {
   if (error instanceof V2Exit) {
     io.stderr.write(`${error.form === "plain" ? "" : "Error:  "}${error.message}\n`);
     return error.code;
@@ -172,44 +153,22 @@ function exitCodeOf(error: unknown, path: readonly string[], io: ProgramIo): num
     error instanceof SyncFailed ? error.reason : error instanceof V2ConnectionError ? error : undefined;
   if (unreachable === undefined && !(error instanceof V2ServerError)) return undefined;
   const { message } = unreachable ?? (error as V2ServerError);
-  if (error instanceof SyncFailed || isOnKeys(path)) {
-    io.stderr.write(`Error:  ${message}\n${unreachable === undefined ? "" : `${unreachable.detail}\n`}`);
-    return error instanceof SyncFailed ? 2 : 4;
-  }
-  io.stderr.write(`${message}\n`);
-  return 1;
+  io.stderr.write(`Error:  ${message}\n${unreachable === undefined ? "" : `${unreachable.detail}\n`}`);
+  return error instanceof SyncFailed ? 2 : 4;
 }
 
-async function run(
-  command: V2Command,
-  path: readonly string[],
-  argv: readonly string[],
-  global: V2Flags,
-  io: ProgramIo,
-): Promise<number> {
-  if (command.commands !== undefined) {
-    const [name, ...rest] = argv;
-    if (name === undefined || ["-h", "--help", "-help", "help", "h"].includes(name)) {
-      const one = command.commands.find((each) => each.name === rest[0]);
-      io.stdout.write(one === undefined ? commandHelp(command, path) : commandHelp(one, [...path, one.name]));
-      return 0;
-    }
-    const child = command.commands.find((one) => one.name === name);
-    if (child !== undefined) return run(child, [...path, name], rest, global, io);
-    io.stderr.write(`No help topic for '${name}'\n`);
-    return 3;
-  }
+async function run(command: V2Command, argv: readonly string[], global: V2Flags, io: ProgramIo): Promise<number> {
   let flags: V2Flags;
   try {
     flags = parseV2Flags(argv, [...(command.flags ?? []), help], false);
   } catch (error) {
     if (!(error instanceof V2FlagError)) throw error;
-    io.stdout.write(`Incorrect Usage: ${error.message}\n\n${commandHelp(command, path)}`);
+    io.stdout.write(`Incorrect Usage: ${error.message}\n\n${commandHelp(command)}`);
     io.stderr.write(`${error.message}\n`);
     return 1;
   }
   if (isOn(flags, "help")) {
-    io.stdout.write(commandHelp(command, path));
+    io.stdout.write(commandHelp(command));
     return 0;
   }
   const context: V2Context = {
@@ -219,10 +178,10 @@ async function run(
     format: global.values.get("output") ?? "simple",
   };
   try {
-    return await command.run!(context);
+    return await command.run(context);
   } catch (error) {
-    if (io.signal.aborted) return path.some((name) => name.endsWith("watch")) ? 0 : 130;
-    const code = exitCodeOf(error, path, io);
+    if (io.signal.aborted) return command.name.endsWith("watch") ? 0 : 130;
+    const code = exitCodeOf(error, io);
     if (code === undefined) throw error;
     return code;
   }
@@ -253,14 +212,19 @@ export const etcdctlV2: Program = async (io) => {
   }
   const command = commands.find((one) => one.name === wanted);
   if (command === undefined) {
-    io.stderr.write(`No help topic for '${wanted}'\n`);
+    const replacement = V3_REPLACEMENTS.get(wanted);
+    io.stderr.write(
+      replacement === undefined
+        ? `No help topic for '${wanted}'\n`
+        : `Error:  "${wanted}" is not supported with ETCDCTL_API=2. Use the v3 command: ETCDCTL_API=3 etcdctl ${replacement}\n`,
+    );
     return 3;
   }
   if (isHelp) {
-    io.stdout.write(commandHelp(command, [wanted]));
+    io.stdout.write(commandHelp(command));
     return 0;
   }
-  return run(command, [wanted], rest, global, io);
+  return run(command, rest, global, io);
 };
 
 function checkDuration(name: string, text: string): void {
