@@ -3,6 +3,7 @@ import { freemem, totalmem } from "node:os";
 import { formatBytes } from "../base/text/numbers.ts";
 import type { SelfTestOutcome } from "../contract/self-test/report.ts";
 import { FREE_MEMORY } from "./causes.ts";
+import { cgroupUsedBytes } from "./cgroup.ts";
 import { failed, passed } from "./outcome.ts";
 
 /** A kubeadm lab with three hosts and no UI starts in about 360 MB on Linux, and then grows. */
@@ -13,10 +14,15 @@ export interface Memory {
   readonly freeMemoryBytes: number;
 }
 
-/** process.availableMemory() is not used, because in a container it counts the file cache as used. */
-export function measureMemory(): Memory {
-  const totalMemoryBytes = Math.min(totalmem(), process.constrainedMemory() || Infinity);
-  return { totalMemoryBytes, freeMemoryBytes: Math.min(freemem(), totalMemoryBytes) };
+/**
+ * process.availableMemory() is not used, because in a container it counts the file cache as used.
+ * @param root the directory that contains `proc` and `sys`
+ */
+export function measureMemory(root = "/"): Memory {
+  const limit = process.constrainedMemory() || Infinity;
+  if (limit >= totalmem()) return { totalMemoryBytes: totalmem(), freeMemoryBytes: freemem() };
+  const belowLimit = Math.max(0, limit - (cgroupUsedBytes(root) ?? 0));
+  return { totalMemoryBytes: limit, freeMemoryBytes: Math.min(freemem(), belowLimit) };
 }
 
 export function judgeMemory({ totalMemoryBytes, freeMemoryBytes }: Memory, platform: string): SelfTestOutcome {
