@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import type { Endpoint } from "../../../contract/control-plane/state.ts";
+import { NAMES_MAX } from "../../../contract/control-plane/workloads.ts";
 import { Stories, type StoryRequest } from "./story.ts";
 import type { Effect } from "./workloads.ts";
 
@@ -53,6 +54,13 @@ it("merges like requests, and leaves out bookkeeping and the system's namespaces
     effects.set(send("kube-scheduler", `create pods/binding ${name}`), { action: "bind", nodes: ["m4"] });
   }
   expect(steps()).toEqual(["create 1 deployments", "create 2 pods", "bind 2 pods"]);
+});
+
+it("counts an object once, even if its step cannot list any more names", () => {
+  const { send, steps } = newStories();
+  const names = Array.from({ length: NAMES_MAX + 10 }, (_, at) => `web-${at}`);
+  for (const name of [...names, ...names]) send("client", `patch pods ${name}`, { session: "label" });
+  expect(steps()).toEqual([`update ${names.length} pods`]);
 });
 
 it("waits for the effect of a write that the lab's watch sees late", () => {

@@ -178,8 +178,8 @@ export class Stories {
 
   private steps(): StoryStep[] {
     const steps: StoryStep[] = [];
-    /** by what makes requests one step: its position */
-    const open = new Map<string, number>();
+    /** The steps that later requests can join. `counted` has all names, whereas a step lists at most NAMES_MAX. */
+    const open = new Map<string, { readonly at: number; readonly counted: Set<string> }>();
     // Several API servers report in batches of their own, but revisions give the true order.
     const writes = this.entries.filter(({ revision }) => revision > 0).sort((a, b) => b.revision - a.revision);
     for (const entry of this.entries.map((one) => (one.revision > 0 ? writes.pop()! : one))) {
@@ -189,17 +189,18 @@ export class Stories {
       // In a rollout, each round of scaling has pods of its own.
       if (effect.action === "scale") open.clear();
       const key = JSON.stringify([endpointKey(path[0]!), controller, effect.action, kind, outcome, code]);
-      const at = open.get(key) ?? steps.length;
+      const { at, counted } = open.get(key) ?? { at: steps.length, counted: new Set(name === "" ? [] : [name]) };
       const step = steps[at];
       if (step !== undefined) {
-        const isNew = outcome === "done" && !step.names.includes(name);
+        const isNew = outcome === "done" && !counted.has(name);
+        counted.add(name);
         steps[at] = {
           ...step,
           ...(isNew && { count: step.count + 1, names: [...step.names, name].slice(0, NAMES_MAX) }),
           ...(effect.nodes && { nodes: [...new Set([...(step.nodes ?? []), ...effect.nodes])].sort() }),
         };
       } else if (steps.length < STEPS_MAX) {
-        open.set(key, at);
+        open.set(key, { at, counted });
         const refusal = outcome === "refused" && { code, ...(stage && { stage }) };
         steps.push({
           path,
