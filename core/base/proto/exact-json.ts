@@ -48,14 +48,13 @@ export function position(text: string, at: number): string {
 /** Nesting beyond this is refused, so that a hostile body cannot exhaust the stack. */
 const DEPTH_MAX = 200;
 
-const WHITE = /[ \t\r\n]*/y;
 const NUMBER = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 // JSON forbids unescaped control characters in strings, so the pattern must name them
 const STRING = /"(?:[^"\\\x00-\x1f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
 
 /** @throws JsonError if the text is not exactly one JSON value */
-export function parseJson(text: string): JsonValue {
-  const parser = new Parser(text);
+export function parseJson(text: string, depthMax = DEPTH_MAX): JsonValue {
+  const parser = new Parser(text, depthMax);
   const value = parser.value(0);
   parser.end();
   return value;
@@ -63,12 +62,15 @@ export function parseJson(text: string): JsonValue {
 
 class Parser {
   private at = 0;
-  constructor(private readonly text: string) {}
+  constructor(
+    private readonly text: string,
+    private readonly depthMax: number,
+  ) {}
 
   value(depth: number): JsonValue {
     this.space();
     const at = this.at;
-    if (depth > DEPTH_MAX) throw this.error("exceeded max recursion depth");
+    if (depth > this.depthMax) throw this.error("exceeded max recursion depth");
     switch (this.text[at]) {
       case "{":
         return { at, type: "object", fields: this.object(depth) };
@@ -142,7 +144,7 @@ class Parser {
     const start = this.at;
     const token = this.match(STRING);
     if (token === undefined) throw new JsonError("syntax error: invalid string", start, this.text);
-    return JSON.parse(token) as string;
+    return token.includes("\\") ? (JSON.parse(token) as string) : token.slice(1, -1);
   }
 
   private word<T>(word: string, value: T): T {
@@ -152,7 +154,7 @@ class Parser {
   }
 
   private space(): void {
-    this.match(WHITE);
+    while (isSpace(this.text.charAt(this.at))) this.at++;
   }
 
   private match(pattern: RegExp): string | undefined {

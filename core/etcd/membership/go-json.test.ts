@@ -54,7 +54,7 @@ describe("Go's JSON", () => {
   );
 
   it("rejects excessive nesting instead of overflowing the stack", () => {
-    expect(() => parseGoJson("[".repeat(20_000))).toThrow("exceeded max depth");
+    expect(() => parseGoJson("[".repeat(20_000))).toThrow("exceeded max recursion depth");
   });
 
   it("agrees with JSON.parse where that is exact", () => {

@@ -3,6 +3,7 @@
  * would round. Integers are parsed as bigint and other numbers as number. Objects keep their property order; Go sorts
  * map keys, so the caller must sort a map before encoding it.
  */
+import { JsonError, type JsonValue, parseJson } from "../../base/proto/exact-json.ts";
 
 export type GoJson = null | boolean | string | number | bigint | readonly GoJson[] | GoJsonObject;
 export interface GoJsonObject {
@@ -34,10 +35,12 @@ export function stringifyGoJson(value: GoJson): string {
 
 /** @throws GoJsonError */
 export function parseGoJson(text: string): GoJson {
-  const parser = new Parser(text);
-  const value = parser.value(0);
-  parser.end();
-  return value;
+  try {
+    return goJsonOf(parseJson(text, DEPTH_MAX));
+  } catch (error) {
+    if (error instanceof JsonError) throw new GoJsonError(error.reason, error.at);
+    throw error;
+  }
 }
 
 /** Narrows to an object. */
@@ -75,7 +78,7 @@ function quote(text: string): string {
 
 /** Replaces lone surrogates with U+FFFD, as Go does with invalid UTF-8. */
 function wellFormed(text: string): string {
-  return Buffer.from(text).toString();
+  return text.replace(/\p{Surrogate}/gu, "\ufffd");
 }
 
 function unicode(char: string): string {
@@ -85,99 +88,20 @@ function unicode(char: string): string {
 /** Go allows 10,000, which could overflow the stack here. etcd never writes more than ten levels. */
 const DEPTH_MAX = 500;
 
-class Parser {
-  private at = 0;
-  constructor(private readonly text: string) {}
-
-  end(): void {
-    this.space();
-    if (this.at < this.text.length) this.fail("text after the value");
-  }
-
-  value(depth: number): GoJson {
-    if (depth > DEPTH_MAX) this.fail("exceeded max depth");
-    this.space();
-    const char = this.text[this.at];
-    switch (char) {
-      case "{":
-        return this.object(depth);
-      case "[":
-        return this.array(depth);
-      case '"':
-        return this.string();
-      case "t":
-        return this.literal("true", true);
-      case "f":
-        return this.literal("false", false);
-      case "n":
-        return this.literal("null", null);
-      default:
-        return this.number();
-    }
-  }
-
-  private object(depth: number): GoJsonObject {
-    const entries: [string, GoJson][] = [];
-    this.at++;
-    if (this.take("}")) return {};
-    do {
-      this.space();
-      if (this.text[this.at] !== '"') this.fail("a property name is missing");
-      const key = this.string();
-      if (!this.take(":")) this.fail("a colon is missing");
-      entries.push([key, this.value(depth + 1)]);
-    } while (this.take(","));
-    if (!this.take("}")) this.fail("unterminated object");
-    // Avoid assignment: a property may be named __proto__.
-    return Object.fromEntries(entries);
-  }
-
-  private array(depth: number): GoJson[] {
-    const items: GoJson[] = [];
-    this.at++;
-    if (this.take("]")) return items;
-    do items.push(this.value(depth + 1));
-    while (this.take(","));
-    if (!this.take("]")) this.fail("unterminated array");
-    return items;
-  }
-
-  private string(): string {
-    const pattern = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y;
-    pattern.lastIndex = this.at;
-    const match = pattern.exec(this.text);
-    if (match === null) return this.fail("a string is malformed");
-    this.at = pattern.lastIndex;
-    return wellFormed(JSON.parse(match[0]) as string);
-  }
-
-  private number(): number | bigint {
-    const pattern = /-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?/y;
-    pattern.lastIndex = this.at;
-    const match = pattern.exec(this.text);
-    if (match === null) return this.fail("no value");
-    this.at = pattern.lastIndex;
-    return match[1] === undefined && match[2] === undefined ? BigInt(match[0]) : Number(match[0]);
-  }
-
-  private literal<T>(word: string, value: T): T {
-    if (!this.text.startsWith(word, this.at)) this.fail("no value");
-    this.at += word.length;
-    return value;
-  }
-
-  private take(char: string): boolean {
-    this.space();
-    if (this.text[this.at] !== char) return false;
-    this.at++;
-    return true;
-  }
-
-  private space(): void {
-    while (" \t\n\r".includes(this.text[this.at] ?? "x")) this.at++;
-  }
-
-  private fail(reason: string): never {
-    throw new GoJsonError(reason, this.at);
+function goJsonOf(json: JsonValue): GoJson {
+  switch (json.type) {
+    case "null":
+      return null;
+    case "boolean":
+      return json.value;
+    case "string":
+      return wellFormed(json.value);
+    case "number":
+      return /[.eE]/.test(json.text) ? Number(json.text) : BigInt(json.text);
+    case "array":
+      return json.items.map(goJsonOf);
+    case "object":
+      // Avoid assignment: a property may be named __proto__.
+      return Object.fromEntries(json.fields.map(({ name, value }) => [wellFormed(name), goJsonOf(value)]));
   }
 }
