@@ -4,14 +4,12 @@ import { best, type Progress } from "../drills/progress.ts";
 import type { Learner } from "./roster.ts";
 import { groupsOf, type Outcome, outcomesOf } from "./summary.ts";
 
-const HEAD = "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s";
-/** Left out if all records are from 0.2.0 or earlier, so that their output stays the same. */
-const FURTHER_HEAD = "kind,name,correct answers,failed,learner ID";
+const HEAD =
+  "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s,kind,name,correct answers,failed,learner ID";
 
 type Cell = string | number;
 
 export function toCsv(learners: readonly Learner[]): string {
-  const isExtended = learners.some(({ record }) => record.id !== undefined || record.version > 1 || hasChecks(record));
   const rows = learners.flatMap(({ label, record }) => {
     const byDrill = groupsOf(record.attempts, "drill");
     return (["drill", "lesson", "exam"] as const).flatMap((kind) =>
@@ -24,17 +22,19 @@ export function toCsv(learners: readonly Learner[]): string {
           outcome.passed ? "yes" : "no",
           kind === "lesson" ? "" : outcome.score,
           ...(kind === "drill" ? drillCells({ ...record, attempts: byDrill.get(name)! }, name) : ["", "", "", "", ""]),
-          ...(isExtended ? [kind, name, kind === "lesson" ? outcome.score : "", failed(outcome), record.id ?? ""] : []),
+          kind,
+          name,
+          kind === "lesson" ? outcome.score : "",
+          failed(outcome),
+          record.id ?? "",
         ]),
     );
   });
-  const lines = [isExtended ? `${HEAD},${FURTHER_HEAD}` : HEAD, ...rows.map((row) => row.map(csvCell).join(","))];
+  const lines = [HEAD, ...rows.map((row) => row.map(csvCell).join(","))];
   const text = `${lines.join("\n")}\n`;
   // Without a byte order mark, Excel assumes a legacy encoding and garbles names.
-  return isExtended && /\P{ASCII}/u.test(text) ? `\uFEFF${text}` : text;
+  return /\P{ASCII}/u.test(text) ? `\uFEFF${text}` : text;
 }
-
-const hasChecks = ({ attempts }: Progress): boolean => attempts.some((one) => one.failed !== undefined);
 
 /** @param record has only the attempts at this drill */
 function drillCells(record: Progress, drill: string): Cell[] {

@@ -13,13 +13,13 @@ const record = (learner: string, drill = "first-key"): Progress => ({
 });
 
 describe("an overview", () => {
-  it("of old records is what 0.2.0 wrote", () => {
+  it("of old records has a row for each file", () => {
     const all = [record("Zoë"), record("Zoë")];
     expect(overview(all, [], "markdown")).toBe(
       `# Drills: an overview\n\n| learner | first-key | passed |\n|---|---:|---:|\n${"| Zoë | 100 | 1 |\n".repeat(2)}`,
     );
     expect(overview(all, [], "csv")).toBe(
-      `learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s\n${"Zoë,first-key,1,yes,100,2,0,,,\n".repeat(2)}`,
+      `\uFEFFlearner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s,kind,name,correct answers,failed,learner ID\n${"Zoë,first-key,1,yes,100,2,0,,,,drill,first-key,,,\n".repeat(2)}`,
     );
     expect(JSON.parse(overview(all, [], "json"))).toEqual(all);
   });
@@ -50,6 +50,8 @@ describe("an overview", () => {
     ["a;=1+1", `"a;'=1+1"`],
     ["Anne-Marie", "Anne-Marie"],
   ])("writes the name %j to CSV so that it is not a formula", (name, cell) => {
-    expect(overview([record(name)], [], "csv").split("\n")[1]).toBe(`${cell},first-key,1,yes,100,2,0,,,`);
+    expect(overview([record(name)], [], "csv").split("\n")[1]).toBe(
+      `${cell},first-key,1,yes,100,2,0,,,,drill,first-key,,,`,
+    );
   });
 });
