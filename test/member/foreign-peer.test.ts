@@ -34,8 +34,6 @@ const answers: Readonly<Record<string, (response: ServerResponse) => void>> = {
   "half a frame": (response) => void response.writeHead(200).end(frame(640n, noise(64))),
   "another cluster": (response) => void response.writeHead(412).end("cluster ID mismatch\n"),
   "a precondition of its own": (response) => void response.writeHead(412).end(noise(50)),
-  "a message for another": (response) =>
-    void response.writeHead(403).end('{"message":"cannot process message to mismatch member"}'),
   "not found": (response) => void response.writeHead(404).end(),
   moved: (response) => void response.writeHead(302, { Location: "/" }).end(),
   "too much": (response) => void response.writeHead(503, { "Retry-After": "-1" }).end(noise(200_000)),

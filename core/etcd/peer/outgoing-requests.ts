@@ -153,16 +153,10 @@ export function readResponse(response: IncomingMessage, limit = 64 * 1024): Prom
   });
 }
 
-/**
- * Quorum Lab 0.1 sends this with status 403 when the URL now belongs to another member. It does not mean that the
- * sender was removed.
- */
-const FOR_ANOTHER = "cannot process message to mismatch member";
-
 /** @throws PeerError unless the POST was accepted. 403 means that this member was removed. */
 export function checkPostResponse(answer: PostResponse, url: URL, path: string): void {
   if (answer.status === 204) return;
-  if (answer.status === 403 && !answer.body.includes(FOR_ANOTHER)) throw new PeerError("peer.removed", REMOVED_TEXT);
+  if (answer.status === 403) throw new PeerError("peer.removed", REMOVED_TEXT);
   if (answer.status === 412) throw preconditionError(answer.body);
   throw new PeerError(
     "peer.status",

@@ -249,9 +249,6 @@ describe("removal", () => {
     );
     await until(() => one.snapshots.filter(([, ok]) => !ok).length === 2);
     expect(one.removedNotices).toBe(0);
-    await Promise.all(members.map((member) => member.stop()));
-    // the text that members of Quorum Lab 0.1 send
-    expect((await answering(403, '{"message":"cannot process message to mismatch member"}')).removedNotices).toBe(0);
   });
 });
 
