@@ -82,7 +82,7 @@ const STEPS: readonly Step[] = [
     /^kubeadm-certs /m,
   ],
   ["kubeconfig user --client-name=foo", "", /current-context: foo@kubernetes/],
-  ["kubeconfig user --client-name=foo --kubeconfig=/etc/kubernetes/admin.conf", "", /current-context: foo@example/],
+  ["kubeconfig user --client-name=foo --kubeconfig=/etc/kubernetes/admin.conf", "", /unknown flag: --kubeconfig/],
   ["kubeconfig user --client-name=foo --config=bar", "", /current-context: foo@example/],
   [`token create ${TOKEN}`, "kubeadm token list", /^abcdef\S+ +23h/m],
   ["join phase preflight --config kubeadm-config.yaml", "", /Reading configuration from/, "m2"],

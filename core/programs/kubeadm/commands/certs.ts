@@ -140,7 +140,6 @@ export const certs: Command = {
 
 const USER_FLAGS = [
   CONFIG,
-  KUBECONFIG,
   flag.string("client-name", "the name of the user (the certificate's CN)"),
   flag.strings("org", "the user's groups (the certificate's O)"),
   {
@@ -157,9 +156,7 @@ export const kubeconfig: Command = {
   commands: [
     plain("user", "Print a kubeconfig for an additional user", USER_FLAGS, async (machine, flags) => {
       if (!flags.changed("client-name")) throw new KubeadmError('required flag(s) "client-name" not set');
-      // The real command never asks the cluster, and has no --kubeconfig. Earlier releases of the lab had that flag.
-      const own = planOf(machine, flags, documentsOf(machine, flags));
-      const plan = flags.changed("kubeconfig") ? { ...own, cluster: await clusterFor(machine, flags, "", true) } : own;
+      const plan = planOf(machine, flags, documentsOf(machine, flags));
       const subject = { name: flags.string("client-name"), organizations: flags.strings("org") };
       machine.io.stdout.write(
         await kubeconfigFor(machine, plan, clusterServer(plan), subject, flags.durationMs("validity-period")),
