@@ -64,9 +64,9 @@ export function windowArguments(args: readonly string[]): string[] {
 /** The same request for the CLI, which refuses Chromium's options and opens only one file. */
 export function browserCommandLine(args: readonly string[]): string[] {
   const { words, options } = scan(args);
-  const files = words.filter((word, at) => at > 0 || !WINDOW_VERBS.has(word));
+  const file = words.find((word, at) => at > 0 || !WINDOW_VERBS.has(word));
   const own = options.filter(({ name }) => Object.hasOwn(start.options, name)).map(joined);
-  return ["start", "--browser", ...own, ...files.slice(0, 1).map((file) => `--open=${pathOf(file)}`)];
+  return file === undefined ? ["start", "--browser", ...own] : ["open", "--browser", ...own, "--", pathOf(file)];
 }
 
 /**
@@ -94,7 +94,7 @@ export function readOptions(argv: readonly string[], own: number): AppOptions {
     published,
     drills: valueOf("--drills"),
     lessons: valueOf("--lessons"),
-    files: [...valuesOf("--open").flatMap((file) => file ?? []), ...named].map(pathOf),
+    files: named.map(pathOf),
     members: Number.isInteger(members) && members >= 1 && members <= 9 ? members : DEFAULT_MEMBERS,
   };
 }

@@ -73,7 +73,6 @@ describe("the app's options", () => {
     ["a.db --lab mine b.qlab", ["a.db", "b.qlab"]],
     ["a.qclass --lessons mine", ["a.qclass"]],
     ["open a.qrec", ["a.qrec"]],
-    ["start --open a.qrec", ["a.qrec"]],
     ["--disable-gpu file:///tmp/a%20b.db", ["/tmp/a b.db"]],
   ])("%s is parsed as file arguments", (line, files) => {
     expect(readOptions(["app", ...line.split(" ")], 1).files).toEqual(files);
@@ -117,8 +116,8 @@ describe("a command line of the installed app", () => {
   test.each([
     ["--no-sandbox", "start --browser"],
     ["start --disable-gpu --members 1", "start --browser --members=1"],
-    ["open a.qrec", "start --browser --open=a.qrec"],
-    ["file:///tmp/a.db b.db", "start --browser --open=/tmp/a.db"],
+    ["open a.qrec", "open --browser -- a.qrec"],
+    ["file:///tmp/a.db b.db", "open --browser -- /tmp/a.db"],
   ])("'%s' becomes '%s' if the window cannot open", (line, expected) => {
     expect(browserCommandLine(line.split(" "))).toEqual(expected.split(" "));
     expect(meant(expected)).toMatchObject({ name: "quorum-lab" });

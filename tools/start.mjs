@@ -115,7 +115,7 @@ if (!args.some((arg) => /^--(browser$|port\b|origin\b)/.test(arg))) {
 if (runtime === undefined) {
   // In this process, which saves starting another.
   const program = join(project, "dist/bin/quorum-lab");
-  process.argv = [process.execPath, program, "start", ...rest];
+  process.argv = [process.execPath, program, ...rest];
   createRequire(import.meta.url)(program);
 } else {
   const child = spawn(runtime, [project, ...rest], { stdio: "inherit" });

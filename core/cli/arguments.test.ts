@@ -55,38 +55,34 @@ describe("--origin", () => {
 });
 
 describe("opening a recording", () => {
-  test("accepts both open FILE and start --open FILE", () => {
+  test("takes a file and the options of the UI", () => {
     expect(readArguments(["open", "a.qrec", "--no-open"])).toMatchObject({
       command: "open",
       file: "a.qrec",
       port: 0,
       open: false,
     });
-    expect(readArguments(["start", "--open", "a.qrec", "--port=8080"])).toMatchObject({
+    expect(readArguments(["open", "--port=8080", "--", "a.qrec"])).toMatchObject({
       command: "open",
       file: "a.qrec",
       port: 8080,
       open: true,
     });
-    expect(readArguments(["--open=a.qrec"])).toMatchObject({ command: "open", file: "a.qrec" });
   });
 
-  test.each([[["open"]], [["open", "a.qrec", "b.qrec"]], [["--open"]]])("rejects %j", (argv) => {
+  test.each([[["open"]], [["open", "a.qrec", "b.qrec"]], [["start", "--open", "a.qrec"]]])("rejects %j", (argv) => {
     expect(() => readArguments(argv)).toThrow(UsageError);
   });
 });
 
-test.each(COMMANDS.flatMap(({ examples }) => examples))("accepts the example '%s' without a warning", (example) => {
+test.each(COMMANDS.flatMap(({ examples }) => examples))("accepts the example '%s'", (example) => {
   const words = example.replace(/\\\n| > .*/g, "").match(/'[^']*'|\S+/g)!;
-  const warnings: string[] = [];
-  readArguments(words, (warning) => warnings.push(warning));
-  expect(warnings).toEqual([]);
+  expect(() => readArguments(words)).not.toThrow();
 });
 
 test.each([
-  ["-c ls", "-c applies only to quorum-lab sh"],
+  ["-c ls", "start has no option -c; it applies only to quorum-lab sh"],
   ["sh", "sh takes a FILE or -c"],
-  ["--open a --publish 1:m1:2", "--publish cannot be combined with --open"],
   ["completion powershell", "completion takes one of bash, zsh, fish"],
 ])("rejects '%s'", (line, message) => {
   expect(() => readArguments(line.split(" "))).toThrow(message);

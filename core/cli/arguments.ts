@@ -101,7 +101,7 @@ const SEED_MAX = 4_294_967_295;
 
 /** By the first word of a command's name. */
 const READERS: Readonly<Record<string, (input: CommandInput) => Arguments>> = {
-  start: startArguments,
+  start: (input) => ({ command: "serve", ...uiArguments(input) }),
   open: (input) => ({ command: "open", file: input.operands[0]!, ...uiArguments(input) }),
   sh: shArguments,
   lab: labArguments,
@@ -123,31 +123,13 @@ const READERS: Readonly<Record<string, (input: CommandInput) => Arguments>> = {
   }),
 };
 
-/**
- * @param warn called for each option that the command ignores
- * @throws UsageError
- */
-export function readArguments(argv: readonly string[], warn?: (warning: string) => void): Arguments {
+/** @throws UsageError */
+export function readArguments(argv: readonly string[]): Arguments {
   if (argv[0] === COMPLETE_REQUEST) return { command: "complete", typed: argv.slice(1) };
   const line = parseCommandLine(argv);
   if (line.kind === "help") return { command: "help", topic: line.topic };
   if (line.kind === "version") return { command: "version" };
-  const { name } = line.input.command;
-  const args = READERS[name.split(" ")[0]!]!(line.input);
-  for (const option of line.input.ignored) warn?.(`${option} does not apply to ${name}, and is ignored`);
-  return args;
-}
-
-function startArguments(input: CommandInput): ServeArguments | OpenArguments {
-  const file = input.text("open");
-  if (file !== undefined) {
-    if (input.has("publish")) throw new UsageError("--publish cannot be combined with --open");
-    return { command: "open", file, ...uiArguments(input) };
-  }
-  // The user forgot "sh", and does not expect a lab that runs until it is stopped.
-  const forSh = input.ignored.find((option) => ["-c", "--line", "--host"].includes(option));
-  if (forSh !== undefined) throw new UsageError(`${forSh} applies only to quorum-lab sh`);
-  return { command: "serve", ...uiArguments(input) };
+  return READERS[line.input.command.name.split(" ")[0]!]!(line.input);
 }
 
 function uiArguments(input: CommandInput): Omit<ServeArguments, "command"> {

@@ -42,7 +42,7 @@ const LAB_COMMANDS: ReadonlySet<Arguments["command"]> = new Set(["serve", "open"
 let startsLab = false;
 
 async function run(): Promise<number> {
-  const args = readArguments(argv, (warning) => process.stderr.write(`quorum-lab: warning: ${warning}\n`));
+  const args = readArguments(argv);
   requireAvailableHere(args);
   startsLab = LAB_COMMANDS.has(args.command);
   switch (args.command) {

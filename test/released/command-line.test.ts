@@ -1,4 +1,4 @@
-/** Warnings, usage errors and completion of `quorum-lab`, as built. */
+/** Usage errors and completion of `quorum-lab`, as built. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -24,11 +24,11 @@ describe.skipIf(!canUseSets)("the command line (Linux; npm run build)", { timeou
   });
   afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-  it("warns about an option of another command on standard error, and exits with 0", () => {
+  it("rejects an option of another command, and exits with 2", () => {
     expect(run("quorum-lab", ["lab", "list", "--json", "--seed", "x"])).toEqual({
-      status: 0,
-      stdout: "[]\n",
-      stderr: "quorum-lab: warning: --seed does not apply to lab list, and is ignored\n",
+      status: 2,
+      stdout: "",
+      stderr: expect.stringMatching(/^quorum-lab: lab list has no option --seed/),
     });
   });
 

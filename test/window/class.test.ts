@@ -160,7 +160,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
 
     scenario("two learners hand in their results to the teacher", 400_000, (step) => {
       step("a learner opens the file from the command line, passes everything, and hands in twice", async (context) => {
-        const window = await open(context, "--open", at("intro.qclass"));
+        const window = await open(context, "open", at("intro.qclass"));
         const { page } = window;
         await page.getByTestId("class-lesson-votes").getByText("Counting votes").waitFor();
         await takeLesson(page, 0);

@@ -28,7 +28,7 @@ interface Shown {
 async function inChromium(args: readonly string[], base: string, watch: (page: Page) => void): Promise<Shown> {
   // drill results are stored in the application directory
   const env = { ...process.env, XDG_DATA_HOME: join(base, "data"), HOME: base };
-  const lab = start(["start", "--no-open", ...args], { env });
+  const lab = start(["--no-open", ...args], { env });
   lab.child.stderr.pipe(process.stderr);
   const url = addressOf(lab.child);
   const browser = await launchChromium();

@@ -39,8 +39,6 @@ export interface CommandDefinition {
   /** Undefined: it takes none. */
   readonly operands?: Operands;
   readonly options: Options;
-  /** Options of other commands that it ignores with a warning, because a release accepted them. Others are errors. */
-  readonly ignores?: readonly string[];
   /** The arguments after `quorum-lab`, as typed in a shell. */
   readonly examples: readonly string[];
 }

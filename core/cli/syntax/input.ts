@@ -17,15 +17,11 @@ export function booleanOf(option: string, value: string): boolean {
 }
 
 export class CommandInput {
-  /**
-   * @param options the command's own options, in the order given
-   * @param ignored the options of other commands that were given, as they were spelled
-   */
+  /** @param options in the order given */
   constructor(
     readonly command: CommandDefinition,
     readonly operands: readonly string[],
     readonly options: readonly GivenOption[],
-    readonly ignored: readonly string[],
   ) {}
 
   has(option: string): boolean {

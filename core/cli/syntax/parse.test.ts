@@ -38,7 +38,6 @@ describe("finding the command", () => {
   it.each<[string, string | undefined]>([
     ["help", undefined],
     ["-h", undefined],
-    ["nonsense --help", undefined],
     ["lab --help", "lab"],
     ["backup help", "backup"],
     ["backup help size", "backup size"],
@@ -61,14 +60,8 @@ describe("finding the command", () => {
 
 describe("options of other commands", () => {
   it.each([
-    ["drill list --port 5 --host m9 --port 6", ["--port", "--host"]],
-    ["lab list --seed x --tls --tasks 2", ["--seed", "--tls", "--tasks"]],
-    ["exam -c ls", ["-c"]],
-  ])("ignores those that a release accepted in '%s'", (line, ignored) => {
-    expect(inputOf(line)).toMatchObject({ options: [], ignored });
-  });
-
-  it.each([
+    "drill list --port 5",
+    "lab list --seed x",
     "drill list --tls",
     "drill list --tasks 2",
     "lab list --etcd x",
@@ -77,7 +70,8 @@ describe("options of other commands", () => {
     "class list --labs x",
     "backup size a --port 1",
     "check --endpoints a:1 --version",
-  ])("rejects those that no release accepted in '%s'", (line) => {
+    "lab list --version",
+  ])("are rejected in '%s'", (line) => {
     expect(errorOf(line)).toContain(" has no option --");
   });
 });
@@ -107,6 +101,7 @@ describe("usage errors", () => {
     ["xyzzy", 'unknown command "xyzzy"'],
     ["--constructor", "Unknown option '--constructor'"],
     ["backup", "backup takes one of check, "],
+    ["xyzzy --help", 'unknown command "xyzzy"'],
     ["backup xyzzy --help", 'unknown command "xyzzy"'],
     ["drill run", "drill run takes the name of one drill"],
     ["start now", "start takes no names"],

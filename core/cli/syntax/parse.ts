@@ -29,9 +29,6 @@ const PARSER_OPTIONS: NonNullable<ParseArgsConfig["options"]> = {
 
 const GO_BOOLEANS = new Set(ALL_OPTIONS.flatMap(([name, { goBoolean }]) => (goBoolean ? [`--${name}`] : [])));
 
-/** Unlike the other commands, these have never accepted --version, or --help after an unknown subcommand. */
-const STRICT_COMMANDS = new Set(["backup", "check"]);
-
 interface ScannedOption extends GivenOption {
   /** As it was spelled, without its value. */
   readonly rawName: string;
@@ -78,14 +75,13 @@ export function parseCommandLine(argv: readonly string[]): CommandLine {
   const isComplete = topic !== group || rest.length === 0;
   for (const option of options) checkSyntax(option, defaultCommand(topic));
   const has = (name: string): boolean => options.some((option) => option.name === name);
-  const isStrict = STRICT_COMMANDS.has(words[0] ?? "");
   if (group !== undefined && rest[0] === "help")
     return { kind: "help", topic: findTopic([group.name, ...rest.slice(1)]).topic };
   if (topic === help && rest.length > 0) return { kind: "help", topic: helpTopic(rest) };
-  if (has("help") && (isComplete || !isStrict)) return { kind: "help", topic };
-  if (has("version") && !isStrict) return { kind: "version" };
-  if (topic === help) return { kind: "help", topic: undefined };
   if (!isComplete) throw unknownCommand(group, rest);
+  if (has("help")) return { kind: "help", topic };
+  if (has("version") && topic === undefined) return { kind: "version" };
+  if (topic === help) return { kind: "help", topic: undefined };
   const command = defaultCommand(topic);
   if (command === undefined) throw new UsageError(subcommandsOf(group!));
   return { kind: "command", input: inputOf(command, rest, options, words.length - rest.length) };
@@ -153,16 +149,13 @@ function inputOf(
   options: readonly ScannedOption[],
   nameLength: number,
 ): CommandInput {
-  const own: GivenOption[] = [];
-  const ignored = new Set<string>();
-  for (const { name, rawName, value, position } of options) {
-    if (name in command.options) own.push({ name, value, position: Math.max(0, position - nameLength) });
-    else if (command.ignores?.includes(name) === true) ignored.add(rawName);
-    else throw foreignOption(command, name, rawName);
-  }
+  const own = options.map(({ name, rawName, value, position }): GivenOption => {
+    if (!(name in command.options)) throw foreignOption(command, name, rawName);
+    return { name, value, position: Math.max(0, position - nameLength) };
+  });
   const { min, max, expected } = command.operands ?? { min: 0, max: 0, expected: "no names" };
   if (operands.length < min || operands.length > max) throw new UsageError(`${command.name} takes ${expected}`);
-  return new CommandInput(command, operands, own, [...ignored]);
+  return new CommandInput(command, operands, own);
 }
 
 /** More commands than this are not listed as the owners of an option. */

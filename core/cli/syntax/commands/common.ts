@@ -34,22 +34,3 @@ export const FINDING_OPTIONS = {
 export function one(expected: string, complete?: Completion): Operands {
   return { min: 1, max: 1, expected, complete: [complete] };
 }
-
-/** Releases up to 0.3 accepted these with most commands. The list is closed: add no new option to it. */
-export const FORMERLY_GLOBAL: readonly string[] = [
-  "lab",
-  "labs",
-  "members",
-  "host",
-  "port",
-  "line",
-  "drills",
-  "lessons",
-  "solution",
-  "seed",
-  "report",
-  "open",
-  "no-open",
-  "browser",
-  "json",
-];

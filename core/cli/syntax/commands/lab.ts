@@ -1,13 +1,7 @@
 /** `quorum-lab lab`. */
 import { LAB_KUBERNETES, LAB_TEMPLATES } from "../../../contract/labs/state.ts";
 import type { CommandDefinition, CommandGroup, Operands, OptionDefinition } from "../definition.ts";
-import { FORMERLY_GLOBAL, json, labs, one } from "./common.ts";
-
-const ignores = [
-  ...FORMERLY_GLOBAL,
-  ...["template", "learners", "spare", "flags", "flavour", "compatible-with", "confirm", "to", "tls", "auth"],
-  ...["tasks", "level", "topic", "code", "kubernetes"],
-];
+import { json, labs, one } from "./common.ts";
 
 const etcd: OptionDefinition = {
   value: "[HOST,...=]DIR",
@@ -22,7 +16,6 @@ const list: CommandDefinition = {
   name: "lab list",
   summary: "List the labs in your library",
   options: { json, labs },
-  ignores,
   examples: ["lab list"],
 };
 
@@ -75,7 +68,6 @@ export const lab: CommandGroup = {
         etcd,
         labs,
       },
-      ignores,
       examples: [
         "lab create demo",
         "lab create secure --members 5 --tls",
@@ -90,7 +82,6 @@ export const lab: CommandGroup = {
       description: "Without --etcd, the lab runs the built-in etcd.",
       operands: one("the name of a lab", "labs"),
       options: { etcd, labs },
-      ignores,
       examples: ["lab set-etcd demo --etcd ./etcd-v3.6", "lab set-etcd demo"],
     },
     {
@@ -99,7 +90,6 @@ export const lab: CommandGroup = {
       summary: "Copy a lab that is not open",
       operands: labAndNewName,
       options: { labs },
-      ignores,
       examples: ["lab clone demo copy"],
     },
     {
@@ -108,7 +98,6 @@ export const lab: CommandGroup = {
       summary: "Rename a lab that is not open",
       operands: labAndNewName,
       options: { labs },
-      ignores,
       examples: ["lab rename copy scratch"],
     },
     {
@@ -118,7 +107,6 @@ export const lab: CommandGroup = {
       description: "It asks you to confirm the name.",
       operands: one("the name of a lab", "labs"),
       options: { confirm: { value: "NAME", help: "the lab's name again, instead of the question" }, labs },
-      ignores,
       examples: ["lab delete scratch --confirm scratch"],
     },
     {
@@ -127,7 +115,6 @@ export const lab: CommandGroup = {
       summary: "Save a lab to a file",
       operands: { min: 1, max: 2, expected: "the name of a lab and an optional file", complete: ["labs", "files"] },
       options: { labs },
-      ignores,
       examples: ["lab save demo demo.qlab"],
     },
     {
@@ -136,7 +123,6 @@ export const lab: CommandGroup = {
       summary: "Import a saved lab into your library",
       operands: { min: 1, max: 2, expected: "a file and an optional name", complete: ["files"] },
       options: { labs },
-      ignores,
       examples: ["lab open demo.qlab imported"],
     },
     {
@@ -150,7 +136,6 @@ export const lab: CommandGroup = {
         host: { value: "HOST", help: "take the data from this host" },
         labs,
       },
-      ignores,
       examples: ["lab export demo ./demo-compose --to compose"],
     },
   ],

@@ -1,6 +1,6 @@
 /** The commands that run a lab: `start`, `open` and `sh`. */
 import type { CommandDefinition, Options } from "../definition.ts";
-import { drills, file, FORMERLY_GLOBAL, labs, lessons, one } from "./common.ts";
+import { drills, labs, lessons, one } from "./common.ts";
 
 const members = { value: "N", help: "the number of members of a new lab, 1 to 9 (default 3)" };
 
@@ -22,14 +22,12 @@ export const start: CommandDefinition = {
   description: "Without --lab, it starts your default lab. Ctrl-C stops all its processes.",
   options: {
     ...UI_OPTIONS,
-    open: file("the same as quorum-lab open FILE"),
     publish: {
       value: "[ADDRESS:]PORT:HOST:HOSTPORT",
       multiple: true,
       help: "forward a port of this computer to a lab host; ADDRESS is 127.0.0.1 by default, and 0.0.0.0 admits other computers; can be repeated",
     },
   },
-  ignores: FORMERLY_GLOBAL,
   examples: [
     "start",
     "start --lab ./five --members 5 --no-open",
@@ -45,7 +43,6 @@ export const open: CommandDefinition = {
   description: "To import a saved lab, use quorum-lab lab open.",
   operands: one("the FILE of a backup, a recording or a class", "files"),
   options: UI_OPTIONS,
-  ignores: FORMERLY_GLOBAL,
   examples: ["open snapshot.db"],
 };
 
@@ -66,6 +63,5 @@ export const sh: CommandDefinition = {
     labs,
     members,
   },
-  ignores: FORMERLY_GLOBAL,
   examples: ["sh -c 'etcdctl member list -w table'", "sh --members 1 script.sh"],
 };

@@ -2,7 +2,7 @@
 import { DRILL_TOPICS } from "../../../contract/drills/state.ts";
 import { EXAM_TASKS_MAX } from "../../../contract/drills/exam.ts";
 import type { CommandDefinition, CommandGroup } from "../definition.ts";
-import { directory, drills, file, FORMERLY_GLOBAL as ignores, json, one } from "./common.ts";
+import { directory, drills, file, json, one } from "./common.ts";
 
 const drillName = one("the name of one drill", "drills");
 
@@ -10,7 +10,6 @@ const list: CommandDefinition = {
   name: "drill list",
   summary: "List the drills and your best results",
   options: { json, drills },
-  ignores,
   examples: ["drill list"],
 };
 
@@ -27,7 +26,6 @@ export const drill: CommandGroup = {
       summary: "Print a drill's task without starting it",
       operands: drillName,
       options: { seed: { value: "N", help: "selects the variant of the drill (default 1)" }, drills },
-      ignores,
       examples: ["drill show lost-quorum"],
     },
     {
@@ -47,14 +45,12 @@ export const drill: CommandGroup = {
         json,
         drills,
       },
-      ignores,
       examples: ["drill run first-key", "drill run first-key --solution reference --report debrief.html"],
     },
     {
       name: "drill progress",
       summary: "Show your progress",
       options: { json, drills },
-      ignores,
       examples: ["drill progress", "drill progress --json > ada.json"],
     },
     {
@@ -63,7 +59,6 @@ export const drill: CommandGroup = {
       summary: "Summarize the results of several learners",
       operands: { min: 1, max: Infinity, expected: "the files that learners have exported", complete: ["files"] },
       options: { report: file("save the overview as .md, .html, .csv or .json"), json, drills },
-      ignores,
       examples: ["drill overview ada.json --report overview.csv"],
     },
     {
@@ -72,7 +67,6 @@ export const drill: CommandGroup = {
       summary: "Write a working example of a drill",
       operands: one("the name of one drill"),
       options: { drills: directory("write it to DIR/NAME (default ./drills)") },
-      ignores,
       examples: ["drill new my-drill"],
     },
     {
@@ -83,7 +77,6 @@ export const drill: CommandGroup = {
         "A NAME can also be a class's directory. Without one, it validates the drills of the current directory, or else the built-in ones. Exits with 1 if there are problems.",
       operands: { min: 0, max: Infinity, expected: "the names of drills", complete: ["drills"] },
       options: { drills },
-      ignores,
       examples: ["drill lint --drills drills"],
     },
     {
@@ -126,7 +119,6 @@ export const exam: CommandDefinition = {
     json,
     drills,
   },
-  ignores,
   examples: ["exam", "exam --tasks 2 --topic backup --report exam.html"],
 };
 
@@ -141,7 +133,6 @@ export const lesson: CommandGroup = {
       summary: "Write a working example of a lesson",
       operands: one("the name of one lesson"),
       options: { lessons: directory("write it to DIR/NAME (default ./lessons)") },
-      ignores,
       examples: ["lesson new my-lesson"],
     },
     {
@@ -152,7 +143,6 @@ export const lesson: CommandGroup = {
         "A NAME can also be a class's directory. Without one, it validates the lessons of the current directory, or else the built-in ones. Exits with 1 if there are problems.",
       operands: { min: 0, max: Infinity, expected: "the names of lessons", complete: ["directories"] },
       options: { lessons: directory("validate the lessons in this directory") },
-      ignores,
       examples: ["lesson lint --lessons lessons"],
     },
   ],
