@@ -77,7 +77,7 @@ export interface ServeOptions extends ClientListenOptions {
   readonly metrics?: "basic" | "extensive";
   /** wraps the handlers for tracing; absent: no tracing */
   readonly traced?: (table: ServiceTable) => ServiceTable;
-  /** the v2 API, which etcd 3.6 has removed; provided for practicing with older tools and tutorials */
+  /** the keys of the v2 API, which etcd 3.6 has removed; provided for practicing with older tools and tutorials */
   readonly enableV2?: boolean;
   readonly cors?: readonly string[];
   readonly hostWhitelist?: readonly string[];

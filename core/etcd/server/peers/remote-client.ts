@@ -149,7 +149,7 @@ export class RemoteClient {
 }
 
 /** Formats a network error as Go's HTTP client does, because users search for these messages. */
-export function dialErrorText(error: NodeJS.ErrnoException, host: string): string {
+function dialErrorText(error: NodeJS.ErrnoException, host: string): string {
   switch (error.code) {
     case "ECONNREFUSED":
       return `dial tcp ${host}: connect: connection refused`;
