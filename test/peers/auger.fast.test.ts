@@ -146,3 +146,9 @@ it("names the fields that it cannot encode", async () => {
   const { stderr } = await runProgram(auger, ["encode"], "apiVersion: v1\nkind: Pod\nspec:\n  later: 1\n");
   expect(stderr).toBe('warning: not encoded: unknown field "spec.later"\n');
 });
+
+it("encode refuses a file as its format, instead of waiting for standard input", async () => {
+  const { code, stderr } = await runProgram(auger, ["encode", "-f", "pod.yaml"]);
+  expect(code).toBe(1);
+  expect(stderr).toContain("--format takes yaml or json, not pod.yaml; name a file with --file");
+});

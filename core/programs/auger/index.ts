@@ -57,9 +57,10 @@ async function decode(flags: FlagSet, io: ProgramIo): Promise<void> {
 }
 
 async function encode(flags: FlagSet, io: ProgramIo): Promise<void> {
-  // our released version uses -f for the file
   const format = flags.string("format");
-  const text = (await inputOf(io, /^(yaml|json)$/.test(format) ? flags.string("file") : format)).toString();
+  if (format !== "yaml" && format !== "json")
+    throw failure(`--format takes yaml or json, not ${format}; name a file with --file`);
+  const text = (await inputOf(io, flags.string("file"))).toString();
   const { object, unknown } = readObject(parseObjectYaml(`${text}\n`) as Parameters<typeof readObject>[0]);
   // `decode` knows more fields than can be encoded, so a round trip could lose them unnoticed.
   if (unknown.length > 0) io.stderr.write(`warning: not encoded: ${unknown.join(", ")}\n`);

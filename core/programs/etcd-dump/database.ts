@@ -138,7 +138,7 @@ const tree: Command = {
       "iterate-bucket FILE [bucket name]",
       "Prints the key-value pairs of a bucket in reverse order",
       (flags, io) => {
-        const name = flags.changed("bucket") ? flags.string("bucket") : secondOf(flags);
+        const name = secondOf(flags);
         return reading(io, fileOf(flags, io), flags.durationMs("timeout"), (root) => {
           const bucket = root.bucket(Buffer.from(name));
           if (bucket === undefined) throw fatal(`got nil bucket for ${name}`);
@@ -148,8 +148,6 @@ const tree: Command = {
       [
         { name: "limit", kind: "uint", default: "0", usage: "Maximum number of pairs to print (0: all)" },
         { name: "decode", kind: "bool", default: "false", usage: "Decode keys and values" },
-        // in our released version; upstream has no such flag
-        { name: "bucket", kind: "string", default: "", usage: "", hidden: true },
       ],
     ),
     command(

@@ -173,7 +173,7 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
       "",
     ]);
     expect(await output("iterate-bucket member.db meta --decode")).toContain('key="finishedCompactRev", value={5 0}\n');
-    expect(await output("iterate-bucket member.db --bucket authUsers --decode")).toBe(
+    expect(await output("iterate-bucket member.db authUsers --decode")).toBe(
       'user="np", roles=[], option=no_password:true \n',
     );
   });
