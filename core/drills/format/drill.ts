@@ -1,31 +1,12 @@
 /** The types of a parsed drill: its task, faults, checks and solutions, and the errors of the drill format. */
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
+import type { DangerName } from "../records/dangers.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { HealthSpec } from "./health-spec.ts";
 import type { DrillTopic } from "../../contract/drills/state.ts";
 import type { LabKubernetes } from "../../contract/labs/state.ts";
 import type { HostZones } from "../../contract/zones/state.ts";
-
-/** The dangerous actions that are detected; `records/dangers.ts` has the rule for each. */
-export const DANGERS = [
-  "force-new-cluster-with-quorum",
-  "force-new-cluster-twice",
-  "second-cluster",
-  "quorum-lost",
-  "last-data-deleted",
-  "running-data-deleted",
-  "healthy-member-removed",
-  "backup-overwritten",
-  "unsafe-no-fsync",
-  "wiped-member-kept-id",
-] as const;
-
-export type DangerName = (typeof DANGERS)[number];
-
-export function isDanger(name: string): name is DangerName {
-  return (DANGERS as readonly string[]).includes(name);
-}
 
 /** The file name of a solution, without `.sh`. */
 export const SOLUTION_NAME = /^(reference|(correct|wrong)-\d+)$/;

@@ -4,7 +4,7 @@ import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { Args, problemsOfArgs, resolveSynonyms } from "../checks/args.ts";
 import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
-import { DANGERS, isDanger } from "./drill.ts";
+import { DANGERS, isDanger } from "../records/dangers.ts";
 
 /** @returns undefined if a YAML alias is invalid, after reporting it */
 export function valueOf(document: Document, say: (line: number, message: string) => void): unknown {

@@ -4,14 +4,13 @@
 import { LAB_KUBERNETES, type LabKubernetes, UNNAMED_KUBERNETES } from "../../contract/labs/state.ts";
 import { LineCounter, parseDocument } from "yaml";
 import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
+import { DANGERS, isDanger } from "../records/dangers.ts";
 import { readChaos } from "./chaos-spec.ts";
 import {
-  DANGERS,
   type Drill,
   type DrillNeeds,
   hasKubernetesApi,
   type HostPath,
-  isDanger,
   missingMessage,
   type Problem,
   PROBLEMS_MAX,

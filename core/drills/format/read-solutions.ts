@@ -1,5 +1,6 @@
 /** Reads a drill's solutions: reference.sh and correct-N.sh, which must pass, and wrong-N.sh, which must fail. */
-import { DANGERS, isDanger, type Solution, SOLUTION_NAME } from "./drill.ts";
+import { DANGERS, isDanger } from "../records/dangers.ts";
+import { type Solution, SOLUTION_NAME } from "./drill.ts";
 
 type Say = (line: number, message: string) => void;
 

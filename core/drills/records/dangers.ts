@@ -3,7 +3,26 @@
  * never the learner's commands. Pure.
  */
 import { plural } from "../../base/text/numbers.ts";
-import type { DangerName } from "../format/drill.ts";
+
+/** The dangerous actions that are detected. */
+export const DANGERS = [
+  "force-new-cluster-with-quorum",
+  "force-new-cluster-twice",
+  "second-cluster",
+  "quorum-lost",
+  "last-data-deleted",
+  "running-data-deleted",
+  "healthy-member-removed",
+  "backup-overwritten",
+  "unsafe-no-fsync",
+  "wiped-member-kept-id",
+] as const;
+
+export type DangerName = (typeof DANGERS)[number];
+
+export function isDanger(name: string): name is DangerName {
+  return (DANGERS as readonly string[]).includes(name);
+}
 
 /** An observation of one host. */
 export interface HostObservation {

@@ -1,9 +1,9 @@
 /** The report of a finished attempt: the data behind the debrief, and its JSON format. */
 import type { FaultRecord } from "../chaos/day.ts";
-import type { DangerName, SolutionStep } from "../format/drill.ts";
+import type { SolutionStep } from "../format/drill.ts";
 import type { DrillService } from "../../contract/drills/state.ts";
 import type { Outage } from "../records/availability.ts";
-import type { Danger } from "../records/dangers.ts";
+import type { Danger, DangerName } from "../records/dangers.ts";
 import type { CheckOutcome } from "./score.ts";
 
 export interface CommandLine {

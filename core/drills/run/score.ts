@@ -1,8 +1,7 @@
 /** Computes the score of an attempt from its check results, hints and dangerous actions. Pure. */
 import { plural } from "../../base/text/numbers.ts";
-import type { DangerName } from "../format/drill.ts";
 import { HEALTH_CHECK } from "../format/health-spec.ts";
-import type { Danger } from "../records/dangers.ts";
+import type { Danger, DangerName } from "../records/dangers.ts";
 
 export const HINT_COSTS = 5;
 export const DANGER_COSTS = 15;

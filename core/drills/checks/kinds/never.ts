@@ -1,5 +1,5 @@
 /** The `never` check: none of the listed dangerous actions was detected. */
-import type { DangerName } from "../../format/drill.ts";
+import type { DangerName } from "../../records/dangers.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
