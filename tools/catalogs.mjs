@@ -16,7 +16,7 @@ const project = fileURLToPath(new URL("..", import.meta.url));
  */
 const CATALOGS = [
   { directory: "core/userland/commands", part: "commands", entryFile: "index.ts", grouped: true },
-  { directory: "core/drills/checks/kinds", part: "kind" },
+  { directory: "core/drills/checks/kinds", part: "kind", asNamed: true },
   { directory: "core/kubernetes/schema/table", part: "apis" },
   { directory: "core/contract/faults/link", part: "fault" },
   { directory: "core/contract/faults/host", part: "fault", asNamed: true },

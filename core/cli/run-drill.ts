@@ -3,6 +3,7 @@ import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
 import { SELF_TEST_ADVICE } from "../contract/self-test/report.ts";
 import {
+  allChecksOf,
   best,
   DrillFormatError,
   type DrillLibrary,
@@ -86,7 +87,7 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
       return lint("drill", library, args);
     case "show": {
       const drill = library.read(args.names[0]!, args.seed ?? 1);
-      const checks = [...drill.checks.map(({ name }) => name), ...(drill.health ? [HEALTH_CHECK_NAME] : [])];
+      const checks = [...allChecksOf(drill).map(({ name }) => name), ...(drill.health ? [HEALTH_CHECK_NAME] : [])];
       process.stdout.write(
         `${drill.title}\nlevel ${drill.level}, about ${drill.minutes} minutes, ${drill.hosts} ${drill.flavour} ${drill.hosts === 1 ? "host" : "hosts"}\n\n${drill.why}\n\n${drill.task}\n\n${checks.map((name) => `[ ] ${name}\n`).join("")}`,
       );

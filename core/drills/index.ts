@@ -1,6 +1,6 @@
 /** The public interface of the drills module, used by the CLI, the UI backend and tests. */
 export { Exam } from "./exam/exam.ts";
-export { type Drill, DrillFormatError, SOLUTION_NAME } from "./format/drill.ts";
+export { allChecksOf, type Drill, DrillFormatError, SOLUTION_NAME } from "./format/drill.ts";
 export { DrillLibrary } from "./format/library.ts";
 export { best, saveAttempt, ProgressError, readProgress } from "./progress.ts";
 export { compareSolution } from "./run/compare-solution.ts";

@@ -15,7 +15,8 @@ const HOSTS = ["m1", "m2"];
 
 function read(yaml: string, problems: string[] = []): CheckSpec {
   const has = { writes: 1, kubernetes: false, kubernetesApi: false, chaos: false, marks: new Set(["start"]) };
-  return readChecks(`- id: a\n  name: a\n  ${yaml}\n`, HOSTS, has, (_line, message) => problems.push(message))![0]!;
+  return readChecks(`- id: a\n  name: a\n  ${yaml}\n`, HOSTS, has, (_line, message) => problems.push(message))
+    ?.checks[0] as CheckSpec;
 }
 
 /** @returns the reason, after "passed: " or "failed: " */

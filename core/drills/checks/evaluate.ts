@@ -1,22 +1,17 @@
 /** Evaluates a check. Every verdict has a reason, whether the check passes or fails. */
-import type { Args } from "./args.ts";
+import * as v from "valibot";
 import type { ClusterInspector } from "./cluster-inspector.ts";
-import type { CheckKind } from "./kind.ts";
-import * as catalog from "./kinds/catalog.ts";
+import type { PolledKind } from "./kind.ts";
 import { bad, type Verdict } from "./verdict.ts";
-
-/** All check kinds, by name. */
-export const checkKinds: ReadonlyMap<string, CheckKind> = new Map(
-  Object.values<CheckKind>(catalog).map((kind) => [kind.name, kind]),
-);
 
 export interface CheckSpec {
   /** The name by which wrong solutions and scores refer to the check. */
   readonly id: string;
   /** The sentence shown to the learner. */
   readonly name: string;
-  readonly kind: CheckKind;
-  readonly args: Args;
+  readonly kind: PolledKind;
+  /** What the schema of `kind` has returned. */
+  readonly args: object;
   /** The check stays passed after it has passed once. */
   readonly once: boolean;
   /** The author's reasons, which replace the kind's default reasons. */
@@ -24,8 +19,35 @@ export interface CheckSpec {
   readonly failed?: string;
 }
 
+/** Returns a check that no checks.yaml lists. */
+export function checkOf<Args extends object>(name: string, kind: PolledKind<Args>, args: NoInfer<Args>): CheckSpec {
+  return { id: name, name, kind, args, once: false };
+}
+
+/** Returns a check that has a function in place of a kind, so that grading can wait for any observation. */
+export function observation(
+  name: string,
+  observe: (inspector: ClusterInspector) => Promise<Verdict>,
+  lags = false,
+): CheckSpec {
+  return checkOf(
+    name,
+    {
+      name,
+      runs: "seldom",
+      args: () => v.object({}),
+      lags: () => lags,
+      evaluate: (_args, inspector) => observe(inspector),
+    },
+    {},
+  );
+}
+
 /** Replaces the kind's default reason, if the check has its own. */
-export function withAuthorsReason(spec: CheckSpec, { passed, reason, output = reason, isBreach }: Verdict): Verdict {
+export function withAuthorsReason(
+  spec: Pick<CheckSpec, "passed" | "failed">,
+  { passed, reason, output = reason, isBreach }: Verdict,
+): Verdict {
   const sentence = passed ? spec.passed : spec.failed;
   return { passed, reason: sentence?.replaceAll("{output}", () => output) ?? reason, ...(isBreach && { isBreach }) };
 }

@@ -5,8 +5,8 @@ import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { hashLabel } from "../../kubernetes/server/storage/encryption-config.ts";
 import { Ledger } from "../records/ledger.ts";
 import { checkWith as check } from "../testing/check-with.ts";
-import { Args } from "./args.ts";
-import { checkKinds, evaluate } from "./evaluate.ts";
+import { checkOf, evaluate } from "./evaluate.ts";
+import { kind as command } from "./kinds/command.ts";
 import type { CommandResult, ClusterInspector } from "./cluster-inspector.ts";
 
 const STARTED_AT = 1000;
@@ -429,10 +429,10 @@ describe("rules that must hold throughout", () => {
 });
 
 describe("command", () => {
-  it.each([{ prints: "v1.33.1" }, { matches: "^v1.33" }])("does not blame the expected output: %j", async (wanted) => {
+  it.each([{ prints: "v1.33.1" }, { matches: /^v1.33/m }])("does not blame the expected output: %j", async (wanted) => {
     const run = (): Promise<CommandResult> => Promise.resolve({ status: 143, out: "v1.33.1\n", err: "" });
-    const args = new Args({ host: "m1", run: "kubectl version", ...wanted });
-    const spec = { id: "a", name: "a", kind: checkKinds.get("command")!, args, once: false, failed: "found: {output}" };
+    const args = { host: "m1", run: "kubectl version", ...wanted };
+    const spec = { ...checkOf("a", command, args), failed: "found: {output}" };
     expect(await evaluate(spec, { run } as Partial<ClusterInspector> as ClusterInspector)).toEqual({
       passed: false,
       reason: "not checked: the command on m1 printed the expected output, but exited with code 143",

@@ -1,11 +1,13 @@
 /** Queries that several check kinds share. */
 import { LEDGER_PREFIX } from "../records/ledger.ts";
-import type { Args } from "./args.ts";
 import type { ClusterInspector, MemberStatus } from "./cluster-inspector.ts";
+import type { HostSelection } from "./fields.ts";
+
+export const hostsIn = (selection: HostSelection, inspector: ClusterInspector): readonly string[] =>
+  selection === "all" ? inspector.hosts : selection;
 
 /** Resolves an argument that is a revision or a mark, such as @before-the-fault. */
-export function revisionOf(args: Args, name: string, inspector: ClusterInspector): number {
-  const text = args.text(name);
+export function revisionOf(text: string, inspector: ClusterInspector): number {
   return text.startsWith("@") ? (inspector.ledger.marks.get(text.slice(1))?.revision ?? 0) : Number(text);
 }
 

@@ -1,7 +1,8 @@
 /** Tests the check kinds that grade a change of the members' timeouts. */
+import * as v from "valibot";
 import { describe, expect, it } from "vitest";
-import { Args } from "./args.ts";
 import type { ClusterInspector } from "./cluster-inspector.ts";
+import { referencesTo } from "./fields.ts";
 import { kind as faultsKept } from "./kinds/faults-kept.ts";
 import { kind as oneAtATime } from "./kinds/one-at-a-time.ts";
 import { kind as timeouts } from "./kinds/timeouts.ts";
@@ -10,7 +11,12 @@ const inspectorOf = (seen: Partial<ClusterInspector>): ClusterInspector =>
   ({ hosts: ["m1", "m2", "m3"], ...seen }) as ClusterInspector;
 
 describe("timeouts", () => {
-  const args = new Args({ hosts: "all", "round-trip": "300ms", stall: "2500ms", "election-at-most": "10s" });
+  const args = v.parse(timeouts.args(referencesTo({ hosts: [] })), {
+    hosts: "all",
+    "round-trip": "300ms",
+    stall: "2500ms",
+    "election-at-most": "10s",
+  });
   const set = (heartbeat: number, election: number): Map<string, string> =>
     new Map(Object.entries({ "heartbeat-interval": String(heartbeat), "election-timeout": String(election) }));
   const tuned = set(300, 6000);
@@ -56,7 +62,7 @@ describe("timeouts", () => {
 
 it("one-at-a-time counts only the listed hosts, and stays failed", async () => {
   const evaluate = (...down: string[][]) =>
-    oneAtATime.evaluate(new Args({ hosts: ["m1", "m2"] }), inspectorOf({ downTogether: () => down }));
+    oneAtATime.evaluate({ hosts: ["m1", "m2"] }, inspectorOf({ downTogether: () => down }));
   expect(await evaluate(["m1", "m3"], ["m2", "m3"])).toMatchObject({ passed: true });
   expect(await evaluate(["m1", "m2", "m3"])).toEqual({
     passed: false,
@@ -66,6 +72,6 @@ it("one-at-a-time counts only the listed hosts, and stays failed", async () => {
 });
 
 it.each([true, false])("faults-kept, if a fault was changed: %s", async (wasChanged) => {
-  const { passed } = await faultsKept.evaluate(new Args({}), inspectorOf({ wasFaultChanged: () => wasChanged }));
+  const { passed } = await faultsKept.evaluate({}, inspectorOf({ wasFaultChanged: () => wasChanged }));
   expect(passed).toBe(!wasChanged);
 });

@@ -1,6 +1,4 @@
 /** The result of a check (passed or failed, with a reason), and helpers for writing reasons. */
-import type { Args } from "./args.ts";
-import type { ClusterInspector } from "./cluster-inspector.ts";
 
 export interface Verdict {
   readonly passed: boolean;
@@ -10,8 +8,6 @@ export interface Verdict {
   /** A rule that must hold throughout was broken, so the check stays failed. */
   readonly isBreach?: true;
 }
-
-export type Evaluate = (args: Args, inspector: ClusterInspector) => Promise<Verdict>;
 
 export const good = (reason: string): Verdict => ({ passed: true, reason });
 export const bad = (reason: string): Verdict => ({ passed: false, reason });

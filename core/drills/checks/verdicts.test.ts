@@ -231,10 +231,10 @@ describe("checks", () => {
       "checks.yaml": `- id: good\n  name: x\n  chaos: ${args}\n`,
     });
     for (const args of ["{fixed: true}", "{mended: true}"])
-      expect(readDrill(files(drill(args)), 1).drill!.checks[0]!.args.flag("fixed")).toBe(true);
+      expect(readDrill(files(drill(args)), 1).drill!.checks[0]!.args).toEqual({ fixed: true });
     expect(problemsOf(drill("{within: 1s}"))).toEqual(["checks.yaml:1: check good: chaos requires the argument fixed"]);
     expect(problemsOf(drill("{fixed: true, mended: true}"))).toEqual([
-      "checks.yaml:1: check good: chaos: mended and fixed are synonyms; use only one",
+      "checks.yaml:1: check good: chaos has no argument mended; it takes fixed, within",
     ]);
   });
 

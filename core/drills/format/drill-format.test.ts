@@ -1,7 +1,6 @@
 /** Tests how a drill's directory is read, and its variables. */
 import { describe, expect, it } from "vitest";
-import { readBytes, readDuration } from "../checks/args.ts";
-import { checkKinds } from "../checks/evaluate.ts";
+import { checkKinds } from "../checks/all-kinds.ts";
 import { CHECKS, DRILL, files, problemsOf, WRONG } from "../testing/samples.ts";
 import { readDrill } from "./read-drill.ts";
 import { draw, readVariables, substitute } from "./variables.ts";
@@ -14,7 +13,7 @@ describe("a drill directory", () => {
     expect([victim, other].sort()).toEqual(["m2", "m3"]);
     expect(drill!.task).toBe(`Do something on ${victim} at http://127.0.1.${victim!.slice(1)}:2380.`);
     expect(drill!.hints).toEqual(["One.", "Two\n   lines."]);
-    expect(drill!.checks[0]!.args.text("value")).toBe(victim);
+    expect(drill!.checks[0]!.args).toMatchObject({ value: victim });
     expect(drill!.solutions.map((one) => one.name)).toEqual(["reference", "wrong-1"]);
     expect(readDrill(files(), 1).drill).toEqual(drill);
   });
@@ -89,7 +88,7 @@ describe("a drill directory", () => {
     ],
     [
       { "checks.yaml": `${CHECKS}- id: kept\n  name: Kept\n  writes: {before: snapshot}\n` },
-      "checks.yaml:4: check kept refers to the mark snapshot, which setup.sh does not set; add: drill mark snapshot",
+      "checks.yaml:4: check kept: writes: before refers to the mark snapshot, which setup.sh does not set; add: drill mark snapshot",
     ],
     [
       { "wrong-1.sh": WRONG.replace("good because", "god because") },
@@ -154,10 +153,6 @@ describe("variables", () => {
     const unknown: [string, number][] = [];
     expect(substitute("a\n{{x}} {{y}}", { x: "1" }, (name, line) => unknown.push([name, line]))).toBe("a\n1 {{y}}");
     expect(unknown).toEqual([["y", 2]]);
-  });
-  it("parse sizes and durations", () => {
-    expect([readBytes("20MB"), readBytes("1KiB"), readBytes("x")]).toEqual([20e6, 1024, undefined]);
-    expect([readDuration("500ms"), readDuration("30d"), readDuration("5")]).toEqual([500, 2_592_000_000, undefined]);
   });
 });
 

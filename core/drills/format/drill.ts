@@ -1,6 +1,7 @@
 /** The types of a parsed drill: its task, faults, checks and solutions, and the errors of the drill format. */
 import { plainLine } from "../../base/text/plain-line.ts";
 import type { CheckSpec } from "../checks/evaluate.ts";
+import type { FinalCheckSpec } from "../checks/final-kind.ts";
 import type { DangerName } from "../records/dangers.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { HealthSpec } from "./health-spec.ts";
@@ -106,7 +107,10 @@ export interface Drill {
   readonly setup: string;
   /** By file name: the number in that file of each line that the seed's conditions have kept. */
   readonly sourceLines?: ReadonlyMap<string, readonly number[]>;
+  /** The checks that are polled during the attempt. */
   readonly checks: readonly CheckSpec[];
+  /** The checks that disrupt the lab at the end, in the order in which they run. */
+  readonly finalChecks: readonly FinalCheckSpec[];
   /** Absent if the drill does not end with the shared health check: one of version 1, or a rehearsal. */
   readonly health?: HealthSpec;
   readonly solutions: readonly Solution[];
@@ -114,6 +118,14 @@ export interface Drill {
   /** The values of the variables, derived from the seed. */
   readonly values: Readonly<Record<string, string>>;
 }
+
+export type DrillChecks = Pick<Drill, "checks" | "finalChecks">;
+
+/** Returns the checks in the order of checks.yaml. */
+export const allChecksOf = ({ checks, finalChecks }: DrillChecks): readonly (CheckSpec | FinalCheckSpec)[] => [
+  ...checks,
+  ...finalChecks,
+];
 
 /** A format error in a drill's directory. */
 export interface Problem {

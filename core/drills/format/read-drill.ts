@@ -7,6 +7,7 @@ import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { DANGERS, isDanger } from "../records/dangers.ts";
 import { readChaos } from "./chaos-spec.ts";
 import {
+  allChecksOf,
   type Drill,
   type DrillNeeds,
   hasKubernetesApi,
@@ -163,7 +164,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
     (line, message) => say(CHECKS, line, message),
   );
   const health = readHealth(head, inField);
-  const ids = checks?.map(({ id }) => id);
+  const ids = checks && allChecksOf(checks).map(({ id }) => id);
   if (health !== undefined && ids?.includes(HEALTH_CHECK) === true)
     say(CHECKS, 0, `the id ${HEALTH_CHECK} belongs to the shared health check; choose another`);
   const solutions = readSolutions(filled, health === undefined ? ids : ids?.concat(HEALTH_CHECK), say);
@@ -185,7 +186,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
       before: filled.get("before.sh") ?? "",
       setup,
       sourceLines,
-      checks,
+      ...checks,
       ...(health && { health }),
       solutions,
       seed,

@@ -85,9 +85,9 @@ function markIfExpected(line: TimelineLine, expected: readonly Danger[]): Timeli
 
 function lostWrites(drill: Drill, { ledger, present, checks }: Observed, passed: boolean): Report["rpo"] {
   const lost = present === undefined ? [] : Ledger.lost(ledger.acknowledged(), present);
-  // lost writes are expected if the drill's `writes` checks pass or, if it has none, if the whole drill passes
+  // lost writes are expected if the checks that judge them pass or, if the drill has none, if the whole drill passes
   const demanded = checks.filter(({ id }) =>
-    drill.checks.some((check) => check.id === id && check.kind.name === "writes"),
+    drill.checks.some((check) => check.id === id && check.kind.judgesLostWrites),
   );
   return {
     acknowledged: ledger.acknowledged().length,

@@ -76,7 +76,8 @@ export class CheckMonitor {
 
   private schedule(check: CheckSpec): void {
     if (this.state !== "running" || this.isFinal(check)) return;
-    const [usual, once] = check.kind.slow === true ? [SLOW_INTERVAL_MS, INTERVAL_MS] : [INTERVAL_MS, ONCE_INTERVAL_MS];
+    const [usual, once] =
+      check.kind.runs === "seldom" ? [SLOW_INTERVAL_MS, INTERVAL_MS] : [INTERVAL_MS, ONCE_INTERVAL_MS];
     this.timers.set(
       check.id,
       this.options.clock.after(

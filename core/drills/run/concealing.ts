@@ -28,7 +28,7 @@ export function concealChecks(
 ): readonly VisibleCheck[] {
   if (checks.every(({ passed }) => passed)) return checks;
   return checks.map((check, at) =>
-    (check.passed && atStart[at]?.passed === false) || drill.checks[at]?.kind.name === "chaos"
+    (check.passed && atStart[at]?.passed === false) || drill.checks[at]?.kind.needs?.includes("chaos")
       ? check
       : { id: check.id, name: check.name, passed: false, reason: "", greenAt: undefined, hidden: true },
   );

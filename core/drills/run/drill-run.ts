@@ -11,7 +11,7 @@ import type { ShellTerminal } from "../../userland/terminal.ts";
 import { ChaosDay } from "../chaos/day.ts";
 import { planChaos } from "../chaos/plan.ts";
 import { ledgerKeys } from "../checks/queries.ts";
-import type { CheckSpec } from "../checks/evaluate.ts";
+import { readsRecords } from "../checks/kind.ts";
 import { type Drill, hasKubernetesApi } from "../format/drill.ts";
 import { DrillLibrary } from "../format/library.ts";
 import { ApiProbe } from "./api-probe.ts";
@@ -21,9 +21,9 @@ import { CheckMonitor } from "./check-monitor.ts";
 import { concealChecks, faultSubcommands, hidesCause, type VisibleCheck } from "./concealing.ts";
 import { drillProgram } from "./drill-program.ts";
 import { EventHistory } from "./event-history.ts";
-import type { FinalCheck } from "./final-check.ts";
-import { finalChecksOf } from "./final-checks.ts";
+import { FinalCheck } from "./final-check.ts";
 import { HealthCheck } from "./health/health-check.ts";
+import { labControl } from "./lab-control.ts";
 import { clientOf } from "./host-client.ts";
 import { LabInspector } from "./lab-inspector.ts";
 import { Ledger } from "../records/ledger.ts";
@@ -67,8 +67,6 @@ export class DrillRun {
   private isMonitored = true;
   private handover = { at: 0, cluster: "" };
   private atHandover: readonly CheckOutcome[] = [];
-  /** All but the final checks. */
-  private readonly monitored: readonly CheckSpec[];
   private readonly monitor: CheckMonitor;
   private readonly log = new AttemptLog();
   private isHurried = false;
@@ -131,16 +129,18 @@ export class DrillRun {
     this.health =
       drill.health &&
       new HealthCheck(drill.health, { lab, drill, inspector: this.inspector, clock: options.clock, isClosed });
-    this.finalChecks = finalChecksOf(lab, {
+    const final = {
       drill,
       inspector: this.inspector,
+      lab: labControl(lab, this.inspector),
       clock: options.clock,
+      underWay: () => underWay(lab.hosts, this.inspector),
       isClosed,
       onChange: () => this.notify(),
-    });
-    this.monitored = drill.checks.filter(({ kind }) => !kind.final);
+    };
+    this.finalChecks = drill.finalChecks.map((spec) => new FinalCheck(spec, final));
     this.monitor = new CheckMonitor({
-      checks: this.monitored,
+      checks: this.drill.checks,
       inspector: this.inspector,
       clock: options.clock,
       onOutcome: ({ name, passed, reason }, changed) => {
@@ -479,7 +479,7 @@ export class DrillRun {
    */
   private async settle(): Promise<void> {
     await settle({
-      checks: this.monitored,
+      checks: this.drill.checks,
       evaluate: async (checks) => {
         await this.day?.poll();
         return this.monitor.failingOf(checks);
@@ -495,9 +495,7 @@ export class DrillRun {
   /** Repeats the checks of writes, outages and dangerous actions, whose records have grown since their evaluation. */
   private async checkRecords(): Promise<void> {
     const passing = new Set(this.checks.filter(({ passed }) => passed).map(({ id }) => id));
-    const failing = await this.monitor.failingOf(
-      this.monitored.filter(({ kind }) => kind.needs === "writes" || kind.needs === "service" || kind.name === "never"),
-    );
+    const failing = await this.monitor.failingOf(this.drill.checks.filter(({ kind }) => readsRecords(kind)));
     // an election at this moment must not decide the result
     if (failing.some(({ id }) => passing.has(id))) await this.settle();
   }

@@ -1,58 +1,60 @@
-/** What the checks have in common that disrupt the lab, and so run only once, after the attempt's measurements. */
+/** Performs a check that disrupts the lab, and so runs only once, after the attempt's measurements. */
 import type { Clock } from "../../base/platform/clock.ts";
-import { Args } from "../checks/args.ts";
 import type { ClusterInspector } from "../checks/cluster-inspector.ts";
 import { type CheckSpec, evaluate, withAuthorsReason } from "../checks/evaluate.ts";
-import { bad, list, type Verdict } from "../checks/verdict.ts";
+import type { FinalCheckSpec } from "../checks/final-kind.ts";
+import type { Grader, LabControl } from "../checks/grader.ts";
+import { bad, type Verdict } from "../checks/verdict.ts";
 import type { Drill } from "../format/drill.ts";
 import type { VisibleCheck } from "./concealing.ts";
+import { Deadline } from "./deadline.ts";
 import type { CheckOutcome } from "./score.ts";
 import { settle } from "./settle.ts";
+import { pause } from "./waiting.ts";
 
 /** How long each service gets to start, unless the check says otherwise. */
 const ETCD_MS = 45_000;
 const KUBERNETES_MS = 120_000;
-/** Long enough for several elections. Members without a quorum take all of it. */
-export const ELECTION_MS = 15_000;
+const POLL_MS = 250;
 
 export interface FinalCheckOptions {
   readonly drill: Pick<Drill, "checks" | "kubernetes">;
   readonly inspector: ClusterInspector;
+  readonly lab: LabControl;
   readonly clock: Clock;
   readonly underWay: () => Promise<readonly string[]>;
   readonly isClosed: () => boolean;
   readonly onChange: () => void;
 }
 
-/** A check that no drill lists, so that `settle` can wait for an observation. */
-export function observation(name: string, observe: () => Promise<Verdict>, lags = false): CheckSpec {
-  const kind = { name, takes: {}, evaluate: observe, lags: () => lags };
-  return { id: name, name, kind, args: new Args({}), once: false };
-}
-
-/** @param units those that were active but not enabled, which is the usual cause of a failure after a boot */
-export const disabledRemark = (units: readonly string[]): string =>
-  units.length === 0 ? "" : `. Running before, but not enabled: ${list(units)}`;
-
-export abstract class FinalCheck<Options extends FinalCheckOptions = FinalCheckOptions> {
-  /** The checks that must pass before this check runs, and again afterward. */
-  protected readonly repeated: readonly CheckSpec[];
+export class FinalCheck {
+  private readonly grader: Grader;
   private shown: VisibleCheck | undefined;
 
   constructor(
-    readonly spec: CheckSpec,
-    protected readonly options: Options,
+    private readonly spec: FinalCheckSpec,
+    private readonly options: FinalCheckOptions,
   ) {
-    this.repeated = spec.args.words("checks").flatMap((id) => options.drill.checks.filter((check) => check.id === id));
+    const { drill, inspector, lab, clock, isClosed } = options;
+    const serviceMs = drill.kubernetes ? KUBERNETES_MS : ETCD_MS;
+    this.grader = {
+      ...{ inspector, lab, clock, isClosed, serviceMs },
+      repeated: spec.args.checks.flatMap((id) => drill.checks.filter((check) => check.id === id)),
+      show: (step) => this.show(step),
+      wait: (ms) => this.wait(ms),
+      awaitPassing: (checks, limitMs = spec.args.within?.ms ?? serviceMs) => this.awaitPassing(checks, limitMs),
+      awaitValue: (limitMs, observe) => this.awaitValue(limitMs, observe),
+    };
   }
 
-  /** What the check does to the lab, such as "rebooting the hosts". */
-  protected abstract get action(): string;
-  protected abstract perform(): Promise<Verdict>;
+  private get action(): string {
+    return this.spec.kind.action(this.spec.args, this.options.inspector.hosts);
+  }
 
   /** What the learner is waiting for. */
   get progress(): string {
-    return this.action;
+    const { waitsFor } = this.spec.kind;
+    return waitsFor === undefined ? this.action : `${this.action}, and waiting for ${waitsFor}`;
   }
 
   /** What the learner sees of it now. */
@@ -61,14 +63,14 @@ export abstract class FinalCheck<Options extends FinalCheckOptions = FinalCheckO
   }
 
   /** The outcome if there is no result to test; undefined if all the listed checks pass. */
-  blockedBy(outcomes: readonly CheckOutcome[]): CheckOutcome | undefined {
-    const failed = outcomes.find(({ id, passed }) => !passed && this.repeated.some((check) => check.id === id));
+  private blockedBy(outcomes: readonly CheckOutcome[]): CheckOutcome | undefined {
+    const failed = outcomes.find(({ id, passed }) => !passed && this.spec.args.checks.includes(id));
     return failed && this.outcome(bad(`not checked, because "${failed.name}" does not pass`));
   }
 
   /** The outcome at the start of the attempt. The check earns points only if there is one. */
   atStart(outcomes: readonly CheckOutcome[]): CheckOutcome | undefined {
-    return this.blockedBy(outcomes);
+    return this.spec.kind.alwaysScores ? this.outcome(bad("not checked at the start")) : this.blockedBy(outcomes);
   }
 
   /** @param outcomes the final outcomes of the other checks */
@@ -80,14 +82,27 @@ export abstract class FinalCheck<Options extends FinalCheckOptions = FinalCheckO
     return this.shown;
   }
 
-  /** Shows the learner what is happening now. */
-  protected show(step: string): void {
+  private show(step: string): void {
     this.shown = { ...this.deferred(step), running: true };
     this.options.onChange();
   }
 
-  /** Waits until the checks pass. @returns the first one that does not, with its reason */
-  protected async awaitPassing(checks: readonly CheckSpec[], limitMs = this.bootMs): Promise<string | undefined> {
+  private async wait(ms: number): Promise<void> {
+    const { clock, isClosed } = this.options;
+    const end = clock.monotonic() + ms;
+    while (clock.monotonic() < end && !isClosed()) await pause(clock, POLL_MS);
+  }
+
+  private async awaitValue<T>(limitMs: number, observe: () => Promise<T | undefined>): Promise<T | undefined> {
+    const { clock, isClosed } = this.options;
+    for (const deadline = new Deadline(clock, limitMs); !isClosed(); await pause(clock, POLL_MS)) {
+      const value = await observe();
+      if (value !== undefined || deadline.hasPassed()) return value;
+    }
+    return undefined;
+  }
+
+  private async awaitPassing(checks: readonly CheckSpec[], limitMs: number): Promise<string | undefined> {
     const { inspector, clock, underWay, isClosed } = this.options;
     const failures = new Map<CheckSpec, string>();
     await settle({
@@ -105,7 +120,7 @@ export abstract class FinalCheck<Options extends FinalCheckOptions = FinalCheckO
         return [];
       },
       // The author who sets `within` may know of something that no state shows, such as a cron job.
-      underWay: async () => [...(await underWay()), ...(this.spec.args.has("within") ? ["within"] : [])],
+      underWay: async () => [...(await underWay()), ...(this.spec.args.within ? ["within"] : [])],
       limitMs,
       clock,
       isCancelled: isClosed,
@@ -113,28 +128,19 @@ export abstract class FinalCheck<Options extends FinalCheckOptions = FinalCheckO
     return checks.map((check) => failures.get(check)).find((failure) => failure !== undefined);
   }
 
-  protected get serviceMs(): number {
-    return this.options.drill.kubernetes ? KUBERNETES_MS : ETCD_MS;
-  }
-
-  private get bootMs(): number {
-    const { args } = this.spec;
-    return args.has("within") ? args.ms("within") : this.serviceMs;
-  }
-
   private async verdict(): Promise<Verdict> {
     const { isClosed } = this.options;
     const closed = bad("not checked, because the drill was closed");
     if (isClosed()) return closed;
     this.show(this.progress);
-    const verdict = await this.perform().then(
+    const verdict = await this.spec.kind.perform(this.spec.args, this.grader).then(
       (found) => withAuthorsReason(this.spec, found),
       (error: Error) => bad(`not checked: ${error.message}`),
     );
     return isClosed() ? closed : verdict;
   }
 
-  protected outcome({ passed, reason }: Verdict, at?: number): CheckOutcome {
+  private outcome({ passed, reason }: Verdict, at?: number): CheckOutcome {
     return { id: this.spec.id, name: this.spec.name, passed, reason, greenAt: passed ? at : undefined };
   }
 

@@ -2,9 +2,10 @@
 import { expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ClusterInspector } from "../checks/cluster-inspector.ts";
+import type { LabControl } from "../checks/grader.ts";
 import { readDrill } from "../format/read-drill.ts";
 import { check, files } from "../testing/samples.ts";
-import { HostLossCheck } from "./host-loss-check.ts";
+import { FinalCheck } from "./final-check.ts";
 
 const CHECKS = `- {id: good, name: Good, healthy: {hosts: [m1]}}
 - {id: final, name: Survives, host-loss: {host: m1, from: m2, run: probe, checks: [good]}}
@@ -31,7 +32,7 @@ async function perform(model: Model): Promise<{ result: string; isOff: boolean }
           : { status: 0, out: "", err: "" },
       ),
   };
-  const final = new HostLossCheck(drill.checks[1]!, {
+  const final = new FinalCheck(drill.finalChecks[0]!, {
     drill,
     inspector: inspector as ClusterInspector,
     // Every pause ends at once, and advances the time.
@@ -46,13 +47,15 @@ async function perform(model: Model): Promise<{ result: string; isOff: boolean }
     underWay: () => Promise.resolve([]),
     isClosed: () => false,
     onChange: () => undefined,
-    powerOff: () => {
-      isOff = true;
-      return Promise.resolve(() => {
-        isOff = false;
-        return model.isHealed !== true;
-      });
-    },
+    lab: {
+      powerOff: () => {
+        isOff = true;
+        return Promise.resolve(() => {
+          isOff = false;
+          return model.isHealed !== true;
+        });
+      },
+    } as Partial<LabControl> as LabControl,
   });
   const { passed, reason } = await final.run([check("good", true)], false, 7);
   return { result: `${passed ? "passed" : "failed"}: ${reason}`, isOff };

@@ -2,19 +2,16 @@
 import { describe, expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ClusterInspector, MemberStatus } from "../checks/cluster-inspector.ts";
+import type { LabControl, ZoneControl } from "../checks/grader.ts";
 import { readDrill } from "../format/read-drill.ts";
 import { DRILL, files } from "../testing/samples.ts";
-import { FailoverCheck, StableLeaderCheck } from "./leader-checks.ts";
-import type { ZoneCheckOptions } from "./zone-check.ts";
+import { FinalCheck, type FinalCheckOptions } from "./final-check.ts";
 
 const HOSTS = ["m1", "m2", "m3"];
 const IN_ZONES = DRILL.replace("vars:", "zones: {m1: [m1], m2: [m2], m3: [m3]}\nvars:");
 const GOOD = "- {id: good, name: Good, members: {learners: 0}}\n";
-const KINDS = {
-  "stable-leader: {for: 12s, checks: [good]}": StableLeaderCheck,
-  "failover: {starts-within: 25s, checks: [good]}": FailoverCheck,
-};
-const [STABLE, FAILOVER] = Object.keys(KINDS) as [keyof typeof KINDS, keyof typeof KINDS];
+const STABLE = "stable-leader: {for: 12s, checks: [good]}";
+const FAILOVER = "failover: {starts-within: 25s, checks: [good]}";
 
 interface Model {
   /** The times at which the term rises. */
@@ -24,7 +21,7 @@ interface Model {
   readonly electedAt?: number;
 }
 
-async function perform(yaml: keyof typeof KINDS, model: Model): Promise<string> {
+async function perform(yaml: string, model: Model): Promise<string> {
   const { elections = [], noticedAt = Infinity, electedAt = Infinity } = model;
   const checks = `${GOOD}- {id: final, name: Final, ${yaml}}\n`;
   const drill = readDrill(files({ "drill.md": IN_ZONES, "checks.yaml": checks }), 1).drill!;
@@ -38,7 +35,7 @@ async function perform(yaml: keyof typeof KINDS, model: Model): Promise<string> 
     status: async (id) => (isOff && id === "m1" ? undefined : ({ id, leader: leader(), term: term() } as MemberStatus)),
     members: async () => HOSTS.map((id) => ({ id, name: id, learner: false, peerUrls: [] })),
   };
-  const options: ZoneCheckOptions = {
+  const options: FinalCheckOptions = {
     drill,
     inspector: inspector as ClusterInspector,
     clock: {
@@ -53,15 +50,17 @@ async function perform(yaml: keyof typeof KINDS, model: Model): Promise<string> 
     underWay: async () => [],
     isClosed: () => false,
     onChange: () => undefined,
-    acceptsWrite: async () => leader() === "m2",
-    zones: {
-      powerOff: async ({ name }) => {
-        isOff = name === "m1";
-        return () => void (isOff = false);
-      },
-    } as ZoneCheckOptions["zones"],
+    lab: {
+      acceptsWrite: async () => leader() === "m2",
+      zones: {
+        powerOff: async ({ name }) => {
+          isOff = name === "m1";
+          return () => void (isOff = false);
+        },
+      } as ZoneControl,
+    } as Partial<LabControl> as LabControl,
   };
-  const { passed, reason } = await new KINDS[yaml](drill.checks.at(-1)!, options).run([], false, 0);
+  const { passed, reason } = await new FinalCheck(drill.finalChecks[0]!, options).run([], false, 0);
   expect(isOff).toBe(false);
   return `${passed ? "passed" : "failed"}: ${reason}`;
 }

@@ -2,30 +2,33 @@
 import { expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ClusterInspector } from "../checks/cluster-inspector.ts";
+import type { LabControl } from "../checks/grader.ts";
 import { readDrill } from "../format/read-drill.ts";
 import { check, files, problemsOf } from "../testing/samples.ts";
-import { RebootCheck } from "./reboot-check.ts";
+import { FinalCheck } from "./final-check.ts";
 
 const HEALTHY = "- {id: good, name: Healthy, healthy: {hosts: all}}\n";
 const REBOOT = "- {id: reboot, name: Survives, reboot: {hosts: [m1], checks: [good], within: 0s}}\n";
 
 /** @param failures how many reads fail after the reboot */
-function setUp(failures: number, within = "0s", isClosed = false): { reboot: RebootCheck; rebooted: string[] } {
+function setUp(failures: number, within = "0s", isClosed = false): { reboot: FinalCheck; rebooted: string[] } {
   const drill = readDrill(files({ "checks.yaml": HEALTHY + REBOOT.replace("0s", within) }), 1).drill!;
   const rebooted: string[] = [];
   const inspector: Partial<ClusterInspector> = {
     hosts: ["m1"],
     serves: () => Promise.resolve(rebooted.length === 0 || failures-- <= 0),
   };
-  const reboot = new RebootCheck(drill.checks[1]!, {
+  const reboot = new FinalCheck(drill.finalChecks[0]!, {
     drill,
     inspector: inspector as ClusterInspector,
     clock: nodeClock,
-    reboot: (hosts) => {
-      rebooted.push(...hosts);
-      return Promise.resolve(["etcd.service on m1"]);
-    },
-    members: () => [],
+    lab: {
+      reboot: (hosts) => {
+        rebooted.push(...hosts);
+        return Promise.resolve(["etcd.service on m1"]);
+      },
+      members: () => [],
+    } as Partial<LabControl> as LabControl,
     underWay: () => Promise.resolve([]),
     isClosed: () => isClosed,
     onChange: () => undefined,

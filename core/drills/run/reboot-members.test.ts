@@ -2,10 +2,10 @@
 import { expect, it } from "vitest";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { ClusterInspector } from "../checks/cluster-inspector.ts";
+import type { LabControl, RunningMember } from "../checks/grader.ts";
 import { readDrill } from "../format/read-drill.ts";
 import { check, files } from "../testing/samples.ts";
-import { RebootCheck } from "./reboot-check.ts";
-import type { RunningMember } from "./running-members.ts";
+import { FinalCheck } from "./final-check.ts";
 
 const HOSTS = ["m1", "m2", "m3"];
 
@@ -53,15 +53,17 @@ async function grade(members: readonly Member[], hosts = "all"): Promise<{ verdi
     },
   };
   const inspector: Partial<ClusterInspector> = { hosts: HOSTS, serves: () => Promise.resolve(true) };
-  const { passed, reason } = await new RebootCheck(drill.checks[1]!, {
+  const { passed, reason } = await new FinalCheck(drill.finalChecks[0]!, {
     drill,
     inspector: inspector as ClusterInspector,
     clock,
-    reboot: (some) => {
-      reboots.push(some.join());
-      return Promise.resolve([]);
-    },
-    members: () => members.flatMap(running),
+    lab: {
+      reboot: (some) => {
+        reboots.push(some.join());
+        return Promise.resolve([]);
+      },
+      members: () => members.flatMap(running),
+    } as Partial<LabControl> as LabControl,
     underWay: () => Promise.resolve([]),
     isClosed: () => false,
     onChange: () => undefined,

@@ -1,6 +1,7 @@
 /** Finds every etcd that runs in a lab, whatever its cluster, and marks its data for the `reboot` check. */
 import type { Client } from "../../etcd/client/index.ts";
 import { accessOf } from "../../hosts/host-access.ts";
+import type { RunningMember } from "../checks/grader.ts";
 import { clientOf } from "./host-client.ts";
 import type { Host } from "./kubernetes-clients.ts";
 import { hexId } from "./lab-inspector.ts";
@@ -9,22 +10,6 @@ import { dataOf } from "./member-history.ts";
 /** The marker is a lease. Unlike a key, it changes no revision and no key count that another check could compare. */
 const MARKER = { ID: 0x7265626f6f74n, TTL: 3600 };
 const WITHIN = { timeoutMs: 5000 };
-
-export interface RunningMember {
-  readonly host: string;
-  /** Its client port, which tells it from another etcd on the host, also after a restart. */
-  readonly port: number;
-  /** It has joined a quorum since its start. */
-  readonly hasJoined: boolean;
-  /** See `dataOf`. */
-  readonly data: string | undefined;
-  /** @throws Error if it does not respond */
-  status(): Promise<{ readonly cluster: string; readonly hasLeader: boolean; readonly isLearner: boolean }>;
-  /** Stores the marker in its cluster. @throws Error if the request fails, or the marker exists */
-  mark(): Promise<unknown>;
-  /** Whether its own copy of the data has the marker. @throws Error if it serves no linearizable read */
-  hasMarker(): Promise<boolean>;
-}
 
 export function runningMembers(hosts: readonly Host[]): RunningMember[] {
   return hosts

@@ -57,7 +57,11 @@ export class DrillSetup {
    * @param required false if the setup may have stopped the API servers
    */
   async recordAccessControl(required: boolean, signal: AbortSignal): Promise<void> {
-    if (!hasKubernetesApi(this.drill) || !this.drill.checks.some(({ kind }) => kind.name === "access-control")) return;
+    if (
+      !hasKubernetesApi(this.drill) ||
+      !this.drill.checks.some(({ kind }) => kind.needs?.includes("initial-access-control"))
+    )
+      return;
     const observe = (): Promise<AccessControl> => this.inspector.accessControl();
     try {
       this.inspector.initialAccessControl.push(

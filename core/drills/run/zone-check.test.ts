@@ -2,11 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { ClusterInspector, MemberStatus } from "../checks/cluster-inspector.ts";
+import type { LabControl } from "../checks/grader.ts";
 import { readDrill } from "../format/read-drill.ts";
 import { check, DRILL, files, problemsOf } from "../testing/samples.ts";
-import type { ZoneCheckOptions } from "./zone-check.ts";
-import { ZoneLossCheck } from "./zone-loss-check.ts";
-import { ZoneReturnCheck } from "./zone-return-check.ts";
+import { FinalCheck, type FinalCheckOptions } from "./final-check.ts";
 
 const ZONES = [
   { name: "a", hosts: ["m1", "m2", "m3"] },
@@ -57,7 +56,7 @@ async function perform(yaml: string, model: Model): Promise<{ result: string; ac
   };
   // Every pause ends at once, and advances the time.
   let now = 0;
-  const options: ZoneCheckOptions = {
+  const options: FinalCheckOptions = {
     drill,
     inspector: inspector as ClusterInspector,
     clock: {
@@ -71,29 +70,31 @@ async function perform(yaml: string, model: Model): Promise<{ result: string; ac
     underWay: () => Promise.resolve([]),
     isClosed: () => false,
     onChange: () => shown.push(final.visible.running ? final.visible.reason : ""),
-    acceptsWrite: serves,
-    zones: {
-      powerOff: ({ name, hosts }) => {
-        actions.push(`off ${name}`);
-        for (const host of hosts) down.add(host);
-        return Promise.resolve(() => {
-          actions.push(`on ${name}`);
-          boot(hosts);
-        });
+    lab: {
+      acceptsWrite: serves,
+      zones: {
+        powerOff: ({ name, hosts }) => {
+          actions.push(`off ${name}`);
+          for (const host of hosts) down.add(host);
+          return Promise.resolve(() => {
+            actions.push(`on ${name}`);
+            boot(hosts);
+          });
+        },
+        isolate: ({ name }) => {
+          actions.push(`isolate ${name}`);
+          return () => void actions.push(`connect ${name}`);
+        },
+        boot: ({ name, hosts }) => {
+          actions.push(`boot ${name}`);
+          return Promise.resolve(boot(hosts));
+        },
+        isOff: ({ hosts }) => model.isHealed !== true && hosts.every((host) => down.has(host)),
+        disabledUnits: ({ hosts }) => hosts.filter((host) => disabled.includes(host)).map((host) => `etcd on ${host}`),
       },
-      isolate: ({ name }) => {
-        actions.push(`isolate ${name}`);
-        return () => void actions.push(`connect ${name}`);
-      },
-      boot: ({ name, hosts }) => {
-        actions.push(`boot ${name}`);
-        return Promise.resolve(boot(hosts));
-      },
-      isOff: ({ hosts }) => model.isHealed !== true && hosts.every((host) => down.has(host)),
-      disabledUnits: ({ hosts }) => hosts.filter((host) => disabled.includes(host)).map((host) => `etcd on ${host}`),
-    },
+    } as Partial<LabControl> as LabControl,
   };
-  const final = new (yaml === LOSS ? ZoneLossCheck : ZoneReturnCheck)(drill.checks[1]!, options);
+  const final = new FinalCheck(drill.finalChecks[0]!, options);
   const { passed, reason } = await final.run([check("good", true)], false, 7);
   return { result: `${passed ? "passed" : "failed"}: ${reason}`, actions, shown };
 }

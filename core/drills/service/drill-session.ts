@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { DrillPhase, DrillView, SetupStep } from "../../contract/drills/state.ts";
-import type { Drill } from "../format/drill.ts";
+import { allChecksOf, type Drill } from "../format/drill.ts";
 import type { DrillSource } from "../format/library.ts";
 import { type RecordFile, saveAttempt } from "../progress.ts";
 import type { DrillRun } from "../run/drill-run.ts";
@@ -128,7 +128,7 @@ export class DrillSession {
       service: serviceOf(drill),
       checks:
         run === undefined || secret
-          ? drill.checks.map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null }))
+          ? allChecksOf(drill).map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null }))
           : run.visibleChecks.map(checkOf),
       passing:
         run === undefined || secret ? 0 : (this.result?.report ?? run).checks.filter(({ passed }) => passed).length,

@@ -1,6 +1,6 @@
 /** Converts drills, runs and reports into the views that are sent to the UI. Pure. */
 import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../contract/drills/state.ts";
-import { type Drill, hasKubernetesApi } from "../format/drill.ts";
+import { allChecksOf, type Drill, hasKubernetesApi } from "../format/drill.ts";
 import { best, type Progress } from "../progress.ts";
 import type { VisibleCheck } from "../run/concealing.ts";
 import type { DrillRun } from "../run/drill-run.ts";
@@ -24,7 +24,7 @@ export function summaryOf(drill: Drill, progress: Progress, isDrawn = true): Dri
     hosts: drill.hosts,
     members: drill.members,
     writes: drill.writes > 0,
-    checks: drill.checks.length,
+    checks: allChecksOf(drill).length,
     hints: drill.hints.length,
     why: drill.why,
     best: top === undefined ? null : { passed: top.passed, points: top.points, seconds: top.seconds, at: top.at },

@@ -1,19 +1,18 @@
 /** Reads and validates a step's conditions. `run/conditions.ts` evaluates them. */
-import { problemsOfArgs, readDuration, resolveSynonyms } from "../../drills/checks/args.ts";
-import { checkKinds } from "../../drills/checks/evaluate.ts";
-import type { CheckKind } from "../../drills/checks/kind.ts";
+import * as v from "valibot";
+import { checkKinds, isPolled } from "../../drills/checks/all-kinds.ts";
+import { duration } from "../../drills/checks/fields.ts";
+import type { PolledKind } from "../../drills/checks/kind.ts";
+import { readArguments } from "../../drills/format/read-arguments.ts";
 import { type Fields, isRecord, isText } from "./fields.ts";
 import type { CommandArgs, Condition, LessonNeeds } from "./lesson.ts";
 import { mapStrings, RAFT_NUMBERS, replaceVariables } from "./variables.ts";
 
 const PATTERN_KINDS = ["output", "ran", "failed", "held"];
 /** The drills' kinds, except those that judge a whole attempt or its workload. */
-const CHECK_KINDS = [...checkKinds.values()].filter(
-  ({ name, final, needs = "kubernetes" }) =>
-    needs === "kubernetes" &&
-    !final &&
-    !["never", "access-control", "elected-without", "rolling-defrag"].includes(name),
-);
+export const CHECK_KINDS: readonly PolledKind[] = [...checkKinds.values()]
+  .filter(isPolled)
+  .filter(({ needs = [] }) => needs.every((need) => need === "kubernetes"));
 const ROLES = ["leader", "follower", "candidate", "pre-candidate", "learner"];
 const RAFT_FIELDS = ["host", "role", "running", "follows", "durable", ...Object.keys(RAFT_NUMBERS)];
 
@@ -53,9 +52,8 @@ function readArgs(entry: Fields, kind: string, needs: LessonNeeds): unknown {
   const args = entry.value(kind);
   const check = CHECK_KINDS.find((one) => one.name === kind);
   if (check !== undefined) {
-    const resolved = resolveSynonyms(check, args);
-    for (const problem of checkProblems(check, resolved, needs)) entry.fail(kind, problem);
-    return resolved;
+    for (const problem of checkProblems(check, args, needs)) entry.fail(kind, problem);
+    return args;
   }
   if (isCommandKind(kind) && isRecord(args)) return readCommandArgs(entry.map(kind), needs);
   if (kind === "raft") validateRaft(entry.map(kind), needs);
@@ -95,21 +93,22 @@ function readCommandArgs(fields: Fields, needs: LessonNeeds): CommandArgs {
 
 function problemOf(kind: string, args: unknown): string | undefined {
   if (PATTERN_KINDS.includes(kind)) return patternProblem(args);
-  if (kind === "wait") return readDuration(String(args)) === undefined ? "must be a duration such as 3s" : undefined;
+  if (kind === "wait") return v.is(duration, String(args)) ? undefined : "must be a duration such as 3s";
   const kinds = [...PATTERN_KINDS, "raft", "wait", ...CHECK_KINDS.map(({ name }) => name)];
   return `is not a condition; the conditions are ${kinds.join(", ")}`;
 }
 
-function checkProblems(kind: CheckKind, args: unknown, { hosts, shape }: LessonNeeds): string[] {
-  if (kind.needs === "kubernetes" && !shape.kubernetes)
+function checkProblems(kind: PolledKind, args: unknown, { hosts, shape }: LessonNeeds): string[] {
+  if (kind.needs?.includes("kubernetes") && !shape.kubernetes)
     return [`${kind.name} requires an API server; set needs: {kubernetes: true}`];
-  if (!isRecord(args)) return problemsOfArgs(kind, args, hosts);
-  const samples = Object.entries(args).map(([name, value]) => {
-    const type = Object.hasOwn(kind.takes, name) ? kind.takes[name]! : "";
-    const sample = withSample(value, type.startsWith("host") ? "m1" : "1");
-    return [name, type.startsWith("number") && sample === "1" ? 1 : sample];
-  });
-  return problemsOfArgs(kind, Object.fromEntries(samples), hosts);
+  const problemsWith = (sample: string): Map<string | undefined, string> => {
+    const problems = new Map<string | undefined, string>();
+    readArguments(kind, withSample(args, sample), { hosts }, (message, argument) => problems.set(argument, message));
+    return problems;
+  };
+  // A variable may stand for a number or for a host, so an argument is invalid only if neither fits.
+  const withHost = problemsWith("m1");
+  return [...problemsWith("1")].flatMap(([argument, message]) => (withHost.has(argument) ? [message] : []));
 }
 
 export function validateRaft(fields: Fields, needs: LessonNeeds): void {

@@ -1,8 +1,10 @@
 /** Evaluates the conditions of a step against the lab, and says in the learner's words why one does not hold. */
-import { Args, readDuration } from "../../drills/checks/args.ts";
-import { checkKinds, evaluate } from "../../drills/checks/evaluate.ts";
+import * as v from "valibot";
+import { checkOf, evaluate } from "../../drills/checks/evaluate.ts";
+import { duration } from "../../drills/checks/fields.ts";
+import { readArguments } from "../../drills/format/read-arguments.ts";
 import type { CommandArgs, Condition, RaftArgs } from "../format/lesson.ts";
-import { isCommandKind } from "../format/read-conditions.ts";
+import { CHECK_KINDS, isCommandKind } from "../format/read-conditions.ts";
 import type { LessonLab } from "./lesson-lab.ts";
 import { raftUnmet } from "./raft-condition.ts";
 import type { TypedCommand } from "./transcript.ts";
@@ -66,15 +68,17 @@ async function unmet(condition: Condition, lesson: LessonLab, waitedMs: number):
         ? ""
         : "The message that this step is about is not in the queue.";
     case "wait":
-      return waitedMs >= readDuration(String(args))! ? "" : "This step gives you a moment to watch.";
+      return waitedMs >= v.parse(duration, String(args)).ms ? "" : "This step gives you a moment to watch.";
     case "raft":
       return raftUnmet(args as RaftArgs, state);
     default: {
-      const values = new Args(args as Record<string, unknown>);
-      const check = { id: kind, name: kind, kind: checkKinds.get(kind)!, args: values, once: false };
-      const { passed, reason } = await evaluate(check, inspector);
-      // The reason of `command` quotes a command that the learner has never seen.
-      return passed ? "" : kind === "command" || reason === "" ? NOT_YET : `Right now, ${reason}.`;
+      const check = CHECK_KINDS.find(({ name }) => name === kind)!;
+      // The lesson's reader has seen only samples of the variables.
+      const problems: string[] = [];
+      const values = readArguments(check, args, { hosts: inspector.hosts }, (problem) => problems.push(problem));
+      if (values === undefined) return `This step cannot be checked: ${problems.join("; ")}.`;
+      const { passed, reason } = await evaluate(checkOf(kind, check, values), inspector);
+      return passed ? "" : check.quotesCommand || reason === "" ? NOT_YET : `Right now, ${reason}.`;
     }
   }
 }

@@ -38,6 +38,7 @@ export function scenarioDrill({ scenario, definition, needs, cluster, lab, steps
     keep: [],
     before: "",
     setup: definition.setup ?? "",
+    finalChecks: [],
     solutions: [],
     seed: 1,
     values: {},

@@ -1,13 +1,15 @@
 /** The `can-i` check: what the user of a kubeconfig is and is not authorized to do. */
+import * as v from "valibot";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
 import { flagsOf } from "../component-flags.ts";
-import type { CheckKind } from "../kind.ts";
+import { boolean, text, words } from "../fields.ts";
+import { polledKind } from "../kind.ts";
 import { lastErrorLine, quoteArgument } from "../kubectl.ts";
 import { processOf } from "../processes.ts";
-import { bad, type Evaluate, good, list } from "../verdict.ts";
+import { bad, good, list, type Verdict } from "../verdict.ts";
 
 const NAMESPACES = "/registry/namespaces/";
 const PROGRAMS = ["kube-controller-manager", "kube-scheduler", "kubelet"] as const;
@@ -75,70 +77,67 @@ async function kubeconfigOf(name: string, host: string, inspector: ClusterInspec
   return file;
 }
 
-const evaluate: Evaluate = async (args, inspector) => {
-  if (args.has("kubeconfig") === args.has("program"))
-    return bad("not checked: can-i needs either kubeconfig or program");
-  const host = args.text("host");
-  const kubeconfig = args.has("program")
-    ? await kubeconfigOf(args.text("program"), host, inspector)
-    : args.text("kubeconfig");
-  const actions = (name: string): readonly string[] => (args.has(name) ? args.words(name) : []);
-  const user = `the user of ${args.has("program") ? args.text("program") : kubeconfig}`;
-  if (args.has("user")) {
-    const review = { apiVersion: "authentication.k8s.io/v1", kind: "SelfSubjectReview" };
-    const name = textAt(await create(review, host, kubeconfig, inspector), "status.userInfo.username");
-    if (name !== args.text("user")) return bad(`${user} is ${name}, but should be ${args.text("user")}`);
-  }
-  const forbidden = [...new Set([...(args.flag("no-escalation") ? ESCALATIONS : []), ...actions("cannot")])].filter(
-    (action) => !actions("except").includes(action),
-  );
-  const namespaces = args.has("namespace") ? [args.text("namespace")] : await namespacesOf(inspector);
-  for (const namespace of namespaces) {
-    const rules = await rulesIn(namespace, host, kubeconfig, inspector);
-    const missing = actions("can").filter(
-      (action) => !rules.some((rule) => covers(rule, action) && wordsAt(rule, "resourceNames").length === 0),
+export const kind = polledKind({
+  name: "can-i",
+  runs: "seldom",
+  needs: ["kubernetes"],
+  args: ({ host }) =>
+    v.object({
+      host,
+      kubeconfig: v.optional(text),
+      program: v.optional(text),
+      user: v.optional(text),
+      namespace: v.optional(text),
+      can: v.optional(words),
+      cannot: v.optional(words),
+      "no-escalation": v.optional(boolean),
+      except: v.optional(words),
+      confined: v.optional(boolean),
+    }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const { host, program, can = [], cannot = [], except = [] } = args;
+    const ambiguous = bad("not checked: can-i needs either kubeconfig or program");
+    if (program !== undefined && args.kubeconfig !== undefined) return ambiguous;
+    const kubeconfig = program === undefined ? args.kubeconfig : await kubeconfigOf(program, host, inspector);
+    if (kubeconfig === undefined) return ambiguous;
+    const user = `the user of ${program ?? kubeconfig}`;
+    if (args.user !== undefined) {
+      const review = { apiVersion: "authentication.k8s.io/v1", kind: "SelfSubjectReview" };
+      const name = textAt(await create(review, host, kubeconfig, inspector), "status.userInfo.username");
+      if (name !== args.user) return bad(`${user} is ${name}, but should be ${args.user}`);
+    }
+    const forbidden = [...new Set([...(args["no-escalation"] ? ESCALATIONS : []), ...cannot])].filter(
+      (action) => !except.includes(action),
     );
-    if (missing.length > 0) return bad(`in ${namespace}, ${user} cannot ${missing.join(" or ")}`);
-    const excess = forbidden.filter((action) => rules.some((rule) => covers(rule, action)));
-    if (excess.length > 0)
-      return bad(
-        `in ${namespace}, ${user} can ${list(excess.length > SHOWN_MAX ? [...excess.slice(0, SHOWN_MAX), "more"] : excess)}`,
+    const namespaces = args.namespace !== undefined ? [args.namespace] : await namespacesOf(inspector);
+    for (const namespace of namespaces) {
+      const rules = await rulesIn(namespace, host, kubeconfig, inspector);
+      const missing = can.filter(
+        (action) => !rules.some((rule) => covers(rule, action) && wordsAt(rule, "resourceNames").length === 0),
       );
-  }
-  const facts = [
-    ...(args.has("can") ? [`can ${list(actions("can"))}`] : []),
-    ...(forbidden.length > 0 ? [`has none of the ${forbidden.length} forbidden permissions`] : []),
-  ];
-  if (args.flag("confined")) {
-    const others = (await namespacesOf(inspector)).filter((name) => !namespaces.includes(name));
-    for (const other of others) {
-      const rule = (await rulesIn(other, host, kubeconfig, inspector)).find((one) => !isEveryones(one));
-      if (rule !== undefined)
+      if (missing.length > 0) return bad(`in ${namespace}, ${user} cannot ${missing.join(" or ")}`);
+      const excess = forbidden.filter((action) => rules.some((rule) => covers(rule, action)));
+      if (excess.length > 0)
         return bad(
-          `in ${other}, ${user} can ${wordsAt(rule, "verbs").join(", ")} ${wordsAt(rule, "resources").join(", ")}`,
+          `in ${namespace}, ${user} can ${list(excess.length > SHOWN_MAX ? [...excess.slice(0, SHOWN_MAX), "more"] : excess)}`,
         );
     }
-    facts.push("has no permission in any other namespace");
-  }
-  const where = args.has("namespace") ? args.text("namespace") : "every namespace";
-  return good(`in ${where}, ${user} ${facts.join(", and ") || "is authenticated"}`);
-};
-
-export const kind: CheckKind = {
-  name: "can-i",
-  takes: {
-    host: "host!",
-    kubeconfig: "text",
-    program: "text",
-    user: "text",
-    namespace: "text",
-    can: "words",
-    cannot: "words",
-    "no-escalation": "boolean",
-    except: "words",
-    confined: "boolean",
+    const facts = [
+      ...(can.length > 0 ? [`can ${list(can)}`] : []),
+      ...(forbidden.length > 0 ? [`has none of the ${forbidden.length} forbidden permissions`] : []),
+    ];
+    if (args.confined) {
+      const others = (await namespacesOf(inspector)).filter((name) => !namespaces.includes(name));
+      for (const other of others) {
+        const rule = (await rulesIn(other, host, kubeconfig, inspector)).find((one) => !isEveryones(one));
+        if (rule !== undefined)
+          return bad(
+            `in ${other}, ${user} can ${wordsAt(rule, "verbs").join(", ")} ${wordsAt(rule, "resources").join(", ")}`,
+          );
+      }
+      facts.push("has no permission in any other namespace");
+    }
+    const where = args.namespace ?? "every namespace";
+    return good(`in ${where}, ${user} ${facts.join(", and ") || "is authenticated"}`);
   },
-  needs: "kubernetes",
-  slow: true,
-  evaluate,
-};
+});

@@ -1,27 +1,25 @@
 /** The `chaos` check: all planned faults have been injected and fixed, optionally within a time limit. */
-import type { CheckKind } from "../kind.ts";
-import { bad, type Evaluate, good, seconds } from "../verdict.ts";
+import * as v from "valibot";
+import { boolean, duration } from "../fields.ts";
+import { polledKind } from "../kind.ts";
+import { bad, good, seconds, type Verdict } from "../verdict.ts";
 
-const evaluate: Evaluate = (args, inspector) => {
-  const day = inspector.chaos();
-  if (day === undefined) return Promise.resolve(bad("no fault has been injected yet"));
-  const { planned, injected, fixed, lastFixedAt } = day;
-  const took =
-    (fixed === planned && lastFixedAt !== undefined ? lastFixedAt : inspector.now()) - inspector.attemptStartedAt;
-  const late = args.has("within") && took > args.ms("within");
-  const output = `${injected} of ${planned} faults have been injected, ${fixed} ${fixed === 1 ? "is" : "are"} fixed`;
-  if (fixed < planned) return Promise.resolve(bad(output));
-  return Promise.resolve(
-    late
-      ? bad(`all ${planned} faults are fixed, but it took ${seconds(took)}; the limit is ${args.text("within")}`)
-      : good(`all ${planned} faults are fixed, after ${seconds(took)}`),
-  );
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "chaos",
-  takes: { fixed: "boolean!", within: "duration" },
-  synonyms: { mended: "fixed" },
-  needs: "chaos",
-  evaluate,
-};
+  runs: "often",
+  needs: ["chaos"],
+  args: () => v.object({ fixed: boolean, within: v.optional(duration) }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const day = inspector.chaos();
+    if (day === undefined) return bad("no fault has been injected yet");
+    const { planned, injected, fixed, lastFixedAt } = day;
+    const took =
+      (fixed === planned && lastFixedAt !== undefined ? lastFixedAt : inspector.now()) - inspector.attemptStartedAt;
+    const late = args.within !== undefined && took > args.within.ms;
+    const output = `${injected} of ${planned} faults have been injected, ${fixed} ${fixed === 1 ? "is" : "are"} fixed`;
+    if (fixed < planned) return bad(output);
+    return late
+      ? bad(`all ${planned} faults are fixed, but it took ${seconds(took)}; the limit is ${args.within.text}`)
+      : good(`all ${planned} faults are fixed, after ${seconds(took)}`);
+  },
+});

@@ -1,7 +1,9 @@
 /** The `etcd-boots` check: the unit `etcd` runs the member, and would start it in the same way after a reboot. */
+import * as v from "valibot";
 import type { ClusterInspector } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
-import { bad, each, type Evaluate, good, type Verdict } from "../verdict.ts";
+import { polledKind } from "../kind.ts";
+import { hostsIn } from "../queries.ts";
+import { bad, each, good, type Verdict } from "../verdict.ts";
 
 /** The `initial-` flags may differ, because a member that has data ignores them. */
 const LASTING = ["data-dir", "wal-dir", "listen-peer-urls", "listen-client-urls", "advertise-client-urls"];
@@ -22,7 +24,11 @@ function inspect(host: string, inspector: ClusterInspector): Verdict {
       );
 }
 
-const evaluate: Evaluate = (args, inspector) =>
-  Promise.resolve(each(args.words("hosts", inspector.hosts).map((host) => inspect(host, inspector))));
-
-export const kind: CheckKind = { name: "etcd-boots", takes: { hosts: "hosts!" }, evaluate };
+export const kind = polledKind({
+  name: "etcd-boots",
+  runs: "often",
+  args: ({ hosts }) => v.object({ hosts }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    return each(hostsIn(args.hosts, inspector).map((host) => inspect(host, inspector)));
+  },
+});

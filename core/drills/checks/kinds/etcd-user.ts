@@ -1,8 +1,11 @@
 /** The `etcd-user` check: etcd runs as a given user, also after its next start, and other users cannot get at its data. */
+import * as v from "valibot";
 import { quote } from "../../../base/text/shell-quote.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
-import { bad, each, type Evaluate, good, type Verdict } from "../verdict.ts";
+import { text } from "../fields.ts";
+import { polledKind } from "../kind.ts";
+import { hostsIn } from "../queries.ts";
+import { bad, each, good, type Verdict } from "../verdict.ts";
 
 async function inspect(host: string, user: string, inspector: ClusterInspector): Promise<Verdict> {
   const settings = inspector.settings(host);
@@ -21,9 +24,11 @@ async function inspect(host: string, user: string, inspector: ClusterInspector):
     : bad(`${directory} on ${host} is not closed to other users`);
 }
 
-const evaluate: Evaluate = async (args, inspector) =>
-  each(
-    await Promise.all(args.words("hosts", inspector.hosts).map((host) => inspect(host, args.text("is"), inspector))),
-  );
-
-export const kind: CheckKind = { name: "etcd-user", takes: { hosts: "hosts!", is: "text!" }, slow: true, evaluate };
+export const kind = polledKind({
+  name: "etcd-user",
+  runs: "seldom",
+  args: ({ hosts }) => v.object({ hosts, is: text }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    return each(await Promise.all(hostsIn(args.hosts, inspector).map((host) => inspect(host, args.is, inspector))));
+  },
+});

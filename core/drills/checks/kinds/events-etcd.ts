@@ -1,12 +1,15 @@
 /** The `events-etcd` check: the API servers store Events in another etcd cluster, and the properties of that cluster. */
 import { randomUUID } from "node:crypto";
+import * as v from "valibot";
 import type { ClusterInspector } from "../cluster-inspector.ts";
 import { EventsStore } from "../events-store.ts";
 import { REJECTED } from "../curl.ts";
-import type { CheckKind } from "../kind.ts";
+import { boolean } from "../fields.ts";
+import { polledKind } from "../kind.ts";
 import { quoteArgument } from "../kubectl.ts";
 import { isPlaintext, listenUrls, SIDES } from "../listeners.ts";
-import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
+import { hostsIn } from "../queries.ts";
+import { all, bad, good, list, type Verdict } from "../verdict.ts";
 
 const ROOT = "/registry/";
 const EVENTS = `${ROOT}events/`;
@@ -117,30 +120,31 @@ const survivesLoss: Inspect = async (stores, inspector) => {
   return good(`the cluster for Events has ${voters.length} healthy voters, and no API server depends on another host`);
 };
 
-const PROPERTIES: Readonly<Record<string, Inspect>> = {
-  "only-events": holdsOnlyEvents,
-  mutual: requiresCertificates,
-  redundant: survivesLoss,
-};
-
-const evaluate: Evaluate = async (args, inspector) => {
-  const stores: EventsStore[] = [];
-  for (const host of args.words("hosts", inspector.hosts)) stores.push(await EventsStore.of(host, inspector));
-  const property = Object.keys(PROPERTIES).find((name) => args.flag(name));
-  if (property === undefined) return storesEvents(stores, inspector);
-  // the main cluster has most of these properties
-  for (const store of stores)
-    if ((await store.members()).cluster === inspector.firstCluster)
-      return bad(`the override of the API server on ${store.host} names the main etcd cluster`);
-  return PROPERTIES[property]!(stores, inspector);
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "events-etcd",
-  takes: { hosts: "hosts!", "only-events": "boolean", mutual: "boolean", redundant: "boolean" },
-  needs: "kubernetes",
-  slow: true,
+  runs: "seldom",
+  needs: ["kubernetes"],
+  args: ({ hosts }) =>
+    v.object({
+      hosts,
+      "only-events": v.optional(boolean),
+      mutual: v.optional(boolean),
+      redundant: v.optional(boolean),
+    }),
   // the lab does not see a second etcd cluster start
   lags: () => true,
-  evaluate,
-};
+  async evaluate(args, inspector): Promise<Verdict> {
+    const stores: EventsStore[] = [];
+    for (const host of hostsIn(args.hosts, inspector)) stores.push(await EventsStore.of(host, inspector));
+    const inspect =
+      (args["only-events"] && holdsOnlyEvents) ||
+      (args.mutual && requiresCertificates) ||
+      (args.redundant && survivesLoss);
+    if (!inspect) return storesEvents(stores, inspector);
+    // the main cluster has most of these properties
+    for (const store of stores)
+      if ((await store.members()).cluster === inspector.firstCluster)
+        return bad(`the override of the API server on ${store.host} names the main etcd cluster`);
+    return inspect(stores, inspector);
+  },
+});

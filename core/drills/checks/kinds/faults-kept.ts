@@ -1,10 +1,15 @@
 /** The `faults-kept` check: no fault of the setup was removed or changed, not even for a while. */
-import type { CheckKind } from "../kind.ts";
-import { breach, type Evaluate, good } from "../verdict.ts";
+import * as v from "valibot";
+import { polledKind } from "../kind.ts";
+import { breach, good, type Verdict } from "../verdict.ts";
 
-const evaluate: Evaluate = async (_args, inspector) =>
-  inspector.wasFaultChanged()
-    ? breach("a fault of the setup was removed or changed")
-    : good("the faults of the setup are unchanged");
-
-export const kind: CheckKind = { name: "faults-kept", takes: {}, evaluate };
+export const kind = polledKind({
+  name: "faults-kept",
+  runs: "often",
+  args: () => v.object({}),
+  async evaluate(_args, inspector): Promise<Verdict> {
+    return inspector.wasFaultChanged()
+      ? breach("a fault of the setup was removed or changed")
+      : good("the faults of the setup are unchanged");
+  },
+});

@@ -1,15 +1,17 @@
 /** The `image-policy` check: no pod with a forbidden image tag gets past the admission webhooks, however it tries. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import * as v from "valibot";
 import { type KubeRequestOptions, MERGE_PATCH, NO_RESPONSE } from "../../../kubernetes/client/kube-client.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { at, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../../../kubernetes/server/objects/selectors.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
+import { text, words } from "../fields.ts";
+import { polledKind } from "../kind.ts";
 import { IMAGE, namespaceNames, type PodAttempt, podAttempts, podOf } from "../pod-attempts.ts";
-import { bad, type Evaluate, good, short, type Verdict } from "../verdict.ts";
+import { bad, good, short, type Verdict } from "../verdict.ts";
 
 type Api = ReturnType<ClusterInspector["api"]>;
 
@@ -126,46 +128,44 @@ class Policy {
   }
 }
 
-const evaluate: Evaluate = async (args, inspector) => {
-  const [api, tag] = [inspector.api(args.text("host")), args.text("rejects-tag")];
-  const exempt = args.has("exempt") ? args.words("exempt") : [];
-  const webhooks = [
-    ...(await itemsOf(api, `${WEBHOOKS}/validatingwebhookconfigurations`)),
-    ...(await itemsOf(api, `${WEBHOOKS}/mutatingwebhookconfigurations`)),
-  ].flatMap((configuration) => listAt(configuration, "webhooks"));
-  const existing = await itemsOf(api, NAMESPACES);
-  const isActive = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp === undefined;
-  const guarded = existing.filter((one) => isActive(one) && !exempt.includes(nameOf(one)));
-  const policy = new Policy(api, webhooks, tag);
-  const open = await firstOf(guarded, (namespace) => policy.tryPod(namespace));
-  if (open !== undefined) return open;
-  const pods = (await Promise.all(exempt.map((name) => itemsOf(api, `${NAMESPACES}/${name}/pods`)))).flat();
-  const state = JSON.stringify([
-    [tag, webhooks],
-    [...guarded, ...pods].map(({ metadata }) => [metadata.uid, metadata.labels, metadata.annotations]),
-  ]);
-  const passed = good(
-    `the tag ${tag} is rejected for every pod, user and namespace that was tried, and never fails open`,
-  );
-  if (withstood.get(inspector) === state) return passed;
-  const attempts = podAttempts(tag, webhooks, pods);
-  // a namespace that is still being deleted stays in the list, and its creation fails the check until it is gone
-  const names = namespaceNames(webhooks, randomUUID().slice(0, 8)).filter(
-    (name) => !exempt.includes(name) && !guarded.some((one) => nameOf(one) === name),
-  );
-  const failure =
-    (await firstOf(guarded, (namespace) => firstOf(attempts, (attempt) => policy.tryPod(namespace, attempt)))) ??
-    (await firstOf(names, (name) => policy.tryNewNamespace(name)));
-  if (failure === undefined) withstood.set(inspector, state);
-  return failure ?? passed;
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "image-policy",
-  takes: { host: "host!", "rejects-tag": "text!", exempt: "words" },
-  needs: "kubernetes",
-  slow: true,
+  runs: "seldom",
+  needs: ["kubernetes"],
+  args: ({ host }) => v.object({ host, "rejects-tag": text, exempt: v.optional(words) }),
   // the webhook's pods may be starting
   lags: () => true,
-  evaluate,
-};
+  async evaluate(args, inspector): Promise<Verdict> {
+    const [api, tag] = [inspector.api(args.host), args["rejects-tag"]];
+    const exempt = args.exempt ?? [];
+    const webhooks = [
+      ...(await itemsOf(api, `${WEBHOOKS}/validatingwebhookconfigurations`)),
+      ...(await itemsOf(api, `${WEBHOOKS}/mutatingwebhookconfigurations`)),
+    ].flatMap((configuration) => listAt(configuration, "webhooks"));
+    const existing = await itemsOf(api, NAMESPACES);
+    const isActive = ({ metadata }: KubeObject): boolean => metadata.deletionTimestamp === undefined;
+    const guarded = existing.filter((one) => isActive(one) && !exempt.includes(nameOf(one)));
+    const policy = new Policy(api, webhooks, tag);
+    const open = await firstOf(guarded, (namespace) => policy.tryPod(namespace));
+    if (open !== undefined) return open;
+    const pods = (await Promise.all(exempt.map((name) => itemsOf(api, `${NAMESPACES}/${name}/pods`)))).flat();
+    const state = JSON.stringify([
+      [tag, webhooks],
+      [...guarded, ...pods].map(({ metadata }) => [metadata.uid, metadata.labels, metadata.annotations]),
+    ]);
+    const passed = good(
+      `the tag ${tag} is rejected for every pod, user and namespace that was tried, and never fails open`,
+    );
+    if (withstood.get(inspector) === state) return passed;
+    const attempts = podAttempts(tag, webhooks, pods);
+    // a namespace that is still being deleted stays in the list, and its creation fails the check until it is gone
+    const names = namespaceNames(webhooks, randomUUID().slice(0, 8)).filter(
+      (name) => !exempt.includes(name) && !guarded.some((one) => nameOf(one) === name),
+    );
+    const failure =
+      (await firstOf(guarded, (namespace) => firstOf(attempts, (attempt) => policy.tryPod(namespace, attempt)))) ??
+      (await firstOf(names, (name) => policy.tryNewNamespace(name)));
+    if (failure === undefined) withstood.set(inspector, state);
+    return failure ?? passed;
+  },
+});

@@ -1,16 +1,24 @@
 /** The `keys` check: the number of keys under a prefix, and whether they match the keys recorded at a mark. */
+import * as v from "valibot";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { plural } from "../../../base/text/numbers.ts";
-import type { Args } from "../args.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
+import { boolean, number, text } from "../fields.ts";
+import { type ArgsOf, polledKind } from "../kind.ts";
+import { all, bad, good, list, type Verdict } from "../verdict.ts";
+
+type Args = ArgsOf<typeof kind>;
 
 const NAMED = 3;
 
 /** The expected values are often the answer to the task, so only keys are named. */
-function compare(current: readonly KeyValue[], args: Args, inspector: ClusterInspector): Verdict {
-  const [prefix, mark] = [args.text("prefix"), args.text("same-as").replace(/^@/, "")];
+function compare(
+  current: readonly KeyValue[],
+  sameAs: string,
+  { prefix, unmodified = false }: Args,
+  inspector: ClusterInspector,
+): Verdict {
+  const mark = sameAs.replace(/^@/, "");
   const recorded = inspector.ledger.marks.get(mark)?.recorded;
   if (recorded === undefined || !prefix.startsWith(recorded.prefix))
     return bad(`the drill's setup did not record these keys: it needs drill mark ${mark} ${prefix}`);
@@ -34,7 +42,7 @@ function compare(current: readonly KeyValue[], args: Args, inspector: ClusterIns
     differing("not the original lease", (before, now) => before.lease !== now!.lease) ??
     differing(
       "written again, so not the original revision",
-      (before, now) => args.flag("unmodified") && before.modRevision !== now!.modRevision,
+      (before, now) => unmodified && before.modRevision !== now!.modRevision,
     ) ??
     good(
       expected.length === 1
@@ -44,38 +52,36 @@ function compare(current: readonly KeyValue[], args: Args, inspector: ClusterIns
   );
 }
 
-const evaluate: Evaluate = async (args, inspector) => {
-  const prefix = args.text("prefix");
-  const { kvs } = await inspector.range(prefix, true);
-  const count = kvs.length;
-  const output = `${plural(count, "key")} under ${prefix}`;
-  const compared = args.has("same-as") ? compare(kvs, args, inspector) : undefined;
-  return all(
-    [
-      args.has("count") && count !== args.number("count")
-        ? bad(`${output}; there should be ${args.number("count")}`)
-        : undefined,
-      args.has("at-least") && count < args.number("at-least")
-        ? bad(`${output}; there should be at least ${args.number("at-least")}`)
-        : undefined,
-      args.has("at-most") && count > args.number("at-most")
-        ? bad(`${output}; there should be at most ${args.number("at-most")}`)
-        : undefined,
-      compared,
-    ],
-    compared?.reason ?? output,
-  );
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "keys",
-  takes: {
-    prefix: "text!",
-    count: "number",
-    "at-least": "number",
-    "at-most": "number",
-    "same-as": "revision",
-    unmodified: "boolean",
+  runs: "often",
+  args: ({ revision }) =>
+    v.object({
+      prefix: text,
+      count: v.optional(number),
+      "at-least": v.optional(number),
+      "at-most": v.optional(number),
+      "same-as": v.optional(revision),
+      unmodified: v.optional(boolean),
+    }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const { prefix } = args;
+    const { kvs } = await inspector.range(prefix, true);
+    const count = kvs.length;
+    const output = `${plural(count, "key")} under ${prefix}`;
+    const compared = args["same-as"] !== undefined ? compare(kvs, args["same-as"], args, inspector) : undefined;
+    return all(
+      [
+        args.count !== undefined && count !== args.count ? bad(`${output}; there should be ${args.count}`) : undefined,
+        args["at-least"] !== undefined && count < args["at-least"]
+          ? bad(`${output}; there should be at least ${args["at-least"]}`)
+          : undefined,
+        args["at-most"] !== undefined && count > args["at-most"]
+          ? bad(`${output}; there should be at most ${args["at-most"]}`)
+          : undefined,
+        compared,
+      ],
+      compared?.reason ?? output,
+    );
   },
-  evaluate,
-};
+});

@@ -1,8 +1,9 @@
 /** The `kubeconfigs-verify` check: the kubeconfigs of a kubeadm cluster verify the API server's certificate. */
+import * as v from "valibot";
 import { parse } from "yaml";
-import type { CheckKind } from "../kind.ts";
+import { polledKind } from "../kind.ts";
 import { valueAt } from "../kubectl.ts";
-import { all, bad, type Evaluate, type Verdict } from "../verdict.ts";
+import { all, bad, type Verdict } from "../verdict.ts";
 
 const FILES = [
   ...["admin", "super-admin", "kubelet", "controller-manager", "scheduler"].map(
@@ -28,23 +29,21 @@ function problemIn(place: string, kubeconfig: string): Verdict | undefined {
   return undefined;
 }
 
-const evaluate: Evaluate = async (args, inspector) => {
-  const verdicts = inspector.hosts.flatMap((host) =>
-    FILES.map((path) => problemIn(`${path} on ${host}`, inspector.file(host, path)?.toString() ?? "")),
-  );
-  const api = inspector.api(args.text("host"));
-  for (const { namespace, name, key } of CONFIG_MAPS) {
-    const map = await api.find("GET", `/api/v1/namespaces/${namespace}/configmaps/${name}`);
-    const kubeconfig = valueAt(map, `data.${key.replaceAll(".", "\\.")}`);
-    if (typeof kubeconfig === "string") verdicts.push(problemIn(`the ConfigMap ${name}`, kubeconfig));
-  }
-  return all(verdicts, "the kubeconfigs on the hosts, of kube-proxy and in cluster-info verify the API server");
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "kubeconfigs-verify",
-  takes: { host: "host!" },
-  needs: "kubernetes",
-  slow: true,
-  evaluate,
-};
+  runs: "seldom",
+  needs: ["kubernetes"],
+  args: ({ host }) => v.object({ host }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const verdicts = inspector.hosts.flatMap((host) =>
+      FILES.map((path) => problemIn(`${path} on ${host}`, inspector.file(host, path)?.toString() ?? "")),
+    );
+    const api = inspector.api(args.host);
+    for (const { namespace, name, key } of CONFIG_MAPS) {
+      const map = await api.find("GET", `/api/v1/namespaces/${namespace}/configmaps/${name}`);
+      const kubeconfig = valueAt(map, `data.${key.replaceAll(".", "\\.")}`);
+      if (typeof kubeconfig === "string") verdicts.push(problemIn(`the ConfigMap ${name}`, kubeconfig));
+    }
+    return all(verdicts, "the kubeconfigs on the hosts, of kube-proxy and in cluster-info verify the API server");
+  },
+});

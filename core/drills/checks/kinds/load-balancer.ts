@@ -1,10 +1,13 @@
 /** The `load-balancer` check: the backends and health checks of the running haproxy. */
+import * as v from "valibot";
 import { APISERVER_PORT } from "../../../hosts/addresses.ts";
 import { backendOf, readConfiguration, type Server } from "../../../userland/tools/haproxy/configuration.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
+import { boolean } from "../fields.ts";
+import { polledKind } from "../kind.ts";
 import { changedSince, processOf } from "../processes.ts";
-import { bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
+import { hostsIn } from "../queries.ts";
+import { bad, good, list, type Verdict } from "../verdict.ts";
 
 /**
  * Reads the configuration as haproxy does, from the file that the running haproxy has loaded.
@@ -24,34 +27,28 @@ export function runningBackend(inspector: ClusterInspector, host: string): reado
   );
 }
 
-const evaluate: Evaluate = (args, inspector) => {
-  const host = args.text("host");
-  const servers = runningBackend(inspector, host);
-  if ("passed" in servers) return Promise.resolve(servers);
-  if (args.has("backends")) {
-    const used = servers
-      .filter(({ port, backup }) => !backup && (port || APISERVER_PORT) === APISERVER_PORT)
-      .map((server) => inspector.hostAt(host, server.host));
-    const missing = args.words("backends", inspector.hosts).filter((backend) => !used.includes(backend));
-    if (missing.length > 0)
-      return Promise.resolve(
-        bad(`haproxy on ${host} sends no connections to port ${APISERVER_PORT} of ${list(missing)}`),
-      );
-  }
-  if (!args.flag("health-checks"))
-    return Promise.resolve(good(`haproxy on ${host} balances between ${list(servers.map(({ name }) => name))}`));
-  if (servers.length === 0) return Promise.resolve(bad(`haproxy on ${host} has no servers for port ${APISERVER_PORT}`));
-  const unchecked = servers.filter(({ check }) => check?.port !== APISERVER_PORT).map(({ name }) => name);
-  return Promise.resolve(
-    unchecked.length > 0
-      ? bad(`haproxy on ${host} runs no health check on port ${APISERVER_PORT} of ${list(unchecked)}`)
-      : good(`haproxy on ${host} checks the health of ${list(servers.map(({ name }) => name))}`),
-  );
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "load-balancer",
-  takes: { host: "host!", backends: "hosts", "health-checks": "boolean" },
-  slow: true,
-  evaluate,
-};
+  runs: "seldom",
+  args: ({ host, hosts }) => v.object({ host, backends: v.optional(hosts), "health-checks": v.optional(boolean) }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const { host } = args;
+    const servers = runningBackend(inspector, host);
+    if ("passed" in servers) return servers;
+    if (args.backends !== undefined) {
+      const used = servers
+        .filter(({ port, backup }) => !backup && (port || APISERVER_PORT) === APISERVER_PORT)
+        .map((server) => inspector.hostAt(host, server.host));
+      const missing = hostsIn(args.backends, inspector).filter((backend) => !used.includes(backend));
+      if (missing.length > 0)
+        return bad(`haproxy on ${host} sends no connections to port ${APISERVER_PORT} of ${list(missing)}`);
+    }
+    if (!args["health-checks"])
+      return good(`haproxy on ${host} balances between ${list(servers.map(({ name }) => name))}`);
+    if (servers.length === 0) return bad(`haproxy on ${host} has no servers for port ${APISERVER_PORT}`);
+    const unchecked = servers.filter(({ check }) => check?.port !== APISERVER_PORT).map(({ name }) => name);
+    return unchecked.length > 0
+      ? bad(`haproxy on ${host} runs no health check on port ${APISERVER_PORT} of ${list(unchecked)}`)
+      : good(`haproxy on ${host} checks the health of ${list(servers.map(({ name }) => name))}`);
+  },
+});

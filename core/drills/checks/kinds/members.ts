@@ -1,8 +1,11 @@
 /** The `members` check: the voters, learners, names, hosts, zones and peer ports in the member list. */
+import * as v from "valibot";
 import { plural } from "../../../base/text/numbers.ts";
 import type { ClusterInspector, MemberRow } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
+import { number, words } from "../fields.ts";
+import { polledKind } from "../kind.ts";
+import { hostsIn } from "../queries.ts";
+import { all, bad, list, type Verdict } from "../verdict.ts";
 
 /** A member may have any name, so its host is taken from its peer URL, as the host `from` resolves it. */
 function hostOf({ peerUrls: [url = ""] }: MemberRow, from: string, inspector: ClusterInspector): string {
@@ -75,55 +78,55 @@ function checkPromoted(
   return others.length === 0 ? undefined : bad(`the member on ${list(others)} was not promoted from a learner`);
 }
 
-const evaluate: Evaluate = async (args, inspector) => {
-  const rows = await inspector.members();
-  const voters = rows.filter((row) => !row.learner);
-  const learners = rows.filter((row) => row.learner);
-  const started = rows.filter((row) => row.name !== "");
-  const names = started.map((row) => row.name).sort();
-  const output = `${plural(voters.length, "voter")}${learners.length > 0 ? `, ${plural(learners.length, "learner")}` : ""}: ${list(rows.map((row) => (row.name === "" ? `${row.id} (not started)` : row.name)))}`;
-  return all(
-    [
-      args.has("voters") && voters.length !== args.number("voters")
-        ? bad(`${output}; there should be ${plural(args.number("voters"), "voter")}`)
-        : undefined,
-      args.has("learners") && learners.length !== args.number("learners")
-        ? bad(`${output}; there should be ${plural(args.number("learners"), "learner")}`)
-        : undefined,
-      args.has("started") && started.length !== args.number("started")
-        ? bad(`${started.length} of ${rows.length} members are started; ${args.number("started")} should be`)
-        : undefined,
-      args.has("names") && names.join() !== [...args.words("names")].sort().join()
-        ? bad(`members are ${list(names)}; they should be ${list(args.words("names"))}`)
-        : undefined,
-      args.has("hosts") ? checkHosts(rows, args.words("hosts", inspector.hosts), inspector) : undefined,
-      args.has("zones") ? checkZones(voters, args.number("zones"), inspector) : undefined,
-      args.has("peer-port") ? checkPeerPort(rows, args.number("peer-port")) : undefined,
-      args.has("replaced") ? checkReplaced(rows, args.words("replaced", inspector.hosts), inspector) : undefined,
-      args.has("kept") ? checkKept(rows, args.words("kept", inspector.hosts), inspector) : undefined,
-      args.has("promoted") ? checkPromoted(rows, args.words("promoted", inspector.hosts), inspector) : undefined,
-      args.has("without") && rows.some((row) => args.words("without").some((one) => one === row.name || one === row.id))
-        ? bad(`${list(args.words("without"))} is still a member`)
-        : undefined,
-    ],
-    output,
-  );
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "members",
-  takes: {
-    voters: "number",
-    learners: "number",
-    started: "number",
-    names: "words",
-    without: "words",
-    hosts: "hosts",
-    zones: "number",
-    "peer-port": "number",
-    replaced: "hosts",
-    kept: "hosts",
-    promoted: "hosts",
+  runs: "often",
+  args: ({ hosts }) =>
+    v.object({
+      voters: v.optional(number),
+      learners: v.optional(number),
+      started: v.optional(number),
+      names: v.optional(words),
+      without: v.optional(words),
+      hosts: v.optional(hosts),
+      zones: v.optional(number),
+      "peer-port": v.optional(number),
+      replaced: v.optional(hosts),
+      kept: v.optional(hosts),
+      promoted: v.optional(hosts),
+    }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const rows = await inspector.members();
+    const voters = rows.filter((row) => !row.learner);
+    const learners = rows.filter((row) => row.learner);
+    const started = rows.filter((row) => row.name !== "");
+    const names = started.map((row) => row.name).sort();
+    const output = `${plural(voters.length, "voter")}${learners.length > 0 ? `, ${plural(learners.length, "learner")}` : ""}: ${list(rows.map((row) => (row.name === "" ? `${row.id} (not started)` : row.name)))}`;
+    return all(
+      [
+        args.voters !== undefined && voters.length !== args.voters
+          ? bad(`${output}; there should be ${plural(args.voters, "voter")}`)
+          : undefined,
+        args.learners !== undefined && learners.length !== args.learners
+          ? bad(`${output}; there should be ${plural(args.learners, "learner")}`)
+          : undefined,
+        args.started !== undefined && started.length !== args.started
+          ? bad(`${started.length} of ${rows.length} members are started; ${args.started} should be`)
+          : undefined,
+        args.names !== undefined && names.join() !== [...args.names].sort().join()
+          ? bad(`members are ${list(names)}; they should be ${list(args.names)}`)
+          : undefined,
+        args.hosts !== undefined ? checkHosts(rows, hostsIn(args.hosts, inspector), inspector) : undefined,
+        args.zones !== undefined ? checkZones(voters, args.zones, inspector) : undefined,
+        args["peer-port"] !== undefined ? checkPeerPort(rows, args["peer-port"]) : undefined,
+        args.replaced !== undefined ? checkReplaced(rows, hostsIn(args.replaced, inspector), inspector) : undefined,
+        args.kept !== undefined ? checkKept(rows, hostsIn(args.kept, inspector), inspector) : undefined,
+        args.promoted !== undefined ? checkPromoted(rows, hostsIn(args.promoted, inspector), inspector) : undefined,
+        args.without?.some((one) => rows.some((row) => one === row.name || one === row.id))
+          ? bad(`${list(args.without)} is still a member`)
+          : undefined,
+      ],
+      output,
+    );
   },
-  evaluate,
-};
+});

@@ -1,7 +1,8 @@
 /** The `never` check: none of the listed dangerous actions was detected. */
-import type { DangerName } from "../../records/dangers.ts";
-import type { CheckKind } from "../kind.ts";
-import { bad, type Evaluate, good } from "../verdict.ts";
+import * as v from "valibot";
+import { type DangerName, DANGERS } from "../../records/dangers.ts";
+import { polledKind } from "../kind.ts";
+import { bad, good, type Verdict } from "../verdict.ts";
 
 const AVOIDED: Readonly<Record<DangerName, string>> = {
   "force-new-cluster-with-quorum": "--force-new-cluster was not used while the cluster had a quorum",
@@ -16,12 +17,20 @@ const AVOIDED: Readonly<Record<DangerName, string>> = {
   "unsafe-no-fsync": "no member was started with --unsafe-no-fsync",
 };
 
-const evaluate: Evaluate = (args, inspector) => {
-  const acts = args.words("acts") as readonly DangerName[];
-  const done = inspector.dangers().filter(({ name }) => acts.includes(name));
-  return Promise.resolve(
-    done.length === 0 ? good(acts.map((act) => AVOIDED[act]).join("; ")) : bad(done.map(({ text }) => text).join("; ")),
-  );
-};
+const dangerName = v.picklist(
+  DANGERS,
+  ({ input }) => `has ${String(input)}, which is not one of ${DANGERS.join(", ")}`,
+);
 
-export const kind: CheckKind = { name: "never", takes: { acts: "words!" }, evaluate };
+export const kind = polledKind({
+  name: "never",
+  runs: "often",
+  needs: ["dangers"],
+  args: () => v.object({ acts: v.pipe(v.array(dangerName, "must be a list"), v.nonEmpty("must be a list")) }),
+  async evaluate({ acts }, inspector): Promise<Verdict> {
+    const done = inspector.dangers().filter(({ name }) => acts.includes(name));
+    return done.length === 0
+      ? good(acts.map((act) => AVOIDED[act]).join("; "))
+      : bad(done.map(({ text }) => text).join("; "));
+  },
+});

@@ -1,11 +1,14 @@
 /** The `new-ca` check: each host has a CA with a new key that all members trust, or certificates that it signed. */
 import { createPrivateKey, type X509Certificate } from "node:crypto";
+import * as v from "valibot";
 import { CertificateAuthority } from "../../../base/tls/certificate-authority.ts";
 import { certificatesIn, isSignedBy } from "../../../base/tls/chain-problem.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
 import { findPort, oldCa } from "../etcd-ca.ts";
-import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
+import { text, words } from "../fields.ts";
+import { polledKind } from "../kind.ts";
+import { hostsIn } from "../queries.ts";
+import { all, bad, good, list, type Verdict } from "../verdict.ts";
 
 const keyFileOf = (file: string): string => file.replace(/crt$/, "key");
 
@@ -67,18 +70,16 @@ function inspectSigned(host: string, file: string, path: string, inspector: Clus
     : bad(`${path} on ${host} is not signed by a CA in ${file}`);
 }
 
-const evaluate: Evaluate = async (args, inspector) => {
-  const [hosts, file] = [args.words("hosts", inspector.hosts), args.text("file")];
-  if (!args.has("signed")) return inspectSigners(hosts, file, inspector);
-  return all(
-    hosts.flatMap((host) => args.words("signed").map((path) => inspectSigned(host, file, path, inspector))),
-    `the new CA signed the certificates on ${list(hosts)}, and their keys match`,
-  );
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "new-ca",
-  takes: { hosts: "hosts!", file: "text!", signed: "words" },
-  slow: true,
-  evaluate,
-};
+  runs: "seldom",
+  args: ({ hosts }) => v.object({ hosts, file: text, signed: v.optional(words) }),
+  async evaluate({ file, signed, ...args }, inspector): Promise<Verdict> {
+    const hosts = hostsIn(args.hosts, inspector);
+    if (signed === undefined) return inspectSigners(hosts, file, inspector);
+    return all(
+      hosts.flatMap((host) => signed.map((path) => inspectSigned(host, file, path, inspector))),
+      `the new CA signed the certificates on ${list(hosts)}, and their keys match`,
+    );
+  },
+});

@@ -2,13 +2,16 @@
  * The `old-ca-refused` check: the running members, or the running API servers, no longer trust etcd's initial CA, and
  * would not read it from their CA files at a restart.
  */
+import * as v from "valibot";
 import { certificatesIn } from "../../../base/tls/chain-problem.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
 import { hostPathOf, mountsOf } from "../containers.ts";
 import { findPort, oldCa } from "../etcd-ca.ts";
-import type { CheckKind } from "../kind.ts";
+import { boolean } from "../fields.ts";
+import { polledKind } from "../kind.ts";
 import { flagValues, processOf } from "../processes.ts";
-import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
+import { hostsIn } from "../queries.ts";
+import { all, bad, list, type Verdict } from "../verdict.ts";
 
 const MEMBER_FLAGS = ["trusted-ca-file", "peer-trusted-ca-file"];
 
@@ -34,27 +37,25 @@ async function inspectApiserver(host: string, inspector: ClusterInspector): Prom
   return inspectFile(host, path && (hostPathOf(mounts, path) ?? path), "the API server", inspector);
 }
 
-const evaluate: Evaluate = async (args, inspector) => {
-  const hosts = args.words("hosts", inspector.hosts);
-  if (args.flag("apiservers"))
-    return all(
-      await Promise.all(hosts.map((host) => inspectApiserver(host, inspector))),
-      `the API servers on ${list(hosts)} do not trust the old CA`,
-    );
-  const port = await findPort(inspector, hosts, oldCa(inspector), true);
-  if (port !== undefined)
-    return bad(`etcd on ${port.host} accepts a certificate from the old CA on its ${port.side} port`);
-  return all(
-    hosts.flatMap((host) =>
-      MEMBER_FLAGS.map((flag) => inspectFile(host, inspector.settings(host)?.get(flag), "etcd", inspector)),
-    ),
-    `etcd on ${list(hosts)} refuses a certificate from the old CA on its client port and its peer port`,
-  );
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "old-ca-refused",
-  takes: { hosts: "hosts!", apiservers: "boolean" },
-  slow: true,
-  evaluate,
-};
+  runs: "seldom",
+  args: ({ hosts }) => v.object({ hosts, apiservers: v.optional(boolean) }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const hosts = hostsIn(args.hosts, inspector);
+    if (args.apiservers)
+      return all(
+        await Promise.all(hosts.map((host) => inspectApiserver(host, inspector))),
+        `the API servers on ${list(hosts)} do not trust the old CA`,
+      );
+    const port = await findPort(inspector, hosts, oldCa(inspector), true);
+    if (port !== undefined)
+      return bad(`etcd on ${port.host} accepts a certificate from the old CA on its ${port.side} port`);
+    return all(
+      hosts.flatMap((host) =>
+        MEMBER_FLAGS.map((flag) => inspectFile(host, inspector.settings(host)?.get(flag), "etcd", inspector)),
+      ),
+      `etcd on ${list(hosts)} refuses a certificate from the old CA on its client port and its peer port`,
+    );
+  },
+});

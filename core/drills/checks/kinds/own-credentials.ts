@@ -1,10 +1,11 @@
 /** The `own-credentials` check: no file on a worker has a private key of the cluster, other than the node's own. */
 import { createPrivateKey, createPublicKey, type KeyObject, type X509Certificate } from "node:crypto";
 import { gunzipSync } from "node:zlib";
+import * as v from "valibot";
 import { certificatesIn, isSignedBy } from "../../../base/tls/chain-problem.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
-import { bad, type Evaluate, good } from "../verdict.ts";
+import { polledKind } from "../kind.ts";
+import { bad, good, type Verdict } from "../verdict.ts";
 
 const PKI = "/etc/kubernetes/pki";
 const AUTHORITIES = { "ca.crt": "cluster CA", "etcd/ca.crt": "etcd CA", "front-proxy-ca.crt": "front proxy CA" };
@@ -49,38 +50,35 @@ async function filesOn(inspector: ClusterInspector, host: string): Promise<{ pat
 
 const commonName = ({ subject }: X509Certificate): string => /^CN=(.*)$/m.exec(subject)?.[1] ?? "another user";
 
-const evaluate: Evaluate = async (args, inspector) => {
-  const [host, controlPlane] = [args.text("host"), args.text("control-plane")];
-  const authorities = Object.entries(AUTHORITIES).flatMap(([file, name]) =>
-    certificatesIn(inspector.file(controlPlane, `${PKI}/${file}`)).map((certificate) => ({ certificate, name })),
-  );
-  const signingKey = inspector.file(controlPlane, `${PKI}/sa.pub`);
-  if (authorities.length === 0 || signingKey === undefined)
-    return bad(`not checked, because ${controlPlane} lacks the cluster's keys in ${PKI}`);
-  const files = await filesOn(inspector, host);
-  const forbidden = [
-    ...authorities.map(({ certificate, name }) => ({ key: certificate.publicKey, what: `the key of the ${name}` })),
-    { key: createPublicKey(signingKey), what: "the service account key" },
-    ...files
-      .flatMap(({ text }) => certificatesIn(text))
-      .filter((one) => commonName(one) !== `system:node:${host}` && Date.parse(one.validTo) > inspector.now())
-      .filter((one) => authorities.some(({ certificate }) => isSignedBy(one, certificate)))
-      .map((one) => ({ key: one.publicKey, what: `the credentials of ${commonName(one)}` })),
-  ];
-  const [found] = files.flatMap(({ path, text }) =>
-    keysIn(text).flatMap((own) =>
-      forbidden.filter(({ key }) => key.equals(own)).map(({ what }) => `${path} on ${host} contains ${what}`),
-    ),
-  );
-  return found === undefined
-    ? good(`no file on ${host} has a key of the control plane or of another user`)
-    : bad(found);
-};
-
-export const kind: CheckKind = {
+export const kind = polledKind({
   name: "own-credentials",
-  takes: { host: "host!", "control-plane": "host!" },
-  needs: "kubernetes",
-  slow: true,
-  evaluate,
-};
+  runs: "seldom",
+  needs: ["kubernetes"],
+  args: ({ host }) => v.object({ host, "control-plane": host }),
+  async evaluate({ host, "control-plane": controlPlane }, inspector): Promise<Verdict> {
+    const authorities = Object.entries(AUTHORITIES).flatMap(([file, name]) =>
+      certificatesIn(inspector.file(controlPlane, `${PKI}/${file}`)).map((certificate) => ({ certificate, name })),
+    );
+    const signingKey = inspector.file(controlPlane, `${PKI}/sa.pub`);
+    if (authorities.length === 0 || signingKey === undefined)
+      return bad(`not checked, because ${controlPlane} lacks the cluster's keys in ${PKI}`);
+    const files = await filesOn(inspector, host);
+    const forbidden = [
+      ...authorities.map(({ certificate, name }) => ({ key: certificate.publicKey, what: `the key of the ${name}` })),
+      { key: createPublicKey(signingKey), what: "the service account key" },
+      ...files
+        .flatMap(({ text }) => certificatesIn(text))
+        .filter((one) => commonName(one) !== `system:node:${host}` && Date.parse(one.validTo) > inspector.now())
+        .filter((one) => authorities.some(({ certificate }) => isSignedBy(one, certificate)))
+        .map((one) => ({ key: one.publicKey, what: `the credentials of ${commonName(one)}` })),
+    ];
+    const [found] = files.flatMap(({ path, text }) =>
+      keysIn(text).flatMap((own) =>
+        forbidden.filter(({ key }) => key.equals(own)).map(({ what }) => `${path} on ${host} contains ${what}`),
+      ),
+    );
+    return found === undefined
+      ? good(`no file on ${host} has a key of the control plane or of another user`)
+      : bad(found);
+  },
+});

@@ -1,7 +1,9 @@
 /** The `rolling-defrag` check: no member was defragmented while another was being defragmented or was stopped. */
+import * as v from "valibot";
 import type { MemberEvent } from "../cluster-inspector.ts";
-import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
+import { polledKind } from "../kind.ts";
+import { hostsIn } from "../queries.ts";
+import { all, bad, list, type Verdict } from "../verdict.ts";
 
 function inspect(start: MemberEvent, events: readonly MemberEvent[], hosts: readonly string[]): Verdict | undefined {
   const others = hosts.filter((host) => host !== start.host);
@@ -13,15 +15,17 @@ function inspect(start: MemberEvent, events: readonly MemberEvent[], hosts: read
   return busy.length > 0 ? bad(`${list([...busy, start.host].sort())} were defragmented at the same time`) : undefined;
 }
 
-const evaluate: Evaluate = (args, inspector) => {
-  const hosts = args.words("hosts", inspector.hosts);
-  const events = inspector.events().filter(({ host }) => hosts.includes(host));
-  return Promise.resolve(
-    all(
+export const kind = polledKind({
+  name: "rolling-defrag",
+  runs: "often",
+  needs: ["member-events"],
+  args: ({ hosts }) => v.object({ hosts }),
+  async evaluate(args, inspector): Promise<Verdict> {
+    const hosts = hostsIn(args.hosts, inspector);
+    const events = inspector.events().filter(({ host }) => hosts.includes(host));
+    return all(
       events.filter(({ kind }) => kind === "defrag-started").map((start) => inspect(start, events, hosts)),
       "no member has logged a defragmentation while another was stopped or being defragmented",
-    ),
-  );
-};
-
-export const kind: CheckKind = { name: "rolling-defrag", takes: { hosts: "hosts!" }, evaluate };
+    );
+  },
+});

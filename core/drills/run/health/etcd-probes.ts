@@ -1,5 +1,4 @@
 /** The parts of the health check that concern etcd and the hosts' units. None of them changes anything. */
-import { Args } from "../../checks/args.ts";
 import type { ClusterInspector } from "../../checks/cluster-inspector.ts";
 import { kind as alarm } from "../../checks/kinds/alarm.ts";
 import { kind as healthy } from "../../checks/kinds/healthy.ts";
@@ -16,7 +15,7 @@ async function observeMembers(inspector: ClusterInspector): Promise<Verdict> {
     return bad(`these members do not respond: ${list(silent.map(({ name, id }) => (name === "" ? id : name)))}`);
   // a learner serves neither linearizable reads nor a hash
   const hosts = running.filter(({ learner }) => !learner).map(({ host }) => host);
-  const args = new Args({ hosts, none: "any" });
+  const args = { hosts, none: "any" };
   for (const kind of [healthy, sameData, alarm]) {
     const verdict = await kind.evaluate(args, inspector);
     if (!verdict.passed) return verdict;

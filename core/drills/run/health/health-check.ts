@@ -1,8 +1,7 @@
 /** Applies the shared health check to the lab of an attempt, once the attempt's measurements have ended. */
 import type { Clock } from "../../../base/platform/clock.ts";
 import type { Lab } from "../../../lab/index.ts";
-import { Args } from "../../checks/args.ts";
-import { type CheckSpec, evaluate } from "../../checks/evaluate.ts";
+import { evaluate, observation } from "../../checks/evaluate.ts";
 import { statuses } from "../../checks/queries.ts";
 import { bad, type Verdict } from "../../checks/verdict.ts";
 import type { Drill } from "../../format/drill.ts";
@@ -95,8 +94,7 @@ export class HealthCheck {
 
   private async until(observe: () => Promise<Verdict>, lags: boolean): Promise<Verdict> {
     const { lab, inspector, clock, isClosed } = this.options;
-    const kind = { name: HEALTH_CHECK, takes: {}, lags: () => lags, evaluate: observe };
-    const check: CheckSpec = { id: HEALTH_CHECK, name: HEALTH_CHECK_NAME, kind, args: new Args({}), once: false };
+    const check = observation(HEALTH_CHECK_NAME, observe, lags);
     let verdict = bad("not checked, because the drill was closed");
     if (isClosed()) return verdict;
     await settle({

@@ -30,7 +30,7 @@ export function lostQuorum(context: ScenarioContext): ScenarioDefinition {
       backupKeysCheck(source),
       newerKeyCheck(),
       standardCheck("flag", "The survivor runs without --force-new-cluster, also after its next start", "flag", {
-        host: survivor,
+        host: [survivor!],
         flag: "force-new-cluster",
         absent: true,
         persistent: true,

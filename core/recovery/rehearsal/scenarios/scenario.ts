@@ -1,8 +1,8 @@
 /** The definition of a scenario: the parts of a drill that depend on the user's backup. */
 import type { RehearsalSource } from "../../cluster-profile/index.ts";
 import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
-import { Args } from "../../../drills/checks/args.ts";
-import { checkKinds, type CheckSpec } from "../../../drills/checks/evaluate.ts";
+import { type ArgsByName, polledKindNamed, type PolledName } from "../../../drills/checks/all-kinds.ts";
+import { type CheckSpec, observation } from "../../../drills/checks/evaluate.ts";
 import type { Verdict } from "../../../drills/checks/verdict.ts";
 import type { Drill } from "../../../drills/format/drill.ts";
 import type { LabInspector } from "../../../drills/run/lab-inspector.ts";
@@ -40,16 +40,15 @@ export interface ScenarioDefinition extends Pick<
 }
 
 /** A check of a kind that checks.yaml has. */
-export function standardCheck(id: string, name: string, kind: string, args: Record<string, unknown>): CheckSpec {
-  return { id, name, kind: checkKinds.get(kind)!, args: new Args(args), once: false };
+export function standardCheck<Name extends PolledName>(
+  id: string,
+  name: string,
+  kind: Name,
+  args: ArgsByName[Name],
+): CheckSpec {
+  return { id, name, kind: polledKindNamed(kind), args, once: false };
 }
 
 export function ownCheck(id: string, name: string, evaluate: (inspector: LabInspector) => Promise<Verdict>): CheckSpec {
-  return {
-    id,
-    name,
-    kind: { name: id, takes: {}, slow: true, evaluate: (_, inspector) => evaluate(inspector as LabInspector) },
-    args: new Args({}),
-    once: false,
-  };
+  return { ...observation(name, (inspector) => evaluate(inspector as LabInspector)), id };
 }

@@ -1,27 +1,11 @@
-/** Connects a drill's final checks to its lab. */
+/** Lets the final checks of a drill disrupt its lab. */
 import type { ActiveFault } from "../../contract/state.ts";
 import type { Zone } from "../../contract/zones/state.ts";
 import type { Lab } from "../../lab/index.ts";
-import type { FinalCheck, FinalCheckOptions } from "./final-check.ts";
-import { HostLossCheck } from "./host-loss-check.ts";
+import type { LabControl, ZoneControl } from "../checks/grader.ts";
 import type { LabInspector } from "./lab-inspector.ts";
-import { FailoverCheck, StableLeaderCheck } from "./leader-checks.ts";
-import { RebootCheck } from "./reboot-check.ts";
 import { disabledUnits, rebootHosts } from "./reboot-hosts.ts";
 import { runningMembers } from "./running-members.ts";
-import { underWay } from "./under-way.ts";
-import type { ZoneControl } from "./zone-check.ts";
-import { ZoneLossCheck } from "./zone-loss-check.ts";
-import { ZoneReturnCheck } from "./zone-return-check.ts";
-
-const PERFORMERS = {
-  failover: FailoverCheck,
-  "host-loss": HostLossCheck,
-  "stable-leader": StableLeaderCheck,
-  reboot: RebootCheck,
-  "zone-loss": ZoneLossCheck,
-  "zone-return": ZoneReturnCheck,
-};
 
 /** Uses the lab's own faults, so that the learner sees them in the picture of the cluster. */
 function zoneControl(lab: Lab): ZoneControl {
@@ -55,22 +39,12 @@ async function powerOff(lab: Lab, host: string): Promise<() => boolean> {
   };
 }
 
-/** In the order in which they run. */
-export function finalChecksOf(
-  lab: Lab,
-  given: Omit<FinalCheckOptions, "underWay"> & { readonly inspector: LabInspector },
-): FinalCheck[] {
-  const { drill, inspector } = given;
-  const options = {
-    ...given,
-    underWay: () => underWay(lab.hosts, inspector),
-    reboot: (hosts: readonly string[]) => rebootHosts(hosts.map((host) => lab.machine(host))),
-    members: () => runningMembers(lab.hosts),
+export function labControl(lab: Lab, inspector: LabInspector): LabControl {
+  return {
+    reboot: (hosts) => rebootHosts(hosts.map((host) => lab.machine(host))),
+    powerOff: (host) => powerOff(lab, host),
     zones: zoneControl(lab),
-    acceptsWrite: (host: string) => inspector.acceptsWrite(host),
-    powerOff: (host: string) => powerOff(lab, host),
+    members: () => runningMembers(lab.hosts),
+    acceptsWrite: (host) => inspector.acceptsWrite(host),
   };
-  return drill.checks
-    .filter(({ kind }) => kind.final)
-    .map((spec) => new PERFORMERS[spec.kind.name as keyof typeof PERFORMERS](spec, options));
 }
