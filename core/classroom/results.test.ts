@@ -87,7 +87,7 @@ describe("a file of results", () => {
     const archive = zip({ "zoe/r.json": text, "__MACOSX/zoe/._r.json": "\0", "essay.pdf": "%PDF", "bob.json": "{}" });
     expect(await readResults(archive, "all.zip")).toEqual({
       records: [zoe],
-      problems: ["bob.json in all.zip is not a drill record: it has no version"],
+      problems: ["bob.json in all.zip is not a drill record: version: missing"],
     });
     expect((await readResults(archive.subarray(0, 100), "all.zip")).problems[0]).toMatch(/^all.zip cannot be unpacked/);
   });
@@ -113,7 +113,7 @@ describe("a file of results", () => {
     [
       "a long name",
       () => JSON.stringify(record("x".repeat(257), "b")),
-      "has a learner's name or ID of more than 256 characters",
+      "is not a drill record: learner: expected a string of at most 256 characters",
     ],
   ])("does not block the others with %s", async (_, content, problem) => {
     const files = { "odd.json": content(), "zoe.json": text };

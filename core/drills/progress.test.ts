@@ -64,6 +64,38 @@ it("a record from a later release is rejected by name and left unchanged", () =>
   expect(readFileSync(file, "utf8")).toBe(theirs);
 });
 
+it("a new attempt keeps every field of the stored results, including undeclared fields", () => {
+  const extra = { note: "mine", constructor: 1, prototype: 2, ["__proto__"]: 3 };
+  const stored = {
+    attempts: [{ ...attemptOf(report("one")), failed: [{ id: "a", name: "A", ...extra }], ...extra }],
+    lessons: [{ lesson: "reads", at: 1, questions: [], ...extra }],
+    exams: [{ code: "A", at: 1, passed: true, points: 70, tasks: [{ drill: "one", points: 70, ...extra }] }],
+  };
+  const head = { version: 2, id: "a1", learner: "ada", namedAt: 5 };
+  writeFileSync(file, JSON.stringify({ ...head, ...stored }));
+  saveAttempt(file, "ada", report("two"));
+  const expected = { ...head, ...stored, attempts: [...stored.attempts, attemptOf(report("two"))] };
+  expect(readFileSync(file, "utf8")).toBe(`${JSON.stringify(expected, null, 1)}\n`);
+});
+
+it("a record opens if an optional field is null, or if its ID or the time of its name has another type", () => {
+  writeFileSync(file, JSON.stringify({ version: 2, id: 7, learner: "ada", namedAt: "", attempts: [], exams: null }));
+  expect(readProgress(file, "")).toEqual({ version: 2, learner: "ada", attempts: [] });
+});
+
+it.each([
+  [{ version: 0 }, "version: expected one of 1, 2"],
+  [{ id: "x".repeat(257) }, "id: expected a string of at most 256 characters"],
+  [{ attempts: [{ ...attemptOf(report("one")), points: "90" }] }, "attempts[0].points: expected a number"],
+  [{ lessons: [{ lesson: "reads", at: 1 }] }, "lessons[0].questions: missing"],
+  [{ exams: "none" }, "exams: expected a list"],
+])("an invalid record is left unchanged, and the error names the file and the field: %#", (fields, problem) => {
+  const text = JSON.stringify({ version: 2, learner: "ada", attempts: [], ...fields });
+  writeFileSync(file, text);
+  expect(() => saveAttempt(file, "ada", report("one"))).toThrow(`${file} is not a drill record: ${problem}`);
+  expect(readFileSync(file, "utf8")).toBe(text);
+});
+
 const hasFlock = process.platform === "linux" && spawnSync("flock", ["--version"]).error === undefined;
 
 it.skipIf(!hasFlock)(

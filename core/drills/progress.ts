@@ -2,58 +2,71 @@
 import { randomUUID } from "node:crypto";
 import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import * as v from "valibot";
 import { goError } from "../base/platform/errno-text.ts";
 import { InputError, parseInputJson } from "../base/platform/input-text.ts";
 import { lockFileNow } from "../base/platform/node/file-lock.ts";
 import { MEBIBYTE, readInputText } from "../base/platform/node/input-file.ts";
+import { textUpTo } from "../base/schema/fields.ts";
+import { type Infer, SchemaError, validate } from "../base/schema/validate.ts";
 import { laterFormat } from "../contract/later-format.ts";
 import type { Report } from "./run/report.ts";
 
-export interface Attempt {
-  readonly drill: string;
-  readonly seed: number;
-  readonly at: number;
-  readonly seconds: number;
-  readonly passed: boolean;
-  readonly points: number;
-  readonly hints: number;
-  readonly dangers: readonly string[];
+/** Names and IDs are limited, because an overview repeats them in many rows. */
+const shortName = textUpTo(256);
+/** Turns any value into an absent field. */
+const ignored = v.fallback(v.undefined(), undefined);
+
+const attemptSchema = v.object({
+  drill: shortName,
+  seed: v.number(),
+  at: v.number(),
+  seconds: v.number(),
+  passed: v.boolean(),
+  points: v.number(),
+  hints: v.number(),
+  dangers: v.array(v.string()),
   /** Acknowledged writes lost; -1 if unknown or if there was no workload. */
-  readonly lost: number;
-  /** longest outage, ms; -1: not measured */
-  readonly outageMs: number;
+  lost: v.number(),
+  /** The longest outage; -1 if it was not measured. */
+  outageMs: v.number(),
   /** Absent in attempts that 0.2.0 or an earlier release stored. */
-  readonly failed?: readonly { readonly id: string; readonly name: string }[];
-}
+  failed: v.optional(v.array(v.object({ id: v.string(), name: v.string() }))),
+});
 
-export interface LessonResult {
-  readonly lesson: string;
-  readonly at: number;
+const lessonSchema = v.object({
+  lesson: shortName,
+  at: v.number(),
   /** The closing questions, and whether the first answer to each was correct. */
-  readonly questions: readonly { readonly id: string; readonly text: string; readonly correct: boolean }[];
-}
+  questions: v.array(v.object({ id: v.string(), text: v.string(), correct: v.boolean() })),
+});
 
-export interface ExamResult {
-  /** identifies the exam: the same code gives the same tasks */
-  readonly code: string;
-  readonly at: number;
-  readonly passed: boolean;
-  readonly points: number;
-  readonly tasks: readonly { readonly drill: string; readonly points: number }[];
-}
+const examSchema = v.object({
+  /** The code identifies the exam: the same code gives the same tasks. */
+  code: shortName,
+  at: v.number(),
+  passed: v.boolean(),
+  points: v.number(),
+  tasks: v.array(v.object({ drill: v.string(), points: v.number() })),
+});
 
-export interface Progress {
+const progressSchema = v.object({
   /** 2 if it has lessons or exams, which a release that reads only version 1 would drop when it writes the file. */
-  readonly version: 1 | 2;
+  version: v.picklist([1, 2]),
   /** Random, and distinguishes learners with the same name. Absent in records that 0.2.0 or an earlier release wrote. */
-  readonly id?: string;
-  readonly learner: string;
+  id: v.optional(v.lazy((id) => (typeof id === "string" ? shortName : ignored))),
+  learner: shortName,
   /** When the learner chose the name. If absent, `learner` is the name of their account on the computer. */
-  readonly namedAt?: number;
-  readonly attempts: readonly Attempt[];
-  readonly lessons?: readonly LessonResult[];
-  readonly exams?: readonly ExamResult[];
-}
+  namedAt: v.optional(v.union([v.number(), ignored])),
+  attempts: v.array(attemptSchema),
+  lessons: v.optional(v.lazy((list) => (list === null ? ignored : v.array(lessonSchema)))),
+  exams: v.optional(v.lazy((list) => (list === null ? ignored : v.array(examSchema)))),
+});
+
+export type Attempt = Infer<typeof attemptSchema>;
+export type LessonResult = Infer<typeof lessonSchema>;
+export type ExamResult = Infer<typeof examSchema>;
+export type Progress = Infer<typeof progressSchema>;
 
 /** Where the record is, and the name for a new one. */
 export interface RecordFile {
@@ -67,8 +80,6 @@ const LOCK_MS = 1000;
 const ATTEMPTS_MAX = 1000;
 /** For a file of records, after unpacking. */
 export const RECORD_BYTES_MAX = 32 * MEBIBYTE;
-/** For names and IDs, which an overview repeats in many rows. */
-const NAME_CHARS_MAX = 256;
 
 export class ProgressError extends Error {
   readonly code = "drill.progress";
@@ -109,65 +120,17 @@ function jsonOf(text: string, name: string): unknown {
 }
 
 function progressOf(value: unknown, name: string): Progress {
-  const { version, id, learner, namedAt, attempts, lessons, exams } = (value ?? {}) as Partial<Progress>;
-  const later = laterFormat(version, VERSION);
+  const stored = (value ?? {}) as Progress;
+  const later = laterFormat(stored.version, VERSION);
   if (later !== "") throw new ProgressError(name, later);
-  if ((version !== 1 && version !== 2) || typeof learner !== "string" || !Array.isArray(attempts))
-    throw new ProgressError(name, "is not a drill record: it has no version");
-  if (!isName(learner) || (typeof id === "string" && !isName(id)))
-    throw new ProgressError(name, `has a learner's name or ID of more than ${NAME_CHARS_MAX} characters`);
-  // Records come from other people's computers, so they are validated.
-  const validate = (what: string, items: unknown, isValid: Test): void => {
-    const wrong = Array.isArray(items) ? items.findIndex((one: unknown) => !isValid(one)) : 0;
-    if (wrong >= 0) throw new ProgressError(name, `is not a drill record: ${what} ${wrong + 1} is invalid`);
-  };
-  validate("attempt", attempts, isAttempt);
-  validate("lesson", lessons ?? [], isLessonResult);
-  validate("exam", exams ?? [], isExamResult);
-  return {
-    version,
-    ...(typeof id === "string" && { id }),
-    learner,
-    ...(typeof namedAt === "number" && { namedAt }),
-    attempts,
-    ...(lessons && { lessons }),
-    ...(exams && { exams }),
-  };
+  try {
+    const { attempts, lessons, exams } = stored;
+    // The results stay as they were stored, because the schema's copy lacks the fields that it does not declare.
+    return { ...validate(progressSchema, stored), attempts, ...(lessons && { lessons }), ...(exams && { exams }) };
+  } catch (error) {
+    throw error instanceof SchemaError ? new ProgressError(name, `is not a drill record: ${error.message}`) : error;
+  }
 }
-
-type Test = (value: unknown) => boolean;
-const isText: Test = (value) => typeof value === "string";
-const isName: Test = (value) => typeof value === "string" && value.length <= NAME_CHARS_MAX;
-const isNumber: Test = (value) => typeof value === "number";
-const isBoolean: Test = (value) => typeof value === "boolean";
-const listOf =
-  (test: Test): Test =>
-  (value) =>
-    Array.isArray(value) && value.every(test);
-const withFields =
-  (fields: Readonly<Record<string, Test>>): Test =>
-  (value) =>
-    Object.entries(fields).every(([name, test]) => test((value as Record<string, unknown> | null)?.[name]));
-
-const isAttempt = withFields({
-  drill: isName,
-  ...Object.fromEntries(["seed", "at", "seconds", "points", "hints", "lost", "outageMs"].map((one) => [one, isNumber])),
-  passed: isBoolean,
-  dangers: listOf(isText),
-  failed: (value) => value === undefined || listOf(withFields({ id: isText, name: isText }))(value),
-});
-const isLessonResult = withFields({
-  lesson: isName,
-  at: isNumber,
-  questions: listOf(withFields({ id: isText, text: isText, correct: isBoolean })),
-});
-const isExamResult = withFields({
-  code: isName,
-  at: isNumber,
-  passed: isBoolean,
-  points: isNumber,
-  tasks: listOf(withFields({ drill: isText, points: isNumber })),
-});
 
 /** @throws ProgressError */
 export function saveAttempt(file: string, learner: string, report: Report): void {
