@@ -33,8 +33,9 @@ const ADDED_SINCE: Readonly<Record<string, readonly string[]>> = {
   "0.5.0": ADDED_IN_0_6,
 };
 /**
- * A larger pool gives a seed other tasks, so only these seeds draw from the drills that were added since 0.5.0. No
- * earlier release picked any of them, and they still fit into a code of ten characters.
+ * Only these seeds draw from the drills that were added since 0.5.0, and no earlier release picked any of them. Stored
+ * codes need this range: a fingerprint also matches the tasks of a wrong pool once in 511 codes, so the seed must say
+ * which pool to try first. The seeds still fit into a code of ten characters.
  */
 const NEW_SEEDS = { first: 1_300_000, count: 40_000 };
 
