@@ -518,7 +518,8 @@ module.exports = {
       from: { path: "^renderer/", pathNot: tests },
       to: {
         path: "^(core|electron|test|tools)/",
-        pathNot: "^core/(contract|base/text|base/schema)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
+        pathNot:
+          "^core/(contract|base/text|base/schema)/|^core/base/(probe/records|platform/(input|decode)-text)\\.ts$",
       },
     },
     {
@@ -550,6 +551,12 @@ module.exports = {
       severity: "error",
       from: { path: "^core/drills/(checks|format|records)/", pathNot: tests },
       to: { path: "^core/drills/", pathNot: "^core/drills/(checks|format|records)/" },
+    },
+    {
+      name: "the checks of drills are in no cycle, not even through types",
+      severity: "error",
+      from: { path: "^core/drills/checks/" },
+      to: { circular: true },
     },
     {
       name: "no cycles",

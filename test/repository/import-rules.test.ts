@@ -111,6 +111,14 @@ describe("import directions", () => {
     }
     write("test/one.ts", 'import { two } from "./two.ts";\nexport const one = (): number => two();\n');
     write("test/two.ts", 'import { one } from "./one.ts";\nexport const two = (): number => one();\n');
+    for (const [from, to] of [
+      ["checks", "format"],
+      ["format", "checks"],
+    ])
+      write(
+        `core/drills/${from}/types.ts`,
+        `import type { T as Other } from "../${to}/types.ts";\nexport type T = Other[];\n`,
+      );
     const program = join(project, "node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
     try {
       report = execFileSync(
@@ -139,6 +147,9 @@ describe("import directions", () => {
       expect(report).not.toContain(from);
     });
   }
+  test("a cycle of types through the checks of drills is reported", () => {
+    expect(report).toContain("not even through types: core/drills/checks/types.ts");
+  });
   test("cycles are reported", () => {
     expect(report).toMatch(/no cycles: test\/(one|two)\.ts/);
   });
