@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import type { ActiveFault, MemberView } from "../../contract/state.ts";
 import { raftVariables } from "../format/variables.ts";
-import { commandDifference } from "./conditions.ts";
+import { commandDifference, firstUnmet } from "./conditions.ts";
+import type { LessonLab } from "./lesson-lab.ts";
 import { matchingHost, raftUnmet } from "./raft-condition.ts";
 import { Situation } from "./situation.ts";
 import { Transcript } from "./transcript.ts";
@@ -89,4 +90,13 @@ test.each([
   const [before, now] = [Situation.of(state), Situation.of({ ...state, ...change })];
   expect(before.differenceOf(now)).toContain(text);
   expect(before.differenceOf(now, [declared])).toBe("");
+});
+
+test.each([
+  ["0", ""],
+  ["3", "Right now, 0 voters: none; there should be 3 voters."],
+  ["many", "This step cannot be checked: members: voters must be a number."],
+])("a drill's check validates the value %s of a variable", async (voters, reason) => {
+  const lab = { inspector: { hosts: ["m1"], members: async () => [] } } as unknown as LessonLab;
+  expect(await firstUnmet([{ kind: "members", args: { voters }, otherwise: "" }], lab)).toBe(reason);
 });
