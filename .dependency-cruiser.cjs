@@ -554,6 +554,12 @@ module.exports = {
       to: { path: "^core/drills/", pathNot: "^core/drills/(checks|format|records)/" },
     },
     {
+      name: "the checks of drills are in no cycle, not even through types",
+      severity: "error",
+      from: { path: "^core/drills/checks/" },
+      to: { circular: true },
+    },
+    {
       name: "no cycles",
       severity: "error",
       from: { pathNot: "^core/base/proto/gen/" },
