@@ -56,7 +56,7 @@ describe("a learner's export", () => {
 
   it("leaves an old record readable for the release that wrote it", () => {
     writeFileSync(mine().file, JSON.stringify({ version: 1, learner: "root", attempts: [attempt(1)] }));
-    expect(JSON.parse(exportResults(mine(), "Ada", 5).text)).toMatchObject({ version: 1, attempts: [attempt(1)] });
+    expect(JSON.parse(exportResults(mine(), "Ada", 5).text)).toMatchObject({ version: 2, attempts: [attempt(1)] });
   });
 
   it.each(["", " \u0007 ", "x".repeat(81)])("refuses the name %j", (name) => {

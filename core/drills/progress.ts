@@ -51,7 +51,7 @@ const examSchema = v.object({
 });
 
 const progressSchema = v.object({
-  /** 2 if it has lessons or exams, which a release that reads only version 1 would drop when it writes the file. */
+  /** Version 1 has no lessons or exams. */
   version: v.picklist([1, 2]),
   /** Random, and distinguishes learners with the same name. Absent in records that 0.2.0 or an earlier release wrote. */
   id: v.optional(v.lazy((id) => (typeof id === "string" ? shortName : ignored))),
@@ -97,7 +97,7 @@ export function readProgress(file: string, learner: string): Progress {
   } catch (error) {
     throw error instanceof InputError ? new ProgressError(file, error.problem) : error;
   }
-  return text === "" ? { version: 1, learner, attempts: [] } : progressOf(jsonOf(text, file), file);
+  return text === "" ? { version: VERSION, learner, attempts: [] } : progressOf(jsonOf(text, file), file);
 }
 
 /**
@@ -139,12 +139,12 @@ export function saveAttempt(file: string, learner: string, report: Report): void
 
 /** @throws ProgressError */
 export function saveLesson(record: RecordFile, result: LessonResult): void {
-  update(record, (before) => ({ ...before, version: 2, lessons: appended(before.lessons, result) }));
+  update(record, (before) => ({ ...before, lessons: appended(before.lessons, result) }));
 }
 
 /** @throws ProgressError */
 export function saveExam(record: RecordFile, result: ExamResult): void {
-  update(record, (before) => ({ ...before, version: 2, exams: appended(before.exams, result) }));
+  update(record, (before) => ({ ...before, exams: appended(before.exams, result) }));
 }
 
 /** @throws ProgressError */
@@ -172,10 +172,10 @@ function update(record: RecordFile, change: (before: Progress) => Progress): voi
   }
 }
 
-function replaceRecord(file: string, { version, id = randomUUID(), ...rest }: Progress): void {
+function replaceRecord(file: string, { version: _, id = randomUUID(), ...rest }: Progress): void {
   const fresh = `${file}.${process.pid}.new`;
   try {
-    writeFileSync(fresh, `${JSON.stringify({ version, id, ...rest }, null, 1)}\n`);
+    writeFileSync(fresh, `${JSON.stringify({ version: VERSION, id, ...rest }, null, 1)}\n`);
     renameSync(fresh, file);
   } finally {
     rmSync(fresh, { force: true });
