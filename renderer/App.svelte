@@ -44,7 +44,7 @@
     terminals,
     watching,
     welcome,
-  } from "./state/app.ts";
+  } from "./state/app.svelte.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";
   import { isJob } from "./views/index.ts";

@@ -3,7 +3,7 @@
  * when the browser is idle after startup, so that it usually opens without delay.
  */
 import type { Component } from "svelte";
-import { lab } from "./state/app.ts";
+import { lab } from "./state/app.svelte.ts";
 import type { View } from "./views/index.ts";
 
 export type Load = () => Promise<{ readonly default: Component }>;

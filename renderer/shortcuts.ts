@@ -8,7 +8,7 @@ import { TEXT_FIELDS } from "./frame/key-label.ts";
 import { focusNextPane, focusView } from "./frame/pane-focus.ts";
 import { linksAction, presentAction } from "./actions/panes.ts";
 import { rewindAction } from "./rewind/actions.ts";
-import { drills, lab, preferences, screen, terminals } from "./state/app.ts";
+import { drills, lab, preferences, screen, terminals } from "./state/app.svelte.ts";
 import { viewEntries, views } from "./views/index.ts";
 
 function takesText(target: EventTarget | null): boolean {

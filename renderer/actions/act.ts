@@ -1,7 +1,7 @@
 /** Sends commands to the backend, and explains why an action is unavailable. */
 import type { CommandName, Commands } from "../../core/contract/protocol.ts";
 import type { FaultKind } from "../../core/contract/state.ts";
-import { lab, rewind, screen } from "../state/app.ts";
+import { lab, rewind, screen } from "../state/app.svelte.ts";
 import { text } from "../text/index.ts";
 
 /** Runs a command and shows a notice if it fails. `over` is called with whether it succeeded. */

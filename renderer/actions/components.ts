@@ -7,7 +7,7 @@ import {
 } from "../../core/contract/control-plane/components.ts";
 import type { ComponentFaultKind } from "../../core/contract/control-plane/state.ts";
 import type { ServiceView } from "../../core/contract/state.ts";
-import { lab } from "../state/app.ts";
+import { lab } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { act, offlineOr } from "./act.ts";

@@ -7,7 +7,7 @@ import { Ui } from "../testing/ui.ts";
 test("each action says whether it affects etcd or its host, and the last action opens the full menu", async () => {
   const ui = await Ui.open("cluster", etcdLab());
   // Each window has its own stores.
-  const [{ etcdActions }, { screen }] = [await import("./control-plane.ts"), await import("../state/app.ts")];
+  const [{ etcdActions }, { screen }] = [await import("./control-plane.ts"), await import("../state/app.svelte.ts")];
   const opened = async (): Promise<string[]> => {
     screen.openMenu({ x: 0, y: 0, label: "etcd on m2", actions: etcdActions("m2"), returnTo: null });
     await ui.advance();

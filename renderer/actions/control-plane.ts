@@ -6,7 +6,7 @@ import { misconfigureActions, toggleAction, turnAction } from "./components.ts";
 import { memberActions, memberMenu } from "./members.ts";
 import { hasControlPlane } from "../derive/control-plane.ts";
 import { hasNoEtcd } from "../derive/member-display.ts";
-import { lab, preferences, screen } from "../state/app.ts";
+import { lab, preferences, screen } from "../state/app.svelte.ts";
 import type { Action, OverviewTab } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 

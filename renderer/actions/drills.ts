@@ -1,7 +1,7 @@
 /** Drill actions for the command palette. */
 import { act, offlineOr } from "./act.ts";
 import { focusView } from "../frame/pane-focus.ts";
-import { drills, lab, preferences, screen, terminals } from "../state/app.ts";
+import { drills, lab, preferences, screen, terminals } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { drillFrameText } from "../text/drill-frame.ts";
 import { text } from "../text/index.ts";

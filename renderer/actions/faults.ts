@@ -8,7 +8,7 @@ import {
 } from "../../core/contract/faults/host/index.ts";
 import type { MemberView } from "../../core/contract/state.ts";
 import { act, offlineOr } from "./act.ts";
-import { lab, screen } from "../state/app.ts";
+import { lab, screen } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 
 export function damageActions({ host, impossible }: MemberView): Action[] {

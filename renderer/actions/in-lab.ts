@@ -1,5 +1,5 @@
 /** Keeps an action from changing or selecting something in a lab that the user cannot see. */
-import { navigation } from "../state/app.ts";
+import { navigation } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 
 /** The same action, which first returns from a job to the lab. */

@@ -14,7 +14,7 @@ import type { PaletteAction } from "./palette-action.ts";
 import { labActions, ownLabActions } from "./labs.ts";
 import { rewindActions } from "../rewind/actions.ts";
 import { savePictureActions } from "../save-picture/actions.ts";
-import { lab, lastMessages, preferences, screen, terminals } from "../state/app.ts";
+import { lab, lastMessages, preferences, screen, terminals } from "../state/app.svelte.ts";
 import { type View, viewEntries, views } from "../views/index.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";

@@ -1,6 +1,6 @@
 /** Lab actions for the lab menu and the command palette. */
 import { isTemporaryLab, type LabSummary } from "../../core/contract/labs/state.ts";
-import { lab, labs, screen } from "../state/app.ts";
+import { lab, labs, screen } from "../state/app.svelte.ts";
 import type { Action, LabsPage } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { welcomeAction } from "../welcome/action.ts";

@@ -3,7 +3,7 @@ import { searchTextOf } from "../derive/drill-groups.ts";
 import { focusView } from "../frame/pane-focus.ts";
 import { startLesson } from "../lessons/start.ts";
 import { lesson } from "../lessons/store.svelte.ts";
-import { drills, lab, labs, navigation, preferences, screen } from "../state/app.ts";
+import { drills, lab, labs, navigation, preferences, screen } from "../state/app.svelte.ts";
 import { text } from "../text/index.ts";
 import { lessonStep, type Step } from "../views/learn/path.ts";
 import { learn } from "../views/learn/store.svelte.ts";

@@ -2,7 +2,7 @@
 import type { ActiveFault, MemberView } from "../../core/contract/state.ts";
 import { sidesOf } from "../derive/partition.ts";
 import { zoneFaultOf } from "../derive/zones.ts";
-import { lab, preferences, screen, terminals } from "../state/app.ts";
+import { lab, preferences, screen, terminals } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { zonesText } from "../text/zones.ts";

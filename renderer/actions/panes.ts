@@ -1,5 +1,5 @@
 /** Actions on the UI itself: panes, separate windows, presenter mode and terminal links. */
-import { lab, preferences, screen, terminals } from "../state/app.ts";
+import { lab, preferences, screen, terminals } from "../state/app.svelte.ts";
 import { views } from "../views/index.ts";
 import type { SingleView } from "../state/preferences.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";

@@ -2,7 +2,7 @@
 import { act, offlineOr } from "./act.ts";
 import { inLab } from "./in-lab.ts";
 import { inView } from "../frame/pane-focus.ts";
-import { lab, preferences, screen, watching } from "../state/app.ts";
+import { lab, preferences, screen, watching } from "../state/app.svelte.ts";
 import type { View } from "../views/index.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";

@@ -1,7 +1,7 @@
 /** Actions on a whole zone: powering it off, isolating it, and setting its latency to another zone. */
 import { act, offlineOr } from "./act.ts";
 import { obstacleTo, zoneFaultOf } from "../derive/zones.ts";
-import { lab, screen } from "../state/app.ts";
+import { lab, screen } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { zonesText as t } from "../text/zones.ts";
 

@@ -1,7 +1,7 @@
 <!-- One class, with its lessons, drills, labs and exam. -->
 <script lang="ts">
   import type { ClassView } from "../../core/contract/classroom/state.ts";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { type Item, itemsOf, kindOf } from "./items.ts";

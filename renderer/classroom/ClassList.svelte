@@ -5,7 +5,7 @@
   import { chooseFiles } from "../parts/choose-file.ts";
   import Dialog from "../parts/Dialog.svelte";
   import DialogFooter from "../parts/DialogFooter.svelte";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import ClassCard from "./ClassCard.svelte";

@@ -1,7 +1,7 @@
 <!-- The Class tab of the Learn page: the learner's classes, handing in results, and a teacher's overview. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { learn } from "../views/learn/store.svelte.ts";
   import ClassList from "./ClassList.svelte";
   import CollectedResults from "./CollectedResults.svelte";

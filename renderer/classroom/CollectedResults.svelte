@@ -2,7 +2,7 @@
 <script lang="ts">
   import { OVERVIEW_FORMATS } from "../../core/contract/classroom/state.ts";
   import { chooseFiles } from "../parts/choose-file.ts";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { save } from "../views/drills/files.ts";

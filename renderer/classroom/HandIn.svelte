@@ -2,7 +2,7 @@
 <script lang="ts">
   import { LEARNER_CHARS_MAX } from "../../core/contract/classroom/state.ts";
   import { download } from "../parts/download.ts";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import Section from "./Section.svelte";

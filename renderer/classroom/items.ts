@@ -3,7 +3,7 @@ import type { ClassItem, ClassView, ResultKind } from "../../core/contract/class
 import { openExamDialog, showDrill } from "../actions/drills.ts";
 import { continueLesson } from "../actions/learn.ts";
 import { focusView } from "../frame/pane-focus.ts";
-import { drills, lab, labs, preferences } from "../state/app.ts";
+import { drills, lab, labs, preferences } from "../state/app.svelte.ts";
 import { classText } from "../text/classroom.ts";
 import { lessonLabel, placeLabel } from "../text/lesson-names.ts";
 import { numbered } from "../views/learn/numbered.ts";

@@ -1,6 +1,6 @@
 /** What the rest of the UI needs of the Class tab at startup. The tab itself is loaded on demand. */
 import { CLASS_EXTENSION } from "../../core/contract/classroom/state.ts";
-import { preferences } from "../state/app.ts";
+import { preferences } from "../state/app.svelte.ts";
 import { learn } from "../views/learn/store.svelte.ts";
 
 export function showClassTab(): void {

@@ -8,7 +8,7 @@ import {
   RESULTS_BYTES_MAX,
 } from "../../core/contract/classroom/state.ts";
 import type { LessonSummary } from "../../core/contract/lessons/state.ts";
-import { drills, lab } from "../state/app.ts";
+import { drills, lab } from "../state/app.svelte.ts";
 import { classText } from "../text/classroom.ts";
 import { learn } from "../views/learn/store.svelte.ts";
 

@@ -5,7 +5,7 @@
   import { injectFaultAction, startMember, undoFault } from "../actions/index.ts";
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";
-  import { lab, screen } from "../state/app.ts";
+  import { lab, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 </script>
 

@@ -4,7 +4,7 @@
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
   import { clock, span } from "../derive/format.ts";
-  import { lab, rewind } from "../state/app.ts";
+  import { lab, rewind } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const t = text.rewind;

@@ -5,7 +5,7 @@
   import Splitter from "../parts/Splitter.svelte";
   import { memberLabel } from "../derive/member-display.ts";
   import { healthOf } from "../derive/member-health.ts";
-  import { lab, preferences, terminals } from "../state/app.ts";
+  import { lab, preferences, terminals } from "../state/app.svelte.ts";
   import { DOCK_MIN } from "./arrangement.ts";
   import PastPane from "../terminal/PastPane.svelte";
   import TerminalSearch from "../terminal/TerminalSearch.svelte";

@@ -1,7 +1,7 @@
 <!-- Opens backups, logs, a recording, a class or results that are dropped here. The browser never navigates to them. -->
 <script lang="ts">
   import { isClassFile } from "../classroom/show.ts";
-  import { preferences, rewind, screen } from "../state/app.ts";
+  import { preferences, rewind, screen } from "../state/app.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { text } from "../text/index.ts";
   import { learn } from "../views/learn/store.svelte.ts";

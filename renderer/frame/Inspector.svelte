@@ -4,7 +4,7 @@
   import Lazy from "../parts/Lazy.svelte";
   import Splitter from "../parts/Splitter.svelte";
   import { shows } from "../parts/visible.svelte.ts";
-  import { lab, preferences, screen } from "../state/app.ts";
+  import { lab, preferences, screen } from "../state/app.svelte.ts";
   import { drillFrameText } from "../text/drill-frame.ts";
   import { text } from "../text/index.ts";
   import { SIDE_MIN } from "./arrangement.ts";

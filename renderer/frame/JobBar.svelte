@@ -1,7 +1,7 @@
 <!-- The bar above a job. Instead of a lab's status, it has the way back to a lesson, drill or exam that is still open. -->
 <script lang="ts">
   import { lesson } from "../lessons/store.svelte.ts";
-  import { drills, navigation, preferences, terminals, welcome } from "../state/app.ts";
+  import { drills, navigation, preferences, terminals, welcome } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { numbered } from "../views/learn/numbered.ts";
   import { viewEntries } from "../views/index.ts";

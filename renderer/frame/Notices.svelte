@@ -3,7 +3,7 @@
   import { onMount } from "svelte";
   import { NO_WINDOW_PARAMETER, noWindowReason, noWindowText } from "../../core/contract/window/no-window.ts";
   import Icon from "../parts/Icon.svelte";
-  import { screen } from "../state/app.ts";
+  import { screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { showStoredNotice } from "./notice-after-reload.ts";
 

@@ -1,7 +1,7 @@
 <!-- Opens the command palette. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
-  import { screen } from "../state/app.ts";
+  import { screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 </script>
 

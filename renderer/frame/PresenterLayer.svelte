@@ -3,7 +3,7 @@
   because they are either visible there or secret.
 -->
 <script lang="ts">
-  import { screen } from "../state/app.ts";
+  import { screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { keyPressLabel, TEXT_FIELDS } from "./key-label.ts";
 

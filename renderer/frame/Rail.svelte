@@ -3,7 +3,7 @@
   import { goAction } from "../actions/index.ts";
   import { windowAction } from "../actions/panes.ts";
   import Icon from "../parts/Icon.svelte";
-  import { preferences, screen, welcome } from "../state/app.ts";
+  import { preferences, screen, welcome } from "../state/app.svelte.ts";
   import { jobViews, labViews, type View, viewEntries } from "../views/index.ts";
   import { text } from "../text/index.ts";
 

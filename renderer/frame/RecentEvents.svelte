@@ -2,7 +2,7 @@
 <script lang="ts">
   import { clock } from "../derive/format.ts";
   import { recentEventsOf } from "../derive/recent-events.ts";
-  import { lab, preferences, screen } from "../state/app.ts";
+  import { lab, preferences, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const SHOWN = 60;

@@ -8,7 +8,7 @@
   import { termClass } from "../derive/member-display.ts";
   import Icon from "../parts/Icon.svelte";
   import { rewindAction, saveRecordingAction } from "../rewind/actions.ts";
-  import { lab, rewind } from "../state/app.ts";
+  import { lab, rewind } from "../state/app.svelte.ts";
   import { SPEEDS } from "../state/rewind.svelte.ts";
   import { text } from "../text/index.ts";
   import { savingText } from "../text/saving.ts";

@@ -6,7 +6,7 @@
   import Icon from "../parts/Icon.svelte";
   import SelfTestButton from "../parts/SelfTestButton.svelte";
   import { shows } from "../parts/visible.svelte.ts";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import Term from "../glossary/Term.svelte";
   import PaletteButton from "./PaletteButton.svelte";

@@ -1,5 +1,5 @@
 /** A notice about an action that switches labs, and so reloads the page. */
-import { screen } from "../state/app.ts";
+import { screen } from "../state/app.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
 
 const NOTICE = "quorum-lab.notice";

@@ -1,6 +1,6 @@
 /** Opens the glossary from the command palette, and either help dialog from the desktop app's Help menu. */
 import { GLOSSARY, GLOSSARY_IDS, searchGlossary } from "../../core/contract/glossary/terms.ts";
-import { screen } from "../state/app.ts";
+import { screen } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { glossaryText as t } from "../text/glossary.ts";
 

@@ -1,7 +1,7 @@
 <!-- The inspector panel for the current selection. -->
 <script lang="ts">
   import NotRecordedPanel from "../rewind/NotRecordedPanel.svelte";
-  import { lab, rewind, screen } from "../state/app.ts";
+  import { lab, rewind, screen } from "../state/app.svelte.ts";
   import DifferencePanel from "./DifferencePanel.svelte";
   import EntryPanel from "./EntryPanel.svelte";
   import EventPanel from "./EventPanel.svelte";

@@ -3,7 +3,7 @@
   import type { DifferenceRow, SnapshotCommands, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
-  import { lab, screen } from "../state/app.ts";
+  import { lab, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import ValueDiff from "./ValueDiff.svelte";

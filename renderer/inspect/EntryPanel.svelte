@@ -4,7 +4,7 @@
   import { clockMs } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
   import { shows } from "../parts/visible.svelte.ts";
-  import { keys, lab, preferences, screen } from "../state/app.ts";
+  import { keys, lab, preferences, screen } from "../state/app.svelte.ts";
   import type { Selection } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { explainSafety } from "../views/log/entry-safety.ts";

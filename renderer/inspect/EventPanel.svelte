@@ -5,7 +5,7 @@
   import { causesOf, effectsOf } from "../../core/contract/timeline/causes.ts";
   import { clockMs, milliseconds } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
-  import { lab, screen } from "../state/app.ts";
+  import { lab, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { KeyRevision } from "../../core/contract/protocol.ts";
   import { excerptOf } from "../derive/bytes.ts";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import ValueDiff from "./ValueDiff.svelte";
   import Term from "../glossary/Term.svelte";

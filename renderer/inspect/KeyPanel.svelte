@@ -7,7 +7,7 @@
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
   import { shows } from "../parts/visible.svelte.ts";
-  import { keys, lab, screen } from "../state/app.ts";
+  import { keys, lab, screen } from "../state/app.svelte.ts";
   import { ThrottledReload } from "../state/throttled-reload.ts";
   import { text } from "../text/index.ts";
   import KeyHistory from "./KeyHistory.svelte";

@@ -5,7 +5,7 @@
   import { count } from "../derive/format.ts";
   import { remainingTtlMs } from "../derive/lease.ts";
   import LeaseRing from "../parts/LeaseRing.svelte";
-  import { lab, preferences, screen, watching } from "../state/app.ts";
+  import { lab, preferences, screen, watching } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";

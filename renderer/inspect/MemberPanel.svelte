@@ -9,7 +9,7 @@
   import Icon from "../parts/Icon.svelte";
   import TermChip from "../parts/TermChip.svelte";
   import { shows } from "../parts/visible.svelte.ts";
-  import { lab, screen } from "../state/app.ts";
+  import { lab, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";

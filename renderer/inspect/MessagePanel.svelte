@@ -3,7 +3,7 @@
   import type { MessageMark } from "../../core/contract/state.ts";
   import { clockMs, milliseconds, size } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
-  import { lab, lastMessages, screen } from "../state/app.ts";
+  import { lab, lastMessages, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { entryAt } from "../views/log/lanes.ts";
   import PanelHead from "./PanelHead.svelte";

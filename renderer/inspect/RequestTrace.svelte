@@ -3,7 +3,7 @@
   import type { RaftRequestTrace } from "../../core/contract/state.ts";
   import { milliseconds } from "../derive/format.ts";
   import { summarizeTrace, recordedTrace } from "../derive/request-trace.ts";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { index, term }: { index: number; term: number } = $props();

@@ -5,7 +5,7 @@
   import DamageNote from "../parts/DamageNote.svelte";
   import Icon from "../parts/Icon.svelte";
   import { shows } from "../parts/visible.svelte.ts";
-  import { lab, screen, snapshots, terminals } from "../state/app.ts";
+  import { lab, screen, snapshots, terminals } from "../state/app.svelte.ts";
   import { LIVE } from "../state/snapshots.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";

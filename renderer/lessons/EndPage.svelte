@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { LessonEndView } from "../../core/contract/lessons/state.ts";
-  import { drills, lab, preferences } from "../state/app.ts";
+  import { drills, lab, preferences } from "../state/app.svelte.ts";
   import type { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";

@@ -3,7 +3,7 @@
   import { span } from "../derive/format.ts";
   import { awaitedIn } from "../derive/kept-lab.ts";
   import Stages from "../parts/Stages.svelte";
-  import { keeping, lab, labs, screen } from "../state/app.ts";
+  import { keeping, lab, labs, screen } from "../state/app.svelte.ts";
   import type { Keeping } from "../state/keeping.svelte.ts";
   import { lessonText } from "../text/lessons.ts";
   import { reveal } from "./focus.ts";

@@ -3,7 +3,7 @@
   import { onMount } from "svelte";
   import Icon from "../parts/Icon.svelte";
   import { showOnly } from "../parts/visible.svelte.ts";
-  import { lab, labs, rewind, screen } from "../state/app.ts";
+  import { lab, labs, rewind, screen } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import { numbered } from "../views/learn/numbered.ts";

@@ -3,7 +3,7 @@
   import type { LessonStepView } from "../../core/contract/lessons/state.ts";
   import { act, offlineOr } from "../actions/act.ts";
   import CodeText from "../parts/CodeText.svelte";
-  import { lab, terminals } from "../state/app.ts";
+  import { lab, terminals } from "../state/app.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
   import { lesson } from "./store.svelte.ts";

@@ -9,7 +9,7 @@
   import type { LessonStepView } from "../../core/contract/lessons/state.ts";
   import Icon from "../parts/Icon.svelte";
   import CodeText from "../parts/CodeText.svelte";
-  import { lab, preferences } from "../state/app.ts";
+  import { lab, preferences } from "../state/app.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
   import Choices from "./Choices.svelte";

@@ -1,7 +1,7 @@
 /** Shows what a step asks for: a view, its tab, a terminal and a selection. */
 import type { LessonDisplay } from "../../core/contract/lessons/state.ts";
 import { base64OfText } from "../derive/bytes.ts";
-import { lab, preferences, screen, terminals } from "../state/app.ts";
+import { lab, preferences, screen, terminals } from "../state/app.svelte.ts";
 import type { Selection } from "../state/screen.svelte.ts";
 import { kubernetes, type KubernetesTab } from "../views/kubernetes/store.svelte.ts";
 import type { MemberTab } from "../views/members/member-tab.ts";

@@ -1,7 +1,7 @@
 /** Starts, resets and leaves a lesson. Each switches this window to another lab, which reloads the page. */
 import { workingIn } from "../derive/kept-lab.ts";
 import { noticeAfterReload } from "../frame/notice-after-reload.ts";
-import { drills, keeping, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
+import { drills, keeping, lab, labs, preferences, rewind, welcome } from "../state/app.svelte.ts";
 import type { Keeping } from "../state/keeping.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
 import { lessonText as t } from "../text/lessons.ts";

@@ -1,6 +1,6 @@
 /** The lesson whose lab this window shows. The backend runs it, and this store follows it by long polling. */
 import type { LessonPlace, LessonView } from "../../core/contract/lessons/state.ts";
-import { lab, terminals, welcome } from "../state/app.ts";
+import { lab, terminals, welcome } from "../state/app.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
 import { learn } from "../views/learn/store.svelte.ts";
 import { rebuiltPage } from "./rebuilt.ts";

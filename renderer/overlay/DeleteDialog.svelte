@@ -3,7 +3,7 @@
   import { act } from "../actions/act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 

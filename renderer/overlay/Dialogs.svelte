@@ -1,6 +1,6 @@
 <!-- The dialog that is open, if any. -->
 <script lang="ts">
-  import { screen } from "../state/app.ts";
+  import { screen } from "../state/app.svelte.ts";
   import InjectFaultDialog from "./InjectFaultDialog.svelte";
   import DeleteDialog from "./DeleteDialog.svelte";
   import FaultDialog from "./FaultDialog.svelte";

@@ -7,7 +7,7 @@
   import { faultOn } from "../actions/index.ts";
   import AmountField from "../parts/AmountField.svelte";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";

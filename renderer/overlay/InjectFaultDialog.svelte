@@ -5,7 +5,7 @@
   import Dialog from "../parts/Dialog.svelte";
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
-  import { lab, screen } from "../state/app.ts";
+  import { lab, screen } from "../state/app.svelte.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
 

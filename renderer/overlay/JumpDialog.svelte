@@ -1,7 +1,7 @@
 <!-- Jumps to an index in the Raft log. -->
 <script lang="ts">
   import Dialog from "../parts/Dialog.svelte";
-  import { lab, preferences, screen } from "../state/app.ts";
+  import { lab, preferences, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { columnsOf } from "../views/log/lanes.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";

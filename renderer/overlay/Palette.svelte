@@ -7,7 +7,7 @@
   import { wordsOf } from "../derive/word-search.ts";
   import Icon from "../parts/Icon.svelte";
   import { onScreen } from "./on-screen.ts";
-  import { keys, lab, preferences, screen } from "../state/app.ts";
+  import { keys, lab, preferences, screen } from "../state/app.svelte.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { termActions } from "../glossary/actions.ts";

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { base64OfText, printableKey } from "../derive/bytes.ts";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab, screen } from "../state/app.ts";
+  import { lab, screen } from "../state/app.svelte.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";

@@ -9,7 +9,7 @@
   import { download, fileName } from "../parts/download.ts";
   import Segments from "../parts/Segments.svelte";
   import { makeRecordingFile, makeRecordingFileWithSecrets, makeReplayFile } from "../rewind/save.ts";
-  import { lab, rewind, screen } from "../state/app.ts";
+  import { lab, rewind, screen } from "../state/app.svelte.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { savingText as t } from "../text/saving.ts";

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { bestSource, cautionOf } from "../derive/snapshot-source.ts";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab, preferences, screen } from "../state/app.ts";
+  import { lab, preferences, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
   import { Attempt } from "../state/attempt.svelte.ts";

@@ -6,7 +6,7 @@
   import { copy } from "../parts/copy.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Icon from "../parts/Icon.svelte";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { text } from "../text/index.ts";
 

@@ -7,7 +7,7 @@
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
   import SelfTestButton from "../parts/SelfTestButton.svelte";
-  import { lab, preferences } from "../state/app.ts";
+  import { lab, preferences } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { onclose }: { onclose: () => void } = $props();

@@ -5,7 +5,7 @@
   import { act } from "../actions/act.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 

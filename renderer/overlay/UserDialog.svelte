@@ -1,7 +1,7 @@
 <!-- Asks for the etcd user with which the lab reads and writes keys when authentication is enabled. -->
 <script lang="ts">
   import Dialog from "../parts/Dialog.svelte";
-  import { keys, lab } from "../state/app.ts";
+  import { keys, lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
 

@@ -9,7 +9,7 @@
   import Dialog from "../parts/Dialog.svelte";
   import DialogFooter from "../parts/DialogFooter.svelte";
   import LongName from "../parts/LongName.svelte";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { zonesText } from "../text/zones.ts";
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Component } from "svelte";
   import type { Load } from "../lazy.ts";
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import Empty from "./Empty.svelte";
 

@@ -1,6 +1,6 @@
 <!-- A loading message or, while the backend is unreachable, a note that nothing can be loaded. -->
 <script lang="ts">
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import Empty from "./Empty.svelte";
 

@@ -1,6 +1,6 @@
 <!-- The open menu. It supports arrow keys, type-ahead, Enter and Escape, and restores the focus when it closes. -->
 <script lang="ts">
-  import { screen } from "../state/app.ts";
+  import { screen } from "../state/app.svelte.ts";
   import type { Action, OpenMenu } from "../state/screen.svelte.ts";
   import Icon from "./Icon.svelte";
 

@@ -1,6 +1,6 @@
 <!-- The empty state for a lab whose hosts do not have etcd set up yet. -->
 <script lang="ts">
-  import { lab } from "../state/app.ts";
+  import { lab } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import Empty from "./Empty.svelte";
 </script>

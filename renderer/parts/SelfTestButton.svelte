@@ -1,6 +1,6 @@
 <!-- Opens the self-test: in Settings, and wherever a lab has failed to start. -->
 <script lang="ts">
-  import { lab, screen } from "../state/app.ts";
+  import { lab, screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 </script>
 

@@ -1,5 +1,5 @@
 /** Copies text to the clipboard, and says whether that worked. */
-import { screen } from "../state/app.ts";
+import { screen } from "../state/app.svelte.ts";
 import { text } from "../text/index.ts";
 
 export function copy(content: string): void {

@@ -19,7 +19,7 @@
   import { savePictureActions } from "../save-picture/actions.ts";
   import SaveButton from "../save-picture/SaveButton.svelte";
   import SavedPicture from "../save-picture/SavedPicture.svelte";
-  import { lab, preferences, rewind, screen, terminals } from "../state/app.ts";
+  import { lab, preferences, rewind, screen, terminals } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { savingText } from "../text/saving.ts";
   import Ring from "../views/cluster/Ring.svelte";

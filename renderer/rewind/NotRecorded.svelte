@@ -3,7 +3,7 @@
 -->
 <script lang="ts">
   import Empty from "../parts/Empty.svelte";
-  import { rewind } from "../state/app.ts";
+  import { rewind } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { name }: { name: string } = $props();

@@ -1,7 +1,7 @@
 <!-- Replaces an inspector panel that needs the live cluster while the past is displayed. -->
 <script lang="ts">
   import PanelHead from "../inspect/PanelHead.svelte";
-  import { screen } from "../state/app.ts";
+  import { screen } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 </script>
 

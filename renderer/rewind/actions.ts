@@ -1,7 +1,7 @@
 /** Actions that rewind, and that save or open a recording. */
 import type { PaletteAction } from "../actions/palette-action.ts";
 import { chooseFile } from "../parts/choose-file.ts";
-import { lab, rewind, screen } from "../state/app.ts";
+import { lab, rewind, screen } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { savingText } from "../text/saving.ts";

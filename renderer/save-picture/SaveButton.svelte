@@ -1,7 +1,7 @@
 <!-- Opens the menu that saves the picture. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
-  import { screen } from "../state/app.ts";
+  import { screen } from "../state/app.svelte.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { savingText as t } from "../text/saving.ts";
 

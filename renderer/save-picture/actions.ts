@@ -4,7 +4,7 @@ import type { PaletteAction } from "../actions/palette-action.ts";
 import { size } from "../derive/format.ts";
 import { inView } from "../frame/pane-focus.ts";
 import { download, fileName } from "../parts/download.ts";
-import { lab, preferences, screen } from "../state/app.ts";
+import { lab, preferences, screen } from "../state/app.svelte.ts";
 import { text } from "../text/index.ts";
 import { savingText as t } from "../text/saving.ts";
 

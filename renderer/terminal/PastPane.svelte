@@ -1,7 +1,7 @@
 <!-- A host's terminal output at the displayed time in a recording. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { lab, preferences, rewind } from "../state/app.ts";
+  import { lab, preferences, rewind } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import type { PastTerminal } from "./past-terminal.ts";
 

@@ -7,7 +7,7 @@ import { onTestFinished, vi } from "vitest";
 import type { LabBackend } from "../../core/contract/backend.ts";
 import type { BackendConnection, BackendFrame } from "../../core/contract/protocol.ts";
 import { WindowSession } from "../../core/lab/ui-server/window-session.ts";
-import type * as Stores from "../state/app.ts";
+import type * as Stores from "../state/app.svelte.ts";
 import type { View } from "../views/index.ts";
 import { NOW } from "./lab-states.ts";
 import { nameOf, textOf } from "./reading.ts";
@@ -35,7 +35,7 @@ export class Ui {
       session.close();
       restore();
     });
-    const ui = new Ui(await import("../state/app.ts"));
+    const ui = new Ui(await import("../state/app.svelte.ts"));
     connect();
     await ui.advance();
     return ui;

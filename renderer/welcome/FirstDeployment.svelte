@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { focusView } from "../frame/pane-focus.ts";
   import Icon from "../parts/Icon.svelte";
-  import { lab, screen, terminals, welcome } from "../state/app.ts";
+  import { lab, screen, terminals, welcome } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { firstDeploymentText as t } from "../text/first-deployment.ts";
   import { freeName } from "./free-name.ts";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { focusView } from "../frame/pane-focus.ts";
   import Icon from "../parts/Icon.svelte";
-  import { preferences, welcome } from "../state/app.ts";
+  import { preferences, welcome } from "../state/app.svelte.ts";
   import { welcomeText as t } from "../text/welcome.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { type Offer, offers, takeOffer, whyNoOffer } from "./offers.ts";

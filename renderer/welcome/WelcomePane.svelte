@@ -1,7 +1,7 @@
 <!-- The welcome page or a lesson, in a pane beside the lab, so that the rest of the UI stays usable. -->
 <script lang="ts">
   import LessonPane from "../lessons/LessonPane.svelte";
-  import { welcome } from "../state/app.ts";
+  import { welcome } from "../state/app.svelte.ts";
   import WelcomePage from "./WelcomePage.svelte";
 </script>
 

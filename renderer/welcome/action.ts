@@ -1,5 +1,5 @@
 /** Reopens the welcome page, from the lab menu or the command palette. */
-import { welcome } from "../state/app.ts";
+import { welcome } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 

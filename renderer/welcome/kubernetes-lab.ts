@@ -1,6 +1,6 @@
 /** Opens a lab of the template `kubeadm-workers` on its picture. The window's previous lab keeps running. */
 import { type LabSummary, WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
-import { lab, labs, preferences, rewind, welcome } from "../state/app.ts";
+import { lab, labs, preferences, rewind, welcome } from "../state/app.svelte.ts";
 import { freeName } from "./free-name.ts";
 
 const NAME = "kubernetes";

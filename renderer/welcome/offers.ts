@@ -1,7 +1,7 @@
 /** The welcome page's options. None of them changes the user's lab. */
 import { inView } from "../frame/pane-focus.ts";
 import { startLesson } from "../lessons/start.ts";
-import { drills, lab, preferences, rewind, welcome } from "../state/app.ts";
+import { drills, lab, preferences, rewind, welcome } from "../state/app.svelte.ts";
 import { welcomeText as t } from "../text/welcome.ts";
 import { openKubernetesLab } from "./kubernetes-lab.ts";
 

@@ -15,7 +15,7 @@
   } from "../../../core/contract/labs/state.ts";
   import { type HostZones, zonesProblem } from "../../../core/contract/zones/state.ts";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, labs, screen } from "../../state/app.ts";
+  import { lab, labs, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
   import { zonesForHosts } from "./host-zones.ts";

@@ -1,7 +1,7 @@
 <!-- Deletes a lab permanently, after the user has typed its name. -->
 <script lang="ts">
   import type { LabSummary } from "../../../core/contract/labs/state.ts";
-  import { lab, labs, screen } from "../../state/app.ts";
+  import { lab, labs, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 

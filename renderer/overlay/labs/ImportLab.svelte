@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy } from "svelte";
   import { type ImportProgress, nameProblem } from "../../../core/contract/labs/state.ts";
-  import { lab, labs, screen } from "../../state/app.ts";
+  import { lab, labs, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 

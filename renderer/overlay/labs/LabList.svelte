@@ -4,7 +4,7 @@
   import { size, span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab, labs, screen } from "../../state/app.ts";
+  import { lab, labs, screen } from "../../state/app.svelte.ts";
   import type { LabsPage } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
   import type { LabSummary } from "../../../core/contract/labs/state.ts";

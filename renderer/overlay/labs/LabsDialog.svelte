@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import Dialog from "../../parts/Dialog.svelte";
-  import { lab, labs, screen } from "../../state/app.ts";
+  import { lab, labs, screen } from "../../state/app.svelte.ts";
   import type { LabsPage } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
   import CreateLab from "./CreateLab.svelte";

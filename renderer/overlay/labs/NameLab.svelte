@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import { type LabSummary, nameProblem } from "../../../core/contract/labs/state.ts";
-  import { lab, labs } from "../../state/app.ts";
+  import { lab, labs } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 

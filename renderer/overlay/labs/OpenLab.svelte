@@ -3,7 +3,7 @@
   import type { LabSummary, PreviousLabAction } from "../../../core/contract/labs/state.ts";
   import Segments from "../../parts/Segments.svelte";
   import SelfTestButton from "../../parts/SelfTestButton.svelte";
-  import { labs, preferences } from "../../state/app.ts";
+  import { labs, preferences } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 

@@ -1,7 +1,7 @@
 <!-- Saves a lab to a single file. -->
 <script lang="ts">
   import type { LabSummary } from "../../../core/contract/labs/state.ts";
-  import { lab, labs, screen } from "../../state/app.ts";
+  import { lab, labs, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 

@@ -5,7 +5,7 @@
   import { hasLibrary } from "../../actions/labs.ts";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import CheckTab from "./CheckTab.svelte";
   import CompareTab from "./CompareTab.svelte";

@@ -4,7 +4,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { lab, rewind } from "../../state/app.ts";
+  import { lab, rewind } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import { diagnosisText } from "../../text/diagnosis.ts";
   import { text } from "../../text/index.ts";

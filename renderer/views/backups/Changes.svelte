@@ -5,7 +5,7 @@
   import { count } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import type { Paged } from "../../state/paged.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { CHANGE_TYPES, type Comparison } from "./comparison.svelte.ts";
@@ -14,7 +14,7 @@
   import ListAndDetail from "./ListAndDetail.svelte";
   import ListHead from "./ListHead.svelte";
   import NameColumns from "./NameColumns.svelte";
-  import { Query } from "./query.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
 
   interface Props {
     readonly comparison: Comparison;

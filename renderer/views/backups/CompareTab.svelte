@@ -6,7 +6,7 @@
   import { focusView } from "../../frame/pane-focus.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import Changes from "./Changes.svelte";
   import Opening from "./Opening.svelte";

@@ -1,7 +1,7 @@
 <!-- The view without a backup: how to open one, which forms are read, and what the view does with it. -->
 <script lang="ts">
   import Icon from "../../parts/Icon.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { diagnosisText } from "../../text/diagnosis.ts";
   import { diagnosis } from "./diagnosis/store.svelte.ts";

@@ -8,12 +8,12 @@
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { copy } from "../../parts/copy.ts";
   import DetailHead from "./DetailHead.svelte";
   import type { Inspection } from "./inspection.svelte.ts";
-  import { Query } from "./query.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { withoutManagedFields } from "./report-text.ts";
 
   const { inspection, row, onkeys }: { inspection: Inspection; row: BackupRow; onkeys: () => void } = $props();

@@ -5,7 +5,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import ExportDialog from "./export/ExportDialog.svelte";
   import { EVERYTHING, type Inspection } from "./inspection.svelte.ts";

@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import Empty from "../../parts/Empty.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import { capitalized } from "../../text/wording.ts";
   import Progress from "./Progress.svelte";
-  import type { Query } from "./query.svelte.ts";
+  import type { Query } from "../../state/query.svelte.ts";
   import { backups } from "./store.svelte.ts";
 
   interface Props {

@@ -4,7 +4,7 @@
   import type { CheckReport } from "../../../core/contract/backups/report.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import DialogFooter from "../../parts/DialogFooter.svelte";
-  import { lab, labs, preferences } from "../../state/app.ts";
+  import { lab, labs, preferences } from "../../state/app.svelte.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { headlineOf } from "./report-text.ts";

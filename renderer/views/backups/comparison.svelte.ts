@@ -1,8 +1,8 @@
 /** The comparison of two open backups. */
 import type { BackupChange, DiffReport } from "../../../core/contract/backups/report.ts";
-import { lab } from "../../state/app.ts";
+import { lab } from "../../state/app.svelte.ts";
 import { Paged } from "../../state/paged.svelte.ts";
-import { Query } from "./query.svelte.ts";
+import { Query } from "../../state/query.svelte.ts";
 
 export type ChangeType = BackupChange["change"];
 export const CHANGE_TYPES: readonly ChangeType[] = ["added", "changed", "removed"];

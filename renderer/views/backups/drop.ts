@@ -1,6 +1,6 @@
 /** Passes what was dropped or pasted to a backup's tabs or to the diagnosis. Each has a button that leads to the other. */
 import { TEXT_FIELDS } from "../../frame/key-label.ts";
-import { preferences } from "../../state/app.ts";
+import { preferences } from "../../state/app.svelte.ts";
 import { isLogText, isMemberPath } from "./diagnosis/recognize.ts";
 import { droppedSource, type Source } from "./diagnosis/sources.ts";
 import { diagnosis } from "./diagnosis/store.svelte.ts";

@@ -2,10 +2,10 @@
 import { SvelteSet } from "svelte/reactivity";
 import type { BackupRow, BackupSearch } from "../../../core/contract/backups/commands.ts";
 import type { CheckReport, SizeReport } from "../../../core/contract/backups/report.ts";
-import { lab } from "../../state/app.ts";
+import { lab } from "../../state/app.svelte.ts";
 import { Paged } from "../../state/paged.svelte.ts";
 import { History } from "./history/history.svelte.ts";
-import { Query } from "./query.svelte.ts";
+import { Query } from "../../state/query.svelte.ts";
 
 export const SEARCH_CHARS_MAX = 1000;
 export const EVERYTHING: BackupSearch = { text: "", kind: "", namespace: null, show: "all" };

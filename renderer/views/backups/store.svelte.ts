@@ -8,7 +8,7 @@ import { act } from "../../actions/act.ts";
 import { focusView, inView } from "../../frame/pane-focus.ts";
 import { openBackupFile } from "../../link/backup-file.ts";
 import { chooseFile } from "../../parts/choose-file.ts";
-import { lab, preferences, screen } from "../../state/app.ts";
+import { lab, preferences, screen } from "../../state/app.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../../state/tab-storage.ts";
 import { backupsText as t } from "../../text/backups.ts";
 import { Comparison } from "./comparison.svelte.ts";

@@ -17,7 +17,7 @@
   import { savePictureActions } from "../../save-picture/actions.ts";
   import SaveButton from "../../save-picture/SaveButton.svelte";
   import SavedPicture from "../../save-picture/SavedPicture.svelte";
-  import { lab, preferences, screen } from "../../state/app.ts";
+  import { lab, preferences, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import StepQueue from "../step-mode/StepQueue.svelte";
   import MemberRows from "./MemberRows.svelte";

@@ -1,7 +1,7 @@
 <!-- The ring's legend, limited to the items that fit, and the number of messages that are not drawn. -->
 <script lang="ts">
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { zonesText } from "../../text/zones.ts";
   import Term from "../../glossary/Term.svelte";

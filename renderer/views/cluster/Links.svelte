@@ -7,7 +7,7 @@
   import { pairMenu } from "../../actions/index.ts";
   import { shapeOf } from "../../derive/member-display.ts";
   import { marksOf } from "../../derive/fault-marks.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { along, rims } from "./geometry.ts";
   import type { Place, Point } from "./geometry.ts";

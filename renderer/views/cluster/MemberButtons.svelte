@@ -4,7 +4,7 @@
   import { memberActions, memberMenu } from "../../actions/index.ts";
   import ActionIcon from "../../parts/ActionIcon.svelte";
   import Icon from "../../parts/Icon.svelte";
-  import { screen } from "../../state/app.ts";
+  import { screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const { member, count }: { member: MemberView; count: number } = $props();

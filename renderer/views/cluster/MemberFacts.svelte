@@ -4,7 +4,7 @@
   import { count, milliseconds, size } from "../../derive/format.ts";
   import { hasNoEtcd, isLive, roleOf, memberLabel } from "../../derive/member-display.ts";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { FACTS_WIDTH, FACTS_WIDTH_TIGHT, factsTop, NODE_RADIUS } from "./geometry.ts";
   import type { Place } from "./geometry.ts";

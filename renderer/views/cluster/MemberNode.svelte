@@ -7,7 +7,7 @@
   import { shapeOf, memberLabel } from "../../derive/member-display.ts";
   import { healthOf } from "../../derive/member-health.ts";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import type { DragState, DraggedMember } from "./drag-state.svelte.ts";
   import { arc } from "./geometry.ts";

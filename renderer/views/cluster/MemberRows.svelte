@@ -5,7 +5,7 @@
   import { healthOf } from "../../derive/member-health.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { zonesText } from "../../text/zones.ts";
   import ZoneLabel from "../zones/ZoneLabel.svelte";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { act, realEtcdReason } from "../../actions/act.ts";
   import { SLOWDOWNS } from "../../actions/index.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const t = text.cluster;

@@ -6,7 +6,7 @@
   import { act } from "../../actions/act.ts";
   import { isLive, roleOf } from "../../derive/member-display.ts";
   import { sidesOf } from "../../derive/partition.ts";
-  import { lab, preferences, screen } from "../../state/app.ts";
+  import { lab, preferences, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { lanesHeight } from "../zones/frames.ts";
   import ZoneRegions from "../zones/ZoneRegions.svelte";

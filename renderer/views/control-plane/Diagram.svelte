@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import type { LabState } from "../../../core/contract/state.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { lanesHeight } from "../zones/frames.ts";
   import ZoneRegions from "../zones/ZoneRegions.svelte";

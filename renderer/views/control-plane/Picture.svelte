@@ -3,7 +3,7 @@
   import { onDestroy, untrack } from "svelte";
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, rewind, screen } from "../../state/app.ts";
+  import { lab, rewind, screen } from "../../state/app.svelte.ts";
   import Diagram from "./Diagram.svelte";
   import { displayedTime } from "./displayed-time.ts";
   import Elections from "./Elections.svelte";

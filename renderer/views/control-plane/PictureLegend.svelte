@@ -3,7 +3,7 @@
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import Term from "../../glossary/Term.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { pictureText } from "../../text/control-plane.ts";
   import { storyText } from "../../text/story.ts";
   import { storyPlayer } from "./story-player.svelte.ts";

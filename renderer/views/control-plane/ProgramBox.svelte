@@ -3,7 +3,7 @@
   import type { LabState } from "../../../core/contract/state.ts";
   import { componentActions, etcdActions, powerActions } from "../../actions/control-plane.ts";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import type { Action } from "../../state/screen.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import Countdown from "./Countdown.svelte";

@@ -3,7 +3,7 @@
   import { onMount } from "svelte";
   import type { StoryStep } from "../../../core/contract/control-plane/workloads.ts";
   import Icon from "../../parts/Icon.svelte";
-  import { lab, preferences } from "../../state/app.ts";
+  import { lab, preferences } from "../../state/app.svelte.ts";
   import { storyText as t } from "../../text/story.ts";
   import { kubernetes } from "../kubernetes/store.svelte.ts";
   import { SPEEDS, storyPlayer as player } from "./story-player.svelte.ts";

@@ -6,7 +6,7 @@
   import { untrack } from "svelte";
   import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
   import type { StoryStep } from "../../../core/contract/control-plane/workloads.ts";
-  import { preferences } from "../../state/app.ts";
+  import { preferences } from "../../state/app.svelte.ts";
   import type { Point } from "../cluster/geometry.ts";
   import type { Layout } from "./layout.ts";
   import { middleOf, pathOf, peerRouteOf, routeOf } from "./routes.ts";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
-  import { lab, preferences } from "../../state/app.ts";
+  import { lab, preferences } from "../../state/app.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { displayedTime } from "./displayed-time.ts";
   import type { Layout } from "./layout.ts";

@@ -4,7 +4,7 @@
   import { act } from "../../actions/act.ts";
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { stepText as t } from "../../text/controller-steps.ts";
   import Reaction from "./Reaction.svelte";
 

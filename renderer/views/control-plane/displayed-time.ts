@@ -1,5 +1,5 @@
 /** The time by which Leases count down. */
-import { lab, screen } from "../../state/app.ts";
+import { lab, screen } from "../../state/app.svelte.ts";
 
 /** It stands still while the lab is unreachable, because a renewal could not be observed then. */
 export const displayedTime = (): number => (lab.online || lab.past !== null ? screen.now : lab.seenAt);

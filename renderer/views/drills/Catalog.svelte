@@ -8,7 +8,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab } from "../../state/app.ts";
+  import { drills, lab } from "../../state/app.svelte.ts";
   import Tick from "../../parts/Tick.svelte";
   import { catalogText as t, topicNames } from "../../text/catalog.ts";
   import CatalogDetails from "./CatalogDetails.svelte";

@@ -3,7 +3,7 @@
   import type { DrillSummary } from "../../../core/contract/drills/state.ts";
   import { SEED_MAX } from "../../../core/contract/drills/exam.ts";
   import { span } from "../../derive/format.ts";
-  import { drills, lab, screen } from "../../state/app.ts";
+  import { drills, lab, screen } from "../../state/app.svelte.ts";
   import { catalogText as t } from "../../text/catalog.ts";
   import { text } from "../../text/index.ts";
   import Markdown from "./Markdown.svelte";

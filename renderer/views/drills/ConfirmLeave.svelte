@@ -1,6 +1,6 @@
 <!-- Asks for confirmation to give up an open drill, or to leave one that is over. -->
 <script lang="ts">
-  import { drills, lab, preferences } from "../../state/app.ts";
+  import { drills, lab, preferences } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { DrillReport, DrillView } from "../../../core/contract/drills/state.ts";
   import { span } from "../../derive/format.ts";
-  import { drills } from "../../state/app.ts";
+  import { drills } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import AttemptDetails from "./AttemptDetails.svelte";
   import ConfirmLeave from "./ConfirmLeave.svelte";

@@ -3,7 +3,7 @@
   import type { DrillView } from "../../../core/contract/drills/state.ts";
   import { toggleDrillCluster } from "../../actions/drills.ts";
   import { count, span } from "../../derive/format.ts";
-  import { drills, screen } from "../../state/app.ts";
+  import { drills, screen } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
 
   const { drill }: { drill: DrillView } = $props();

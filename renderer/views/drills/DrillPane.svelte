@@ -3,7 +3,7 @@
   import { act } from "../../actions/act.ts";
   import { count, span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
-  import { drills, lab, preferences, screen } from "../../state/app.ts";
+  import { drills, lab, preferences, screen } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { examText } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";

@@ -1,7 +1,7 @@
 <!-- Replaces the status bar during an exam task: the task's position, the clock, the flag and the way back. -->
 <script lang="ts">
   import { span } from "../../derive/format.ts";
-  import { drills, lab, screen } from "../../state/app.ts";
+  import { drills, lab, screen } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";
   import FlagButton from "./FlagButton.svelte";

@@ -6,7 +6,7 @@
   import { type ExamSettings } from "../../../core/contract/drills/exam.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab, preferences } from "../../state/app.ts";
+  import { drills, lab, preferences } from "../../state/app.svelte.ts";
   import { topicNames } from "../../text/catalog.ts";
   import { examText as t } from "../../text/exam.ts";
 

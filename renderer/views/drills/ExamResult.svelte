@@ -5,7 +5,7 @@
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";
   import AttemptDetails from "./AttemptDetails.svelte";

@@ -3,7 +3,7 @@
   import { EXAM_LABS_MAX, type ExamView } from "../../../core/contract/drills/exam.ts";
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
-  import { drills, lab } from "../../state/app.ts";
+  import { drills, lab } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";
   import FlagButton from "./FlagButton.svelte";

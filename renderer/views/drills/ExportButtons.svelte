@@ -1,6 +1,6 @@
 <!-- Saves the debrief of a drill, or the result of an exam, in one of three formats. -->
 <script lang="ts">
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { saveReport } from "./files.ts";
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ExamTaskView } from "../../../core/contract/drills/exam.ts";
   import { act } from "../../actions/act.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
 
   const { task }: { task: ExamTaskView } = $props();

@@ -1,6 +1,6 @@
 <!-- An external link. A browser opens it; the desktop app never navigates, so it copies the URL. -->
 <script lang="ts">
-  import { screen } from "../../state/app.ts";
+  import { screen } from "../../state/app.svelte.ts";
   import { text as words } from "../../text/index.ts";
   import { drillsText } from "../../text/drills.ts";
 

@@ -5,7 +5,7 @@
   import { nextDrill } from "../../../core/contract/drills/next-drill.ts";
   import { drillNameOf, SCENARIOS } from "../../../core/contract/rehearsal/state.ts";
   import { startLessonAfterDrill } from "../../actions/drills.ts";
-  import { drills, lab } from "../../state/app.ts";
+  import { drills, lab } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
   import { numbered } from "../learn/numbered.ts";

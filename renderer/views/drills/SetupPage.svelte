@@ -4,7 +4,7 @@
   import { span } from "../../derive/format.ts";
   import SelfTestButton from "../../parts/SelfTestButton.svelte";
   import Stages from "../../parts/Stages.svelte";
-  import { drills, lab, screen } from "../../state/app.ts";
+  import { drills, lab, screen } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
 

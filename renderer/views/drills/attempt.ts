@@ -1,5 +1,5 @@
 /** Runs an action of the drill pages, and shows a notice if it fails. */
-import { screen } from "../../state/app.ts";
+import { screen } from "../../state/app.svelte.ts";
 import { text } from "../../text/index.ts";
 
 export async function attempt(what: string, action: Promise<unknown>): Promise<void> {

@@ -1,7 +1,7 @@
 /** Downloads debriefs and exam results. */
 import type { DrillFile, ReportFormat } from "../../../core/contract/drills/state.ts";
 import { download } from "../../parts/download.ts";
-import { lab, screen } from "../../state/app.ts";
+import { lab, screen } from "../../state/app.svelte.ts";
 import { text } from "../../text/index.ts";
 import { drillsText } from "../../text/drills.ts";
 

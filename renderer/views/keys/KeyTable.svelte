@@ -8,7 +8,7 @@
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { keys, lab, screen } from "../../state/app.ts";
+  import { keys, lab, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 

@@ -6,7 +6,7 @@
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { keys, lab } from "../../state/app.ts";
+  import { keys, lab } from "../../state/app.svelte.ts";
   import { KeyTree } from "../../state/key-tree.svelte.ts";
   import { ThrottledReload } from "../../state/throttled-reload.ts";
   import { text } from "../../text/index.ts";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { base64OfText } from "../../derive/bytes.ts";
   import Tree from "../../parts/Tree.svelte";
-  import { keys } from "../../state/app.ts";
+  import { keys } from "../../state/app.svelte.ts";
   import type { KeyTree } from "../../state/key-tree.svelte.ts";
   import { text } from "../../text/index.ts";
 

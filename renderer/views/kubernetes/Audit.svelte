@@ -7,7 +7,7 @@
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { auditText as t } from "../../text/audit.ts";
 
   const RELOAD_MS = 2000;

@@ -3,7 +3,7 @@
   import type { HostCertificate } from "../../../core/contract/kubernetes/state.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
   import Term from "../../glossary/Term.svelte";
 

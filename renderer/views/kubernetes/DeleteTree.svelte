@@ -2,7 +2,7 @@
 <script lang="ts">
   import { type KubeRequest, requestName } from "../../../core/contract/kubernetes/state.ts";
   import type { DeletionRow, Wait } from "../../../core/contract/kubernetes/object-relations.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { objectsText as t } from "../../text/objects.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";
   import ObjectLabel from "./ObjectLabel.svelte";

@@ -1,6 +1,6 @@
 <!-- For a lesson: an object that holds a desired state, beside the object that a controller makes from it. -->
 <script lang="ts">
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";
 

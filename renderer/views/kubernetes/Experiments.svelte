@@ -1,7 +1,7 @@
 <!-- Suggested experiments. Clicking a line types it into the terminal without running it. -->
 <script lang="ts">
   import { showDrill } from "../../actions/drills.ts";
-  import { lab, preferences, terminals } from "../../state/app.ts";
+  import { lab, preferences, terminals } from "../../state/app.svelte.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
   import { experiments } from "./experiments.ts";
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
   import { text } from "../../text/index.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";

@@ -1,7 +1,7 @@
 <!-- A sequence diagram of one request. -->
 <script lang="ts">
   import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
-  import { preferences, screen } from "../../state/app.ts";
+  import { preferences, screen } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { LANES, laneSteps, type LaneStep } from "./lane-steps.ts";
 

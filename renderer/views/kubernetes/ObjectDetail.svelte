@@ -7,7 +7,7 @@
   import LongName from "../../parts/LongName.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { isAskedFor, shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { objectsText } from "../../text/objects.ts";
   import Definition from "./Definition.svelte";

@@ -8,7 +8,7 @@
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { age } from "./age.ts";
   import ObjectDetail from "./ObjectDetail.svelte";

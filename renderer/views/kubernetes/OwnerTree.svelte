@@ -1,7 +1,7 @@
 <!-- An object below its owners and above its dependents, with their finalizers, and what its deletion waits for. -->
 <script lang="ts">
   import type { ObjectDetail } from "../../../core/contract/kubernetes/state.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { objectsText as t } from "../../text/objects.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";
   import ObjectLabel from "./ObjectLabel.svelte";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { PodPlacement } from "../../../core/contract/kubernetes/state.ts";
   import { clock } from "../../derive/format.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { objectsText } from "../../text/objects.ts";
   import { whyNoDecision } from "./no-decision.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";

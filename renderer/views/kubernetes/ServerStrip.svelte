@@ -2,7 +2,7 @@
 <script lang="ts">
   import { clock } from "../../derive/format.ts";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { apiserverHealth, type ApiserverHealth, storeRevision } from "./apiserver-health.ts";
   import { kubernetes } from "./store.svelte.ts";

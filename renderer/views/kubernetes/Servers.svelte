@@ -4,7 +4,7 @@
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import ApiWatchers from "./ApiWatchers.svelte";
   import Experiments from "./Experiments.svelte";

@@ -5,7 +5,7 @@
   import { hexDump } from "../../../core/contract/keys/hex-dump.ts";
   import { bytesOf, printableKey } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
-  import { keys, preferences, screen } from "../../state/app.ts";
+  import { keys, preferences, screen } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { objectsText } from "../../text/objects.ts";
   import ObjectLabel from "./ObjectLabel.svelte";

@@ -1,7 +1,7 @@
 <!-- Why an object that is due for deletion still exists. -->
 <script lang="ts">
   import type { Wait } from "../../../core/contract/kubernetes/object-relations.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { objectsText } from "../../text/objects.ts";
   import ObjectLabel from "./ObjectLabel.svelte";
 

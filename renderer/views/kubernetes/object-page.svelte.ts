@@ -1,6 +1,6 @@
 /** The state of an object's page: the tab that was chosen, and answers that follow the changes in etcd. */
 import { tick, untrack } from "svelte";
-import { lab } from "../../state/app.ts";
+import { lab } from "../../state/app.svelte.ts";
 import { ThrottledReload } from "../../state/throttled-reload.ts";
 import { kubernetes } from "./store.svelte.ts";
 

@@ -15,7 +15,7 @@ import type {
 } from "../../../core/contract/kubernetes/state.ts";
 import { requestName } from "../../../core/contract/kubernetes/state.ts";
 import { printableKey } from "../../derive/bytes.ts";
-import { lab } from "../../state/app.ts";
+import { lab } from "../../state/app.svelte.ts";
 import { ChangedKeys, KeyRows, type RowPage } from "../../state/key-rows.svelte.ts";
 import { ThrottledReload } from "../../state/throttled-reload.ts";
 

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import ClassPanel from "../../classroom/ClassPanel.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab } from "../../state/app.ts";
+  import { drills, lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { learnText as t } from "../../text/learn.ts";
   import PathTab from "./PathTab.svelte";

@@ -1,7 +1,7 @@
 <!-- Starts a lesson or, if the learner has a place in it, resumes it or starts it over. -->
 <script lang="ts">
   import { lessonAction, startOverAction } from "../../actions/learn.ts";
-  import { lab, labs } from "../../state/app.ts";
+  import { lab, labs } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
   import type { Step } from "./path.ts";
   import { learn } from "./store.svelte.ts";

@@ -1,7 +1,7 @@
 <!-- What comes next: the first open step, or the exam at the end of the track. -->
 <script lang="ts">
   import { examAction, startDrill } from "../../actions/learn.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
   import { lessonLabel } from "../../text/lesson-names.ts";
   import LessonButtons from "./LessonButtons.svelte";

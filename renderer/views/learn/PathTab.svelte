@@ -3,7 +3,7 @@
   import { examAction } from "../../actions/learn.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { drills, lab, preferences } from "../../state/app.ts";
+  import { drills, lab, preferences } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
   import NextStep from "./NextStep.svelte";
   import { pathOf, stepsOf } from "./path.ts";

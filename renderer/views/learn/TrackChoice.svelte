@@ -1,6 +1,6 @@
 <!-- The tracks as radio buttons, each with the learner's progress. -->
 <script lang="ts">
-  import { preferences } from "../../state/app.ts";
+  import { preferences } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
   import { type Path, pathOf, progressOf, type Step } from "./path.ts";
   import { TRACK_IDS, TRACKS } from "./tracks.ts";

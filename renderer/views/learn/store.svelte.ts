@@ -1,6 +1,6 @@
 /** The state of the Learn page that outlives it. */
 import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
-import { drills, lab, preferences } from "../../state/app.ts";
+import { drills, lab, preferences } from "../../state/app.svelte.ts";
 import { numbered } from "./numbered.ts";
 import { pathOf, type Step, stepsOf } from "./path.ts";
 import { TRACKS } from "./tracks.ts";

@@ -5,7 +5,7 @@
   import TermChip from "../../parts/TermChip.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { entryAt } from "./lanes.ts";
   import Term from "../../glossary/Term.svelte";

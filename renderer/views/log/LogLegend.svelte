@@ -4,7 +4,7 @@
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
   import { termClass } from "../../derive/member-display.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { PLAIN_TERM } from "./lanes.ts";
 
   const t = text.log.legend;

@@ -11,7 +11,7 @@
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, preferences, screen } from "../../state/app.ts";
+  import { lab, preferences, screen } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import StepQueue from "../step-mode/StepQueue.svelte";
   import EntryList from "./EntryList.svelte";

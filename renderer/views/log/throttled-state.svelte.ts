@@ -5,7 +5,7 @@
  */
 import { untrack } from "svelte";
 import type { LabState } from "../../../core/contract/state.ts";
-import { lab } from "../../state/app.ts";
+import { lab } from "../../state/app.svelte.ts";
 
 const PACE_MS = 300;
 /** How long a log update waits for the matching status update. */

@@ -4,7 +4,7 @@
   import type { BucketView, PairRow } from "../../../core/contract/members/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import PairList from "./PairList.svelte";
   import Term from "../../glossary/Term.svelte";

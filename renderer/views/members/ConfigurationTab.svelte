@@ -4,7 +4,7 @@
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const { host }: { host: string } = $props();

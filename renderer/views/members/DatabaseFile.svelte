@@ -6,7 +6,7 @@
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Buckets from "./Buckets.svelte";
   import Pages from "./Pages.svelte";

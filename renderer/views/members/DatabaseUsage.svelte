@@ -3,7 +3,7 @@
   import type { RaftView } from "../../../core/contract/state.ts";
   import { size } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { quotaOf } from "./quota.ts";
 

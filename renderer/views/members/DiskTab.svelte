@@ -6,7 +6,7 @@
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import DatabaseFile from "./DatabaseFile.svelte";
   import DatabaseUsage from "./DatabaseUsage.svelte";

@@ -7,7 +7,7 @@
   import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const { host }: { host: string } = $props();

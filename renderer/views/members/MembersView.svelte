@@ -3,7 +3,7 @@
   import { hasNoEtcd, memberLabel } from "../../derive/member-display.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, preferences } from "../../state/app.ts";
+  import { lab, preferences } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import ConfigurationTab from "./ConfigurationTab.svelte";
   import DiskTab from "./DiskTab.svelte";

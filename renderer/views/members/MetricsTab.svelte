@@ -6,7 +6,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import LineChart, { type Line } from "../../parts/LineChart.svelte";
-  import { lab, meters } from "../../state/app.ts";
+  import { lab, meters } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import type { GlossaryId } from "../../../core/contract/glossary/terms.ts";
 

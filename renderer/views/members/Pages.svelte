@@ -9,7 +9,7 @@
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
   import PairList from "./PairList.svelte";

@@ -6,7 +6,7 @@
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 

@@ -8,7 +8,7 @@
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
   import TermChip from "../../parts/TermChip.svelte";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";

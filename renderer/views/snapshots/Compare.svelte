@@ -7,7 +7,7 @@
   import { printableKey } from "../../derive/bytes.ts";
   import { clock, count } from "../../derive/format.ts";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab, screen, snapshots } from "../../state/app.ts";
+  import { lab, screen, snapshots } from "../../state/app.svelte.ts";
   import { LIVE, sideKey } from "../../state/snapshots.svelte.ts";
   import { text } from "../../text/index.ts";
 

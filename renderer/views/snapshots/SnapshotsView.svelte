@@ -6,7 +6,7 @@
   import Loading from "../../parts/Loading.svelte";
   import Icon from "../../parts/Icon.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, preferences, snapshots } from "../../state/app.ts";
+  import { lab, preferences, snapshots } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Compare from "./Compare.svelte";
   import SnapshotTable from "./SnapshotTable.svelte";

@@ -6,7 +6,7 @@
   import Icon from "../../parts/Icon.svelte";
   import LongName from "../../parts/LongName.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { survivalText as t } from "../../text/survival.ts";
   import { survival } from "./store.svelte.ts";

@@ -1,6 +1,6 @@
 /** The table and the probes' last results. It outlasts the tab, so that a trial continues while another view is open. */
 import type { Effects, SurvivalRow } from "../../../core/contract/survival/state.ts";
-import { lab } from "../../state/app.ts";
+import { lab } from "../../state/app.svelte.ts";
 import { describes, type Displayed, faultOf, nextDisplayed } from "./trial.ts";
 
 const IDLE_POLL_MS = 2000;

@@ -7,7 +7,7 @@
   import Empty from "../../parts/Empty.svelte";
   import LeaseRing from "../../parts/LeaseRing.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab, screen, watching } from "../../state/app.ts";
+  import { lab, screen, watching } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 

@@ -7,7 +7,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab, watching } from "../../state/app.ts";
+  import { lab, watching } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 

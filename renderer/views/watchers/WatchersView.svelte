@@ -6,7 +6,7 @@
   import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, watching } from "../../state/app.ts";
+  import { lab, watching } from "../../state/app.svelte.ts";
   import { apiWatchersText } from "../../text/api-watchers.ts";
   import { text } from "../../text/index.ts";
   import ApiWatchers from "../kubernetes/ApiWatchers.svelte";

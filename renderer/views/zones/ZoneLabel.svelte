@@ -7,7 +7,7 @@
   import Icon from "../../parts/Icon.svelte";
   import LongName from "../../parts/LongName.svelte";
   import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.ts";
+  import { lab, screen } from "../../state/app.svelte.ts";
   import { zonesText as t } from "../../text/zones.ts";
 
   const { group }: { group: Zone } = $props();

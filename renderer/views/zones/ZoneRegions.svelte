@@ -1,7 +1,7 @@
 <!-- The zones behind the hosts of a picture, and below them one line for the latency between each two. -->
 <script lang="ts">
   import { LANES_MAX, statesOf, type ZoneLatency } from "../../derive/zones.ts";
-  import { lab } from "../../state/app.ts";
+  import { lab } from "../../state/app.svelte.ts";
   import { zonesText as t } from "../../text/zones.ts";
   import { LANE_HEIGHT, type ZoneFrame } from "./frames.ts";
   import ZoneLabel from "./ZoneLabel.svelte";

@@ -1,6 +1,6 @@
 <!-- The ways to add an input without dropping it. -->
 <script lang="ts">
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import { diagnosis } from "./store.svelte.ts";
 </script>

@@ -4,7 +4,7 @@
   import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
   import { startDrill } from "../../../actions/learn.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { drills, lab } from "../../../state/app.ts";
+  import { drills, lab } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Verdict from "../Verdict.svelte";
   import Card from "./Card.svelte";

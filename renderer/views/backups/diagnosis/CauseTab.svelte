@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from "svelte";
   import type { DiagnosisReport } from "../../../../core/contract/diagnosis/report.ts";
-  import { drills, lab } from "../../../state/app.ts";
+  import { drills, lab } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Verdict from "../Verdict.svelte";
   import { advisesSalvage } from "./advice.ts";

@@ -1,7 +1,7 @@
 <!-- Diagnoses what this window opened as a backup: an archive may hold logs or a damaged data directory. -->
 <script lang="ts">
   import type { OpenBackup } from "../../../../core/contract/backups/commands.ts";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import { backups } from "../store.svelte.ts";
   import { fileSource } from "./sources.ts";

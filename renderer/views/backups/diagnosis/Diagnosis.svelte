@@ -3,11 +3,11 @@
   import { untrack } from "svelte";
   import type { DiagnosisCommands } from "../../../../core/contract/diagnosis/commands.ts";
   import Empty from "../../../parts/Empty.svelte";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { backupsText } from "../../../text/backups.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Progress from "../Progress.svelte";
-  import { Query } from "../query.svelte.ts";
+  import { Query } from "../../../state/query.svelte.ts";
   import { backups } from "../store.svelte.ts";
   import CauseTab from "./CauseTab.svelte";
   import CloseDialog from "./CloseDialog.svelte";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { isInInput } from "../../../../core/contract/diagnosis/commands.ts";
   import type { DiagnosisReport } from "../../../../core/contract/diagnosis/report.ts";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { diagnosisText } from "../../../text/diagnosis.ts";

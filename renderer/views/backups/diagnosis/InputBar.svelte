@@ -3,7 +3,7 @@
   import { PLATFORM_NAMES, PLATFORMS } from "../../../../core/contract/diagnosis/platforms.ts";
   import Icon from "../../../parts/Icon.svelte";
   import Segments from "../../../parts/Segments.svelte";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import { backups } from "../store.svelte.ts";
   import AddButtons from "./AddButtons.svelte";

@@ -1,7 +1,7 @@
 <!-- Takes the place of a job's report: its progress, or why there is none. -->
 <script lang="ts">
   import Empty from "../../../parts/Empty.svelte";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { backupsText } from "../../../text/backups.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Progress from "../Progress.svelte";

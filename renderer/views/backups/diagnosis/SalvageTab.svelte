@@ -3,7 +3,7 @@
   import type { SalvagedFile, SalvageSummary } from "../../../../core/contract/diagnosis/commands.ts";
   import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { lab, screen } from "../../../state/app.ts";
+  import { lab, screen } from "../../../state/app.svelte.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { diagnosisText } from "../../../text/diagnosis.ts";
   import Verdict from "../Verdict.svelte";

@@ -3,7 +3,7 @@ import { PASTED_BYTES_MAX } from "../../../../core/contract/diagnosis/commands.t
 import type { Platform } from "../../../../core/contract/diagnosis/platforms.ts";
 import { focusView } from "../../../frame/pane-focus.ts";
 import { chooseDirectory, chooseFiles } from "../../../parts/choose-file.ts";
-import { lab, screen } from "../../../state/app.ts";
+import { lab, screen } from "../../../state/app.svelte.ts";
 import { backupsText } from "../../../text/backups.ts";
 import { diagnosisText as t } from "../../../text/diagnosis.ts";
 import { capitalized } from "../../../text/wording.ts";

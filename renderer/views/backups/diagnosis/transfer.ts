@@ -8,7 +8,7 @@ import {
   type UploadEntry,
 } from "../../../../core/contract/diagnosis/commands.ts";
 import { isReadable, post, type UploadOptions } from "../../../link/upload.ts";
-import { lab } from "../../../state/app.ts";
+import { lab } from "../../../state/app.svelte.ts";
 import { diagnosisText as t } from "../../../text/diagnosis.ts";
 import type { Source } from "./sources.ts";
 

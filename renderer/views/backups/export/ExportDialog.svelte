@@ -5,11 +5,11 @@
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { backupsText } from "../../../text/backups.ts";
   import type { Inspection } from "../inspection.svelte.ts";
   import Pending from "../Pending.svelte";
-  import { Query } from "../query.svelte.ts";
+  import { Query } from "../../../state/query.svelte.ts";
   import { backups } from "../store.svelte.ts";
   import { ExportChoice } from "./choice.svelte.ts";
   import ExportPreview from "./ExportPreview.svelte";

@@ -3,12 +3,12 @@
   import { untrack } from "svelte";
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { backupsText } from "../../../text/backups.ts";
   import DetailHead from "../DetailHead.svelte";
   import DiffPane from "../DiffPane.svelte";
-  import { Query } from "../query.svelte.ts";
+  import { Query } from "../../../state/query.svelte.ts";
   import { diffNotes } from "../report-text.ts";
 
   interface Props {

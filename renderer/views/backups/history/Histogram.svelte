@@ -1,7 +1,7 @@
 <!-- The changes over time, or over revisions. Selecting bars narrows the list, and zooming in divides them further. -->
 <script lang="ts">
   import type { TimelineOverview } from "../../../../core/contract/backups/timeline.ts";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { barAfterKey, heightOf } from "./bars.ts";
   import type { History } from "./history.svelte.ts";

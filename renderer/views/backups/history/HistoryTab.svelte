@@ -5,7 +5,7 @@
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import { focusView } from "../../../frame/pane-focus.ts";
   import Empty from "../../../parts/Empty.svelte";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { historyText as t } from "../../../text/backup-history.ts";
   import { backupsText } from "../../../text/backups.ts";
   import ExportDialog from "../export/ExportDialog.svelte";

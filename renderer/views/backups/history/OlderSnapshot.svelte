@@ -1,7 +1,7 @@
 <!-- Chooses another open backup as the source of the values that were last written before the WAL begins. -->
 <script lang="ts">
   import type { OpenBackup } from "../../../../core/contract/backups/commands.ts";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { backups } from "../store.svelte.ts";

@@ -4,12 +4,12 @@
   import type { BackupCommands } from "../../../../core/contract/backups/commands.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { backupsText } from "../../../text/backups.ts";
   import Command from "../Command.svelte";
   import Pending from "../Pending.svelte";
-  import { Query } from "../query.svelte.ts";
+  import { Query } from "../../../state/query.svelte.ts";
   import { backups } from "../store.svelte.ts";
   import UndoPlan from "./UndoPlan.svelte";
 

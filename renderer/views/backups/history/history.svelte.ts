@@ -6,9 +6,9 @@ import {
   type TimelineSearch,
   type TimelineSpan,
 } from "../../../../core/contract/backups/timeline.ts";
-import { lab } from "../../../state/app.ts";
+import { lab } from "../../../state/app.svelte.ts";
 import { Paged } from "../../../state/paged.svelte.ts";
-import { Query } from "../query.svelte.ts";
+import { Query } from "../../../state/query.svelte.ts";
 
 export const ALL_CHANGES = { text: "", namespace: null, span: null } as const;
 

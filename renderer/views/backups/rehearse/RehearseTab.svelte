@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { isVendor, type Scenario } from "../../../../core/contract/rehearsal/state.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { drills, lab, preferences, screen } from "../../../state/app.ts";
+  import { drills, lab, preferences, screen } from "../../../state/app.svelte.ts";
   import { text } from "../../../text/index.ts";
   import { rehearsalText as t } from "../../../text/rehearsal.ts";
   import { save } from "../../drills/files.ts";

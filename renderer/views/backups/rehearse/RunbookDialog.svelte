@@ -3,10 +3,10 @@
   import { untrack } from "svelte";
   import Dialog from "../../../parts/Dialog.svelte";
   import DialogFooter from "../../../parts/DialogFooter.svelte";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { rehearsalText } from "../../../text/rehearsal.ts";
   import Markdown from "../../drills/Markdown.svelte";
-  import { Query } from "../query.svelte.ts";
+  import { Query } from "../../../state/query.svelte.ts";
 
   const { id, onsave, onclose }: { id: string; onsave: () => void; onclose: () => void } = $props();
   const t = rehearsalText.runbook;

@@ -3,7 +3,7 @@
   import type { ScenarioView } from "../../../../core/contract/rehearsal/commands.ts";
   import { SCENARIO_TITLES } from "../../../../core/contract/rehearsal/state.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { lab } from "../../../state/app.ts";
+  import { lab } from "../../../state/app.svelte.ts";
   import { rehearsalText as t } from "../../../text/rehearsal.ts";
   import { capitalized } from "../../../text/wording.ts";
   import { inSettingsTerms } from "./settings-terms.ts";

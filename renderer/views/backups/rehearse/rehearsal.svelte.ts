@@ -1,8 +1,8 @@
 /** The rehearsal of one open backup. The backend keeps it, so it outlasts a reload and a switch to the drill's lab. */
 import type { RehearsalSettings, RehearsalView } from "../../../../core/contract/rehearsal/commands.ts";
 import type { Scenario } from "../../../../core/contract/rehearsal/state.ts";
-import { lab } from "../../../state/app.ts";
-import { Query } from "../query.svelte.ts";
+import { lab } from "../../../state/app.svelte.ts";
+import { Query } from "../../../state/query.svelte.ts";
 import { inSettingsTerms } from "./settings-terms.ts";
 
 const DEFAULTS: RehearsalSettings = { distribution: "", namespace: "", etcdDirectory: "", configFiles: [] };
