@@ -32,25 +32,15 @@
   import Splitter from "./parts/Splitter.svelte";
   import MenuLayer from "./parts/MenuLayer.svelte";
   import NotRecorded from "./rewind/NotRecorded.svelte";
-  import { showOnly, shows } from "./parts/visible.svelte.ts";
-  import {
-    drills,
-    keeping,
-    lab,
-    navigation,
-    preferences,
-    rewind,
-    screen,
-    terminals,
-    watching,
-    welcome,
-  } from "./state/app.svelte.ts";
+  import { useApp } from "./state/app.svelte.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";
   import { isJob } from "./views/index.ts";
   import { listenToHelpMenu } from "./glossary/actions.ts";
   import Tooltip from "./glossary/Tooltip.svelte";
 
+  const app = useApp();
+  const { drills, keeping, lab, navigation, preferences, rewind, screen, terminals, watching, welcome } = app;
   const { showsTerminal, inExamTask } = $derived(drills);
   const { view, showsJob } = $derived(navigation);
   const stale = $derived(!lab.online && lab.past === null && lab.state !== null);
@@ -89,7 +79,7 @@
     singleView ||
       showsTerminal ||
       narrow ||
-      !(shows("events") || shows("faults")) ||
+      !(screen.shows("events") || screen.shows("faults")) ||
       preferences.get("inspector") === "hidden",
   );
   const inspector = $derived.by(() => {
@@ -99,7 +89,7 @@
     if (screen.selection === null || inExamTask) return "hidden";
     return preferred === "left" ? "left" : "right";
   });
-  const timeStrip = $derived(past || (shows("time-bar") && !singleView && !showsTerminal && !showsJob));
+  const timeStrip = $derived(past || (screen.shows("time-bar") && !singleView && !showsTerminal && !showsJob));
   const dock = $derived.by(() => {
     if (showsTerminal) return "fill";
     return alone !== null || (showsJob && !terminals.open) ? "none" : preferences.get("dockSide");
@@ -128,8 +118,8 @@
     ),
   );
 
-  onMount(prefetchComponents);
-  onMount(listenToHelpMenu);
+  onMount(() => prefetchComponents(lab));
+  onMount(() => listenToHelpMenu(app));
   $effect(() => {
     const large = screen.presenting;
     document.documentElement.toggleAttribute("data-presenting", large);
@@ -149,10 +139,10 @@
   // The lesson pane chooses the parts, but loads later. Until then, the status bar would show a starting lab as an outage.
   $effect.pre(() => {
     if (!showsLesson) return;
-    untrack(() => showOnly(new Set()));
+    screen.parts = new Set();
     screen.overviewTab = "etcd";
     return () => {
-      showOnly(null);
+      screen.parts = null;
       screen.overviewTab = "control-plane";
     };
   });
@@ -196,7 +186,7 @@
     if (inExamTask && preferences.get("view") !== "drills") preferences.set("view", "drills");
   });
   $effect(() => {
-    if (lab.online) untrack(startLessonAfterDrill);
+    if (lab.online) untrack(() => startLessonAfterDrill(app));
   });
 
   // Save preferences that changed while the backend was unreachable, or that only the browser has stored.
@@ -234,7 +224,7 @@
 </script>
 
 <svelte:window
-  onkeydown={(event) => keeping.current === null && handleShortcut(event)}
+  onkeydown={(event) => keeping.current === null && handleShortcut(app, event)}
   bind:innerWidth={width}
   bind:innerHeight={height}
 />

@@ -3,23 +3,23 @@
  * when the browser is idle after startup, so that it usually opens without delay.
  */
 import type { Component } from "svelte";
-import { lab } from "./state/app.svelte.ts";
+import type { LabStore } from "./state/lab.svelte.ts";
 import type { View } from "./views/index.ts";
 
-export type Load = () => Promise<{ readonly default: Component }>;
+interface Module {
+  readonly default: Component;
+}
 
-/** The backend serves the code, so loading waits until the backend is reachable. */
-function part(load: Load): Load {
-  let coming: ReturnType<Load> | undefined;
-  const again = (error: unknown): never => {
-    coming = undefined;
-    throw error;
-  };
-  return () => (coming ??= lab.reachable().then(load).catch(again));
+export type Load = (lab: LabStore) => Promise<Module>;
+
+/** The backend serves the code, so the first load waits until the backend is reachable. */
+function part(load: () => Promise<Module>): Load {
+  let loaded: Module | undefined;
+  return async (lab) => (loaded ??= await lab.reachable().then(load));
 }
 
 /** Each view's component, by path. The cluster view is in the main bundle. */
-const components = import.meta.glob<{ readonly default: Component }>(["./views/*/*View.svelte", "!./views/cluster/*"]);
+const components = import.meta.glob<Module>(["./views/*/*View.svelte", "!./views/cluster/*"]);
 export const viewParts = Object.fromEntries(
   Object.entries(components).map(([path, load]) => [path.split("/")[2], part(load)]),
 ) as Readonly<Record<Exclude<View, "cluster">, Load>>;
@@ -41,10 +41,10 @@ export const detailsPart: Load = part(() => import("./inspect/Details.svelte"));
 const QUIET_MS = 3000;
 
 /** Prefetches the components one by one. A failure is reported when the component is opened. */
-export function prefetchComponents(): void {
+export function prefetchComponents(lab: LabStore): void {
   setTimeout(
     () =>
-      void inTurn([
+      void inTurn(lab, [
         detailsPart,
         dialogPart,
         drillPart,
@@ -59,9 +59,9 @@ export function prefetchComponents(): void {
   );
 }
 
-async function inTurn(parts: readonly Load[]): Promise<void> {
+async function inTurn(lab: LabStore, parts: readonly Load[]): Promise<void> {
   for (const part of parts) {
     await new Promise<void>((resolve) => requestIdleCallback(() => resolve(), { timeout: QUIET_MS }));
-    await part().catch(() => undefined);
+    await part(lab).catch(() => undefined);
   }
 }

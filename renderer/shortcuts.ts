@@ -8,14 +8,15 @@ import { TEXT_FIELDS } from "./frame/key-label.ts";
 import { focusNextPane, focusView } from "./frame/pane-focus.ts";
 import { linksAction, presentAction } from "./actions/panes.ts";
 import { rewindAction } from "./rewind/actions.ts";
-import { drills, lab, preferences, screen, terminals } from "./state/app.svelte.ts";
+import type { App } from "./state/app.svelte.ts";
 import { viewEntries, views } from "./views/index.ts";
 
 function takesText(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.matches(TEXT_FIELDS);
 }
 
-export function handleShortcut(event: KeyboardEvent): void {
+export function handleShortcut(app: App, event: KeyboardEvent): void {
+  const { drills, lab, preferences, screen, terminals } = app;
   if (event.defaultPrevented) return;
   const modified = event.ctrlKey || event.metaKey;
   const inTerminal = event.target instanceof Element && event.target.closest(".xterm") !== null;
@@ -32,8 +33,8 @@ export function handleShortcut(event: KeyboardEvent): void {
   if (event.key === "F1" || (modified && !event.shiftKey && event.key.toLowerCase() === "k" && !inTerminal)) {
     return take(() => (screen.paletteOpen = !screen.paletteOpen));
   }
-  if (event.key === "F2" && drills.isWorking && !overlaid) return take(toggleDrillCluster);
-  if (event.ctrlKey && event.shiftKey && event.code === "KeyO") return take(() => linksAction().run());
+  if (event.key === "F2" && drills.isWorking && !overlaid) return take(() => toggleDrillCluster(app));
+  if (event.ctrlKey && event.shiftKey && event.code === "KeyO") return take(() => linksAction(app).run());
   if (modified || event.altKey || takesText(event.target) || overlaid) return;
   const view = views.find((one) => viewEntries[one].shortcut === event.key);
   if (view !== undefined) {
@@ -45,33 +46,33 @@ export function handleShortcut(event: KeyboardEvent): void {
   switch (event.key) {
     case "h":
     case "H": {
-      const heal = inLab(healAction());
+      const heal = inLab(app, healAction(app));
       if ((heal.blocked ?? "") === "") take(() => heal.run());
       return;
     }
     case "b":
     case "B": {
-      const more = inLab(injectFaultAction());
+      const more = inLab(app, injectFaultAction(app));
       if ((more.blocked ?? "") === "") take(() => more.run());
       return;
     }
     case "e":
     case "E":
-      if (lab.state !== null && hasControlPlane(lab.state)) take(() => (toggleOverview(), focusView()));
+      if (lab.state !== null && hasControlPlane(lab.state)) take(() => (toggleOverview(app), focusView()));
       return;
     case "m":
     case "M":
-      return take(() => inLab(messageAction()).run());
+      return take(() => inLab(app, messageAction(app)).run());
     case "p":
     case "P":
-      return take(() => presentAction().run());
+      return take(() => presentAction(app).run());
     case "l":
     case "L":
       if (screen.presenting) take(() => (screen.showsRing = !screen.showsRing));
       return;
     case "r":
     case "R": {
-      const rewind = inLab(rewindAction());
+      const rewind = inLab(app, rewindAction(app));
       if ((rewind.blocked ?? "") === "") take(() => rewind.run());
       return;
     }

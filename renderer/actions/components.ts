@@ -7,47 +7,47 @@ import {
 } from "../../core/contract/control-plane/components.ts";
 import type { ComponentFaultKind } from "../../core/contract/control-plane/state.ts";
 import type { ServiceView } from "../../core/contract/state.ts";
-import { lab } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { act, offlineOr } from "./act.ts";
 
 const t = text.actions;
 
-const poweredOff = (host: string): string | undefined =>
+const poweredOff = ({ lab }: App, host: string): string | undefined =>
   lab.faults.find((fault) => fault.host === host && fault.kind === "powered-off")?.text;
 
 /** Resolves when the lab has answered. A failure is shown as a notice. */
-export function startComponent({ host, name }: ComponentView): Promise<boolean> {
+export function startComponent(app: App, { host, name }: ComponentView): Promise<boolean> {
   return new Promise((resolve) =>
-    act(t.startPart(COMPONENT_LABELS[name], host), "part.turn", { host, part: name, on: true }, resolve),
+    act(app, t.startPart(COMPONENT_LABELS[name], host), "part.turn", { host, part: name, on: true }, resolve),
   );
 }
 
-export function turnAction(part: ComponentName, { host, active, pod }: ServiceView): Action {
+export function turnAction(app: App, part: ComponentName, { host, active, pod }: ServiceView): Action {
   const on = active === "inactive" || (active === "failed" && pod !== true);
   const label = (on ? t.startPart : t.stopPart)(COMPONENT_LABELS[part], host);
   return {
     id: `turn-${part}-${host}`,
     label,
     icon: on ? "play" : "stop",
-    blocked: offlineOr(poweredOff(host) ?? ""),
-    run: () => act(label, "part.turn", { host, part, on }),
+    blocked: offlineOr(app, poweredOff(app, host) ?? ""),
+    run: () => act(app, label, "part.turn", { host, part, on }),
   };
 }
 
-export function misconfigureActions(part: ComponentName, { host, pod }: ServiceView): Action[] {
+export function misconfigureActions(app: App, part: ComponentName, { host, pod }: ServiceView): Action[] {
   // An API server that runs as a systemd unit has no manifest to misconfigure.
   if (part === "kube-apiserver" && pod !== true) return [];
   const label = t.misconfigurePart(COMPONENT_LABELS[part], host);
-  const fault = lab.faults.find((one) => one.host === host && one.part === part && !(one.kind in TOGGLES));
+  const fault = app.lab.faults.find((one) => one.host === host && one.part === part && !(one.kind in TOGGLES));
   return [
     {
       id: `misconfigure-${part}-${host}`,
       label,
       icon: "fault",
-      blocked: offlineOr(poweredOff(host) ?? fault?.text ?? ""),
-      run: () => act(label, "fault.part", { host, part }),
+      blocked: offlineOr(app, poweredOff(app, host) ?? fault?.text ?? ""),
+      run: () => act(app, label, "fault.part", { host, part }),
     },
   ];
 }
@@ -58,8 +58,14 @@ const TOGGLES = {
 } as const;
 
 /** Injects the fault, or undoes it if it is active. */
-export function toggleAction(kind: ComponentFaultKind, host: string, part: ComponentName, isRunning: boolean): Action {
-  const fault = lab.faults.find((one) => one.kind === kind && one.host === host && one.part === part);
+export function toggleAction(
+  app: App,
+  kind: ComponentFaultKind,
+  host: string,
+  part: ComponentName,
+  isRunning: boolean,
+): Action {
+  const fault = app.lab.faults.find((one) => one.kind === kind && one.host === host && one.part === part);
   const { inject, undo, icons } = TOGGLES[kind];
   const label = (fault === undefined ? inject : undo)(COMPONENT_LABELS[part], host);
   return {
@@ -67,19 +73,19 @@ export function toggleAction(kind: ComponentFaultKind, host: string, part: Compo
     label,
     icon: icons[fault === undefined ? 0 : 1],
     ...(kind === "component-isolated" && { keys: "I" }),
-    blocked: offlineOr(fault !== undefined || isRunning ? "" : t.partNotRunning),
+    blocked: offlineOr(app, fault !== undefined || isRunning ? "" : t.partNotRunning),
     run: () =>
       fault === undefined
-        ? act(label, "fault.component", { host, part, kind })
-        : act(label, "fault.undo", { id: fault.id }),
+        ? act(app, label, "fault.component", { host, part, kind })
+        : act(app, label, "fault.undo", { id: fault.id }),
   };
 }
 
 /** The components' entries in the menu of their host's member. */
-export function partActions(host: string): Action[] {
-  const parts = lab.state?.services.filter((service) => service.host === host).filter(isComponent) ?? [];
+export function partActions(app: App, host: string): Action[] {
+  const parts = app.lab.state?.services.filter((service) => service.host === host).filter(isComponent) ?? [];
   return parts.flatMap((service, at) => [
-    { ...turnAction(service.name, service), separated: at === 0 },
-    ...misconfigureActions(service.name, service),
+    { ...turnAction(app, service.name, service), separated: at === 0 },
+    ...misconfigureActions(app, service.name, service),
   ]);
 }

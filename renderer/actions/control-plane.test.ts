@@ -3,13 +3,12 @@
 import { expect, test } from "vitest";
 import { etcdLab } from "../testing/lab-states.ts";
 import { Ui } from "../testing/ui.ts";
+import { etcdActions } from "./control-plane.ts";
 
 test("each action says whether it affects etcd or its host, and the last action opens the full menu", async () => {
   const ui = await Ui.open("cluster", etcdLab());
-  // Each window has its own stores.
-  const [{ etcdActions }, { screen }] = [await import("./control-plane.ts"), await import("../state/app.svelte.ts")];
   const opened = async (): Promise<string[]> => {
-    screen.openMenu({ x: 0, y: 0, label: "etcd on m2", actions: etcdActions("m2"), returnTo: null });
+    ui.app.screen.openMenu({ x: 0, y: 0, label: "etcd on m2", actions: etcdActions(ui.app, "m2"), returnTo: null });
     await ui.advance();
     return ui.names("[role=menuitem]");
   };

@@ -1,7 +1,7 @@
 /** Drill actions for the command palette. */
 import { act, offlineOr } from "./act.ts";
 import { focusView } from "../frame/pane-focus.ts";
-import { drills, lab, preferences, screen, terminals } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { drillFrameText } from "../text/drill-frame.ts";
 import { text } from "../text/index.ts";
@@ -9,12 +9,12 @@ import { text } from "../text/index.ts";
 const t = text.actions;
 
 /** Shows the dialog that creates an exam. @param code an exam code to fill in */
-export function openExamDialog(code = ""): void {
+export function openExamDialog({ screen }: App, code = ""): void {
   screen.dialog = { kind: "exam", code };
 }
 
 /** Shows a drill's description in the Practice view, or says why that view shows something else. */
-export function showDrill(name: string): void {
+export function showDrill({ drills, preferences, screen }: App, name: string): void {
   const { drill, exam } = drills;
   if (exam !== null) screen.notice(drillFrameText.examOpen);
   else if (drill !== null && drill !== undefined && drill.name !== name)
@@ -24,7 +24,7 @@ export function showDrill(name: string): void {
 }
 
 /** Switches between a drill's full-height terminal and its cluster. From any other view, returns to the terminal. */
-export function toggleDrillCluster(): void {
+export function toggleDrillCluster({ drills, preferences, screen, terminals }: App): void {
   drills.showsCluster = drills.showsTerminal;
   preferences.set("view", "drills");
   if (drills.showsCluster) {
@@ -38,23 +38,24 @@ export function toggleDrillCluster(): void {
 }
 
 /** Starts the lesson that the learner chose in a debrief, if there is one. */
-export function startLessonAfterDrill(): void {
-  const name = drills.takeLesson();
+export function startLessonAfterDrill(app: App): void {
+  const name = app.drills.takeLesson();
   if (name === "") return;
   import("../lessons/start.ts")
-    .then(({ startLesson }) => startLesson(name, { resume: true }))
-    .catch((error: unknown) => screen.notice(error instanceof Error ? error.message : String(error)));
+    .then(({ startLesson }) => startLesson(app, name, { resume: true }))
+    .catch((error: unknown) => app.screen.notice(error instanceof Error ? error.message : String(error)));
 }
 
 /**
  * Returns the actions on the running drill or, without one, an action per drill that selects it in the Practice view.
  */
-export function drillActions(): Action[] {
+export function drillActions(app: App): Action[] {
+  const { drills, lab, preferences } = app;
   if (drills.absent) return [];
   const { drill, shown } = drills;
   const away = lab.online ? "" : t.offline;
   const open = drill?.phase === "open";
-  const blocked = offlineOr(open ? "" : t.noDrill);
+  const blocked = offlineOr(app, open ? "" : t.noDrill);
   const actions: Action[] = [];
   if (drill !== null && drill !== undefined) {
     actions.push(
@@ -63,21 +64,21 @@ export function drillActions(): Action[] {
         label: t.drillHint,
         icon: "hint",
         blocked: open && drill.hintsLeft === 0 ? t.noHints : blocked,
-        run: () => act(t.drillHint, "drill.hint", {}),
+        run: () => act(app, t.drillHint, "drill.hint", {}),
       },
       {
         id: "drill-look",
         label: t.drillLook,
         icon: "restart",
         blocked,
-        run: () => act(t.drillLook, "drill.check", {}),
+        run: () => act(app, t.drillLook, "drill.check", {}),
       },
       {
         id: "drill-finish",
         label: t.drillFinish,
         icon: "heal",
         blocked,
-        run: () => act(t.drillFinish, "drill.finish", {}),
+        run: () => act(app, t.drillFinish, "drill.finish", {}),
       },
       {
         id: "drill-leave",
@@ -93,7 +94,7 @@ export function drillActions(): Action[] {
         label: drills.showsTerminal ? drillFrameText.cluster : drillFrameText.terminal,
         keys: "F2",
         icon: "terminal",
-        run: toggleDrillCluster,
+        run: () => toggleDrillCluster(app),
       });
     if (drill.concealed && drills.exam === null)
       actions.push({
@@ -101,7 +102,7 @@ export function drillActions(): Action[] {
         label: drillFrameText.reveal(drill.hintCosts),
         icon: "hint",
         blocked,
-        run: () => act(drillFrameText.reveal(drill.hintCosts), "drill.reveal", {}),
+        run: () => act(app, drillFrameText.reveal(drill.hintCosts), "drill.reveal", {}),
       });
     if (shown) {
       actions.push(
@@ -118,7 +119,7 @@ export function drillActions(): Action[] {
         id: `drill-${one.name}`,
         label: t.drillStart(one.title),
         icon: "drills",
-        run: () => showDrill(one.name),
+        run: () => showDrill(app, one.name),
       });
   }
   return actions;

@@ -8,12 +8,12 @@ import {
 } from "../../core/contract/faults/host/index.ts";
 import type { MemberView } from "../../core/contract/state.ts";
 import { act, offlineOr } from "./act.ts";
-import { lab, screen } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 
-export function damageActions({ host, impossible }: MemberView): Action[] {
+export function damageActions(app: App, { host, impossible }: MemberView): Action[] {
   const has = (part: string | undefined): boolean =>
-    part === undefined || lab.state?.services.some((one) => one.host === host && one.name === part) === true;
+    part === undefined || app.lab.state?.services.some((one) => one.host === host && one.name === part) === true;
   return hostFaultKinds
     .filter((kind) => has(hostFaults[kind].part))
     .map((kind): Action => {
@@ -24,19 +24,19 @@ export function damageActions({ host, impossible }: MemberView): Action[] {
         label: window.title(host) + (window.menu.endsWith("...") ? "..." : ""),
         short: window.menu,
         icon: window.icon,
-        blocked: offlineOr(impossible?.[kind] ?? ""),
+        blocked: offlineOr(app, impossible?.[kind] ?? ""),
         ...(window.tone === undefined ? {} : { tone: window.tone }),
         ...(window.separated === undefined ? {} : { separated: window.separated }),
-        run: () => make(kind, host),
+        run: () => make(app, kind, host),
       };
     });
 }
 
-function make(kind: HostFaultKind, host: string): void {
+function make(app: App, kind: HostFaultKind, host: string): void {
   const fault = hostFaults[kind];
   const title = fault.window.title(host);
-  if (fault.does === "damage") act(title, "fault.file", { host, kind: kind as FileFaultKind });
-  else if (fault.does !== "disk") screen.dialog = { kind: fault.does, host };
-  else if (fault.amount === undefined) act(title, "fault.disk", { host, kind: kind as DiskFaultKind, amount: 0 });
-  else screen.dialog = { kind: "disk", fault: kind as DiskFaultKind, host };
+  if (fault.does === "damage") act(app, title, "fault.file", { host, kind: kind as FileFaultKind });
+  else if (fault.does !== "disk") app.screen.dialog = { kind: fault.does, host };
+  else if (fault.amount === undefined) act(app, title, "fault.disk", { host, kind: kind as DiskFaultKind, amount: 0 });
+  else app.screen.dialog = { kind: "disk", fault: kind as DiskFaultKind, host };
 }

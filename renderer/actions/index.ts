@@ -14,7 +14,7 @@ import type { PaletteAction } from "./palette-action.ts";
 import { labActions, ownLabActions } from "./labs.ts";
 import { rewindActions } from "../rewind/actions.ts";
 import { savePictureActions } from "../save-picture/actions.ts";
-import { lab, lastMessages, preferences, screen, terminals } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { type View, viewEntries, views } from "../views/index.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
@@ -26,70 +26,72 @@ export { memberActions, memberMenu, openMemberPage, startMember, undoFault } fro
 
 const t = text.actions;
 
-export function healAction(): Action {
+export function healAction(app: App): Action {
   return {
     id: "heal",
     label: t.heal,
     keys: "H",
     icon: "heal",
-    blocked: offlineOr(lab.faultCount === 0 ? t.noFaults : ""),
+    blocked: offlineOr(app, app.lab.faultCount === 0 ? t.noFaults : ""),
     run: () => {
-      const { downMembers, stoppedComponents } = lab;
+      const { downMembers, stoppedComponents } = app.lab;
       const start = async (): Promise<void> => {
         // A static pod needs its kubelet.
-        await Promise.all(stoppedComponents.filter(({ pod }) => pod !== true).map(startComponent));
-        for (const { host } of downMembers) startMember(host);
-        await Promise.all(stoppedComponents.filter(({ pod }) => pod === true).map(startComponent));
+        await Promise.all(stoppedComponents.filter(({ pod }) => pod !== true).map((one) => startComponent(app, one)));
+        for (const { host } of downMembers) startMember(app, host);
+        await Promise.all(stoppedComponents.filter(({ pod }) => pod === true).map((one) => startComponent(app, one)));
       };
       // Programs start last, so that they find their hosts powered on and their files restored.
-      act(t.heal, "fault.heal", {}, () => void start());
+      act(app, t.heal, "fault.heal", {}, () => void start());
     },
   };
 }
 
-export function stepAction(): Action {
-  const { stepping } = lab.mail;
+export function stepAction(app: App): Action {
+  const { stepping } = app.lab.mail;
   return {
     id: "step",
     label: stepping ? t.stepOff : t.stepOn,
     icon: "step",
-    blocked: offlineOr(lab.members.length === 0 ? text.cluster.none : realEtcdReason("step-mode")),
+    blocked: offlineOr(app, app.lab.members.length === 0 ? text.cluster.none : realEtcdReason(app, "step-mode")),
     run: () => {
-      if (!stepping && preferences.get("view") !== "log") showOverview("etcd");
-      act(stepping ? t.stepOff : t.stepOn, "step.set", { on: !stepping });
+      if (!stepping && app.preferences.get("view") !== "log") showOverview(app, "etcd");
+      act(app, stepping ? t.stepOff : t.stepOn, "step.set", { on: !stepping });
     },
   };
 }
 
-function undoAction(fault: ActiveFault): Action {
+function undoAction(app: App, fault: ActiveFault): Action {
   return {
     id: `undo-${fault.id}`,
     label: text.faults.undoOf(fault.text),
     icon: "heal",
-    blocked: offlineOr(""),
-    run: () => undoFault(fault),
+    blocked: offlineOr(app, ""),
+    run: () => undoFault(app, fault),
   };
 }
 
 /** Opens the dialog that lists all faults that can be injected into a member. */
-export function injectFaultAction(): Action {
+export function injectFaultAction(app: App): Action {
+  const { lab, screen } = app;
   const host = screen.selection?.kind === "member" ? screen.selection.host : (lab.members[0]?.host ?? "");
   return {
     id: "break",
     label: t.breakSomething,
     keys: "B",
     icon: "fault",
-    blocked: offlineOr(host === "" ? text.cluster.none : ""),
+    blocked: offlineOr(app, host === "" ? text.cluster.none : ""),
     run: () => (screen.dialog = { kind: "break", host }),
   };
 }
 
-export function faultOn(from: string, to: string, kind: ActiveFault["kind"]): ActiveFault | undefined {
+export function faultOn({ lab }: App, from: string, to: string, kind: ActiveFault["kind"]): ActiveFault | undefined {
   return lab.directFaults.find((fault) => fault.kind === kind && fault.host === from && fault.to === to);
 }
 
 /** One direction of one link. */
-export function linkActions(from: string, to: string): Action[] {
+export function linkActions(app: App, from: string, to: string): Action[] {
+  const { lab, screen } = app;
   const isOnLink = (fault: ActiveFault): boolean => fault.host === from && fault.to === to;
   const injected = lab.directFaults.filter(isOnLink);
   const actions = linkFaultKinds.map((fault): Action => {
@@ -99,13 +101,13 @@ export function linkActions(from: string, to: string): Action[] {
       return {
         ...common,
         label: window.title(from, to),
-        blocked: offlineOr(faultOn(from, to, fault)?.text ?? realEtcdReason(fault, [from, to])),
-        run: () => act(window.title(from, to), "fault.link", { from, to, kind: fault, amount: 0 }),
+        blocked: offlineOr(app, faultOn(app, from, to, fault)?.text ?? realEtcdReason(app, fault, [from, to])),
+        run: () => act(app, window.title(from, to), "fault.link", { from, to, kind: fault, amount: 0 }),
       };
     return {
       ...common,
       label: `${window.title(from, to)}...`,
-      blocked: offlineOr(realEtcdReason(fault, [from, to])),
+      blocked: offlineOr(app, realEtcdReason(app, fault, [from, to])),
       run: () => (screen.dialog = { kind: "link", fault, from, to }),
     };
   });
@@ -116,72 +118,73 @@ export function linkActions(from: string, to: string): Action[] {
       short: t.healOf(from, to),
       icon: "heal",
       separated: true,
-      blocked: offlineOr(""),
-      run: () => injected.forEach(undoFault),
+      blocked: offlineOr(app, ""),
+      run: () => injected.forEach((fault) => undoFault(app, fault)),
     });
   }
   const causes = new Set(lab.faults.filter(isOnLink).map(({ causedBy }) => causedBy));
-  return [...actions, ...lab.faults.filter(({ id }) => causes.has(id)).map(undoAction)];
+  return [...actions, ...lab.faults.filter(({ id }) => causes.has(id)).map((fault) => undoAction(app, fault))];
 }
 
 /** Both directions, for the menu of the link between two members. */
-export function pairMenu(a: string, b: string): Action[] {
-  const back = linkActions(b, a).map((action, at) => (at === 0 ? { ...action, separated: true } : action));
+export function pairMenu(app: App, a: string, b: string): Action[] {
+  const back = linkActions(app, b, a).map((action, at) => (at === 0 ? { ...action, separated: true } : action));
   const both: Action = {
     id: `cut-both-${a}-${b}`,
     label: t.cutBoth(a, b),
     icon: "cut",
     separated: true,
     blocked: offlineOr(
-      faultOn(a, b, "cut") !== undefined && faultOn(b, a, "cut") !== undefined
+      app,
+      faultOn(app, a, b, "cut") !== undefined && faultOn(app, b, a, "cut") !== undefined
         ? text.cluster.legend.cut
-        : realEtcdReason("cut", [a, b]),
+        : realEtcdReason(app, "cut", [a, b]),
     ),
     run: () => {
       for (const [from, to] of [
         [a, b],
         [b, a],
       ] as const)
-        act(t.cutOf(from, to), "fault.link", { from, to, kind: "cut", amount: 0 });
+        act(app, t.cutOf(from, to), "fault.link", { from, to, kind: "cut", amount: 0 });
     },
   };
   // Both directions offer to undo the same faults of zones.
-  const there = linkActions(a, b).filter(({ id }) => !back.some((action) => action.id === id));
+  const there = linkActions(app, a, b).filter(({ id }) => !back.some((action) => action.id === id));
   return [...there, ...back, both];
 }
 
-export function putAction(): Action {
+export function putAction(app: App): Action {
   return {
     id: "put",
     label: t.put,
     icon: "plus",
-    blocked: offlineOr(""),
-    run: () => (screen.dialog = { kind: "put", key: "", value: "", editing: false, binary: false }),
+    blocked: offlineOr(app, ""),
+    run: () => (app.screen.dialog = { kind: "put", key: "", value: "", editing: false, binary: false }),
   };
 }
 
-export function saveSnapshotAction(): Action {
+export function saveSnapshotAction(app: App): Action {
   return {
     id: "save-snapshot",
     label: t.saveSnapshot,
     icon: "snapshot",
-    blocked: offlineOr(lab.members.length === 0 ? text.cluster.none : ""),
-    run: () => (screen.dialog = { kind: "save-snapshot" }),
+    blocked: offlineOr(app, app.lab.members.length === 0 ? text.cluster.none : ""),
+    run: () => (app.screen.dialog = { kind: "save-snapshot" }),
   };
 }
 
-export function userAction(): Action {
+export function userAction(app: App): Action {
   return {
     id: "user",
     label: t.user,
     icon: "user",
-    blocked: offlineOr(""),
-    run: () => (screen.dialog = { kind: "user" }),
+    blocked: offlineOr(app, ""),
+    run: () => (app.screen.dialog = { kind: "user" }),
   };
 }
 
 /** Selects the last significant Raft message. Its panel lists the other messages between the same two members. */
-export function messageAction(): Action {
+export function messageAction({ lab, lastMessages, screen }: App): Action {
   const mark = lastMessages.newest;
   return {
     id: "message",
@@ -198,11 +201,11 @@ export function messageAction(): Action {
   };
 }
 
-export function jumpAction(): Action {
+export function jumpAction({ screen }: App): Action {
   return { id: "jump", label: t.jump, icon: "jump", run: () => (screen.dialog = { kind: "jump" }) };
 }
 
-export function goAction(view: View): Action {
+export function goAction({ preferences }: App, view: View): Action {
   const { shortcut } = viewEntries[view];
   return {
     id: `view-${view}`,
@@ -216,76 +219,78 @@ export function goAction(view: View): Action {
 /** The selectable Raft speeds, as slowdown factors relative to real time. */
 export const SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100] as const;
 
-function paceActions(): Action[] {
+function paceActions(app: App): Action[] {
   const { pace, paceOf } = text.cluster;
   return SLOWDOWNS.map((slowdown) => ({
     id: `pace-${slowdown}`,
     label: `${pace}: ${paceOf(slowdown)}`,
     icon: "clock",
-    blocked: offlineOr(realEtcdReason("slow-motion")),
-    run: () => act(pace, "fault.pace", { slowdown }),
+    blocked: offlineOr(app, realEtcdReason(app, "slow-motion")),
+    run: () => act(app, pace, "fault.pace", { slowdown }),
   }));
 }
 
 /** Actions on the selected key. */
-function keyActions(): Action[] {
-  if (screen.selection?.kind !== "key") return [];
-  const { key } = screen.selection;
+function keyActions(app: App): Action[] {
+  if (app.screen.selection?.kind !== "key") return [];
+  const { key } = app.screen.selection;
   return [
     {
       id: "delete-key",
       label: t.deleteKey(printableKey(key)),
       icon: "trash",
       tone: "bad",
-      blocked: offlineOr(""),
-      run: () => (screen.dialog = { kind: "delete", key }),
+      blocked: offlineOr(app, ""),
+      run: () => (app.screen.dialog = { kind: "delete", key }),
     },
   ];
 }
 
 /** Actions on the lab's cluster, its members and their links. */
-function clusterActions(): Action[] {
-  const actions = [healAction(), injectFaultAction(), stepAction(), ...rewindActions()];
-  for (const member of lab.members) actions.push(...memberMenu(member));
+function clusterActions(app: App): Action[] {
+  const { lab } = app;
+  const actions = [healAction(app), injectFaultAction(app), stepAction(app), ...rewindActions(app)];
+  for (const member of lab.members) actions.push(...memberMenu(app, member));
   for (const from of lab.members)
-    for (const to of lab.members) if (from !== to) actions.push(...linkActions(from.host, to.host));
+    for (const to of lab.members) if (from !== to) actions.push(...linkActions(app, from.host, to.host));
   for (const [at, a] of lab.members.entries())
-    for (const b of lab.members.slice(at + 1)) actions.push(...pairMenu(a.host, b.host).slice(-1));
+    for (const b of lab.members.slice(at + 1)) actions.push(...pairMenu(app, a.host, b.host).slice(-1));
   actions.push(
-    ...controlPlaneActions(),
-    ...paceActions(),
-    putAction(),
-    ...keyActions(),
-    saveSnapshotAction(),
-    userAction(),
-    jumpAction(),
-    messageAction(),
+    ...controlPlaneActions(app),
+    ...paceActions(app),
+    putAction(app),
+    ...keyActions(app),
+    saveSnapshotAction(app),
+    userAction(app),
+    jumpAction(app),
+    messageAction(app),
   );
   return actions;
 }
 
 /** All actions for the current state, for the command palette. */
-export function allActions(): PaletteAction[] {
+export function allActions(app: App): PaletteAction[] {
+  const { lab, preferences, screen, terminals } = app;
   const actions: PaletteAction[] = views.map((view) => ({
-    ...goAction(view),
+    ...goAction(app, view),
     keywords: view === "learn" ? t.keywords.learn : viewEntries[view].about,
   }));
   actions.push(
-    ...clusterActions().map(inLab),
-    ...savePictureActions(),
+    ...clusterActions(app).map((action) => inLab(app, action)),
+    ...savePictureActions(app),
     {
       id: "ring",
       label: t.ringLayout,
       icon: "cluster",
-      run: () => (preferences.set("layout", "ring"), showOverview("etcd")),
+      run: () => (preferences.set("layout", "ring"), showOverview(app, "etcd")),
     },
     {
       id: "rows",
       label: t.rowLayout,
       icon: "rows",
-      run: () => (preferences.set("layout", "rows"), showOverview("etcd")),
+      run: () => (preferences.set("layout", "rows"), showOverview(app, "etcd")),
     },
-    { id: "survival", label: text.cluster.survivalQuestion, icon: "power", run: () => showOverview("survival") },
+    { id: "survival", label: text.cluster.survivalQuestion, icon: "power", run: () => showOverview(app, "survival") },
     { id: "dock", label: t.toggleTerminal, keys: "Ctrl `", icon: "terminal", run: () => terminals.toggle() },
     {
       id: "search-terminal",
@@ -294,7 +299,7 @@ export function allActions(): PaletteAction[] {
       icon: "search",
       run: () => terminals.openSearch(),
     },
-    ...paneActions(),
+    ...paneActions(app),
     {
       id: "theme-light",
       label: t.theme(text.settings.light),
@@ -310,14 +315,14 @@ export function allActions(): PaletteAction[] {
     },
     { id: "moving", label: t.moving, icon: "play", run: () => preferences.set("moving", true) },
     { id: "still", label: t.still, icon: "pause", run: () => preferences.set("moving", false) },
-    ...lab.directFaults.map(undoAction).map(inLab),
-    ...viewActions(),
-    ...drillActions(),
-    examAction(),
-    ...labActions().map(inLab),
-    ...ownLabActions().map(inLab),
-    { ...welcomeAction(), keywords: t.keywords.help },
-    { ...glossaryAction(), keywords: t.keywords.help },
+    ...lab.directFaults.map((fault) => undoAction(app, fault)).map((action) => inLab(app, action)),
+    ...viewActions(app),
+    ...drillActions(app),
+    examAction(app),
+    ...labActions(app).map((action) => inLab(app, action)),
+    ...ownLabActions(app).map((action) => inLab(app, action)),
+    { ...welcomeAction(app), keywords: t.keywords.help },
+    { ...glossaryAction(app), keywords: t.keywords.help },
     {
       id: "settings",
       label: t.settings,

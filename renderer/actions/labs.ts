@@ -1,6 +1,6 @@
 /** Lab actions for the lab menu and the command palette. */
 import { isTemporaryLab, type LabSummary } from "../../core/contract/labs/state.ts";
-import { lab, labs, screen } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { Action, LabsPage } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { welcomeAction } from "../welcome/action.ts";
@@ -9,34 +9,38 @@ const t = text.labs;
 const SHOWN_MAX = 12;
 
 /** Whether the backend has a lab library. */
-export function hasLibrary(): boolean {
+export function hasLibrary({ lab }: App): boolean {
   return lab.present?.lab.id !== undefined;
 }
 
-function showPage(page: LabsPage): void {
+function showPage({ screen }: App, page: LabsPage): void {
   screen.dialog = { kind: "labs", page };
 }
 
-function page(name: "list" | "create" | "import", label: string, icon: string, separated = false): Action {
+function page(app: App, name: "list" | "create" | "import", label: string, icon: string, separated = false): Action {
   return {
     id: `labs-${name}`,
     label,
     icon,
     separated,
-    blocked: lab.online ? "" : text.actions.offline,
-    run: () => showPage({ name }),
+    blocked: app.lab.online ? "" : text.actions.offline,
+    run: () => showPage(app, { name }),
   };
 }
 
-function pageActions(): Action[] {
-  if (!hasLibrary()) return [];
-  return [page("create", t.create, "plus", true), page("import", t.importOne, "snapshot"), page("list", t.all, "rows")];
+function pageActions(app: App): Action[] {
+  if (!hasLibrary(app)) return [];
+  return [
+    page(app, "create", t.create, "plus", true),
+    page(app, "import", t.importOne, "snapshot"),
+    page(app, "list", t.all, "rows"),
+  ];
 }
 
 /** Running labs first, then the most recently used. */
-function switches(): Action[] {
+function switches(app: App): Action[] {
   const rank = (one: LabSummary): number => (one.state === "running" ? 0 : 1);
-  const others = labs.all
+  const others = app.labs.all
     .filter((one) => !one.shown && one.shape !== null)
     .sort((a, b) => rank(a) - rank(b) || b.usedAt - a.usedAt);
   return others.slice(0, SHOWN_MAX).map((one) => ({
@@ -44,18 +48,18 @@ function switches(): Action[] {
     label: t.switchTo(one.name),
     short: one.name,
     icon: one.state === "running" ? "play" : "cluster",
-    blocked: lab.online ? (one.state === "elsewhere" ? t.blocked.elsewhere : "") : text.actions.offline,
-    run: () => showPage({ name: "open", id: one.id }),
+    blocked: app.lab.online ? (one.state === "elsewhere" ? t.blocked.elsewhere : "") : text.actions.offline,
+    run: () => showPage(app, { name: "open", id: one.id }),
   }));
 }
 
-export function labActions(): Action[] {
-  return hasLibrary() ? [...switches(), ...pageActions()] : [];
+export function labActions(app: App): Action[] {
+  return hasLibrary(app) ? [...switches(app), ...pageActions(app)] : [];
 }
 
 /** Actions on the displayed lab. Each opens a page of the labs dialog. */
-export function ownLabActions(): Action[] {
-  const own = lab.present?.lab;
+export function ownLabActions(app: App): Action[] {
+  const own = app.lab.present?.lab;
   const id = own?.id;
   if (own === undefined || id === undefined || isTemporaryLab(id)) return [];
   return (
@@ -68,8 +72,8 @@ export function ownLabActions(): Action[] {
     id: `labs-${name}`,
     label: label(own.name),
     icon,
-    blocked: lab.online ? "" : text.actions.offline,
-    run: () => showPage({ name, id }),
+    blocked: app.lab.online ? "" : text.actions.offline,
+    run: () => showPage(app, { name, id }),
   }));
 }
 
@@ -77,15 +81,15 @@ export function ownLabActions(): Action[] {
  * Opens the menu below the lab's name. Listing labs is slow, because the backend measures each lab's directory, so only
  * the first call waits for it. The dialog that an entry opens reloads the list.
  */
-export async function openLabMenu(at: HTMLElement): Promise<void> {
-  const loading = labs.load();
-  if (!labs.loaded) await loading;
+export async function openLabMenu(app: App, at: HTMLElement): Promise<void> {
+  const loading = app.labs.load();
+  if (!app.labs.loaded) await loading;
   const { left, bottom } = at.getBoundingClientRect();
-  screen.openMenu({
+  app.screen.openMenu({
     x: left,
     y: bottom + 2,
     label: t.title,
-    actions: [...labActions(), welcomeAction()],
+    actions: [...labActions(app), welcomeAction(app)],
     returnTo: at,
   });
 }

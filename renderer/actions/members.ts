@@ -2,7 +2,7 @@
 import type { ActiveFault, MemberView } from "../../core/contract/state.ts";
 import { sidesOf } from "../derive/partition.ts";
 import { zoneFaultOf } from "../derive/zones.ts";
-import { lab, preferences, screen, terminals } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { zonesText } from "../text/zones.ts";
@@ -13,30 +13,31 @@ import { zoneActions } from "./zones.ts";
 
 const t = text.actions;
 
-export function startMember(host: string): void {
-  act(t.startOf(host), "member.start", { host });
+export function startMember(app: App, host: string): void {
+  act(app, t.startOf(host), "member.start", { host });
 }
 
-export function undoFault(fault: ActiveFault): void {
-  act(text.faults.undoOf(fault.text), "fault.undo", { id: fault.id });
+export function undoFault(app: App, fault: ActiveFault): void {
+  act(app, text.faults.undoOf(fault.text), "fault.undo", { id: fault.id });
 }
 
-export function openMemberPage(host: string): void {
+export function openMemberPage({ preferences }: App, host: string): void {
   preferences.set("memberHost", host);
   preferences.set("view", "members");
 }
 
-function cutsOf(host: string): readonly ActiveFault[] {
+function cutsOf({ lab }: App, host: string): readonly ActiveFault[] {
   return lab.directFaults.filter((fault) => fault.kind === "cut" && (fault.host === host || fault.to === host));
 }
 
 /** The first three are also shown as buttons beside the member. */
-export function memberActions(member: MemberView): Action[] {
+export function memberActions(app: App, member: MemberView): Action[] {
+  const { lab } = app;
   const { host, zone = "" } = member;
   const runs = member.process === "running" || member.process === "starting";
   const paused = member.process === "paused";
-  const off = offlineOr(runs || paused ? "" : t.deadAlready);
-  const cuts = cutsOf(host);
+  const off = offlineOr(app, runs || paused ? "" : t.deadAlready);
+  const cuts = cutsOf(app, host);
   const others = lab.members.filter((other) => other.host !== host);
   const sides = sidesOf(
     lab.members.map((one) => one.host),
@@ -56,8 +57,8 @@ export function memberActions(member: MemberView): Action[] {
           label: t.startOf(host),
           short: t.start,
           icon: "play",
-          blocked: offlineOr(dark),
-          run: () => startMember(host),
+          blocked: offlineOr(app, dark),
+          run: () => startMember(app, host),
         }
       : {
           id: `kill-${host}`,
@@ -66,7 +67,7 @@ export function memberActions(member: MemberView): Action[] {
           icon: "kill",
           tone: "bad",
           blocked: off,
-          run: () => act(t.killOf(host), "member.kill", { host }),
+          run: () => act(app, t.killOf(host), "member.kill", { host }),
         },
     paused
       ? {
@@ -75,7 +76,7 @@ export function memberActions(member: MemberView): Action[] {
           short: t.resume,
           icon: "play",
           blocked: off,
-          run: () => act(t.resumeOf(host), "member.resume", { host }),
+          run: () => act(app, t.resumeOf(host), "member.resume", { host }),
         }
       : {
           id: `pause-${host}`,
@@ -83,7 +84,7 @@ export function memberActions(member: MemberView): Action[] {
           short: t.pause,
           icon: "pause",
           blocked: off || (member.impossible?.paused ?? ""),
-          run: () => act(t.pauseOf(host), "member.pause", { host }),
+          run: () => act(app, t.pauseOf(host), "member.pause", { host }),
         },
     isolated || isZoneIsolated
       ? {
@@ -92,8 +93,8 @@ export function memberActions(member: MemberView): Action[] {
           short: t.joinOf(host),
           keys: "I",
           icon: "heal",
-          blocked: offlineOr(isolated ? "" : zonesText.blocked.isolated(zone)),
-          run: () => cuts.forEach(undoFault),
+          blocked: offlineOr(app, isolated ? "" : zonesText.blocked.isolated(zone)),
+          run: () => cuts.forEach((fault) => undoFault(app, fault)),
         }
       : {
           id: `isolate-${host}`,
@@ -101,8 +102,8 @@ export function memberActions(member: MemberView): Action[] {
           short: t.isolate,
           keys: "I",
           icon: "isolate",
-          blocked: offlineOr(others.length === 0 ? text.cluster.none : realEtcdReason("cut")),
-          run: () => act(t.isolateOf(host), "fault.isolate", { host }),
+          blocked: offlineOr(app, others.length === 0 ? text.cluster.none : realEtcdReason(app, "cut")),
+          run: () => act(app, t.isolateOf(host), "fault.isolate", { host }),
         },
     {
       id: `stop-${host}`,
@@ -111,15 +112,15 @@ export function memberActions(member: MemberView): Action[] {
       icon: "stop",
       blocked: off,
       separated: true,
-      run: () => act(t.stopOf(host), "member.stop", { host }),
+      run: () => act(app, t.stopOf(host), "member.stop", { host }),
     },
     {
       id: `restart-${host}`,
       label: t.restartOf(host),
       short: t.restart,
       icon: "restart",
-      blocked: offlineOr(dark),
-      run: () => act(t.restartOf(host), "member.restart", { host }),
+      blocked: offlineOr(app, dark),
+      run: () => act(app, t.restartOf(host), "member.restart", { host }),
     },
     power === undefined
       ? {
@@ -128,28 +129,29 @@ export function memberActions(member: MemberView): Action[] {
           short: t.powerOff,
           icon: "power",
           tone: "bad",
-          blocked: offlineOr(""),
-          run: () => act(t.powerOffOf(host), "fault.power", { host }),
+          blocked: offlineOr(app, ""),
+          run: () => act(app, t.powerOffOf(host), "fault.power", { host }),
         }
       : {
           id: `power-${host}`,
           label: t.powerOnOf(host),
           short: t.powerOn,
           icon: "power",
-          blocked: offlineOr(""),
-          run: () => undoFault(power),
+          blocked: offlineOr(app, ""),
+          run: () => undoFault(app, power),
         },
-    ...(zone === "" ? [] : zoneActions(zone)),
-    ...partActions(host),
-    ...damageActions(member),
+    ...(zone === "" ? [] : zoneActions(app, zone)),
+    ...partActions(app, host),
+    ...damageActions(app, member),
   ];
 }
 
 /** A member's actions, followed by navigation entries. */
-export function memberMenu(member: MemberView): Action[] {
+export function memberMenu(app: App, member: MemberView): Action[] {
+  const { screen, terminals } = app;
   const host = member.host;
   return [
-    ...memberActions(member),
+    ...memberActions(app, member),
     {
       id: `show-${host}`,
       label: t.inspect(host),
@@ -157,7 +159,7 @@ export function memberMenu(member: MemberView): Action[] {
       separated: true,
       run: () => (screen.selection = { kind: "member", host }),
     },
-    { id: `page-${host}`, label: t.page(host), icon: "members", run: () => openMemberPage(host) },
+    { id: `page-${host}`, label: t.page(host), icon: "members", run: () => openMemberPage(app, host) },
     { id: `terminal-${host}`, label: t.terminal(host), icon: "terminal", run: () => terminals.show(host) },
     {
       id: `copy-${host}`,

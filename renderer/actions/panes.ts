@@ -1,5 +1,5 @@
 /** Actions on the UI itself: panes, separate windows, presenter mode and terminal links. */
-import { lab, preferences, screen, terminals } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { views } from "../views/index.ts";
 import type { SingleView } from "../state/preferences.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
@@ -8,7 +8,7 @@ import { text } from "../text/index.ts";
 const t = text.actions;
 
 /** Opens this page in a separate window for one view. The token is passed in the URL's fragment. */
-export function windowAction(view: SingleView): Action {
+export function windowAction({ lab, screen }: App, view: SingleView): Action {
   return {
     id: `window-${view}`,
     label: text.windows.open(text.windowNames[view]),
@@ -27,7 +27,7 @@ export function windowAction(view: SingleView): Action {
   };
 }
 
-export function presentAction(): Action {
+export function presentAction({ screen }: App): Action {
   return {
     id: "present",
     label: screen.presenting ? t.presentOff : t.present,
@@ -41,7 +41,7 @@ export function presentAction(): Action {
 }
 
 /** Opens a menu of the links in the active terminal, as a keyboard alternative to clicking them. */
-export function linksAction(): Action {
+export function linksAction({ lab, screen, terminals }: App): Action {
   return {
     id: "links",
     label: t.followLink,
@@ -68,11 +68,12 @@ export function linksAction(): Action {
   };
 }
 
-export function paneActions(): Action[] {
+export function paneActions(app: App): Action[] {
+  const { preferences } = app;
   return [
-    presentAction(),
-    linksAction(),
-    ...([...views, "terminal"] as const).map(windowAction),
+    presentAction(app),
+    linksAction(app),
+    ...([...views, "terminal"] as const).map((view) => windowAction(app, view)),
     { id: "inspector-right", label: t.inspectorRight, icon: "panes", run: () => preferences.set("inspector", "right") },
     { id: "inspector-left", label: t.inspectorLeft, icon: "panes", run: () => preferences.set("inspector", "left") },
     {

@@ -2,7 +2,7 @@
 import { act, offlineOr } from "./act.ts";
 import { inLab } from "./in-lab.ts";
 import { inView } from "../frame/pane-focus.ts";
-import { lab, preferences, screen, watching } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { View } from "../views/index.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
@@ -11,7 +11,7 @@ import type { MemberTab } from "../views/members/member-tab.ts";
 const t = text.actions;
 const LEASES_MAX = 20;
 
-function filterAction(view: View, label: string, before: () => void = () => undefined): Action {
+function filterAction({ preferences }: App, view: View, label: string, before: () => void = () => undefined): Action {
   return {
     id: `filter-${view}`,
     label,
@@ -24,7 +24,7 @@ function filterAction(view: View, label: string, before: () => void = () => unde
   };
 }
 
-function pageActions(): Action[] {
+function pageActions({ lab, preferences }: App): Action[] {
   return lab.members.flatMap(({ host }) =>
     (Object.entries(text.member.tabs) as [MemberTab, string][]).map(([tab, name]) => ({
       id: `page-${host}-${tab}`,
@@ -39,12 +39,13 @@ function pageActions(): Action[] {
   );
 }
 
-export function viewActions(): Action[] {
+export function viewActions(app: App): Action[] {
+  const { lab, preferences, screen, watching } = app;
   const election = lab.events.findLast((event) => event.kind === "leader");
   return [
-    filterAction("keys", text.keys.filter),
-    filterAction("timeline", text.timeline.filter),
-    filterAction("members", t.filterLog, () => preferences.set("memberTab", "log")),
+    filterAction(app, "keys", text.keys.filter),
+    filterAction(app, "timeline", text.timeline.filter),
+    filterAction(app, "members", t.filterLog, () => preferences.set("memberTab", "log")),
     {
       id: "follow",
       label: t.follow,
@@ -75,20 +76,20 @@ export function viewActions(): Action[] {
         inView("[data-testid=diagnosis-show]", (button) => button.click());
       },
     },
-    inLab({
+    inLab(app, {
       id: "explain",
       label: text.happened.lastLeader,
       icon: "leader",
       blocked: election === undefined ? text.timeline.empty : "",
       run: () => election !== undefined && (screen.selection = { kind: "event", event: election }),
     }),
-    ...pageActions(),
+    ...pageActions(app),
     ...(watching.timer?.leases ?? []).slice(0, LEASES_MAX).map(({ id }) => ({
       id: `revoke-${id}`,
       label: text.watching.revokeOf(id),
       icon: "trash",
-      blocked: offlineOr(""),
-      run: () => act(text.watching.revokeOf(id), "lease.revoke", { lease: id }),
+      blocked: offlineOr(app, ""),
+      run: () => act(app, text.watching.revokeOf(id), "lease.revoke", { lease: id }),
     })),
   ];
 }

@@ -1,12 +1,14 @@
 <!-- One class, with its lessons, drills, labs and exam. -->
 <script lang="ts">
   import type { ClassView } from "../../core/contract/classroom/state.ts";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { type Item, itemsOf, kindOf } from "./items.ts";
 
   const { one, onremove }: { one: ClassView; onremove: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
   const t = classText.item;
   const attempt = new Attempt();
   const keyOf = ({ kind, name }: Item): string => `${kind}-${name}`;
@@ -36,12 +38,12 @@
   {#if one.problem !== ""}<p class="bad">{one.problem}</p>{/if}
   {#if one.description !== ""}<p class="muted">{one.description}</p>{/if}
   <ul>
-    {#each itemsOf(one) as item (keyOf(item))}
+    {#each itemsOf(app, one) as item (keyOf(item))}
       {@const isStarted = started === keyOf(item)}
       {@const action =
         isStarted && attempt.busy ? t.starting : item.place ? t.resume(item.place) : t.actions[item.kind]}
       <li data-testid="class-{keyOf(item)}">
-        <span class="kind muted small">{kindOf(item.kind, item.problem ? "" : item.name)}</span>
+        <span class="kind muted small">{kindOf(app, item.kind, item.problem ? "" : item.name)}</span>
         <div class="grow">
           <span class:mono={item.kind === "exam"}>{item.title}</span>
           {#if item.minutes}<span class="faint small nowrap">{t.minutes(item.minutes)}</span>{/if}

@@ -5,13 +5,16 @@
   import { chooseFiles } from "../parts/choose-file.ts";
   import Dialog from "../parts/Dialog.svelte";
   import DialogFooter from "../parts/DialogFooter.svelte";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import ClassCard from "./ClassCard.svelte";
   import Section from "./Section.svelte";
-  import { classroom } from "./store.svelte.ts";
+  import { ClassroomStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab } = app;
+  const classroom = app.feature(ClassroomStore);
   const t = classText.classes;
   const removal = new Attempt();
   let removing = $state.raw<ClassView | undefined>(undefined);

@@ -1,12 +1,17 @@
 <!-- The Class tab of the Learn page: the learner's classes, handing in results, and a teacher's overview. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { lab } from "../state/app.svelte.ts";
-  import { learn } from "../views/learn/store.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
+  import { LearnStore } from "../views/learn/store.svelte.ts";
   import ClassList from "./ClassList.svelte";
   import CollectedResults from "./CollectedResults.svelte";
   import HandIn from "./HandIn.svelte";
-  import { classroom } from "./store.svelte.ts";
+  import { ClassroomStore } from "./store.svelte.ts";
+
+  const app = useApp();
+  const { lab } = app;
+  const learn = app.feature(LearnStore);
+  const classroom = app.feature(ClassroomStore);
 
   $effect(() => {
     void learn.changes;

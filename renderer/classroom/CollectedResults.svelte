@@ -2,15 +2,18 @@
 <script lang="ts">
   import { OVERVIEW_FORMATS } from "../../core/contract/classroom/state.ts";
   import { chooseFiles } from "../parts/choose-file.ts";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { save } from "../views/drills/files.ts";
   import FailuresTable from "./FailuresTable.svelte";
   import ResultsTable from "./ResultsTable.svelte";
   import Section from "./Section.svelte";
-  import { classroom } from "./store.svelte.ts";
+  import { ClassroomStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab } = app;
+  const classroom = app.feature(ClassroomStore);
   const t = classText.overview;
   const clearing = new Attempt();
   const { overview, skipped } = $derived(classroom);
@@ -61,7 +64,7 @@
           aria-label={label}
           disabled={!lab.online}
           data-testid="overview-{format}"
-          onclick={() => save(label, lab.call("class.overview", { format }))}
+          onclick={() => save(app, label, lab.call("class.overview", { format }))}
         >
           {t.formats[format]}
         </button>

@@ -1,11 +1,13 @@
 <!-- The checks and questions that most learners failed. -->
 <script lang="ts">
   import type { CommonFailure } from "../../core/contract/classroom/state.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { kindOf, titleOf } from "./items.ts";
 
   const SHOWN = 5;
   const { failures }: { failures: readonly CommonFailure[] } = $props();
+  const app = useApp();
   const t = classText.overview;
   const id = $props.id();
   let all = $state(false);
@@ -25,7 +27,7 @@
       <tr>
         <th scope="row">
           {text}
-          <div class="muted small">{kindOf(kind, name)}: {titleOf(kind, name)}</div>
+          <div class="muted small">{kindOf(app, kind, name)}: {titleOf(app, kind, name)}</div>
         </th>
         <td class="nowrap">
           <span class="bar"><span style:width="{(100 * failed) / attempted}%"></span></span>

@@ -2,12 +2,15 @@
 <script lang="ts">
   import { LEARNER_CHARS_MAX } from "../../core/contract/classroom/state.ts";
   import { download } from "../parts/download.ts";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import Section from "./Section.svelte";
-  import { classroom } from "./store.svelte.ts";
+  import { ClassroomStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab } = app;
+  const classroom = app.feature(ClassroomStore);
   const t = classText.handIn;
   const id = $props.id();
   const attempt = new Attempt();

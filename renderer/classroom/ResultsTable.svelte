@@ -2,10 +2,12 @@
 <script lang="ts">
   import type { Overview } from "../../core/contract/classroom/state.ts";
   import Icon from "../parts/Icon.svelte";
+  import { useApp } from "../state/app.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { kindOf, titleOf } from "./items.ts";
 
   const { overview }: { overview: Overview } = $props();
+  const app = useApp();
   const t = classText.overview;
   const id = $props.id();
 </script>
@@ -19,8 +21,8 @@
         <th scope="col">{t.learner}</th>
         {#each overview.columns as { kind, name }, at (at)}
           <th scope="col">
-            <div class="muted">{kindOf(kind, name)}</div>
-            {titleOf(kind, name)}
+            <div class="muted">{kindOf(app, kind, name)}</div>
+            {titleOf(app, kind, name)}
           </th>
         {/each}
       </tr>

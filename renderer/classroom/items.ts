@@ -3,11 +3,11 @@ import type { ClassItem, ClassView, ResultKind } from "../../core/contract/class
 import { openExamDialog, showDrill } from "../actions/drills.ts";
 import { continueLesson } from "../actions/learn.ts";
 import { focusView } from "../frame/pane-focus.ts";
-import { drills, lab, labs, preferences } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { classText } from "../text/classroom.ts";
 import { lessonLabel, placeLabel } from "../text/lesson-names.ts";
 import { numbered } from "../views/learn/numbered.ts";
-import { classroom } from "./store.svelte.ts";
+import { ClassroomStore } from "./store.svelte.ts";
 
 const t = classText.item;
 
@@ -24,18 +24,18 @@ export interface Item {
   readonly run: () => unknown;
 }
 
-export function itemsOf(one: ClassView): Item[] {
-  const exam: Item = { kind: "exam", name: one.exam, title: one.exam, run: () => openExamDialog(one.exam) };
+export function itemsOf(app: App, one: ClassView): Item[] {
+  const exam: Item = { kind: "exam", name: one.exam, title: one.exam, run: () => openExamDialog(app, one.exam) };
   return [
-    ...one.lessons.map(lessonItem),
-    ...one.drills.map(drillItem),
-    ...one.labs.map(({ name, path }): Item => ({ kind: "lab", name, title: name, run: () => importLab(path) })),
+    ...one.lessons.map((one) => lessonItem(app, one)),
+    ...one.drills.map((one) => drillItem(app, one)),
+    ...one.labs.map(({ name, path }): Item => ({ kind: "lab", name, title: name, run: () => importLab(app, path) })),
     ...(one.exam === "" ? [] : [exam]),
   ];
 }
 
-function lessonItem({ name, conflict }: ClassItem): Item {
-  const lesson = conflict === "" ? classroom.lessons.find((one) => one.name === name) : undefined;
+function lessonItem(app: App, { name, conflict }: ClassItem): Item {
+  const lesson = conflict === "" ? app.feature(ClassroomStore).lessons.find((one) => one.name === name) : undefined;
   return {
     kind: "lesson",
     name,
@@ -44,12 +44,12 @@ function lessonItem({ name, conflict }: ClassItem): Item {
     place: lesson && placeLabel(lesson),
     problem: conflict || lesson?.problem,
     result: lesson?.completed === true ? { text: t.completed, passed: true } : undefined,
-    run: () => continueLesson(name),
+    run: () => continueLesson(app, name),
   };
 }
 
-function drillItem({ name, conflict }: ClassItem): Item {
-  const drill = conflict === "" ? drills.all.find((one) => one.name === name) : undefined;
+function drillItem(app: App, { name, conflict }: ClassItem): Item {
+  const drill = conflict === "" ? app.drills.all.find((one) => one.name === name) : undefined;
   const best = drill?.best ?? undefined;
   return {
     kind: "drill",
@@ -59,14 +59,14 @@ function drillItem({ name, conflict }: ClassItem): Item {
     problem: conflict || drill?.problem,
     result: best && { text: t.result(best.passed, best.points), passed: best.passed },
     run: () => {
-      showDrill(name);
+      showDrill(app, name);
       focusView();
     },
   };
 }
 
 /** Each import is a new copy, so a learner can always start over. */
-async function importLab(path: string): Promise<void> {
+async function importLab({ lab, labs, preferences }: App, path: string): Promise<void> {
   const { id } = await lab.call("labs.import", { path, name: "" });
   await labs.move(async () => {
     await lab.call("labs.open", { id, left: "runs" });
@@ -77,14 +77,14 @@ async function importLab(path: string): Promise<void> {
 }
 
 /** What an item is, with its number if it is a lesson. */
-export function kindOf(kind: Item["kind"], name: string): string {
-  const lesson = classroom.lessons.find((one) => one.name === name);
-  return kind === "lesson" ? lessonLabel(lesson && numbered(lesson).number) : t.kinds[kind];
+export function kindOf(app: App, kind: Item["kind"], name: string): string {
+  const lesson = app.feature(ClassroomStore).lessons.find((one) => one.name === name);
+  return kind === "lesson" ? lessonLabel(lesson && numbered(app, lesson).number) : t.kinds[kind];
 }
 
 /** The name stands in for an exam, and for material that this computer does not have. */
-export function titleOf(kind: ResultKind, name: string): string {
+export function titleOf(app: App, kind: ResultKind, name: string): string {
   const known: readonly { name: string; title: string }[] =
-    kind === "drill" ? drills.all : kind === "lesson" ? classroom.lessons : [];
+    kind === "drill" ? app.drills.all : kind === "lesson" ? app.feature(ClassroomStore).lessons : [];
   return known.find((one) => one.name === name)?.title ?? name;
 }

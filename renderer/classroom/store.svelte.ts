@@ -8,9 +8,9 @@ import {
   RESULTS_BYTES_MAX,
 } from "../../core/contract/classroom/state.ts";
 import type { LessonSummary } from "../../core/contract/lessons/state.ts";
-import { drills, lab } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { classText } from "../text/classroom.ts";
-import { learn } from "../views/learn/store.svelte.ts";
+import { LearnStore } from "../views/learn/store.svelte.ts";
 
 const t = classText.classes;
 const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
@@ -25,7 +25,7 @@ function base64Of(blob: Blob): Promise<string> {
   });
 }
 
-class ClassroomStore {
+export class ClassroomStore {
   /** undefined until they have been loaded */
   classes = $state.raw<readonly ClassView[] | undefined>(undefined);
   lessons = $state.raw<readonly LessonSummary[]>([]);
@@ -41,18 +41,23 @@ class ClassroomStore {
   skipped = $state.raw<readonly string[]>([]);
   /** How many batches of results are being read. */
   collecting = $state(0);
+  readonly #app: App;
   #loads = 0;
   #opening: Promise<void> = Promise.resolve();
+
+  constructor(app: App) {
+    this.#app = app;
+  }
 
   /** Shows whatever can be loaded: a corrupt record must not hide the classes. */
   async load(): Promise<void> {
     const turn = ++this.#loads;
     const [classes, lessons, learner, overview] = await Promise.allSettled([
-      lab.call("class.list", {}),
-      lab.call("lessons.list", {}),
-      lab.call("class.learner", {}),
-      lab.call("class.summary", {}),
-      drills.load(),
+      this.#app.lab.call("class.list", {}),
+      this.#app.lab.call("lessons.list", {}),
+      this.#app.lab.call("class.learner", {}),
+      this.#app.lab.call("class.summary", {}),
+      this.#app.drills.load(),
     ]);
     if (turn !== this.#loads) return;
     if (classes.status === "fulfilled") this.classes = classes.value.classes;
@@ -71,9 +76,9 @@ class ClassroomStore {
   }
 
   async remove(name: string): Promise<void> {
-    await lab.call("class.remove", { name });
+    await this.#app.lab.call("class.remove", { name });
     this.status = "";
-    learn.changes++;
+    this.#app.feature(LearnStore).changes++;
   }
 
   async collect(files: readonly File[]): Promise<void> {
@@ -84,7 +89,9 @@ class ClassroomStore {
       try {
         if (file.size > RESULTS_BYTES_MAX) skipped.push(tooLarge(file.name));
         else
-          skipped.push(...(await lab.call("class.collect", { file: file.name, data: await base64Of(file) })).problems);
+          skipped.push(
+            ...(await this.#app.lab.call("class.collect", { file: file.name, data: await base64Of(file) })).problems,
+          );
       } catch (error) {
         skipped.push(unreadable(file.name, messageOf(error)));
       }
@@ -95,7 +102,7 @@ class ClassroomStore {
   }
 
   async clear(): Promise<void> {
-    await lab.call("class.clear", {});
+    await this.#app.lab.call("class.clear", {});
     this.skipped = [];
     await this.load();
   }
@@ -107,16 +114,14 @@ class ClassroomStore {
       for (let at = 0; at === 0 || at < file.size; at += CLASS_PART_BYTES) {
         this.status = t.opening(file.name, at === 0 ? 0 : Math.floor((100 * at) / file.size));
         const data = await base64Of(file.slice(at, at + CLASS_PART_BYTES));
-        ({ upload } = await lab.call("class.upload", { upload, data }));
+        ({ upload } = await this.#app.lab.call("class.upload", { upload, data }));
       }
-      const { added, replaced } = await lab.call("class.add", { upload });
+      const { added, replaced } = await this.#app.lab.call("class.add", { upload });
       this.status = t.added(added.title, replaced);
-      learn.changes++;
+      this.#app.feature(LearnStore).changes++;
     } catch (error) {
       this.status = "";
       this.rejected = [...this.rejected, t.notAdded(file.name, messageOf(error))];
     }
   }
 }
-
-export const classroom = new ClassroomStore();

@@ -5,8 +5,11 @@
   import { injectFaultAction, startMember, undoFault } from "../actions/index.ts";
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
+
+  const app = useApp();
+  const { lab, screen } = app;
 </script>
 
 {#snippet down(badge: string, words: string, since: number, start: () => void)}
@@ -26,9 +29,9 @@
     {#if lab.faultCount > 0}<span class="count">{lab.faultCount}</span>{/if}<span class="grow"></span><button
       class="btn quiet"
       aria-haspopup="dialog"
-      disabled={injectFaultAction().blocked !== ""}
+      disabled={injectFaultAction(app).blocked !== ""}
       data-testid="break"
-      onclick={() => injectFaultAction().run()}
+      onclick={() => injectFaultAction(app).run()}
     >
       {text.faults.more} <kbd>B</kbd>
     </button>
@@ -48,7 +51,7 @@
             class="btn quiet"
             aria-label={text.faults.undoOf(words)}
             disabled={!lab.connected}
-            onclick={() => row.faults.forEach(undoFault)}
+            onclick={() => row.faults.forEach((fault) => undoFault(app, fault))}
           >
             {text.faults.undo}
           </button>
@@ -56,11 +59,16 @@
       {/each}
       {#each lab.downMembers as member (member.host)}
         {@render down(text.process[member.process], text.faults.down(member), member.processSince, () =>
-          startMember(member.host),
+          startMember(app, member.host),
         )}
       {/each}
       {#each lab.stoppedComponents as part (`${part.host}/${part.name}`)}
-        {@render down(text.process.stopped, text.faults.stopped(part), part.stoppedAt, () => void startComponent(part))}
+        {@render down(
+          text.process.stopped,
+          text.faults.stopped(part),
+          part.stoppedAt,
+          () => void startComponent(app, part),
+        )}
       {/each}
     </ul>
   {/if}

@@ -4,9 +4,10 @@
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
   import { clock, span } from "../derive/format.ts";
-  import { lab, rewind } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
+  const { lab, rewind } = useApp();
   const t = text.rewind;
   const past = $derived(lab.past);
   const facts = $derived(rewind.facts);

@@ -1,8 +1,9 @@
 <!-- Shown beside the timeline while no event is selected: a hint, and a button that explains the last election. -->
 <script lang="ts">
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
+  const { lab, screen } = useApp();
   const election = $derived(lab.events.findLast((event) => event.what === "leader-elected"));
 </script>
 

@@ -5,7 +5,7 @@
   import Splitter from "../parts/Splitter.svelte";
   import { memberLabel } from "../derive/member-display.ts";
   import { healthOf } from "../derive/member-health.ts";
-  import { lab, preferences, terminals } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { DOCK_MIN } from "./arrangement.ts";
   import PastPane from "../terminal/PastPane.svelte";
   import TerminalSearch from "../terminal/TerminalSearch.svelte";
@@ -20,6 +20,7 @@
     readonly onheight?: (height: number) => void;
   }
   const { stale, size, max, at: where, onheight }: Props = $props();
+  const { lab, preferences, terminals } = useApp();
   const open = $derived(where === "main" || terminals.open);
   const front = $derived(terminals.front);
   const t = text.terminal;

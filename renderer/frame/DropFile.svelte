@@ -1,10 +1,14 @@
 <!-- Opens backups, logs, a recording, a class or results that are dropped here. The browser never navigates to them. -->
 <script lang="ts">
   import { isClassFile } from "../classroom/show.ts";
-  import { preferences, rewind, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { text } from "../text/index.ts";
-  import { learn } from "../views/learn/store.svelte.ts";
+  import { LearnStore } from "../views/learn/store.svelte.ts";
+
+  const app = useApp();
+  const { preferences, rewind, screen } = app;
+  const learn = app.feature(LearnStore);
 
   /** Outside the Your cluster view, only the name shows that a file is meant for it. */
   const BACKUP_NAME = /\.(db|etcd|zip|tar|tgz|zst|log)(\.gz)?$|snapshot|backup/i;
@@ -17,7 +21,7 @@
 
   function dropOnBackups(files: readonly File[], entries: readonly (FileSystemEntry | null)[]): void {
     import("../views/backups/drop.ts").then(
-      ({ takeDropped }) => takeDropped(files, entries),
+      ({ takeDropped }) => takeDropped(app, files, entries),
       () => screen.notice(text.later.missing),
     );
   }
@@ -31,7 +35,7 @@
   function dropOnClass(files: readonly File[]): void {
     if (document.querySelector("dialog[open]") !== null) return screen.notice(classText.drop.dialogOpen, "plain");
     import("../classroom/drop.ts").then(
-      ({ takeDropped }) => takeDropped(files),
+      ({ takeDropped }) => takeDropped(app, files),
       () => screen.notice(text.later.missing),
     );
   }

@@ -3,8 +3,7 @@
   import { detailsPart, storyPart } from "../lazy.ts";
   import Lazy from "../parts/Lazy.svelte";
   import Splitter from "../parts/Splitter.svelte";
-  import { shows } from "../parts/visible.svelte.ts";
-  import { lab, preferences, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { drillFrameText } from "../text/drill-frame.ts";
   import { text } from "../text/index.ts";
   import { SIDE_MIN } from "./arrangement.ts";
@@ -21,6 +20,7 @@
     readonly selectionOnly: boolean;
   }
   const { stale, size, max, edge, selectionOnly }: Props = $props();
+  const { lab, preferences, screen } = useApp();
   const selection = $derived(screen.selection);
   /** The timeline already lists the events, so the inspector explains their causes instead. */
   const besideTimeline = $derived(preferences.get("view") === "timeline");
@@ -31,7 +31,7 @@
     preferences.get("view") === "cluster" &&
       screen.overviewTab === "control-plane" &&
       lab.state?.controlPlane?.stored !== undefined &&
-      shows("story") &&
+      screen.shows("story") &&
       !selectionOnly,
   );
   const member = $derived(selection?.kind === "member" ? lab.member(selection.host) : undefined);
@@ -55,9 +55,9 @@
   {:else if besideTimeline && !selectionOnly}
     <CauseHint />
   {/if}
-  {#if !tall && !selectionOnly && shows("events")}<RecentEvents />{/if}
+  {#if !tall && !selectionOnly && screen.shows("events")}<RecentEvents />{/if}
   <!-- While a drill hides its faults, the list has only the learner's own. -->
-  {#if !selectionOnly && shows("faults") && (!concealed || lab.faults.length > 0)}<ActiveFaults />{/if}
+  {#if !selectionOnly && screen.shows("faults") && (!concealed || lab.faults.length > 0)}<ActiveFaults />{/if}
   {#if !selectionOnly && concealed}<p class="concealed muted small" data-testid="faults-hidden">
       {drillFrameText.concealed}
     </p>{/if}

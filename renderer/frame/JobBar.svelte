@@ -1,13 +1,16 @@
 <!-- The bar above a job. Instead of a lab's status, it has the way back to a lesson, drill or exam that is still open. -->
 <script lang="ts">
-  import { lesson } from "../lessons/store.svelte.ts";
-  import { drills, navigation, preferences, terminals, welcome } from "../state/app.svelte.ts";
+  import { LessonStore } from "../lessons/store.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { numbered } from "../views/learn/numbered.ts";
   import { viewEntries } from "../views/index.ts";
   import PaletteButton from "./PaletteButton.svelte";
   import { focusView } from "./pane-focus.ts";
 
+  const app = useApp();
+  const { drills, navigation, preferences, terminals, welcome } = app;
+  const lesson = app.feature(LessonStore);
   const t = text.top.back;
   const { drill, exam } = $derived(drills);
   const toPractice = $derived.by(() => {
@@ -36,7 +39,7 @@
   <b class="strong nowrap">{text.product}</b>
   <span class="grow cut muted">{viewEntries[navigation.view].about}</span>
   {#if preferences.alone === null}
-    {#if lesson.view !== null}{@render back("back-to-lesson", t.lesson(numbered(lesson.view)), () =>
+    {#if lesson.view !== null}{@render back("back-to-lesson", t.lesson(numbered(app, lesson.view)), () =>
         navigation.showLab(),
       )}{/if}
     {#if toPractice !== ""}{@render back("back-to-drill", toPractice, backToDrill)}{/if}

@@ -3,11 +3,14 @@
   import { onMount } from "svelte";
   import { NO_WINDOW_PARAMETER, noWindowReason, noWindowText } from "../../core/contract/window/no-window.ts";
   import Icon from "../parts/Icon.svelte";
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { showStoredNotice } from "./notice-after-reload.ts";
 
-  onMount(showStoredNotice);
+  const app = useApp();
+  const { screen } = app;
+
+  onMount(() => showStoredNotice(app));
 
   /** This notice stays until it is dismissed. */
   let noWindow = $state(noWindowReason(new URLSearchParams(location.search).get(NO_WINDOW_PARAMETER)));

@@ -1,8 +1,10 @@
 <!-- Opens the command palette. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
+
+  const { screen } = useApp();
 </script>
 
 <button class="find" aria-haspopup="dialog" data-testid="find" onclick={() => (screen.paletteOpen = true)}>

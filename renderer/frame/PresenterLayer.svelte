@@ -3,10 +3,11 @@
   because they are either visible there or secret.
 -->
 <script lang="ts">
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { keyPressLabel, TEXT_FIELDS } from "./key-label.ts";
 
+  const { screen } = useApp();
   const SHOWN_MS = 1800;
   const KEYS_MAX = 6;
 

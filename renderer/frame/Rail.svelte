@@ -3,10 +3,12 @@
   import { goAction } from "../actions/index.ts";
   import { windowAction } from "../actions/panes.ts";
   import Icon from "../parts/Icon.svelte";
-  import { preferences, screen, welcome } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { jobViews, labViews, type View, viewEntries } from "../views/index.ts";
   import { text } from "../text/index.ts";
 
+  const app = useApp();
+  const { preferences, screen, welcome } = app;
   const id = $props.id();
   const current = $derived(preferences.get("view"));
 
@@ -18,7 +20,7 @@
       x: box.right,
       y: box.top,
       label: text.views[view],
-      actions: [goAction(view), windowAction(view)],
+      actions: [goAction(app, view), windowAction(app, view)],
       returnTo: button,
     });
   }

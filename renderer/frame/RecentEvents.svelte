@@ -2,9 +2,10 @@
 <script lang="ts">
   import { clock } from "../derive/format.ts";
   import { recentEventsOf } from "../derive/recent-events.ts";
-  import { lab, preferences, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
+  const { lab, preferences, screen } = useApp();
   const SHOWN = 60;
   const recent = $derived(recentEventsOf(lab.events, SHOWN));
   const selected = $derived(screen.selection?.kind === "event" ? screen.selection.event.id : -1);

@@ -8,13 +8,15 @@
   import { termClass } from "../derive/member-display.ts";
   import Icon from "../parts/Icon.svelte";
   import { rewindAction, saveRecordingAction } from "../rewind/actions.ts";
-  import { lab, rewind } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { SPEEDS } from "../state/rewind.svelte.ts";
   import { text } from "../text/index.ts";
   import { savingText } from "../text/saving.ts";
 
   /** `inReplay`: in a saved replay, which has no live lab and saves no recording. */
   const { inReplay = false }: { inReplay?: boolean } = $props();
+  const app = useApp();
+  const { lab, rewind } = app;
 
   const RANGE_MS_MAX = 15 * 60_000;
   const RANGE_MS_MIN = 10_000;
@@ -163,7 +165,7 @@
 
   /** Focuses the slider, so that the arrow keys move through time. */
   function begin(): void {
-    rewindAction().run();
+    rewindAction(app).run();
     bar.focus();
   }
 </script>
@@ -249,7 +251,7 @@
         aria-label={savingText.title}
         title={savingText.title}
         data-testid="rewind-save"
-        onclick={() => saveRecordingAction("replay").run()}
+        onclick={() => saveRecordingAction(app, "replay").run()}
       >
         <Icon name="save" size={14} />
       </button>
@@ -257,7 +259,7 @@
   {:else}
     <button
       class="btn quiet"
-      disabled={(rewindAction().blocked ?? "") !== ""}
+      disabled={(rewindAction(app).blocked ?? "") !== ""}
       title="{text.rewind.beginLong} (R)"
       data-testid="rewind"
       onclick={begin}

@@ -5,17 +5,18 @@
   import { hasLibrary, openLabMenu } from "../actions/labs.ts";
   import Icon from "../parts/Icon.svelte";
   import SelfTestButton from "../parts/SelfTestButton.svelte";
-  import { shows } from "../parts/visible.svelte.ts";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import Term from "../glossary/Term.svelte";
   import PaletteButton from "./PaletteButton.svelte";
 
+  const app = useApp();
+  const { lab, screen } = app;
   const sentence = $derived(lab.sentence);
   // A lesson can hide the cluster's status, but not a problem of the computer.
   const isDiskFull = $derived(lab.state?.lab.diskFull === true);
-  const showsStatus = $derived(isDiskFull || shows("status"));
-  const showsDetail = $derived(isDiskFull || shows("status-detail"));
+  const showsStatus = $derived(isDiskFull || screen.shows("status"));
+  const showsDetail = $derived(isDiskFull || screen.shows("status-detail"));
   const quorumLost = $derived(
     !isDiskFull && sentence.tone === "bad" && (lab.online || lab.past !== null) && lab.clusterStatus?.leader === null,
   );
@@ -23,14 +24,14 @@
 
 <header data-tone={showsStatus ? sentence.tone : "plain"} data-testid="top">
   {#if lab.state !== null}
-    {#if hasLibrary()}
+    {#if hasLibrary(app)}
       <button
         class="lab"
         aria-haspopup="menu"
         aria-label={text.labs.menu(lab.state.lab.name)}
         title={text.labs.menu(lab.state.lab.name)}
         data-testid="lab-menu"
-        onclick={(event) => void openLabMenu(event.currentTarget)}
+        onclick={(event) => void openLabMenu(app, event.currentTarget)}
       >
         <span class="cut">{lab.state.lab.name}</span><Icon name="down" size={14} />
       </button>
@@ -50,14 +51,14 @@
       </p>
     {/if}
   </div>
-  {#if hasLibrary() && lab.past === null && hasFailedToStart(lab.members)}<SelfTestButton />{/if}
-  {#if lab.faultCount > 0 && shows("heal")}
+  {#if hasLibrary(app) && lab.past === null && hasFailedToStart(lab.members)}<SelfTestButton />{/if}
+  {#if lab.faultCount > 0 && screen.shows("heal")}
     <button
       class="btn"
       class:heal={!lab.isOnlyStepping}
       data-testid="heal"
       disabled={!lab.connected}
-      onclick={() => healAction().run()}
+      onclick={() => healAction(app).run()}
     >
       {lab.isOnlyStepping ? text.top.endStepMode : text.top.heal(lab.faultCount)} <kbd>H</kbd>
     </button>

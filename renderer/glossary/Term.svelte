@@ -1,7 +1,8 @@
 <!-- A label that shows a glossary definition on hover and on keyboard focus. Do not put one inside a button. -->
 <script lang="ts">
   import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
-  import { tooltip, TOOLTIP_ID } from "./tooltip.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
+  import { TOOLTIP_ID } from "./tooltip.svelte.ts";
 
   interface Props {
     /** Without an ID the label is plain text. */
@@ -11,6 +12,7 @@
     readonly focusable?: boolean;
   }
   const { id, label, focusable = true }: Props = $props();
+  const { tooltip } = useApp();
   let element = $state<HTMLElement>();
   let hovered = false;
 

@@ -1,10 +1,12 @@
 <!-- The open glossary tooltip. It is rendered outside all panes, so that none of them clips it. -->
 <script lang="ts">
   import { GLOSSARY } from "../../core/contract/glossary/terms.ts";
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { glossaryText } from "../text/glossary.ts";
   import Definition from "./Definition.svelte";
-  import { tooltip, TOOLTIP_ID } from "./tooltip.svelte.ts";
+  import { TOOLTIP_ID } from "./tooltip.svelte.ts";
+
+  const { screen, tooltip } = useApp();
 
   /** Distance from the label and from the edges of the viewport, in px. */
   const GAP = 6;

@@ -13,7 +13,7 @@ export interface TooltipTarget {
   readonly term: () => GlossaryId | undefined;
 }
 
-class Tooltip {
+export class Tooltip {
   target = $state.raw<TooltipTarget | null>(null);
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -44,5 +44,3 @@ class Tooltip {
       this.#timer = setTimeout(() => this.close(), CLOSE_DELAY_MS);
   }
 }
-
-export const tooltip = new Tooltip();

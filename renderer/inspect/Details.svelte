@@ -1,7 +1,7 @@
 <!-- The inspector panel for the current selection. -->
 <script lang="ts">
   import NotRecordedPanel from "../rewind/NotRecordedPanel.svelte";
-  import { lab, rewind, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import DifferencePanel from "./DifferencePanel.svelte";
   import EntryPanel from "./EntryPanel.svelte";
   import EventPanel from "./EventPanel.svelte";
@@ -11,6 +11,7 @@
   import MessagePanel from "./MessagePanel.svelte";
   import SnapshotPanel from "./SnapshotPanel.svelte";
 
+  const { lab, rewind, screen } = useApp();
   const selection = $derived(screen.selection);
   /** The selection needs data that the recording does not contain. */
   const notRecorded = $derived(

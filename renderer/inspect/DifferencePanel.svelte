@@ -3,12 +3,13 @@
   import type { DifferenceRow, SnapshotCommands, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import ValueDiff from "./ValueDiff.svelte";
 
   const { diff, row }: { diff: SnapshotDiff; row: DifferenceRow } = $props();
+  const { lab, screen } = useApp();
   const t = text.snapshots;
   let values = $state.raw<SnapshotCommands["snapshots.values"]["reply"] | null>(null);
   let failure = $state("");

@@ -3,8 +3,7 @@
   import { base64OfText } from "../derive/bytes.ts";
   import { clockMs } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
-  import { shows } from "../parts/visible.svelte.ts";
-  import { keys, lab, preferences, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { Selection } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { explainSafety } from "../views/log/entry-safety.ts";
@@ -14,6 +13,7 @@
   import Term from "../glossary/Term.svelte";
 
   const { selection }: { selection: Extract<Selection, { kind: "entry" }> } = $props();
+  const { keys, lab, preferences, screen } = useApp();
   const t = text.log;
   const fate = $derived(
     lab.state === null ? null : entryStatusOf(lab.state, selection.host, selection.index, selection.entry),
@@ -50,18 +50,18 @@
       <span class="faint">{t.of(fate.durableAt.length, lab.members.length)}</span>
     </dd>
   </dl>
-  {#if storeKeyOf(entry) !== "" && shows("toolbar")}<button
+  {#if storeKeyOf(entry) !== "" && screen.shows("toolbar")}<button
       class="btn"
       data-testid="entry-to-key"
       onclick={() => showKey(entry.key)}
     >
       {t.toKey}
     </button>{/if}
-  {#if shows("entry-safety")}
+  {#if screen.shows("entry-safety")}
     <h3>{fate.state === "committed" ? t.whySafe : t.whyNotYet}</h3>
     <p class="muted small" data-testid="entry-why">{explainSafety(fate, lab.term)}</p>
   {/if}
-  {#if shows("entry-trace")}<RequestTrace index={entry.index} term={entry.term} />{/if}
+  {#if screen.shows("entry-trace")}<RequestTrace index={entry.index} term={entry.term} />{/if}
 {/if}
 
 <style>

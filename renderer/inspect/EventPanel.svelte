@@ -5,11 +5,12 @@
   import { causesOf, effectsOf } from "../../core/contract/timeline/causes.ts";
   import { clockMs, milliseconds } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
 
   const { event }: { event: TimelineEvent } = $props();
+  const { lab, screen } = useApp();
   /** Further effects appear only in the timeline. */
   const EFFECTS_SHOWN = 12;
   // Members change constantly, but their names and IDs rarely do, so recompute only when the timeline changes.

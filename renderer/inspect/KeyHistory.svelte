@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { KeyRevision } from "../../core/contract/protocol.ts";
   import { excerptOf } from "../derive/bytes.ts";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import ValueDiff from "./ValueDiff.svelte";
   import Term from "../glossary/Term.svelte";
@@ -15,6 +15,7 @@
     readonly onchoose: (revision: number) => void;
   }
   const { revisions, compactRevision, unsearched = false, at, onchoose }: Props = $props();
+  const { lab } = useApp();
   const t = text.keys;
 
   const EXCERPT_CHARS = 60;

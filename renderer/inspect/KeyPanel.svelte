@@ -6,8 +6,7 @@
   import { count, size as sizeOf } from "../derive/format.ts";
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
-  import { shows } from "../parts/visible.svelte.ts";
-  import { keys, lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { ThrottledReload } from "../state/throttled-reload.ts";
   import { text } from "../text/index.ts";
   import KeyHistory from "./KeyHistory.svelte";
@@ -17,6 +16,7 @@
   import Term from "../glossary/Term.svelte";
 
   const props: { name: string } = $props();
+  const { keys, lab, screen } = useApp();
   // The parent creates a new panel for each key.
   const name = untrack(() => props.name);
   const t = text.keys;
@@ -126,7 +126,7 @@
   <p class="bad small">{t.failed} {failure}</p>
   <button class="btn again" onclick={read}>{t.again}</button>
 {:else}
-  {#if shows("toolbar")}
+  {#if screen.shows("toolbar")}
     <div class="bar">
       <button class="btn" disabled={!lab.connected} onclick={edit}><Icon name="edit" size={14} />{t.edit}</button>
       {#if found !== null}<button
@@ -164,7 +164,7 @@
   {/if}
   {#if found !== null}
     <dl class="kv">
-      {#if shows("key-revisions")}
+      {#if screen.shows("key-revisions")}
         <dt><Term id="create-revision" label={t.created} /></dt>
         <dd>{t.at(found.createRevision)}</dd>
         <dt><Term id="mod-revision" label={t.modified} /></dt>
@@ -174,13 +174,13 @@
       {/if}
       <dt>{t.size}</dt>
       <dd>{found.valueBytes < 0 ? t.sizeUnread : text.log.sizeOf(found.valueBytes)}</dd>
-      {#if shows("key-leases")}
+      {#if screen.shows("key-leases")}
         <dt><Term id="lease" label={t.lease} /></dt>
         <dd class="mono">{found.lease === "0" || found.lease === "" ? text.cluster.none : found.lease}</dd>
       {/if}
     </dl>
   {/if}
-  {#if shows("key-history")}
+  {#if screen.shows("key-history")}
     {#if historyFailure !== ""}
       <p class="bad small">{t.historyFailed} {historyFailure}</p>
       <button class="btn again" onclick={read}>{t.again}</button>

@@ -5,12 +5,14 @@
   import { count } from "../derive/format.ts";
   import { remainingTtlMs } from "../derive/lease.ts";
   import LeaseRing from "../parts/LeaseRing.svelte";
-  import { lab, preferences, screen, watching } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";
 
   const { id }: { id: string } = $props();
+  const app = useApp();
+  const { lab, preferences, screen, watching } = app;
   const t = text.watching;
   const view = $derived(watching.timer ?? watching.views[0]);
   const lease = $derived(view?.leases.find((one) => one.id === id));
@@ -35,7 +37,7 @@
       class="btn danger"
       disabled={!lab.connected}
       data-testid="lease-revoke"
-      onclick={() => act(t.revokeOf(id), "lease.revoke", { lease: id })}
+      onclick={() => act(app, t.revokeOf(id), "lease.revoke", { lease: id })}
     >
       {t.revoke}
     </button>

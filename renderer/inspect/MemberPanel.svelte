@@ -8,8 +8,7 @@
   import { isLive, memberLabel } from "../derive/member-display.ts";
   import Icon from "../parts/Icon.svelte";
   import TermChip from "../parts/TermChip.svelte";
-  import { shows } from "../parts/visible.svelte.ts";
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";
@@ -18,10 +17,12 @@
   import { glossaryText } from "../text/glossary.ts";
 
   const { member }: { member: MemberView } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
   const t = text.cluster;
   const raft = $derived(member.raft);
   const live = $derived(isLive(member));
-  const actions = $derived(memberActions(member));
+  const actions = $derived(memberActions(app, member));
   const services = $derived(lab.state?.services.filter((service) => service.host === member.host) ?? []);
   const firstPod = $derived(services.find((service) => service.pod === true));
   const others = $derived(lab.members.filter((other) => other.host !== member.host));
@@ -40,7 +41,7 @@
         ],
   );
   const details = $derived<readonly Fact[]>(
-    raft === null || !shows("member-details")
+    raft === null || !screen.shows("member-details")
       ? []
       : [
           [t.fsync, milliseconds(raft.fsyncMs), "fsync"],
@@ -58,7 +59,7 @@
       x: box.left,
       y: box.bottom + 2,
       label: t.linkHint(from, to),
-      actions: linkActions(from, to),
+      actions: linkActions(app, from, to),
       returnTo: button,
     });
   }
@@ -106,7 +107,7 @@
         x: box.left,
         y: box.bottom + 2,
         label: member.host,
-        actions: memberMenu(member),
+        actions: memberMenu(app, member),
         returnTo: event.currentTarget,
       });
     }}
@@ -117,7 +118,7 @@
     class="btn"
     aria-label={text.actions.page(member.host)}
     data-testid="page-{member.host}"
-    onclick={() => openMemberPage(member.host)}
+    onclick={() => openMemberPage(app, member.host)}
   >
     <Icon name="members" size={14} />{text.actions.openPage}
   </button>
@@ -125,7 +126,7 @@
 <dl class="kv" class:faint={!live}>
   {#each [...facts, ...details] as [name, value, term] (name)}<dt><Term id={term} label={name} /></dt>
     <dd>{value}</dd>{/each}
-  {#if shows("member-details")}
+  {#if screen.shows("member-details")}
     <dt><Term id="client-url" label={t.clientUrl} /></dt>
     <dd class="mono">{member.clientUrl}</dd>
     <dt><Term id="member" label={t.id} /></dt>
@@ -149,7 +150,7 @@
 {#if raft !== null && raft.alarms.length > 0}<p class="failure bad small">
     <Term id="alarm" label={t.alarms} />: {raft.alarms.join(", ")}
   </p>{/if}
-{#if others.length > 0 && shows("member-details")}
+{#if others.length > 0 && screen.shows("member-details")}
   <h3>{t.links}</h3>
   <ul>
     {#each others as other (other.host)}

@@ -3,13 +3,14 @@
   import type { MessageMark } from "../../core/contract/state.ts";
   import { clockMs, milliseconds, size } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
-  import { lab, lastMessages, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { entryAt } from "../views/log/lanes.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";
 
   const { mark }: { mark: MessageMark } = $props();
+  const { lab, lastMessages, screen } = useApp();
   const t = text.messages;
   /** How many of the message's entries are listed. */
   const NAMED = 4;

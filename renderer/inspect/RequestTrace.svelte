@@ -3,10 +3,11 @@
   import type { RaftRequestTrace } from "../../core/contract/state.ts";
   import { milliseconds } from "../derive/format.ts";
   import { summarizeTrace, recordedTrace } from "../derive/request-trace.ts";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { index, term }: { index: number; term: number } = $props();
+  const { lab } = useApp();
   const t = text.log.way;
   /** A trace grows while its request is in flight, so it is polled this many times. */
   const ASKS = 5;

@@ -4,8 +4,7 @@
   import { clock, count, size } from "../derive/format.ts";
   import DamageNote from "../parts/DamageNote.svelte";
   import Icon from "../parts/Icon.svelte";
-  import { shows } from "../parts/visible.svelte.ts";
-  import { lab, screen, snapshots, terminals } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { LIVE } from "../state/snapshots.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
@@ -13,6 +12,7 @@
   import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
 
   const { host, path }: { host: string; path: string } = $props();
+  const { lab, screen, snapshots, terminals } = useApp();
   const t = text.snapshots;
   const KIND_TERMS = { file: "snapshot", database: "backend", raft: "raft-snapshot" } as const;
   const side = $derived<SnapshotSide>({ host, path });
@@ -75,7 +75,7 @@
       >
         <Icon name="terminal" size={14} />{t.restore}
       </button>
-      {#if shows("snapshot-compare")}
+      {#if screen.shows("snapshot-compare")}
         <button
           class="btn"
           disabled={!lab.connected || snapshots.comparing}

@@ -3,13 +3,16 @@
   import type { AnsweredQuestion } from "../../core/contract/lessons/state.ts";
   import { act } from "../actions/act.ts";
   import Icon from "../parts/Icon.svelte";
+  import { useApp } from "../state/app.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
   import InlineText from "./InlineText.svelte";
-  import { lesson } from "./store.svelte.ts";
+  import { LessonStore } from "./store.svelte.ts";
 
   /** `assessed`: whether an answer is marked as correct or not at once. */
   const { question, assessed }: { question: AnsweredQuestion; assessed: boolean } = $props();
+  const app = useApp();
+  const lesson = app.feature(LessonStore);
   const id = $props.id();
   const solved = $derived(question.answers.some((at) => question.choices[at]?.correct));
 </script>
@@ -22,7 +25,7 @@
       <button
         aria-disabled={marked || solved}
         data-testid="lesson-choice-{at}"
-        onclick={() => act(t.answer, "lessons.answer", { ...lesson.place, choice: at })}
+        onclick={() => act(app, t.answer, "lessons.answer", { ...lesson.place, choice: at })}
       >
         <span class="mark micro" aria-hidden="true">
           {#if marked}<Icon name={correct ? "check" : "close"} size={14} />{:else}{String.fromCharCode(65 + at)}{/if}

@@ -2,17 +2,21 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { LessonEndView } from "../../core/contract/lessons/state.ts";
-  import { drills, lab, preferences } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
   import { numbered } from "../views/learn/numbered.ts";
-  import { learn } from "../views/learn/store.svelte.ts";
+  import { LearnStore } from "../views/learn/store.svelte.ts";
   import { lessonAfter, TRACKS } from "../views/learn/tracks.ts";
   import { keepLessonLab, leaveForDrill, leaveLesson, startLesson } from "./start.ts";
-  import { lesson } from "./store.svelte.ts";
+  import { LessonStore } from "./store.svelte.ts";
 
   const { end, attempt }: { end: LessonEndView; attempt: Attempt } = $props();
+  const app = useApp();
+  const { drills, lab, preferences } = app;
+  const lesson = app.feature(LessonStore);
+  const learn = app.feature(LearnStore);
   const questions = $derived(lesson.view?.pages.filter((page) => page.kind === "question") ?? []);
   const right = $derived(questions.filter(({ choices, answers }) => choices[answers[0] ?? -1]?.correct).length);
   const drill = $derived(drills.all.find(({ name }) => name === end.drill));
@@ -20,7 +24,9 @@
   const offersDrill = $derived(end.drill !== "" && !drills.absent && (!drills.loaded || drill !== undefined));
   const following = $derived(lessonAfter(TRACKS[preferences.get("track")], lesson.view?.name ?? "") ?? end.next?.name);
   /** Like the list of drills, the list of lessons may be slow, and is needed only for the title. */
-  const summary = $derived([end.next && numbered(end.next), ...learn.lessons].find((one) => one?.name === following));
+  const summary = $derived(
+    [end.next && numbered(app, end.next), ...learn.lessons].find((one) => one?.name === following),
+  );
   /** The way to what the Learn page marks as next. */
   const recommended = $derived.by(() => {
     if (!learn.loaded) return "";
@@ -54,11 +60,11 @@
 <div class="ways">
   {#if following !== undefined}
     {@const detail = summary ? t.title(summary.number, summary.title) : ""}
-    {@render way("following", t.nextLesson, detail, () => startLesson(following, { resume: true }))}
+    {@render way("following", t.nextLesson, detail, () => startLesson(app, following, { resume: true }))}
   {/if}
-  {#if offersDrill}{@render way("drill", t.drill, drill?.title ?? "", () => leaveForDrill(end.drill))}{/if}
-  {@render way("learn", t.toLearn, "", () => leaveLesson("learn"))}
-  {@render way("keep", t.keep, t.keepHint, keepLessonLab)}
+  {#if offersDrill}{@render way("drill", t.drill, drill?.title ?? "", () => leaveForDrill(app, end.drill))}{/if}
+  {@render way("learn", t.toLearn, "", () => leaveLesson(app, "learn"))}
+  {@render way("keep", t.keep, t.keepHint, () => keepLessonLab(app))}
 </div>
 {#if end.sources !== ""}
   <div class="small">

@@ -3,11 +3,12 @@
   import { span } from "../derive/format.ts";
   import { awaitedIn } from "../derive/kept-lab.ts";
   import Stages from "../parts/Stages.svelte";
-  import { keeping, lab, labs, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { Keeping } from "../state/keeping.svelte.ts";
   import { lessonText } from "../text/lessons.ts";
   import { reveal } from "./focus.ts";
 
+  const { keeping, lab, labs, screen } = useApp();
   const t = lessonText.keeping;
   const { current } = $derived(keeping);
   const stage = $derived(current === null ? "nothing" : stageOf(current));

@@ -2,8 +2,7 @@
 <script lang="ts">
   import { onMount } from "svelte";
   import Icon from "../parts/Icon.svelte";
-  import { showOnly } from "../parts/visible.svelte.ts";
-  import { lab, labs, rewind, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import { numbered } from "../views/learn/numbered.ts";
@@ -14,8 +13,11 @@
   import { leaveLesson, resetStep, startLesson } from "./start.ts";
   import SetupProgress from "./SetupProgress.svelte";
   import StepPage from "./StepPage.svelte";
-  import { lesson } from "./store.svelte.ts";
+  import { LessonStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab, labs, rewind, screen } = app;
+  const lesson = app.feature(LessonStore);
   const attempt = new Attempt();
   let resetting = $state(false);
   const { view, page, index, difference } = $derived(lesson);
@@ -41,7 +43,9 @@
   );
 
   onMount(() => lesson.follow());
-  $effect(() => showOnly(lesson.showsEverything ? null : lesson.parts));
+  $effect(() => {
+    screen.parts = lesson.showsEverything ? null : lesson.parts;
+  });
 
   /** Commands go to the backend only while the window shows the present. */
   function live(action: () => Promise<void>): void {
@@ -51,13 +55,13 @@
 
   async function reset(): Promise<void> {
     resetting = true;
-    await resetStep().finally(() => (resetting = false));
+    await resetStep(app).finally(() => (resetting = false));
   }
 
   /** Restarting discards the learner's place, so it is in a menu, away from Reset. */
   function openMenu({ currentTarget: button }: { currentTarget: HTMLElement }): void {
     const { left, bottom } = button.getBoundingClientRect();
-    const run = (): void => live(() => startLesson(view?.name ?? ""));
+    const run = (): void => live(() => startLesson(app, view?.name ?? ""));
     const actions = [{ id: "lesson-restart", label: t.restart, run }];
     screen.openMenu({ x: left, y: bottom + 2, label: t.more, actions, returnTo: button });
   }
@@ -83,7 +87,7 @@
   data-phase={page?.kind === "step" ? page.phase : page?.kind}
 >
   <div class="head">
-    <h2 class="grow">{view === null ? t.starting : t.title(numbered(view).number, view.title)}</h2>
+    <h2 class="grow">{view === null ? t.starting : t.title(numbered(app, view).number, view.title)}</h2>
     <button
       class="btn quiet icon"
       aria-label={t.more}
@@ -100,7 +104,7 @@
       aria-label={t.leave}
       title={t.leave}
       data-testid="lesson-leave"
-      onclick={() => live(leaveLesson)}
+      onclick={() => live(() => leaveLesson(app))}
     >
       <Icon name="close" size={14} />
     </button>

@@ -3,10 +3,11 @@
   import type { LessonView } from "../../core/contract/lessons/state.ts";
   import { span } from "../derive/format.ts";
   import Stages from "../parts/Stages.svelte";
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
 
   const { view }: { view: LessonView } = $props();
+  const { screen } = useApp();
   const { setup, returningTo, steps } = $derived(view);
 </script>
 

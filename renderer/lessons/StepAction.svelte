@@ -3,13 +3,16 @@
   import type { LessonStepView } from "../../core/contract/lessons/state.ts";
   import { act, offlineOr } from "../actions/act.ts";
   import CodeText from "../parts/CodeText.svelte";
-  import { lab, terminals } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
-  import { lesson } from "./store.svelte.ts";
+  import { LessonStore } from "./store.svelte.ts";
 
   /** `interrupted`: the pane shows a difference or a problem. Only running the command again may help then. */
   const { step, interrupted }: { step: LessonStepView; interrupted: boolean } = $props();
+  const app = useApp();
+  const { lab, terminals } = app;
+  const lesson = app.feature(LessonStore);
   /** After this long without a result, the help opens by itself. */
   const STUCK_MS = 30_000;
   let stuck = $state(false);
@@ -26,7 +29,7 @@
   function go(): void {
     if (!lab.connected || step.acting) return;
     ran = true;
-    if (step.command === "") act(step.button, "lessons.act", lesson.place);
+    if (step.command === "") act(app, step.button, "lessons.act", lesson.place);
     else void terminals.run(step.host, step.command);
   }
 </script>
@@ -51,13 +54,17 @@
     </button>
   {/if}
   {#if step.slow && underWay && !interrupted}
-    <button class="btn quiet" data-testid="lesson-hurry" onclick={() => act(t.hurry, "lessons.hurry", lesson.place)}>
+    <button
+      class="btn quiet"
+      data-testid="lesson-hurry"
+      onclick={() => act(app, t.hurry, "lessons.hurry", lesson.place)}
+    >
       {t.hurry}
     </button>
   {/if}
 </div>
 <p class="small {lab.connected ? 'muted' : 'warn'}" role="status">
-  {offlineOr(underWay && !interrupted ? step.waiting || t.waiting : "")}
+  {offlineOr(app, underWay && !interrupted ? step.waiting || t.waiting : "")}
 </p>
 {#if !interrupted}
   <details class="small muted" bind:open={stuck}>

@@ -1,15 +1,10 @@
 <!-- A step: its text, the prediction, the action, and then the result compared with the prediction. -->
-<script lang="ts" module>
-  /** The pane is mounted again after a visit to Learn, which must not undo the learner's choice of a view. */
-  let applied = "";
-</script>
-
 <script lang="ts">
   import { untrack } from "svelte";
   import type { LessonStepView } from "../../core/contract/lessons/state.ts";
   import Icon from "../parts/Icon.svelte";
   import CodeText from "../parts/CodeText.svelte";
-  import { lab, preferences } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
   import Choices from "./Choices.svelte";
@@ -18,9 +13,12 @@
   import Highlight from "./Highlight.svelte";
   import InlineText from "./InlineText.svelte";
   import StepAction from "./StepAction.svelte";
-  import { lesson } from "./store.svelte.ts";
+  import { LessonStore } from "./store.svelte.ts";
 
   const { step }: { step: LessonStepView } = $props();
+  const app = useApp();
+  const { lab, preferences } = app;
+  const lesson = app.feature(LessonStore);
   const chosen = $derived(step.prediction?.choices[step.prediction.answers[0] ?? -1]);
   const correct = $derived(step.prediction?.choices.find((choice) => choice.correct));
   const hasAction = $derived(step.command !== "" || step.button !== "" || step.instruction !== "");
@@ -32,9 +30,9 @@
   $effect(() => {
     const key = `${lesson.index} ${display}`;
     const isElsewhere = untrack(() => preferences.get("view") !== step.display.view);
-    if (isPreparing || (key === applied && isElsewhere)) return;
-    applied = key;
-    return untrack(() => show(step.display));
+    if (isPreparing || (key === lesson.applied && isElsewhere)) return;
+    lesson.applied = key;
+    return untrack(() => show(app, step.display));
   });
 </script>
 

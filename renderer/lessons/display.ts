@@ -1,9 +1,9 @@
 /** Shows what a step asks for: a view, its tab, a terminal and a selection. */
 import type { LessonDisplay } from "../../core/contract/lessons/state.ts";
 import { base64OfText } from "../derive/bytes.ts";
-import { lab, preferences, screen, terminals } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { Selection } from "../state/screen.svelte.ts";
-import { kubernetes, type KubernetesTab } from "../views/kubernetes/store.svelte.ts";
+import { KubernetesStore, type KubernetesTab } from "../views/kubernetes/store.svelte.ts";
 import type { MemberTab } from "../views/members/member-tab.ts";
 
 /** What is to be selected or chosen may not have reached the window yet. */
@@ -13,7 +13,9 @@ const TRIES_MAX = 300;
 const CHOOSABLE = "main :is([role=option], [role=radio], [role=tab], [role=treeitem])";
 
 /** @returns a function that cancels what is still pending */
-export function show(display: LessonDisplay): () => void {
+export function show(app: App, display: LessonDisplay): () => void {
+  const { preferences, screen, terminals } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const { view, tab, member, terminal, resource, select, actual = "", choose = [] } = display;
   if (view !== undefined) preferences.set("view", view);
   if (terminal !== undefined) {
@@ -32,9 +34,9 @@ export function show(display: LessonDisplay): () => void {
     if (tab !== undefined) kubernetes.tab = tab as KubernetesTab;
   }
   screen.selection = null;
-  const pending = choose.map((text) => () => click(text));
+  const pending = choose.map((text) => () => click(app, text));
   if (select !== undefined && select.kind !== "object")
-    pending.unshift(() => (screen.selection = selectionOf(select.kind, select.value, member)) !== null);
+    pending.unshift(() => (screen.selection = selectionOf(app, select.kind, select.value, member)) !== null);
   let tries = 0;
   const timer = setInterval(() => {
     if (pending[0]?.() === true) pending.shift();
@@ -43,7 +45,7 @@ export function show(display: LessonDisplay): () => void {
   return () => clearInterval(timer);
 }
 
-function click(text: string): boolean {
+function click({ preferences }: App, text: string): boolean {
   if (["learn", "drills", "backups"].includes(preferences.get("view"))) return true;
   const element = [...document.querySelectorAll<HTMLElement>(CHOOSABLE)].find((one) => one.textContent.includes(text));
   const focused = document.activeElement;
@@ -52,7 +54,7 @@ function click(text: string): boolean {
   return element !== undefined;
 }
 
-function selectionOf(kind: string, value: string, member: string | undefined): Selection | null {
+function selectionOf({ lab }: App, kind: string, value: string, member: string | undefined): Selection | null {
   switch (kind) {
     case "member":
       return { kind, host: value };

@@ -1,19 +1,22 @@
 /** The lesson whose lab this window shows. The backend runs it, and this store follows it by long polling. */
 import type { LessonPlace, LessonView } from "../../core/contract/lessons/state.ts";
-import { lab, terminals, welcome } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
-import { learn } from "../views/learn/store.svelte.ts";
+import { LearnStore } from "../views/learn/store.svelte.ts";
 import { rebuiltPage } from "./rebuilt.ts";
 import { visibleParts } from "./visible-parts.ts";
 
 const RETRY_MS = 1000;
 const EVERYTHING = "quorum-lab.show-everything";
 
-class LessonStore {
+export class LessonStore {
   view = $state.raw<LessonView | null>(null);
+  /** Identifies the display that a step applied last. Mounting the pane again must not undo the learner's choice of a view. */
+  applied = "";
   /** The earlier page to which the learner went back; null on the current page. */
   #earlier = $state<number | null>(null);
   #rebuiltPage = $state(0);
+  readonly #app: App;
   #following = false;
   readonly #last = $derived((this.view?.pages.length ?? 0) - 1);
   /** The index of the displayed page; -1 during the setup. */
@@ -31,6 +34,10 @@ class LessonStore {
   /** Stored, because a reset reloads the page. */
   #everything = $state(readTabStorage(EVERYTHING) !== "");
 
+  constructor(app: App) {
+    this.#app = app;
+  }
+
   get showsEverything(): boolean {
     return this.#everything;
   }
@@ -41,7 +48,7 @@ class LessonStore {
   }
 
   get place(): LessonPlace {
-    return { id: welcome.lesson, page: this.index };
+    return { id: this.#app.welcome.lesson, page: this.index };
   }
 
   /** Follows the lesson until the page reloads. */
@@ -56,15 +63,16 @@ class LessonStore {
   }
 
   async next(): Promise<void> {
-    if (this.#earlier === null) await lab.call("lessons.next", this.place);
+    if (this.#earlier === null) await this.#app.lab.call("lessons.next", this.place);
     else this.#earlier = this.#earlier + 1 < this.#last ? this.#earlier + 1 : null;
   }
 
   #update(view: LessonView): void {
-    if (view.pages.at(-1)?.kind === "end") learn.changes += 1;
-    terminals.locked = view.pages.length === 0 && view.problem === "";
+    if (view.pages.at(-1)?.kind === "end") this.#app.feature(LearnStore).changes += 1;
+    this.#app.terminals.locked = view.pages.length === 0 && view.problem === "";
     // This window may have opened a terminal just as the lesson opened its own.
-    if (this.view?.returningTo !== undefined && view.returningTo === undefined) terminals.reconnect(lab.online);
+    if (this.view?.returningTo !== undefined && view.returningTo === undefined)
+      this.#app.terminals.reconnect(this.#app.lab.online);
     this.#rebuiltPage = rebuiltPage(view);
     this.view = view;
   }
@@ -72,7 +80,7 @@ class LessonStore {
   async #poll(): Promise<void> {
     for (let after = -1; ;) {
       try {
-        const { version, lesson } = await lab.call("lessons.now", { id: welcome.lesson, after });
+        const { version, lesson } = await this.#app.lab.call("lessons.now", { id: this.#app.welcome.lesson, after });
         // The backend switches this window to another lab.
         if (lesson === null) return;
         if (version !== after) this.#update(lesson);
@@ -84,5 +92,3 @@ class LessonStore {
     }
   }
 }
-
-export const lesson = new LessonStore();

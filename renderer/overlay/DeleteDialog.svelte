@@ -3,16 +3,18 @@
   import { act } from "../actions/act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
   const t = text.keys;
 
   function remove(event: SubmitEvent): void {
     event.preventDefault();
-    act(t.remove, "keys.delete", { key: name });
+    act(app, t.remove, "keys.delete", { key: name });
     onclose();
   }
 </script>

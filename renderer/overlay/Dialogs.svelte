@@ -1,6 +1,6 @@
 <!-- The dialog that is open, if any. -->
 <script lang="ts">
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import InjectFaultDialog from "./InjectFaultDialog.svelte";
   import DeleteDialog from "./DeleteDialog.svelte";
   import FaultDialog from "./FaultDialog.svelte";
@@ -19,6 +19,7 @@
   import GlossaryDialog from "../glossary/GlossaryDialog.svelte";
   import ExamDialog from "../views/drills/ExamDialog.svelte";
 
+  const { screen } = useApp();
   const dialog = $derived(screen.dialog);
   const close = (): void => void (screen.dialog = null);
 </script>

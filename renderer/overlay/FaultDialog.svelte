@@ -7,13 +7,15 @@
   import { faultOn } from "../actions/index.ts";
   import AmountField from "../parts/AmountField.svelte";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { request, onclose }: { request: Extract<DialogRequest, { kind: "link" | "disk" }>; onclose: () => void } =
     $props();
+  const app = useApp();
+  const { lab } = app;
   const {
     amount: range,
     words,
@@ -30,7 +32,7 @@
   /** If the fault is already active, its amount is the initial value. */
   const before = untrack(() =>
     request.kind === "link"
-      ? faultOn(request.from, request.to, request.fault)
+      ? faultOn(app, request.from, request.to, request.fault)
       : lab.faults.find((fault) => fault.kind === request.fault && fault.host === request.host),
   );
   let amount = $state(before === undefined ? range.usual : Math.round(before.amount / range.one));
@@ -39,11 +41,11 @@
   function apply(event: SubmitEvent): void {
     event.preventDefault();
     if (request.kind === "disk")
-      act(title, "fault.disk", { host: request.host, kind: request.fault, amount: amount * range.one });
+      act(app, title, "fault.disk", { host: request.host, kind: request.fault, amount: amount * range.one });
     else {
       const ends = [[request.from, request.to], ...(both ? [[request.to, request.from]] : [])] as [string, string][];
       for (const [from, to] of ends)
-        act(title, "fault.link", { from, to, kind: request.fault, amount: amount * range.one });
+        act(app, title, "fault.link", { from, to, kind: request.fault, amount: amount * range.one });
     }
     onclose();
   }

@@ -7,11 +7,13 @@
   import { size } from "../derive/format.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { host: first, onclose }: { host: string; onclose: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
   const t = text.flip;
   let host = $state(untrack(() => first));
   let files = $state.raw<readonly DataFile[] | null>(null);
@@ -53,7 +55,7 @@
 
   function apply(event: SubmitEvent): void {
     event.preventDefault();
-    act(t.title, "fault.flip", { host, file, region, offset: region === "offset" ? offset : 0, bit });
+    act(app, t.title, "fault.flip", { host, file, region, offset: region === "offset" ? offset : 0, bit });
     onclose();
   }
 </script>

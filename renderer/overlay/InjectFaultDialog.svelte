@@ -5,11 +5,13 @@
   import Dialog from "../parts/Dialog.svelte";
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { host: first, onclose }: { host: string; onclose: () => void } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
   const t = text.breaking;
   let host = $state(untrack(() => first));
   const member = $derived(lab.member(host));
@@ -30,7 +32,7 @@
   />
   {#if member !== undefined}
     <ul class="scroll" data-testid="break-list">
-      {#each hostActions(member) as action (action.id)}
+      {#each hostActions(app, member) as action (action.id)}
         {@const reason = action.blocked ?? ""}
         <li class:apart={action.separated}>
           <button

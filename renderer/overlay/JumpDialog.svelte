@@ -1,12 +1,13 @@
 <!-- Jumps to an index in the Raft log. -->
 <script lang="ts">
   import Dialog from "../parts/Dialog.svelte";
-  import { lab, preferences, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { columnsOf } from "../views/log/lanes.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { onclose }: { onclose: () => void } = $props();
+  const { lab, preferences, screen } = useApp();
   const t = text.log;
   const columns = $derived(lab.state === null ? { first: 1, last: 0 } : columnsOf(lab.state));
   let wanted = $state("");

@@ -7,23 +7,26 @@
   import { wordsOf } from "../derive/word-search.ts";
   import Icon from "../parts/Icon.svelte";
   import { onScreen } from "./on-screen.ts";
-  import { keys, lab, preferences, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { termActions } from "../glossary/actions.ts";
-  import { learn } from "../views/learn/store.svelte.ts";
+  import { LearnStore } from "../views/learn/store.svelte.ts";
 
+  const app = useApp();
+  const { keys, lab, preferences, screen } = app;
+  const learn = app.feature(LearnStore);
   const SHOWN_MAX = 60;
   const id = $props.id();
   // Read once, so that the list does not change while the user is choosing.
-  const known = untrack(allActions);
-  const listed = untrack(courseActions);
+  const known = untrack(() => allActions(app));
+  const listed = untrack(() => courseActions(app));
   const actions = [
     ...known.filter((action) => !listed.some((one) => one.id === action.id)),
     ...onScreen([...known, ...listed]),
   ];
   // Lessons and drills may arrive later. They are listed last, so that no entry moves when they do.
-  const course = $derived(courseActions());
+  const course = $derived(courseActions(app));
   // A disconnect rejects the request, so it is repeated after a reconnect.
   $effect(() => void (lab.online && untrack(() => learn.loadIfStale())));
   let query = $state("");
@@ -54,7 +57,7 @@
       });
     }
     // Definitions come after commands, so that Enter runs a matching one.
-    return [...hits.slice(0, SHOWN_MAX), ...termActions(query), ...rankActions(course, words)];
+    return [...hits.slice(0, SHOWN_MAX), ...termActions(app, query), ...rankActions(course, words)];
   });
 
   function close(): void {

@@ -3,13 +3,14 @@
   import { untrack } from "svelte";
   import { base64OfText, printableKey } from "../derive/bytes.ts";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
   import { Attempt } from "../state/attempt.svelte.ts";
 
   const { request, onclose }: { request: Extract<DialogRequest, { kind: "put" }>; onclose: () => void } = $props();
+  const { lab, screen } = useApp();
   const t = text.keys;
   let key = $state(untrack(() => printableKey(request.key)));
   let value = $state(untrack(() => request.value));

@@ -9,13 +9,14 @@
   import { download, fileName } from "../parts/download.ts";
   import Segments from "../parts/Segments.svelte";
   import { makeRecordingFile, makeRecordingFileWithSecrets, makeReplayFile } from "../rewind/save.ts";
-  import { lab, rewind, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { savingText as t } from "../text/saving.ts";
   import RangeEnd from "./RangeEnd.svelte";
 
   const { request, onclose }: { request: DialogRequest & { kind: "save-recording" }; onclose: () => void } = $props();
+  const { lab, rewind, screen } = useApp();
   const FORMATS = {
     replay: { make: makeReplayFile, extension: "html" },
     recording: { make: makeRecordingFile, extension: "qrec" },

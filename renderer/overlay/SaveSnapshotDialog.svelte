@@ -3,12 +3,13 @@
   import { untrack } from "svelte";
   import { bestSource, cautionOf } from "../derive/snapshot-source.ts";
   import Dialog from "../parts/Dialog.svelte";
-  import { lab, preferences, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
   import { Attempt } from "../state/attempt.svelte.ts";
 
   const { onclose }: { onclose: () => void } = $props();
+  const { lab, preferences, screen } = useApp();
   const t = text.snapshots;
   /** The time of day makes the default file name unique. */
   const stamp = new Date().toTimeString().slice(0, 8).replaceAll(":", "");

@@ -6,11 +6,13 @@
   import { copy } from "../parts/copy.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Icon from "../parts/Icon.svelte";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { onclose }: { onclose: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
   const t = text.selfTest;
   const POLL_MS = 300;
   const ICONS = { passed: "check", failed: "close", "not checked": "more" } as const;
@@ -79,7 +81,7 @@
     <button class="btn" data-testid="self-test-run" onclick={() => (running ? cancel() : void start())}>
       {running ? (canceling ? t.canceling : text.dialog.cancel) : t.again}
     </button>
-    <button class="btn" disabled={report === null || running} onclick={() => copy(reportText(report!))}>
+    <button class="btn" disabled={report === null || running} onclick={() => copy(app, reportText(report!))}>
       <Icon name="copy" size={14} />{t.copy}
     </button>
   </footer>

@@ -7,10 +7,12 @@
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
   import SelfTestButton from "../parts/SelfTestButton.svelte";
-  import { lab, preferences } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { onclose }: { onclose: () => void } = $props();
+  const app = useApp();
+  const { lab, preferences } = app;
   const t = text.settings;
   const sizes = ["11", "12", "13", "14", "16", "18"] as const;
 </script>
@@ -77,10 +79,10 @@
       onchange={(one) => preferences.set("dockSide", one)}
     />
     <span class="muted">{t.presenter}</span>
-    <button class="btn" data-testid="present" onclick={() => (onclose(), presentAction().run())}>
+    <button class="btn" data-testid="present" onclick={() => (onclose(), presentAction(app).run())}>
       <Icon name="present" size={14} />{t.presentNow} <kbd>P</kbd>
     </button>
-    {#if hasLibrary()}
+    {#if hasLibrary(app)}
       <span class="muted">{text.selfTest.title}</span>
       <SelfTestButton />
     {/if}

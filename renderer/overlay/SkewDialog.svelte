@@ -5,11 +5,13 @@
   import { act } from "../actions/act.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { host, onclose }: { host: string; onclose: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
   const t = text.skew;
   const USUAL_S = 90;
   const before = untrack(
@@ -20,7 +22,7 @@
 
   function apply(event: SubmitEvent): void {
     event.preventDefault();
-    act(t.title(host), "fault.skew", { host, amount: Math.round(seconds * 1000) * (way === "ahead" ? 1 : -1) });
+    act(app, t.title(host), "fault.skew", { host, amount: Math.round(seconds * 1000) * (way === "ahead" ? 1 : -1) });
     onclose();
   }
 </script>

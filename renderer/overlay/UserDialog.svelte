@@ -1,11 +1,12 @@
 <!-- Asks for the etcd user with which the lab reads and writes keys when authentication is enabled. -->
 <script lang="ts">
   import Dialog from "../parts/Dialog.svelte";
-  import { keys, lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
 
   const { onclose }: { onclose: () => void } = $props();
+  const { keys, lab } = useApp();
   const t = text.keys;
   let name = $state("root");
   let password = $state("");

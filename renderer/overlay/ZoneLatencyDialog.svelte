@@ -9,11 +9,13 @@
   import Dialog from "../parts/Dialog.svelte";
   import DialogFooter from "../parts/DialogFooter.svelte";
   import LongName from "../parts/LongName.svelte";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { zonesText } from "../text/zones.ts";
 
   const { zone, onclose }: { zone: string; onclose: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
   const t = zonesText.latency;
   const range = linkFaults.delay.amount!;
   const others = untrack(() => lab.zones.map(({ name }) => name).filter((name) => name !== zone));
@@ -29,8 +31,8 @@
 
   function apply(event: SubmitEvent): void {
     event.preventDefault();
-    if (amount > 0) act(t.title, "zone.latency", { zone, other, amount });
-    else if (active !== undefined) undoFault(active);
+    if (amount > 0) act(app, t.title, "zone.latency", { zone, other, amount });
+    else if (active !== undefined) undoFault(app, active);
     onclose();
   }
 </script>

@@ -1,7 +1,7 @@
 <!-- An empty state: a title, with an optional hint, command and button. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
-  import { shows } from "./visible.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
 
   interface Props {
     readonly title: string;
@@ -10,13 +10,14 @@
     readonly children?: Snippet;
   }
   const { title, hint = "", command = "", children }: Props = $props();
+  const { screen } = useApp();
 </script>
 
 <div class="empty">
   <p class="strong">{title}</p>
-  {#if hint !== "" && (command === "" || shows("toolbar"))}<p class="muted">{hint}</p>{/if}
+  {#if hint !== "" && (command === "" || screen.shows("toolbar"))}<p class="muted">{hint}</p>{/if}
   <!-- A suggestion would compete with the command of a lesson's step. -->
-  {#if command !== "" && shows("toolbar")}<code>{command}</code>{/if}
+  {#if command !== "" && screen.shows("toolbar")}<code>{command}</code>{/if}
   {@render children?.()}
 </div>
 

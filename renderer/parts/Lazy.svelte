@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Component } from "svelte";
   import type { Load } from "../lazy.ts";
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import Empty from "./Empty.svelte";
 
@@ -10,6 +10,7 @@
     readonly load: Load;
   }
   const { load }: Props = $props();
+  const { lab } = useApp();
   /**
    * `Part` is absent if loading failed. An await block would mount the component again whenever an effect changes
    * something from which `load` is derived, and so lose its focus and its state.
@@ -19,7 +20,7 @@
   $effect(() => {
     const wanted = load;
     let over = false;
-    wanted().then(
+    wanted(lab).then(
       (part) => !over && (result = { load: wanted, Part: part.default }),
       () => !over && (result = { load: wanted }),
     );

@@ -1,10 +1,11 @@
 <!-- A loading message or, while the backend is unreachable, a note that nothing can be loaded. -->
 <script lang="ts">
-  import { lab } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import Empty from "./Empty.svelte";
 
   const { title }: { readonly title: string } = $props();
+  const { lab } = useApp();
 </script>
 
 {#if lab.away}

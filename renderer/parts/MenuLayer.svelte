@@ -1,10 +1,11 @@
 <!-- The open menu. It supports arrow keys, type-ahead, Enter and Escape, and restores the focus when it closes. -->
 <script lang="ts">
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { Action, OpenMenu } from "../state/screen.svelte.ts";
   import Icon from "./Icon.svelte";
 
   const { menu }: { menu: OpenMenu } = $props();
+  const { screen } = useApp();
   /** The width of a window that has room for two columns, in px. */
   const COLUMNS_WIDTH = 720;
 

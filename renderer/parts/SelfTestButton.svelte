@@ -1,7 +1,9 @@
 <!-- Opens the self-test: in Settings, and wherever a lab has failed to start. -->
 <script lang="ts">
-  import { lab, screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
+
+  const { lab, screen } = useApp();
 </script>
 
 <button

@@ -15,17 +15,18 @@
   import Empty from "../parts/Empty.svelte";
   import MenuLayer from "../parts/MenuLayer.svelte";
   import Segments from "../parts/Segments.svelte";
-  import { showOnly } from "../parts/visible.svelte.ts";
   import { savePictureActions } from "../save-picture/actions.ts";
   import SaveButton from "../save-picture/SaveButton.svelte";
   import SavedPicture from "../save-picture/SavedPicture.svelte";
-  import { lab, preferences, rewind, screen, terminals } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import { savingText } from "../text/saving.ts";
   import Ring from "../views/cluster/Ring.svelte";
   import Picture from "../views/control-plane/Picture.svelte";
   import StepQueue from "../views/step-mode/StepQueue.svelte";
 
+  const app = useApp();
+  const { lab, preferences, rewind, screen, terminals } = app;
   const t = savingText.player;
   /** They act on a live lab. */
   const CONTROLS: readonly LessonPart[] = ["heal", "member-buttons", "zone-buttons", "component-buttons"];
@@ -58,7 +59,7 @@
     (rewind.commands.findLast(({ at }) => at - LEAD_MS <= (rewind.at ?? 0)) ?? rewind.commands[0])?.host,
   );
 
-  showOnly(new Set(LESSON_PARTS.filter((part) => !CONTROLS.includes(part))));
+  screen.parts = new Set(LESSON_PARTS.filter((part) => !CONTROLS.includes(part)));
   $effect(() => {
     if (typingHost !== undefined) terminals.active = typingHost;
   });
@@ -105,7 +106,7 @@
               onchange={(tab) => (screen.overviewTab = tab)}
             />
           {/if}
-          <SaveButton actions={savePictureActions} />
+          <SaveButton actions={() => savePictureActions(app)} />
         </div>
         <SavedPicture>
           {#if isKubernetes && screen.overviewTab === "control-plane"}<Picture />{:else}<Ring />{/if}

@@ -3,10 +3,11 @@
 -->
 <script lang="ts">
   import Empty from "../parts/Empty.svelte";
-  import { rewind } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { name }: { name: string } = $props();
+  const { rewind } = useApp();
   const t = text.rewind;
 </script>
 

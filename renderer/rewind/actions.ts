@@ -1,7 +1,7 @@
 /** Actions that rewind, and that save or open a recording. */
 import type { PaletteAction } from "../actions/palette-action.ts";
 import { chooseFile } from "../parts/choose-file.ts";
-import { lab, rewind, screen } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 import { savingText } from "../text/saving.ts";
@@ -9,7 +9,7 @@ import { savingText } from "../text/saving.ts";
 const t = text.rewind;
 
 /** Rewinds a few seconds, or returns to live if the past is already displayed. */
-export function rewindAction(): Action {
+export function rewindAction({ lab, rewind }: App): Action {
   if (lab.past === null)
     return {
       id: "rewind",
@@ -30,7 +30,7 @@ export function rewindAction(): Action {
   };
 }
 
-export function saveRecordingAction(format: "replay" | "recording"): PaletteAction {
+export function saveRecordingAction({ rewind, screen }: App, format: "replay" | "recording"): PaletteAction {
   return {
     id: `save-${format}`,
     label: savingText[format],
@@ -45,16 +45,16 @@ export function saveRecordingAction(format: "replay" | "recording"): PaletteActi
   };
 }
 
-async function open(): Promise<void> {
+async function open({ rewind }: App): Promise<void> {
   const file = await chooseFile(".qrec,.gz");
   if (file !== undefined) await rewind.open(file);
 }
 
-export function rewindActions(): Action[] {
+export function rewindActions(app: App): Action[] {
   return [
-    rewindAction(),
-    saveRecordingAction("replay"),
-    saveRecordingAction("recording"),
-    { id: "open-recording", label: t.open, icon: "timeline", run: () => void open() },
+    rewindAction(app),
+    saveRecordingAction(app, "replay"),
+    saveRecordingAction(app, "recording"),
+    { id: "open-recording", label: t.open, icon: "timeline", run: () => void open(app) },
   ];
 }

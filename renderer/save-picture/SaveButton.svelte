@@ -1,11 +1,12 @@
 <!-- Opens the menu that saves the picture. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
-  import { screen } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { savingText as t } from "../text/saving.ts";
 
   const { actions }: { actions: () => Action[] } = $props();
+  const { screen } = useApp();
 
   function onclick({ currentTarget }: { currentTarget: HTMLElement }): void {
     const { left, bottom } = currentTarget.getBoundingClientRect();

@@ -4,7 +4,7 @@ import type { PaletteAction } from "../actions/palette-action.ts";
 import { size } from "../derive/format.ts";
 import { inView } from "../frame/pane-focus.ts";
 import { download, fileName } from "../parts/download.ts";
-import { lab, preferences, screen } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { text } from "../text/index.ts";
 import { savingText as t } from "../text/saving.ts";
 
@@ -12,7 +12,7 @@ import { savingText as t } from "../text/saving.ts";
 const PICTURE = "[data-picture]";
 const nextFrame = (): Promise<unknown> => new Promise(requestAnimationFrame);
 
-async function save(picture: HTMLElement, format: "svg" | "png"): Promise<void> {
+async function save({ lab, screen }: App, picture: HTMLElement, format: "svg" | "png"): Promise<void> {
   // The menu has just closed, and may have left the pointer on something that it would highlight.
   picture.style.pointerEvents = "none";
   try {
@@ -31,7 +31,8 @@ async function save(picture: HTMLElement, format: "svg" | "png"): Promise<void> 
 }
 
 /** From a table or another view, an action shows the picture first. */
-export function savePictureActions(): PaletteAction[] {
+export function savePictureActions(app: App): PaletteAction[] {
+  const { lab, preferences, screen } = app;
   return (["svg", "png"] as const).map((format) => ({
     id: `save-picture-${format}`,
     label: t.picture(format.toUpperCase()),
@@ -41,9 +42,9 @@ export function savePictureActions(): PaletteAction[] {
     run: () => {
       if (document.querySelector(PICTURE) === null) {
         preferences.set("layout", "ring");
-        showOverview(screen.overviewTab === "survival" ? "control-plane" : screen.overviewTab);
+        showOverview(app, screen.overviewTab === "survival" ? "control-plane" : screen.overviewTab);
       }
-      inView(`${PICTURE}:has(svg)`, (picture) => void save(picture, format));
+      inView(`${PICTURE}:has(svg)`, (picture) => void save(app, picture, format));
     },
   }));
 }

@@ -1,5 +1,7 @@
-/** Creates the UI's stores, one instance of each. */
-import { connectToBackend } from "../link/backend-connection.ts";
+/** The stores of one window. A component gets them with `useApp`, and a plain function as its first parameter. */
+import { getContext } from "svelte";
+import type { BackendConnection } from "../../core/contract/protocol.ts";
+import { Tooltip } from "../glossary/tooltip.svelte.ts";
 import { createLinkResolver } from "../terminal/link-resolver.ts";
 import { DrillsStore } from "./drills.svelte.ts";
 import { KeepingStore } from "./keeping.svelte.ts";
@@ -17,25 +19,60 @@ import { Terminals } from "./terminals.svelte.ts";
 import { WatchingStore } from "./watching.svelte.ts";
 import { WelcomeStore } from "./welcome.svelte.ts";
 
-export const preferences = new Preferences();
-export const screen = new Screen();
-export const lab = new LabStore(connectToBackend());
-preferences.keptBy((settings) => lab.call("window.keep", { settings }));
-export const labs = new LabsStore(lab);
-export const drills = new DrillsStore(lab, labs, preferences);
-export const navigation = new Navigation(preferences, drills);
-export const lastMessages = new LastMessages(lab);
-export const keys = new KeysStore(lab);
-export const snapshots = new SnapshotsStore(lab);
-export const watching = new WatchingStore(lab);
-export const meters = new MeterStore(lab);
-export const terminals = new Terminals(
-  lab,
-  preferences,
-  drills,
-  navigation,
-  createLinkResolver(lab, keys, preferences, screen),
-);
-export const welcome = new WelcomeStore(lab, preferences, navigation);
-export const keeping = new KeepingStore();
-export const rewind = new RewindStore(lab, screen);
+/** The class of a store that belongs to one feature. Only that feature imports it, so it is loaded with the feature. */
+type Feature<Store> = new (app: App) => Store;
+
+export class App {
+  readonly screen = new Screen();
+  readonly tooltip = new Tooltip();
+  readonly keeping = new KeepingStore();
+  readonly lab: LabStore;
+  readonly preferences: Preferences;
+  readonly labs: LabsStore;
+  readonly drills: DrillsStore;
+  readonly rewind: RewindStore;
+  readonly navigation: Navigation;
+  readonly lastMessages: LastMessages;
+  readonly keys: KeysStore;
+  readonly snapshots: SnapshotsStore;
+  readonly watching: WatchingStore;
+  readonly meters: MeterStore;
+  readonly terminals: Terminals;
+  readonly welcome: WelcomeStore;
+  readonly #features = new Map<Feature<unknown>, unknown>();
+
+  constructor(connection: BackendConnection) {
+    const { screen } = this;
+    const lab = (this.lab = new LabStore(connection));
+    const preferences = (this.preferences = new Preferences(lab));
+    this.labs = new LabsStore(lab);
+    this.drills = new DrillsStore(lab, this.labs, preferences);
+    this.rewind = new RewindStore(lab, screen);
+    this.navigation = new Navigation(preferences, this.drills);
+    this.lastMessages = new LastMessages(lab);
+    this.keys = new KeysStore(lab);
+    this.snapshots = new SnapshotsStore(lab);
+    this.watching = new WatchingStore(lab);
+    this.meters = new MeterStore(lab);
+    const links = createLinkResolver(lab, this.keys, preferences, screen);
+    this.terminals = new Terminals(lab, preferences, this.drills, this.navigation, links);
+    this.welcome = new WelcomeStore(lab, preferences, this.navigation);
+  }
+
+  /** Returns this window's instance of a feature's store, which is created on first use. */
+  feature<Store>(Class: Feature<Store>): Store {
+    // Without a root of its own, the store's derived values would stop updating with the component that asked first.
+    if (!this.#features.has(Class)) $effect.root(() => void this.#features.set(Class, new Class(this)));
+    return this.#features.get(Class) as Store;
+  }
+}
+
+/** The `context` option of Svelte's `mount`. */
+export function contextOf(app: App): Map<unknown, App> {
+  return new Map([[App, app]]);
+}
+
+/** Call while a component initializes. */
+export function useApp(): App {
+  return getContext<App>(App);
+}

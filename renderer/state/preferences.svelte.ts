@@ -5,6 +5,7 @@
  */
 import { isJob, type View, views } from "../views/index.ts";
 import type { MemberTab } from "../views/members/member-tab.ts";
+import type { LabStore } from "./lab.svelte.ts";
 
 export type Theme = "system" | "light" | "dark";
 export type Contrast = "system" | "more";
@@ -84,34 +85,8 @@ function parsed(text: string): Stored {
   }
 }
 
-/** Initially the preferences that the backend embedded in the page; later the user's latest choices. */
-let held = parsed(document.querySelector<HTMLMetaElement>('meta[name="window-settings"]')?.content ?? "");
-/** The backend has no preferences yet, or has not received the latest change. */
-let unkept = Object.keys(held).length === 0;
-if (!unkept) share();
-
-/** All stored preferences, including those that only another release uses. */
-function stored(): Stored {
-  try {
-    const text = localStorage.getItem(STORAGE_KEY);
-    return text === null ? held : parsed(text);
-  } catch {
-    // Storage is off.
-    return held;
-  }
-}
-
-/** Writes to localStorage, for the other windows and for this one after a reload. */
-function share(): void {
-  try {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(held));
-  } catch {
-    // Storage is off or full. The backend still stores the preferences.
-  }
-}
-
-function read(): Remembered {
-  const found = stored();
+/** The valid preferences among the stored ones, and defaults for the rest. */
+function withDefaults(found: Stored): Remembered {
   const known = Object.entries(defaults).map(([name, value]) => {
     const choices: readonly unknown[] | undefined = CHOICES[name as keyof Remembered];
     const fits = choices === undefined ? typeof found[name] === typeof value : choices.includes(found[name]);
@@ -141,11 +116,18 @@ export class Preferences {
   readonly alone = aloneFromAddress();
   /** The view of the lab that this window left last. It is not stored. */
   lastLabView: View = defaults.view;
-  readonly #kept = $state(read());
-  #call: (settings: string) => Promise<unknown> = () => Promise.resolve();
+  readonly #lab: LabStore;
+  readonly #kept: Remembered;
+  /** Initially the preferences that the backend embedded in the page; later the user's latest choices. */
+  #held = parsed(document.querySelector<HTMLMetaElement>('meta[name="window-settings"]')?.content ?? "");
+  /** The backend has no preferences yet, or has not received the latest change. */
+  #unkept = Object.keys(this.#held).length === 0;
   #saving: Promise<unknown> = Promise.resolve();
 
-  constructor() {
+  constructor(lab: LabStore) {
+    this.#lab = lab;
+    if (!this.#unkept) this.#share();
+    this.#kept = $state(withDefaults(this.#stored()));
     // A new window is about its lab or recording, whatever backup another window showed last.
     if (this.#kept.view === "backups" && !isReload()) this.#kept.view = defaults.view;
     // A job shows nothing of the lab that a window was opened for.
@@ -159,7 +141,7 @@ export class Preferences {
       matchMedia(query).addEventListener("change", () => this.#show());
     addEventListener("storage", (event) => {
       if (event.key !== STORAGE_KEY) return;
-      const latest = read();
+      const latest = withDefaults(this.#stored());
       for (const name of SHARED) Object.assign(this.#kept, { [name]: latest[name] });
       this.#show();
     });
@@ -175,25 +157,22 @@ export class Preferences {
     this.#show();
     // The view of a separate window is not stored.
     if (this.alone !== null && name === "view") return;
-    held = { version: VERSION, ...stored(), [name]: value };
-    share();
-    unkept = true;
+    this.#held = { version: VERSION, ...this.#stored(), [name]: value };
+    this.#share();
+    this.#unkept = true;
     this.keep();
-  }
-
-  /** @param call sends the preferences to the backend; fails while the backend is unreachable */
-  keptBy(call: (settings: string) => Promise<unknown>): void {
-    this.#call = call;
   }
 
   /** Sends unsaved preferences to the backend. */
   keep(): void {
-    const settings = stored();
-    if (!unkept || Object.keys(settings).length === 0) return;
-    unkept = false;
-    this.#saving = this.#call(JSON.stringify({ version: VERSION, ...settings })).catch(() => {
-      unkept = true;
-    });
+    const settings = this.#stored();
+    if (!this.#unkept || Object.keys(settings).length === 0) return;
+    this.#unkept = false;
+    this.#saving = this.#lab
+      .call("window.keep", { settings: JSON.stringify({ version: VERSION, ...settings }) })
+      .catch(() => {
+        this.#unkept = true;
+      });
   }
 
   /** Waits for the last save, and never rejects. A reloaded page starts with the preferences that the backend has. */
@@ -204,6 +183,26 @@ export class Preferences {
   /** Whether the user or the system has turned off message animations. */
   get still(): boolean {
     return !this.#kept.moving || matchMedia("(prefers-reduced-motion: reduce)").matches;
+  }
+
+  /** All stored preferences, including those that only another release uses. */
+  #stored(): Stored {
+    try {
+      const text = localStorage.getItem(STORAGE_KEY);
+      return text === null ? this.#held : parsed(text);
+    } catch {
+      // Storage is off.
+      return this.#held;
+    }
+  }
+
+  /** Writes to localStorage, for the other windows and for this one after a reload. */
+  #share(): void {
+    try {
+      localStorage.setItem(STORAGE_KEY, JSON.stringify(this.#held));
+    } catch {
+      // Storage is off or full. The backend still stores the preferences.
+    }
   }
 
   #show(): void {

@@ -3,6 +3,7 @@ import type { DiskFaultKind } from "../../core/contract/faults/host/index.ts";
 import type { LinkFaultKind } from "../../core/contract/faults/link/index.ts";
 import { createSubscriber } from "svelte/reactivity";
 import type { LabTemplate } from "../../core/contract/labs/state.ts";
+import type { LessonPart } from "../../core/contract/lessons/parts.ts";
 import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
 import type { LogEntryView, MessageMark, TimelineEvent } from "../../core/contract/state.ts";
 import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
@@ -102,6 +103,8 @@ export class Screen {
    * requests for the same index.
    */
   jump = $state.raw<{ readonly index: number; readonly at: number } | null>(null);
+  /** The optional parts of the screen that a lesson's step or a replay leaves visible; null for all. */
+  parts = $state.raw<ReadonlySet<LessonPart> | null>(null);
   #noticeId = 0;
   #lastMenu: OpenMenu | undefined;
 
@@ -116,6 +119,15 @@ export class Screen {
     if (this.then !== null) return this.then;
     this.#seconds();
     return Date.now();
+  }
+
+  shows(part: LessonPart): boolean {
+    return this.parts?.has(part) ?? true;
+  }
+
+  /** Whether a lesson's step names the part, so that it belongs in front. */
+  isAskedFor(part: LessonPart): boolean {
+    return this.parts?.has(part) ?? false;
   }
 
   notice(text: string, tone: Notice["tone"] = "bad"): void {

@@ -1,11 +1,12 @@
 <!-- A host's terminal output at the displayed time in a recording. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { lab, preferences, rewind } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import type { PastTerminal } from "./past-terminal.ts";
 
   const { host }: { host: string } = $props();
+  const { lab, preferences, rewind } = useApp();
   const t = text.rewind;
   const id = $derived(lab.state?.terminals.findLast((terminal) => terminal.host === host)?.id);
   const output = $derived(id === undefined ? undefined : rewind.terminals[id]);

@@ -1,11 +1,12 @@
 <!-- Searches the active terminal: Enter finds the next match, Shift Enter the previous one, and Escape closes. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
-  import { terminals } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import type { TerminalSession } from "./terminal-session.ts";
 
   const { session }: { session: TerminalSession } = $props();
+  const { terminals } = useApp();
   const t = text.terminal;
   let term = $state("");
 

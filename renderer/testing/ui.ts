@@ -1,13 +1,14 @@
-/** Mounts the whole UI in happy-dom, connected to a fake backend. Time stands still until a test advances it. */
+/** Mounts a view or the whole UI in happy-dom, connected to a fake backend. Time stands still until a test advances it. */
 /// <reference lib="dom" />
 /// <reference lib="dom.iterable" />
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
+import { type Component, mount, unmount } from "svelte";
 import { onTestFinished, vi } from "vitest";
 import type { LabBackend } from "../../core/contract/backend.ts";
 import type { BackendConnection, BackendFrame } from "../../core/contract/protocol.ts";
 import { WindowSession } from "../../core/lab/ui-server/window-session.ts";
-import type * as Stores from "../state/app.svelte.ts";
+import { App, contextOf } from "../state/app.svelte.ts";
 import type { View } from "../views/index.ts";
 import { NOW } from "./lab-states.ts";
 import { nameOf, textOf } from "./reading.ts";
@@ -18,32 +19,31 @@ const FRAME_MS = 16;
 const CONTROLS = "button, summary, [role=option], [role=row], [role=treeitem]";
 
 export class Ui {
-  readonly #stores: typeof Stores;
-
-  /** Opens a window that shows only this view and the status bar. It is closed when the test ends. */
-  static async open(view: View, backend: LabBackend): Promise<Ui> {
-    const restore = prepareWindow(view);
+  /** Mounts one view, or another component without props, with new stores. It is removed when the test ends. */
+  static async mount(component: Component, backend: LabBackend): Promise<Ui> {
+    const restore = prepareWindow();
     const { connection, connect, session } = connectionTo(backend);
-    vi.stubGlobal("quorumLab", connection);
-    // The stores are created when their modules load, and must hold nothing of an earlier test.
-    vi.resetModules();
-    const { mount, unmount } = await import("svelte");
-    const { default: App } = await import("../App.svelte");
-    const app = mount(App, { target: document.body });
+    const app = new App(connection);
+    const mounted = mount(component, { target: document.body, context: contextOf(app) });
     onTestFinished(async () => {
-      await unmount(app);
+      await unmount(mounted);
       session.close();
       restore();
     });
-    const ui = new Ui(await import("../state/app.svelte.ts"));
+    const ui = new Ui(app);
     connect();
     await ui.advance();
     return ui;
   }
 
-  private constructor(stores: typeof Stores) {
-    this.#stores = stores;
+  /** Opens a window that shows this view with the status bar, and has the inspector, menus, dialogs and notices. */
+  static async open(view: View, backend: LabBackend): Promise<Ui> {
+    history.replaceState(null, "", `/?view=${view}`);
+    // A test of one view need not compile the frame.
+    return Ui.mount((await import("../App.svelte")).default, backend);
   }
+
+  private constructor(readonly app: App) {}
 
   /** Lets time pass, and then waits until the UI has loaded and drawn all that it can. */
   async advance(ms = FRAME_MS): Promise<void> {
@@ -57,7 +57,7 @@ export class Ui {
 
   /** Opens a recording file, or moves in the one that is open. @param ms since the recording's start */
   async showRecording(path: string, ms: number): Promise<void> {
-    const { rewind } = this.#stores;
+    const { rewind } = this.app;
     if (rewind.facts?.file !== basename(path)) await rewind.open(new File([readFileSync(path)], basename(path)));
     if (rewind.facts === null) throw new Error(`${path} was not opened. The window shows: ${this.text()}`);
     await rewind.seek(rewind.from + ms);
@@ -92,9 +92,8 @@ export class Ui {
 }
 
 /** @returns a function that undoes it, because test files share a process */
-function prepareWindow(view: View): () => void {
+function prepareWindow(): () => void {
   vi.useFakeTimers({ now: NOW });
-  history.replaceState(null, "", `/?view=${view}`);
   // With reduced motion, messages and requests are drawn without the Web Animations API, which happy-dom lacks.
   localStorage.setItem("quorum-lab.window", JSON.stringify({ moving: false }));
   // The UI is never idle, so it compiles no view that the test does not open.
@@ -106,6 +105,7 @@ function prepareWindow(view: View): () => void {
     for (const size of sizes) size.mockRestore();
     vi.unstubAllGlobals();
     vi.useRealTimers();
+    history.replaceState(null, "", "/");
     localStorage.clear();
     sessionStorage.clear();
   };

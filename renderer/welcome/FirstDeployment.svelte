@@ -3,13 +3,15 @@
   import { untrack } from "svelte";
   import { focusView } from "../frame/pane-focus.ts";
   import Icon from "../parts/Icon.svelte";
-  import { lab, screen, terminals, welcome } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { firstDeploymentText as t } from "../text/first-deployment.ts";
   import { freeName } from "./free-name.ts";
   import { takeOffer } from "./offers.ts";
   import { areWorkersReady } from "./workers-ready.ts";
 
+  const app = useApp();
+  const { lab, screen, terminals, welcome } = app;
   const attempt = new Attempt();
   const isReady = $derived(lab.connected && lab.state !== null && areWorkersReady(lab.state));
   const isPlayed = $derived(welcome.deployment === "played");
@@ -35,7 +37,7 @@
 
   function proceed(): void {
     if (attempt.busy) return;
-    if (isPlayed) void attempt.run(() => takeOffer("kubectl-apply"));
+    if (isPlayed) void attempt.run(() => takeOffer(app, "kubectl-apply"));
     else isQueued = true;
   }
 

@@ -2,13 +2,15 @@
 <script lang="ts">
   import { focusView } from "../frame/pane-focus.ts";
   import Icon from "../parts/Icon.svelte";
-  import { preferences, welcome } from "../state/app.svelte.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { welcomeText as t } from "../text/welcome.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { type Offer, offers, takeOffer, whyNoOffer } from "./offers.ts";
 
+  const app = useApp();
+  const { preferences, welcome } = app;
   const attempt = new Attempt();
-  const blocked = $derived(whyNoOffer());
+  const blocked = $derived(whyNoOffer(app));
   const isBlocked = (offer: Offer): boolean => blocked !== "" && offer !== "backups";
   let taken = $state<Offer>();
   let list: HTMLElement;
@@ -21,7 +23,7 @@
   function take(offer: Offer): void {
     if (isBlocked(offer) || attempt.busy) return;
     taken = offer;
-    void attempt.run(() => takeOffer(offer));
+    void attempt.run(() => takeOffer(app, offer));
   }
 
   function showLearn(): void {

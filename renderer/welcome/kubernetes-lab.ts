@@ -1,6 +1,6 @@
 /** Opens a lab of the template `kubeadm-workers` on its picture. The window's previous lab keeps running. */
 import { type LabSummary, WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
-import { lab, labs, preferences, rewind, welcome } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { freeName } from "./free-name.ts";
 
 const NAME = "kubernetes";
@@ -9,7 +9,7 @@ const NAME = "kubernetes";
 const isReusable = ({ name, shape, state }: LabSummary): boolean =>
   new RegExp(`^${NAME}(-\\d+)?$`).test(name) && shape?.workers !== undefined && state !== "elsewhere";
 
-export async function openKubernetesLab(): Promise<void> {
+export async function openKubernetesLab({ lab, labs, preferences, rewind, welcome }: App): Promise<void> {
   if (lab.past !== null) rewind.goLive();
   await labs.move(async () => {
     const { labs: all } = await lab.call("labs.list", {});

@@ -1,7 +1,7 @@
 /** The welcome page's options. None of them changes the user's lab. */
 import { inView } from "../frame/pane-focus.ts";
 import { startLesson } from "../lessons/start.ts";
-import { drills, lab, preferences, rewind, welcome } from "../state/app.svelte.ts";
+import type { App } from "../state/app.svelte.ts";
 import { welcomeText as t } from "../text/welcome.ts";
 import { openKubernetesLab } from "./kubernetes-lab.ts";
 
@@ -17,24 +17,24 @@ export const offers: readonly (readonly [offer: Offer, icon: string])[] = [
 ];
 
 /** Why the options that create a lab are unavailable; "" if they are available. */
-export function whyNoOffer(): string {
+export function whyNoOffer({ drills, lab, welcome }: App): string {
   if (!lab.online) return t.blocked.away;
   if (lab.present?.lab.id === undefined) return t.blocked.alone;
   if (welcome.lesson !== "") return t.blocked.lesson;
   return drills.shown ? t.blocked.drill : "";
 }
 
-export async function takeOffer(offer: Offer): Promise<void> {
-  if (offer === "backups") return showBackups();
-  if (offer === "cluster") return openKubernetesLab();
-  if (lab.past !== null) rewind.goLive();
-  if (offer === "restore") return beginDrill();
+export async function takeOffer(app: App, offer: Offer): Promise<void> {
+  if (offer === "backups") return showBackups(app);
+  if (offer === "cluster") return openKubernetesLab(app);
+  if (app.lab.past !== null) app.rewind.goLive();
+  if (offer === "restore") return beginDrill(app);
   // The track decides the lesson's number, and the lesson that follows.
-  preferences.set("track", offer === "replication" ? "new" : "internals");
-  await startLesson(offer, { resume: true });
+  app.preferences.set("track", offer === "replication" ? "new" : "internals");
+  await startLesson(app, offer, { resume: true });
 }
 
-function showBackups(): void {
+function showBackups({ preferences, welcome }: App): void {
   welcome.asked = 0;
   preferences.set("view", "backups");
   inView("[data-testid=backup-choose], [data-testid=backup-open]", (button) => button.focus());
@@ -42,7 +42,7 @@ function showBackups(): void {
 
 const RESTORE_DRILL = "restore-one-member";
 
-async function beginDrill(): Promise<void> {
+async function beginDrill({ drills, preferences }: App): Promise<void> {
   await drills.load();
   // With --drills, the catalog has other drills to choose from.
   if (drills.all.some(({ name }) => name === RESTORE_DRILL)) {

@@ -15,7 +15,7 @@
   } from "../../../core/contract/labs/state.ts";
   import { type HostZones, zonesProblem } from "../../../core/contract/zones/state.ts";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, labs, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
   import { zonesForHosts } from "./host-zones.ts";
@@ -24,6 +24,7 @@
   import ZoneFields from "./ZoneFields.svelte";
 
   const { first, onback }: { first?: LabTemplate["id"] | undefined; onback: () => void } = $props();
+  const { lab, labs, screen } = useApp();
   const t = text.labs;
   let name = $state("");
   const begin = untrack(() => LAB_TEMPLATES.find((one) => one.id === first) ?? LAB_TEMPLATES[0]!);

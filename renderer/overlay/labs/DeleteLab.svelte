@@ -1,11 +1,12 @@
 <!-- Deletes a lab permanently, after the user has typed its name. -->
 <script lang="ts">
   import type { LabSummary } from "../../../core/contract/labs/state.ts";
-  import { lab, labs, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 
   const { about, onback }: { about: LabSummary; onback: () => void } = $props();
+  const { lab, labs, screen } = useApp();
   const t = text.labs;
   let confirm = $state("");
 

@@ -2,11 +2,12 @@
 <script lang="ts">
   import { onDestroy } from "svelte";
   import { type ImportProgress, nameProblem } from "../../../core/contract/labs/state.ts";
-  import { lab, labs, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 
   const { onback }: { onback: () => void } = $props();
+  const { lab, labs, screen } = useApp();
   const t = text.labs;
   let path = $state("");
   let name = $state("");

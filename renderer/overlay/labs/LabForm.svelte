@@ -1,7 +1,7 @@
 <!-- The form for one operation on a lab: fields, an explanation and a submit button. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
 
@@ -38,6 +38,7 @@
     children,
     afterFailure,
   }: Props = $props();
+  const { lab } = useApp();
   const attempt = new Attempt();
 
   async function send(event: SubmitEvent): Promise<void> {

@@ -4,11 +4,13 @@
   import { size, span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab, labs, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import type { LabsPage } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
   import type { LabSummary } from "../../../core/contract/labs/state.ts";
 
+  const app = useApp();
+  const { lab, labs, screen } = app;
   const t = text.labs;
   const DAY_MS = 86_400_000;
   let chosen = $state("");
@@ -42,7 +44,7 @@
   function stop(): void {
     if (selected === undefined) return;
     const { id, name } = selected;
-    act(t.stop, "labs.stop", { id }, (done) => {
+    act(app, t.stop, "labs.stop", { id }, (done) => {
       if (done) screen.notice(t.stopped(name), "plain");
       void labs.load();
     });

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import Dialog from "../../parts/Dialog.svelte";
-  import { lab, labs, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import type { LabsPage } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
   import CreateLab from "./CreateLab.svelte";
@@ -14,6 +14,7 @@
   import SaveLab from "./SaveLab.svelte";
 
   const { page, onclose }: { page: LabsPage; onclose: () => void } = $props();
+  const { lab, labs, screen } = useApp();
   const t = text.labs;
   const REFRESH_MS = 2000;
   const about = $derived("id" in page ? labs.find(page.id) : undefined);

@@ -2,11 +2,12 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import { type LabSummary, nameProblem } from "../../../core/contract/labs/state.ts";
-  import { lab, labs } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 
   const { kind, about, onback }: { kind: "clone" | "rename"; about: LabSummary; onback: () => void } = $props();
+  const { lab, labs } = useApp();
   const t = text.labs;
   let name = $state(untrack(() => (kind === "rename" ? about.name : "")));
   const running = $derived(about.state === "running");

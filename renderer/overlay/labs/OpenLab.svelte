@@ -3,11 +3,12 @@
   import type { LabSummary, PreviousLabAction } from "../../../core/contract/labs/state.ts";
   import Segments from "../../parts/Segments.svelte";
   import SelfTestButton from "../../parts/SelfTestButton.svelte";
-  import { labs, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
 
   const { about, onback }: { about: LabSummary; onback: () => void } = $props();
+  const { labs, preferences } = useApp();
   const t = text.labs;
   let left = $state<PreviousLabAction>("runs");
   const shown = $derived(labs.shown);

@@ -5,7 +5,7 @@
   import { hasLibrary } from "../../actions/labs.ts";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import CheckTab from "./CheckTab.svelte";
   import CompareTab from "./CompareTab.svelte";
@@ -17,9 +17,12 @@
   import RehearseTab from "./rehearse/RehearseTab.svelte";
   import RestoreDialog from "./RestoreDialog.svelte";
   import SizeTab from "./SizeTab.svelte";
-  import { backups, type BackupTab } from "./store.svelte.ts";
+  import { BackupsStore, type BackupTab } from "./store.svelte.ts";
 
   const { backup }: { backup: OpenBackup } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
   const inspection = backups.inspect(untrack(() => backup.id));
   const { id, check, size } = inspection;
   const tabs = Object.entries(t.tabs) as [BackupTab, string][];
@@ -49,8 +52,8 @@
     class="btn"
     aria-haspopup="dialog"
     data-testid="backup-restore"
-    disabled={!lab.online || !hasLibrary()}
-    title={hasLibrary() ? undefined : t.restore.noLibrary}
+    disabled={!lab.online || !hasLibrary(app)}
+    title={hasLibrary(app) ? undefined : t.restore.noLibrary}
     onclick={() => (dialog = "restore")}
   >
     <Icon name="restart" size={14} />{t.restore.open}

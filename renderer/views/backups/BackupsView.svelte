@@ -4,20 +4,25 @@
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { lab, rewind } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import { diagnosisText } from "../../text/diagnosis.ts";
   import { text } from "../../text/index.ts";
   import BackupTabs from "./BackupTabs.svelte";
   import Diagnosis from "./diagnosis/Diagnosis.svelte";
-  import { diagnosis } from "./diagnosis/store.svelte.ts";
+  import { DiagnosisStore } from "./diagnosis/store.svelte.ts";
   import { takePasted } from "./drop.ts";
   import DropZone from "./DropZone.svelte";
   import FileTab from "./FileTab.svelte";
   import NotOpened from "./NotOpened.svelte";
   import Opening from "./Opening.svelte";
   import Progress from "./Progress.svelte";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
+
+  const app = useApp();
+  const { lab, rewind } = app;
+  const backups = app.feature(BackupsStore);
+  const diagnosis = app.feature(DiagnosisStore);
 
   /** Other windows open and close backups too, and the backend sends no events about them. */
   const POLL_MS = 2000;
@@ -34,7 +39,7 @@
   });
 </script>
 
-<svelte:window onpaste={(event) => unavailable || takePasted(event)} />
+<svelte:window onpaste={(event) => unavailable || takePasted(app, event)} />
 
 <section class="view" aria-label={text.views.backups} data-testid="backups">
   <div class="pane-head">

@@ -5,7 +5,7 @@
   import { count } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import type { Paged } from "../../state/paged.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { CHANGE_TYPES, type Comparison } from "./comparison.svelte.ts";
@@ -23,6 +23,7 @@
     readonly oldName: string;
   }
   const { comparison, report, rows, oldName }: Props = $props();
+  const { lab } = useApp();
   const t = backupsText.compare;
   const TONES = { added: "good", changed: "warn", removed: "bad" } as const;
   const { opened } = $derived(comparison);

@@ -4,15 +4,17 @@
   import { count, size as sizeOf } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
   import Icon from "../../parts/Icon.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { historyText } from "../../text/backup-history.ts";
   import { backupsText } from "../../text/backups.ts";
   import Findings from "./Findings.svelte";
   import { headlineOf } from "./report-text.ts";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
   import UsageBar from "./UsageBar.svelte";
   import Verdict from "./Verdict.svelte";
 
   const { report, size, onkeys }: { report: CheckReport; size: SizeReport | null; onkeys: () => void } = $props();
+  const backups = useApp().feature(BackupsStore);
   const t = backupsText.check;
   const { backup } = $derived(report);
   const having = (...statuses: FindingStatus[]) => report.findings.filter(({ status }) => statuses.includes(status));

@@ -1,10 +1,12 @@
 <!-- A command for the user's shell, with a button that copies it. -->
 <script lang="ts">
   import Icon from "../../parts/Icon.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { copy } from "../../parts/copy.ts";
 
   const { command }: { command: string } = $props();
+  const app = useApp();
   const label = backupsText.object.copy;
 </script>
 
@@ -17,7 +19,7 @@
     class="btn quiet icon"
     aria-label="{label}: {command}"
     title={label}
-    onclick={() => copy(command)}
+    onclick={() => copy(app, command)}
   >
     <Icon name="copy" size={14} />
   </button>

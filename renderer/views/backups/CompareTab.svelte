@@ -6,15 +6,18 @@
   import { focusView } from "../../frame/pane-focus.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import Changes from "./Changes.svelte";
   import Opening from "./Opening.svelte";
   import Pending from "./Pending.svelte";
   import Progress from "./Progress.svelte";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   const { backup }: { backup: OpenBackup } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
   const t = backupsText.compare;
   const { other } = $derived(backups);
   const candidates = $derived(backups.all?.filter(({ id, state }) => id !== backup.id && state === "ready") ?? []);

@@ -1,13 +1,17 @@
 <!-- The view without a backup: how to open one, which forms are read, and what the view does with it. -->
 <script lang="ts">
   import Icon from "../../parts/Icon.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { diagnosisText } from "../../text/diagnosis.ts";
-  import { diagnosis } from "./diagnosis/store.svelte.ts";
+  import { DiagnosisStore } from "./diagnosis/store.svelte.ts";
   import DropArea from "./DropArea.svelte";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
+  const diagnosis = app.feature(DiagnosisStore);
   const t = backupsText.empty;
   const desktop = window.quorumLab !== undefined;
 </script>

@@ -4,13 +4,15 @@
   import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
   import { chooseFile } from "../../parts/choose-file.ts";
   import Dialog from "../../parts/Dialog.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { capitalized } from "../../text/wording.ts";
   import type { Inspection } from "./inspection.svelte.ts";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   const { backup, inspection, onclose }: { backup: OpenBackup; inspection: Inspection; onclose: () => void } = $props();
+  const backups = useApp().feature(BackupsStore);
   const t = backupsText.keys;
   const BYTES_MAX = 64 * 1024;
   const TONES = { error: "bad", warning: "warn", info: "plain", passed: "good", "not-checked": "warn" } as const;

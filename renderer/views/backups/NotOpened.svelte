@@ -3,9 +3,10 @@
   import type { Snippet } from "svelte";
   import Icon from "../../parts/Icon.svelte";
   import { chooseFile } from "../../parts/choose-file.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import Prose from "./Prose.svelte";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   interface Props {
     readonly name: string;
@@ -15,6 +16,7 @@
     readonly children?: Snippet;
   }
   const { name, error, onclose, children }: Props = $props();
+  const backups = useApp().feature(BackupsStore);
 
   async function replace(): Promise<void> {
     const second = backups.comparing;

@@ -8,7 +8,7 @@
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { copy } from "../../parts/copy.ts";
   import DetailHead from "./DetailHead.svelte";
@@ -17,6 +17,8 @@
   import { withoutManagedFields } from "./report-text.ts";
 
   const { inspection, row, onkeys }: { inspection: Inspection; row: BackupRow; onkeys: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
   const t = backupsText.object;
   const HISTORY_ROWS = 4;
   const ROW_PX = 24;
@@ -85,7 +87,7 @@
           <Icon name="watchers" size={14} />{reveal ? t.hideValues : t.showValues}
         </button>
       {/if}
-      <button class="btn" disabled={text === ""} onclick={() => copy(text)}>
+      <button class="btn" disabled={text === ""} onclick={() => copy(app, text)}>
         <Icon name="copy" size={14} />{t.copy}
       </button>
     </div>

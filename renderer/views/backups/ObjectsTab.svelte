@@ -5,7 +5,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import ExportDialog from "./export/ExportDialog.svelte";
   import { EVERYTHING, type Inspection } from "./inspection.svelte.ts";
@@ -17,6 +17,7 @@
   import SearchBar from "./SearchBar.svelte";
 
   const { backup, inspection, onkeys }: { backup: OpenBackup; inspection: Inspection; onkeys: () => void } = $props();
+  const { lab } = useApp();
   const t = backupsText.objects;
   const { matches, opened, selected, search } = $derived(inspection);
   const rows = $derived(matches.value);

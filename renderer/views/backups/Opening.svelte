@@ -1,13 +1,15 @@
 <!-- A backup that is not ready: the progress of opening it, or why that failed. -->
 <script lang="ts">
   import type { OpenBackup } from "../../../core/contract/backups/commands.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import DiagnoseButton from "./diagnosis/DiagnoseButton.svelte";
   import NotOpened from "./NotOpened.svelte";
   import Progress from "./Progress.svelte";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   const { backup }: { backup: OpenBackup } = $props();
+  const backups = useApp().feature(BackupsStore);
   const close = (): void => backups.close(backup.id);
 </script>
 

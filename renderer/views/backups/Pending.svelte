@@ -2,12 +2,12 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import Empty from "../../parts/Empty.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import { capitalized } from "../../text/wording.ts";
   import Progress from "./Progress.svelte";
   import type { Query } from "../../state/query.svelte.ts";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   interface Props {
     readonly query: Query<unknown>;
@@ -19,6 +19,9 @@
     readonly children?: Snippet;
   }
   const { query, title, ids, onretry, children }: Props = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
   const progress = $derived(backups.all?.find((one) => ids.includes(one.id) && one.progress !== null)?.progress);
 </script>
 

@@ -2,8 +2,9 @@
 <script lang="ts">
   import { onMount } from "svelte";
   import { focusView } from "../../frame/pane-focus.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   interface Props {
     readonly title: string;
@@ -11,6 +12,7 @@
     readonly oncancel: () => void;
   }
   const { title, progress, oncancel }: Props = $props();
+  const backups = useApp().feature(BackupsStore);
   const POLL_MS = 200;
   const percent = $derived(
     progress === null || progress.total <= 0 ? null : Math.min(100, Math.floor((100 * progress.done) / progress.total)),

@@ -4,13 +4,16 @@
   import type { CheckReport } from "../../../core/contract/backups/report.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import DialogFooter from "../../parts/DialogFooter.svelte";
-  import { lab, labs, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { headlineOf } from "./report-text.ts";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   const { backup, report, onclose }: { backup: OpenBackup; report: CheckReport | null; onclose: () => void } = $props();
+  const app = useApp();
+  const { lab, labs, preferences } = app;
+  const backups = app.feature(BackupsStore);
   const t = backupsText.restore;
   const attempt = new Attempt();
   let created = $state.raw<{ readonly lab: string; readonly note: string } | null>(null);

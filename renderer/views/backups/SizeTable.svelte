@@ -6,11 +6,13 @@
   import { count, size } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
   import { SEARCH_CHARS_MAX } from "./inspection.svelte.ts";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
 
   const { report }: { report: SizeReport } = $props();
+  const backups = useApp().feature(BackupsStore);
   const t = backupsText.size;
   const groups = $derived(backupsText.groups(report));
   type Grouping = keyof typeof t.groupings;

@@ -2,11 +2,13 @@
 <script lang="ts">
   import type { SizeReport } from "../../../core/contract/backups/report.ts";
   import { size } from "../../derive/format.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText } from "../../text/backups.ts";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
   import { type Cell, layOut, type Subject } from "./treemap.ts";
 
   const { report }: { report: SizeReport } = $props();
+  const backups = useApp().feature(BackupsStore);
   const t = backupsText.size;
   const groups = $derived(backupsText.groups(report));
   /** The space that a label needs, in px: at all, in the larger font, and for one and two lines. */

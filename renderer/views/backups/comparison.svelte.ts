@@ -1,6 +1,6 @@
 /** The comparison of two open backups. */
 import type { BackupChange, DiffReport } from "../../../core/contract/backups/report.ts";
-import { lab } from "../../state/app.svelte.ts";
+import type { LabStore } from "../../state/lab.svelte.ts";
 import { Paged } from "../../state/paged.svelte.ts";
 import { Query } from "../../state/query.svelte.ts";
 
@@ -13,8 +13,10 @@ export class Comparison {
   types = $state.raw(CHANGE_TYPES);
   /** The change whose diff is shown, and its position in the list. */
   opened = $state.raw<{ readonly row: BackupChange; readonly at: number } | null>(null);
+  readonly #lab: LabStore;
 
-  constructor(old: string, next: string) {
+  constructor(lab: LabStore, old: string, next: string) {
+    this.#lab = lab;
     this.pair = { old, new: next };
   }
 
@@ -22,9 +24,9 @@ export class Comparison {
     const args = { ...this.pair, changes: this.types };
     this.opened = null;
     return this.result.run(async () => {
-      const { report } = await lab.call("backups.diff", { ...args, from: 0, limit: 1 });
+      const { report } = await this.#lab.call("backups.diff", { ...args, from: 0, limit: 1 });
       const rows = new Paged(async (from, limit) => {
-        const page = await lab.call("backups.diff", { ...args, from, limit });
+        const page = await this.#lab.call("backups.diff", { ...args, from, limit });
         return { rows: page.report.changes, total: page.total };
       });
       await rows.reload();

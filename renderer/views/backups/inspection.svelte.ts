@@ -2,7 +2,7 @@
 import { SvelteSet } from "svelte/reactivity";
 import type { BackupRow, BackupSearch } from "../../../core/contract/backups/commands.ts";
 import type { CheckReport, SizeReport } from "../../../core/contract/backups/report.ts";
-import { lab } from "../../state/app.svelte.ts";
+import type { LabStore } from "../../state/lab.svelte.ts";
 import { Paged } from "../../state/paged.svelte.ts";
 import { History } from "./history/history.svelte.ts";
 import { Query } from "../../state/query.svelte.ts";
@@ -32,10 +32,12 @@ export class Inspection {
   #olderSnapshot: string | null | undefined;
   /** The last request for a first page of matches. It never fails. */
   #searching: Promise<void> = Promise.resolve();
+  readonly #lab: LabStore;
 
-  constructor(id: string) {
+  constructor(lab: LabStore, id: string) {
+    this.#lab = lab;
     this.id = id;
-    this.history = new History(id);
+    this.history = new History(lab, id);
   }
 
   /** The kinds and namespaces of everything that can be searched and exported. */
@@ -61,12 +63,12 @@ export class Inspection {
   }
 
   verify(): Promise<void> {
-    return this.check.run(async () => (await lab.call("backups.check", { id: this.id })).report);
+    return this.check.run(async () => (await this.#lab.call("backups.check", { id: this.id })).report);
   }
 
   measure(): Promise<void> {
     return this.size.run(async () => {
-      const { report, contents } = await lab.call("backups.size", { id: this.id });
+      const { report, contents } = await this.#lab.call("backups.size", { id: this.id });
       this.#withWal = contents;
       return report;
     });
@@ -86,7 +88,7 @@ export class Inspection {
     const search = (this.search = { ...this.search, ...change });
     if (search.text !== this.typed) this.typed = "";
     return this.matches.run(async () => {
-      const rows = new Paged((from, limit) => lab.call("backups.search", { id: this.id, search, from, limit }));
+      const rows = new Paged((from, limit) => this.#lab.call("backups.search", { id: this.id, search, from, limit }));
       // One at a time, and only the latest: in a large backup, a search takes longer than a keystroke.
       await (this.#searching = this.#searching.then(() => (search === this.search ? rows.reload() : undefined)));
       if (search === this.search) this.opened = null;
@@ -100,7 +102,7 @@ export class Inspection {
   }
 
   async unlock(which: "encryptionConfig" | "token", content: string): Promise<void> {
-    await lab.call("backups.unlock", { id: this.id, encryptionConfig: null, token: null, [which]: content });
+    await this.#lab.call("backups.unlock", { id: this.id, encryptionConfig: null, token: null, [which]: content });
     this.unlocks += 1;
     this.history.reload();
     this.check.clear();

@@ -8,7 +8,7 @@ import { act } from "../../actions/act.ts";
 import { focusView, inView } from "../../frame/pane-focus.ts";
 import { openBackupFile } from "../../link/backup-file.ts";
 import { chooseFile } from "../../parts/choose-file.ts";
-import { lab, preferences, screen } from "../../state/app.svelte.ts";
+import type { App } from "../../state/app.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../../state/tab-storage.ts";
 import { backupsText as t } from "../../text/backups.ts";
 import { Comparison } from "./comparison.svelte.ts";
@@ -33,7 +33,7 @@ interface Remembered {
 
 const STORAGE_KEY = `quorum-lab.backups${location.hash}`;
 
-class BackupsStore {
+export class BackupsStore {
   tab = $state<BackupTab>("check");
   /** A file that the backend does not have yet. */
   upload = $state.raw<Upload | null>(null);
@@ -52,6 +52,7 @@ class BackupsStore {
   readonly files = new Map<string, File>();
   /** Why there is no list yet. */
   failure = $state("");
+  readonly #app: App;
   #inspections = new Map<string, Inspection>();
   readonly #stored = JSON.parse(readTabStorage(STORAGE_KEY) || "{}") as Remembered;
 
@@ -59,7 +60,8 @@ class BackupsStore {
   /** The backup with which the shown one is compared. */
   readonly other = $derived(this.all?.find(({ id }) => id === this.#otherId && id !== this.shown?.id));
 
-  constructor() {
+  constructor(app: App) {
+    this.#app = app;
     this.#id = this.#stored.id ?? "";
     this.#otherId = this.#stored.otherId ?? "";
     this.tab = this.#stored.tab ?? "check";
@@ -71,7 +73,7 @@ class BackupsStore {
     // From now on, a reload shows what the user chose last.
     address.searchParams.delete("backup");
     history.replaceState(null, "", address);
-    queueMicrotask(() => preferences.set("view", "backups"));
+    queueMicrotask(() => this.#app.preferences.set("view", "backups"));
   }
 
   /** Call in an effect, which then follows the stored values. */
@@ -92,7 +94,7 @@ class BackupsStore {
     let all: readonly OpenBackup[];
     try {
       // Replies arrive in the order of the requests.
-      ({ backups: all, diagnosis: this.diagnosis } = await lab.call("backups.list", {}));
+      ({ backups: all, diagnosis: this.diagnosis } = await this.#app.lab.call("backups.list", {}));
     } catch (error) {
       this.failure = error instanceof Error ? error.message : String(error);
       return;
@@ -105,7 +107,7 @@ class BackupsStore {
   }
 
   #newInspection(id: string): Inspection {
-    const inspection = new Inspection(id);
+    const inspection = new Inspection(this.#app.lab, id);
     if (id === this.#stored.id) inspection.typed = this.#stored.words ?? "";
     inspection.search = { ...EVERYTHING, text: inspection.typed };
     return inspection;
@@ -126,7 +128,7 @@ class BackupsStore {
   /** Starts a comparison, unless it is the current one. */
   compare(old: string, next: string): void {
     if (this.comparison?.pair.old === old && this.comparison.pair.new === next) return;
-    this.comparison = new Comparison(old, next);
+    this.comparison = new Comparison(this.#app.lab, old, next);
     void this.comparison.load();
   }
 
@@ -166,7 +168,7 @@ class BackupsStore {
 
   /** @param second compare the shown backup with it, instead of showing it */
   async open(file: File, second: boolean): Promise<void> {
-    if (this.upload !== null) return screen.notice(t.stillCopying(this.upload.name), "plain");
+    if (this.upload !== null) return this.#app.screen.notice(t.stillCopying(this.upload.name), "plain");
     const controller = new AbortController();
     const onProgress = (done: number, total: number): void => {
       this.upload = { name: file.name, done, total, cancel: () => controller.abort() };
@@ -195,13 +197,11 @@ class BackupsStore {
   close(id: string): void {
     focusView();
     this.files.delete(id);
-    act(t.close, "backups.close", { id }, () => void this.refresh());
+    act(this.#app, t.close, "backups.close", { id }, () => void this.refresh());
   }
 
   /** Cancels the long commands of these backups. */
   cancel(...ids: readonly string[]): void {
-    for (const id of ids) act(t.cancel, "backups.cancel", { id });
+    for (const id of ids) act(this.#app, t.cancel, "backups.cancel", { id });
   }
 }
-
-export const backups = new BackupsStore();

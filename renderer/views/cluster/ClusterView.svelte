@@ -12,18 +12,19 @@
   import Segments from "../../parts/Segments.svelte";
   import { stepAction } from "../../actions/index.ts";
   import Icon from "../../parts/Icon.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
   import { saveRecordingAction } from "../../rewind/actions.ts";
   import { savePictureActions } from "../../save-picture/actions.ts";
   import SaveButton from "../../save-picture/SaveButton.svelte";
   import SavedPicture from "../../save-picture/SavedPicture.svelte";
-  import { lab, preferences, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import StepQueue from "../step-mode/StepQueue.svelte";
   import MemberRows from "./MemberRows.svelte";
   import RaftSpeed from "./RaftSpeed.svelte";
   import Ring from "./Ring.svelte";
 
+  const app = useApp();
+  const { lab, preferences, screen } = app;
   const t = text.cluster;
   const isKubernetes = $derived(lab.state !== null && hasControlPlane(lab.state));
   const showsPicture = $derived(isKubernetes && screen.overviewTab === "control-plane");
@@ -43,7 +44,7 @@
           ["survival", t.survival],
         ],
   );
-  const step = $derived(showsPicture ? controllerStepAction() : stepAction());
+  const step = $derived(showsPicture ? controllerStepAction(app) : stepAction(app));
 
   function choose(choice: typeof layout): void {
     if (choice === "control-plane" || choice === "survival") screen.overviewTab = choice;
@@ -63,7 +64,7 @@
           : t.members(lab.members.length)}
       </span>{/if}
     <span class="grow"></span>
-    {#if shows("toolbar")}
+    {#if screen.shows("toolbar")}
       <button
         class="btn"
         aria-pressed={showsPicture ? lab.state?.controlPlane?.step.stepping === true : lab.mail.stepping}
@@ -76,7 +77,7 @@
       </button>
       {#if !showsPicture && !showsSurvival}<RaftSpeed />{/if}
       <Segments label={t.layout} {choices} value={layout} onchange={choose} />
-      <SaveButton actions={() => [...savePictureActions(), saveRecordingAction("replay")]} />
+      <SaveButton actions={() => [...savePictureActions(app), saveRecordingAction(app, "replay")]} />
     {/if}
   </div>
   {#if lab.state === null}
@@ -92,7 +93,7 @@
   {:else}
     <MemberRows />
   {/if}
-  {#if lab.mail.stepping && shows("step-queue")}<StepQueue />{/if}
+  {#if lab.mail.stepping && screen.shows("step-queue")}<StepQueue />{/if}
 </section>
 
 <style>

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { etcdLab, etcdLabWithout, TWO_SITES } from "../../testing/lab-states.ts";
 import { Ui } from "../../testing/ui.ts";
+import ClusterView from "./ClusterView.svelte";
 
 const members = (ui: Ui): string[] => ui.names("[data-testid^=node-]");
 
@@ -27,7 +28,7 @@ test("a partition cuts the links between its sides, until it is healed", async (
 });
 
 test("in a recording, the member of an isolated zone has no leader", async () => {
-  const ui = await Ui.open("cluster", etcdLab());
+  const ui = await Ui.mount(ClusterView, etcdLab());
   await ui.showRecording(TWO_SITES, 28_000);
   await ui.click("etcd ring");
   expect(members(ui)).toEqual(["m1, leader, term 2", "m2, follower, term 2", "m3, pre-candidate, term 2, no leader"]);
@@ -56,7 +57,7 @@ test("without quorum there is no leader, and the status bar says what still work
 
 test("a write is seen on its way to each follower and back, and then disappears", async () => {
   const lab = etcdLab();
-  const ui = await Ui.open("cluster", lab);
+  const ui = await Ui.mount(ClusterView, lab);
   lab.write("/shop/carts/1", "{}");
   lab.step();
   await ui.advance();

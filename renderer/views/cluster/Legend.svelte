@@ -1,12 +1,12 @@
 <!-- The ring's legend, limited to the items that fit, and the number of messages that are not drawn. -->
 <script lang="ts">
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { zonesText } from "../../text/zones.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { undrawn }: { undrawn: number } = $props();
+  const { lab, screen } = useApp();
   const t = text.cluster.legend;
   const builtIn = $derived(lab.members.filter(({ real }) => real === undefined).length);
 </script>
@@ -15,23 +15,25 @@
   <!-- Focusing an item on the hidden second line scrolls to it. -->
   <div class="shapes" onfocusout={(event) => (event.currentTarget.scrollTop = 0)}>
     {#if builtIn < lab.members.length}<span data-testid="real-etcd-legend">{t.real}</span>{/if}
-    {#if shows("legend-health")}
+    {#if screen.shows("legend-health")}
       <span class="health" data-testid="health-legend">
         <i class="good"></i>{t.serving}<i class="warn"></i>{t.impaired}<i class="bad"></i>{t.down}
       </span>
     {/if}
-    {#if shows("legend-leader")}<span><Term id="leader" label={t.leader} /></span>{/if}
-    {#if lab.zones.length > 0 && shows("zone-buttons")}<span><Term id="zone" label={zonesText.legend} /></span>{/if}
+    {#if screen.shows("legend-leader")}<span><Term id="leader" label={t.leader} /></span>{/if}
+    {#if lab.zones.length > 0 && screen.shows("zone-buttons")}<span>
+        <Term id="zone" label={zonesText.legend} />
+      </span>{/if}
     {#if lab.members.length > 1 && builtIn > 0}
-      {#if shows("election-timer")}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
-      {#if shows("legend-messages")}
+      {#if screen.shows("election-timer")}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
+      {#if screen.shows("legend-messages")}
         <span><i class="filled"></i>{t.request}</span>
         <span><i></i>{t.reply}</span>
         <span><i class="filled beat"></i><Term id="heartbeat" label={t.beat} /></span>
       {/if}
     {/if}
   </div>
-  <span aria-live="off">{undrawn > 0 && shows("legend-messages") ? text.cluster.notDrawn(undrawn) : ""}</span>
+  <span aria-live="off">{undrawn > 0 && screen.shows("legend-messages") ? text.cluster.notDrawn(undrawn) : ""}</span>
 </div>
 
 <style>

@@ -7,12 +7,14 @@
   import { pairMenu } from "../../actions/index.ts";
   import { shapeOf } from "../../derive/member-display.ts";
   import { marksOf } from "../../derive/fault-marks.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { along, rims } from "./geometry.ts";
   import type { Place, Point } from "./geometry.ts";
 
   const { places }: { places: ReadonlyMap<string, Place> } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
   const t = text.cluster;
   const RIM = 38;
   /** The position of a label along its link. In a ring of five, other links cross at 0.38 and 0.62. */
@@ -95,7 +97,7 @@
       x: event.clientX,
       y: event.clientY,
       label: `${a}, ${b}`,
-      actions: pairMenu(a, b),
+      actions: pairMenu(app, a, b),
       returnTo: null,
     });
   }

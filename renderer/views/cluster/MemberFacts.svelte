@@ -3,8 +3,7 @@
   import type { MemberView } from "../../../core/contract/state.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import { hasNoEtcd, isLive, roleOf, memberLabel } from "../../derive/member-display.ts";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { FACTS_WIDTH, FACTS_WIDTH_TIGHT, factsTop, NODE_RADIUS } from "./geometry.ts";
   import type { Place } from "./geometry.ts";
@@ -22,6 +21,7 @@
     readonly height: number;
   }
   const { member, place, tight, short, height }: Props = $props();
+  const { lab, screen } = useApp();
   const t = text.cluster;
   const SLOW_FSYNC_MS = 10;
   const CROWD = 6;
@@ -35,8 +35,8 @@
   /** In a large cluster, up-to-date followers get no label. */
   const usual = $derived(lab.members.length > CROWD && live && roleOf(member) === "follower" && behind === 0);
   /** A card with few lines has room for the applied index, and is centered on its member. */
-  const sparse = $derived(!shows("member-storage"));
-  const showsApplied = $derived(shows("applied") && (sparse || !short));
+  const sparse = $derived(!screen.shows("member-storage"));
+  const showsApplied = $derived(screen.shows("applied") && (sparse || !short));
   const gap = $derived(NODE_RADIUS + (tight ? 8 : 16));
   const cardWidth = $derived(tight ? FACTS_WIDTH_TIGHT - 12 : FACTS_WIDTH - 16);
   const left = $derived(place.side === "left" ? place.x - gap - cardWidth : place.x + gap);
@@ -54,7 +54,7 @@
     <span data-testid="role-{member.host}" class:lead={roleOf(member) === "leader"}>
       <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
     </span>
-    {#if raft !== null && shows("commit")}<span>
+    {#if raft !== null && screen.shows("commit")}<span>
         {count(raft.commit)}{#if live && behind > 0}<span class="lag warn">−{count(behind)}</span>{/if}
       </span>{/if}
   </p>
@@ -72,7 +72,7 @@
         <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
       </dd>
       {#if raft !== null && live}
-        {#if shows("commit")}
+        {#if screen.shows("commit")}
           <dt><Term id="commit-index" label={t.commit} {focusable} /></dt>
           <dd>
             {count(raft.commit)}{#if behind > 0}<span class="lag warn">−{count(behind)}</span>{/if}
@@ -84,7 +84,7 @@
             {count(raft.applied)}{#if lag > 0}<span class="lag {lag > 20 ? 'warn' : 'faint'}">−{count(lag)}</span>{/if}
           </dd>
         {/if}
-        {#if !short && shows("member-storage")}
+        {#if !short && screen.shows("member-storage")}
           <dt><Term id="db-size" label={t.db} {focusable} /></dt>
           <dd>{size(raft.dbSize)}</dd>
           {#if member.real === undefined}
@@ -94,11 +94,11 @@
             <dd data-testid="real-{member.host}">{member.real}</dd>{/if}
         {/if}
       {:else if raft !== null}
-        {#if shows("terms")}
+        {#if screen.shows("terms")}
           <dt>{t.lastSeen}</dt>
           <dd><Term id="term" label={t.termOf(raft.term)} focusable={false} /></dd>
         {/if}
-        {#if shows("commit")}
+        {#if screen.shows("commit")}
           <dt><Term id="commit-index" label={t.commit} {focusable} /></dt>
           <dd>{count(raft.commit)}</dd>
           {#if behind > 0}<dt>{t.behind}</dt>
@@ -109,7 +109,7 @@
         <dd class="faint">{t.unknown}</dd>
       {/if}
     </dl>
-    {#if shows("member-buttons")}
+    {#if screen.shows("member-buttons")}
       <div class="actions">
         <MemberButtons {member} count={3} />
       </div>

@@ -6,8 +6,7 @@
   import { span } from "../../derive/format.ts";
   import { shapeOf, memberLabel } from "../../derive/member-display.ts";
   import { healthOf } from "../../derive/member-health.ts";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import type { DragState, DraggedMember } from "./drag-state.svelte.ts";
   import { arc } from "./geometry.ts";
@@ -22,6 +21,8 @@
     readonly ondrop: (carried: DraggedMember) => void;
   }
   const { member, place, apart, separated, ondrop }: Props = $props();
+  const app = useApp();
+  const { lab, screen } = app;
   const SIZE = 80;
   /** Suppresses the click that follows a drag. */
   let dragged = false;
@@ -53,7 +54,7 @@
       x: byKey ? box.right : event.clientX,
       y: byKey ? box.top : event.clientY,
       label: member.host,
-      actions: memberMenu(member),
+      actions: memberMenu(app, member),
       returnTo: button,
     });
   }
@@ -85,7 +86,9 @@
   /** The keyboard alternative to dragging: I isolates or reconnects the member, and Escape reconnects it. */
   function separateByKey(event: KeyboardEvent): boolean {
     const wanted = event.key === "i" || event.key === "I" || (event.key === "Escape" && separated);
-    const action = memberActions(member).find((one) => one.id === `${separated ? "join" : "isolate"}-${member.host}`);
+    const action = memberActions(app, member).find(
+      (one) => one.id === `${separated ? "join" : "isolate"}-${member.host}`,
+    );
     if (!wanted || action === undefined || event.ctrlKey || event.metaKey || event.altKey) return false;
     if ((action.blocked ?? "") === "") action.run();
     return true;
@@ -136,13 +139,13 @@
       {:else}<circle class="body" class:faded={shape === "paused"} cx="40" cy="40" r="30" />{/if}
       {#if shape === "leader"}<circle class="rim lead" cx="40" cy="40" r="35" />
       {:else if shape === "candidate"}<circle class="rim stand" cx="40" cy="40" r="35" />
-      {:else if shape === "follower" && shows("election-timer")}
+      {:else if shape === "follower" && screen.shows("election-timer")}
         <circle class="rim" cx="40" cy="40" r="35" />
         <path class="rim elapsed" d={arc(CENTER, 35, elapsed)} />
       {:else if shape === "paused"}
         <circle class="rim" cx="40" cy="40" r="35" />
       {/if}
-      <text class="name" x="40" y={shows("terms") || shape === "paused" || votes.length > 0 ? 38 : 45}>
+      <text class="name" x="40" y={screen.shows("terms") || shape === "paused" || votes.length > 0 ? 38 : 45}>
         {member.host}
       </text>
       {#if shape === "paused"}<path class="bars" d="M36.5 44v9M43.5 44v9" />
@@ -157,7 +160,7 @@
               r="2.6"
             />{/each}
         </g>
-      {:else if shows("terms")}<text class="tm" x="40" y="53">{text.cluster.termOf(raft.term)}</text>{/if}
+      {:else if screen.shows("terms")}<text class="tm" x="40" y="53">{text.cluster.termOf(raft.term)}</text>{/if}
     {/if}
   </svg>
 </button>
@@ -168,7 +171,7 @@
 {:else if health.problem !== ""}
   <!-- A candidate shows its votes in place of its term. -->
   <p class="since" aria-hidden="true" style:left="{place.x - 80}px" style:top="{place.y + 42}px">
-    {votes.length > 0 && raft !== null && shows("terms")
+    {votes.length > 0 && raft !== null && screen.shows("terms")
       ? `${text.cluster.termOf(raft.term)}, ${health.problem}`
       : health.problem}
   </p>

@@ -4,8 +4,7 @@
   import { isLive, roleOf, memberLabel } from "../../derive/member-display.ts";
   import { healthOf } from "../../derive/member-health.ts";
   import TermChip from "../../parts/TermChip.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { zonesText } from "../../text/zones.ts";
   import ZoneLabel from "../zones/ZoneLabel.svelte";
@@ -13,6 +12,7 @@
   import Term from "../../glossary/Term.svelte";
   import { roleTerm } from "../../glossary/terms.ts";
 
+  const { lab, screen } = useApp();
   const t = text.cluster;
   const selected = $derived(screen.selection?.kind === "member" ? screen.selection.host : "");
 </script>
@@ -21,7 +21,7 @@
   <table>
     <thead>
       <tr>
-        <th><Term id="member" label={t.host} /></th><th>{t.role}</th>{#if shows("terms")}<th>
+        <th><Term id="member" label={t.host} /></th><th>{t.role}</th>{#if screen.shows("terms")}<th>
             <Term id="term" label={t.term} />
           </th>{/if}<th class="right">
           <Term id="commit-index" label={t.commit} />
@@ -40,7 +40,7 @@
     {#each lab.hostGroups as group (group.name)}
       <tbody data-testid={group.name === "" ? undefined : `zone-${group.name}`}>
         {#if lab.zones.length > 0}
-          <tr class="zone"><th scope="rowgroup" colspan={shows("terms") ? 10 : 9}><ZoneLabel {group} /></th></tr>
+          <tr class="zone"><th scope="rowgroup" colspan={screen.shows("terms") ? 10 : 9}><ZoneLabel {group} /></th></tr>
         {/if}
         {#each lab.members.filter(({ host }) => group.hosts.includes(host)) as member (member.host)}
           {@const raft = member.raft}
@@ -66,7 +66,7 @@
             <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>
               <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
             </td>
-            {#if shows("terms")}
+            {#if screen.shows("terms")}
               <td>
                 {#if raft !== null}<TermChip term={raft.term} />{/if}
               </td>

@@ -2,9 +2,11 @@
 <script lang="ts">
   import { act, realEtcdReason } from "../../actions/act.ts";
   import { SLOWDOWNS } from "../../actions/index.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
+  const app = useApp();
+  const { lab } = app;
   const t = text.cluster;
   /**
    * How long the slider keeps the chosen value after the lab accepted it, in case the lab reports another one at once.
@@ -27,13 +29,13 @@
     if (wanted === shown) return;
     asked = wanted;
     const choice = ++choices;
-    act(t.pace, "fault.pace", { slowdown: wanted }, (done) =>
+    act(app, t.pace, "fault.pace", { slowdown: wanted }, (done) =>
       setTimeout(() => choice === choices && (asked = null), done ? KEEP_MS : 0),
     );
   }
 </script>
 
-<label class:slow={shown > 1} title={realEtcdReason("slow-motion") || t.pace}>
+<label class:slow={shown > 1} title={realEtcdReason(app, "slow-motion") || t.pace}>
   <span class="small muted">{t.paceOf(shown)}</span>
   <input
     type="range"
@@ -43,7 +45,7 @@
     value={at}
     aria-label={t.pace}
     aria-valuetext={t.paceOf(shown)}
-    disabled={!lab.connected || realEtcdReason("slow-motion") !== ""}
+    disabled={!lab.connected || realEtcdReason(app, "slow-motion") !== ""}
     data-testid="pace"
     onchange={choose}
   />

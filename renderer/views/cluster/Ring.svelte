@@ -6,7 +6,7 @@
   import { act } from "../../actions/act.ts";
   import { isLive, roleOf } from "../../derive/member-display.ts";
   import { sidesOf } from "../../derive/partition.ts";
-  import { lab, preferences, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { lanesHeight } from "../zones/frames.ts";
   import ZoneRegions from "../zones/ZoneRegions.svelte";
@@ -19,6 +19,9 @@
   import MemberFacts from "./MemberFacts.svelte";
   import MemberNode from "./MemberNode.svelte";
   import { layOutRing } from "./ring-layout.ts";
+
+  const app = useApp();
+  const { lab, preferences, screen } = app;
 
   /** With more members than this, message labels would overlap them. */
   const WORDED_MAX = 6;
@@ -47,6 +50,7 @@
     const already = sides.some((one) => one.length === together.length && together.every((each) => one.includes(each)));
     if (!already)
       act(
+        app,
         home ? text.actions.joinOf(host) : text.actions.isolateOf(host),
         "fault.partition",
         { side: together },

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import type { LabState } from "../../../core/contract/state.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { lanesHeight } from "../zones/frames.ts";
   import ZoneRegions from "../zones/ZoneRegions.svelte";
@@ -12,7 +12,7 @@
   import Pods from "./Pods.svelte";
   import ProgramBox from "./ProgramBox.svelte";
   import Stored from "./Stored.svelte";
-  import { storyPlayer } from "./story-player.svelte.ts";
+  import { StoryPlayer } from "./story-player.svelte.ts";
   import StoryMarks from "./StoryMarks.svelte";
   import { type HostColumn, keyOf, type Link, linksOf, type PeerLink, peerLinksOf } from "./topology.ts";
   import Traffic from "./Traffic.svelte";
@@ -25,6 +25,9 @@
     readonly onshown: (mark: TrafficMark | undefined) => void;
   }
   const { labState, columns, now, hasPods, onshown }: Props = $props();
+  const app = useApp();
+  const { lab } = app;
+  const storyPlayer = app.feature(StoryPlayer);
   /** Rounding must not bring up a scroll bar. */
   const SLACK = 2;
 

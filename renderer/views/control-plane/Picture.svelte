@@ -2,18 +2,21 @@
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, rewind, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import Diagram from "./Diagram.svelte";
   import { displayedTime } from "./displayed-time.ts";
   import Elections from "./Elections.svelte";
   import { leastWidth } from "./layout.ts";
   import { isElection } from "./leases.ts";
   import PictureLegend from "./PictureLegend.svelte";
-  import { storyPlayer } from "./story-player.svelte.ts";
+  import { StoryPlayer } from "./story-player.svelte.ts";
   import Story from "./Story.svelte";
   import { columnsOf, type HostColumn } from "./topology.ts";
   import WatchQueue from "./WatchQueue.svelte";
+
+  const app = useApp();
+  const { lab, rewind, screen } = app;
+  const storyPlayer = app.feature(StoryPlayer);
 
   /** The room in a window of 1280 by 800. With more room, everything grows. */
   const USUAL = { width: 904, height: 468 };
@@ -28,13 +31,13 @@
   // The state changes several times a second, and the columns rarely do.
   const columnsText = $derived(JSON.stringify(lab.state === null ? [] : columnsOf(lab.state)));
   const columns = $derived(JSON.parse(columnsText) as HostColumn[]);
-  const now = $derived(displayedTime());
+  const now = $derived(displayedTime(app));
   const controlPlane = $derived(lab.state?.controlPlane);
   const hasPods = $derived(controlPlane?.stored !== undefined && lab.state?.lab.rehearsal !== true);
   const story = $derived(controlPlane?.story ?? null);
   const elections = $derived(controlPlane?.leases.filter(isElection) ?? []);
-  const step = $derived(controlPlane?.step.stepping && shows("watch-queue") ? controlPlane.step : undefined);
-  const hasStory = $derived(hasPods && shows("story") && !storyPlayer.isInSidePane);
+  const step = $derived(controlPlane?.step.stepping && screen.shows("watch-queue") ? controlPlane.step : undefined);
+  const hasStory = $derived(hasPods && screen.shows("story") && !storyPlayer.isInSidePane);
   const hasSide = $derived(hasStory || step !== undefined);
   const needed = $derived(SHRINK * leastWidth(columns, hasPods) + SIDE_WIDTH);
   // Presenter mode enlarges the whole view, and can give some of that up to have the story beside the picture.
@@ -51,7 +54,9 @@
   $effect(() => {
     const current = story;
     // A story that is there when the view opens, or after a jump in a recording, is over.
-    untrack(() => storyPlayer.follow(current, isOpen && shows("story") && (lab.past === null || rewind.playing)));
+    untrack(() =>
+      storyPlayer.follow(current, isOpen && screen.shows("story") && (lab.past === null || rewind.playing)),
+    );
     isOpen = true;
   });
   // The effect of a fault must not wait behind a story.
@@ -74,7 +79,7 @@
         />{/if}
       <!-- A queue below the picture needs this room. -->
       {#if step === undefined || beside}
-        {#if elections.length > 0 && shows("leases")}<Elections leases={elections} {now} />{/if}
+        {#if elections.length > 0 && screen.shows("leases")}<Elections leases={elections} {now} />{/if}
         <PictureLegend {shown} />
       {/if}
     </div>

@@ -2,14 +2,16 @@
 <script lang="ts">
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import Term from "../../glossary/Term.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { pictureText } from "../../text/control-plane.ts";
   import { storyText } from "../../text/story.ts";
-  import { storyPlayer } from "./story-player.svelte.ts";
+  import { StoryPlayer } from "./story-player.svelte.ts";
 
   /** `shown` is the request or watch event that is on its way, if it is not a step of the story. */
   const { shown }: { shown: TrafficMark | undefined } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
+  const storyPlayer = app.feature(StoryPlayer);
   const t = pictureText.legend;
   const controlPlane = $derived(lab.state?.controlPlane);
 </script>
@@ -34,7 +36,7 @@
     <span class="aside {shown.outcome === 'done' ? 'accent' : 'bad'}" data-testid="moving">
       {pictureText.mark(shown)}
     </span>
-  {:else if shows("component-buttons") && lab.past === null}<span
+  {:else if screen.shows("component-buttons") && lab.past === null}<span
       class="aside"
       data-testid="component-buttons"
       data-not-in-picture

@@ -2,8 +2,7 @@
 <script lang="ts">
   import type { LabState } from "../../../core/contract/state.ts";
   import { componentActions, etcdActions, powerActions } from "../../actions/control-plane.ts";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import type { Action } from "../../state/screen.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import Countdown from "./Countdown.svelte";
@@ -24,15 +23,17 @@
     readonly onfocus: () => void;
   }
   const { box, labState, links, peers, now, isTabStop, onpoint, onfocus }: Props = $props();
+  const app = useApp();
+  const { lab, screen } = app;
   const id = $props.id();
   /** How long a restart is marked. */
   const RESTART_MS = 60_000;
   const { endpoint } = $derived(box);
   const { host, name } = $derived(endpoint);
   const status = $derived(statusOf(labState, lab.clusterStatus, endpoint, now));
-  const lease = $derived(shows("leases") ? leaseOf(labState.controlPlane?.leases ?? [], endpoint) : undefined);
+  const lease = $derived(screen.shows("leases") ? leaseOf(labState.controlPlane?.leases ?? [], endpoint) : undefined);
   const step = $derived(
-    labState.controlPlane?.step.stepping && shows("watch-queue") ? labState.controlPlane.step : null,
+    labState.controlPlane?.step.stepping && screen.shows("watch-queue") ? labState.controlPlane.step : null,
   );
   const held = $derived(step?.held.filter(({ to }) => isSame(to, endpoint)).length ?? 0);
   const delivery = $derived(step?.delivered.at(-1));
@@ -71,13 +72,13 @@
       .filter((words) => words !== "")
       .join("\n"),
   );
-  const hasMenu = $derived(name !== "client" && shows("component-buttons"));
+  const hasMenu = $derived(name !== "client" && screen.shows("component-buttons"));
   const isSelected = $derived(name === "etcd" && screen.selection?.kind === "member" && screen.selection.host === host);
 
   function actions(): Action[] {
     if (name === "client") return [];
-    if (name === "etcd") return etcdActions(host);
-    return [...componentActions(host, name), ...(name === "kubelet" ? powerActions(host) : [])];
+    if (name === "etcd") return etcdActions(app, host);
+    return [...componentActions(app, host, name), ...(name === "kubelet" ? powerActions(app, host) : [])];
   }
 
   function openMenu(event: MouseEvent & { currentTarget: HTMLElement }): void {

@@ -3,13 +3,17 @@
   import { onMount } from "svelte";
   import type { StoryStep } from "../../../core/contract/control-plane/workloads.ts";
   import Icon from "../../parts/Icon.svelte";
-  import { lab, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { storyText as t } from "../../text/story.ts";
-  import { kubernetes } from "../kubernetes/store.svelte.ts";
-  import { SPEEDS, storyPlayer as player } from "./story-player.svelte.ts";
+  import { KubernetesStore } from "../kubernetes/store.svelte.ts";
+  import { SPEEDS, StoryPlayer } from "./story-player.svelte.ts";
 
   /** strip: below the picture, where the steps are side by side */
   const { place = "pane" }: { place?: "pane" | "column" | "strip" } = $props();
+  const app = useApp();
+  const { lab, preferences } = app;
+  const player = app.feature(StoryPlayer);
+  const kubernetes = app.feature(KubernetesStore);
   const story = $derived(player.story);
   const isPlaying = $derived(player.current !== undefined && !player.isPaused);
   const members = $derived(lab.clusterStatus?.members ?? 0);

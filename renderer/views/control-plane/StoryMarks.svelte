@@ -6,13 +6,16 @@
   import { untrack } from "svelte";
   import type { Endpoint } from "../../../core/contract/control-plane/state.ts";
   import type { StoryStep } from "../../../core/contract/control-plane/workloads.ts";
-  import { preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import type { Point } from "../cluster/geometry.ts";
   import type { Layout } from "./layout.ts";
   import { middleOf, pathOf, peerRouteOf, routeOf } from "./routes.ts";
-  import { ARRIVAL, storyPlayer as player } from "./story-player.svelte.ts";
+  import { ARRIVAL, StoryPlayer } from "./story-player.svelte.ts";
 
   const { layout }: { layout: Layout } = $props();
+  const app = useApp();
+  const { preferences } = app;
+  const player = app.feature(StoryPlayer);
   /** The share of a step's time in which its watch event travels. */
   const EVENT = 0.25;
 

@@ -2,12 +2,12 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
-  import { lab, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { displayedTime } from "./displayed-time.ts";
   import type { Layout } from "./layout.ts";
   import { middleOf, routeOf } from "./routes.ts";
-  import { storyPlayer } from "./story-player.svelte.ts";
+  import { StoryPlayer } from "./story-player.svelte.ts";
   import { linkKey } from "./topology.ts";
   import { TrafficAnimations } from "./traffic-animations.ts";
   import { isNotable } from "./traffic-queue.ts";
@@ -18,6 +18,9 @@
     readonly onshown: (mark: TrafficMark | undefined) => void;
   }
   const { layout, onshown }: Props = $props();
+  const app = useApp();
+  const { lab, preferences } = app;
+  const storyPlayer = app.feature(StoryPlayer);
   const LISTED_MAX = 10;
 
   let marks = $state<HTMLElement>();
@@ -35,7 +38,7 @@
       lab.state?.services.map(({ active }) => active),
     ]),
   );
-  const second = $derived(Math.floor(displayedTime() / 1000));
+  const second = $derived(Math.floor(displayedTime(app) / 1000));
 
   $effect(() => {
     // Marks of the present must not move in the past, nor the reverse.

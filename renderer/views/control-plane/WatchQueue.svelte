@@ -4,11 +4,13 @@
   import { act } from "../../actions/act.ts";
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { stepText as t } from "../../text/controller-steps.ts";
   import Reaction from "./Reaction.svelte";
 
   const { step, beside }: { step: ControllerStepView; beside: boolean } = $props();
+  const app = useApp();
+  const { lab } = app;
 
   let chosen = $state("");
   /** Delivered here, but not confirmed yet. A second key press must deliver the next event. */
@@ -22,7 +24,7 @@
   function deliverToNextChange(): void {
     if (!canDeliver) return;
     isBusy = true;
-    act(t.nextChange, "controllers.nextChange", {}, () => (isBusy = false));
+    act(app, t.nextChange, "controllers.nextChange", {}, () => (isBusy = false));
   }
 
   function deliver(event: HeldWatchEvent | undefined): void {
@@ -30,7 +32,7 @@
     const at = held.indexOf(event);
     if (chosen === event.id) chosen = (held[at + 1] ?? held[at - 1])?.id ?? "";
     sent = [...sent.filter((id) => step.held.some((one) => one.id === id)), event.id];
-    act(t.deliver, "controllers.deliver", { event: event.id }, (done) => {
+    act(app, t.deliver, "controllers.deliver", { event: event.id }, (done) => {
       if (!done) sent = sent.filter((id) => id !== event.id);
     });
   }

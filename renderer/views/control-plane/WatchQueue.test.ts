@@ -7,6 +7,7 @@ import { at, controlPlaneState } from "../../testing/control-plane-state.ts";
 import { NOW } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";
+import Picture from "./Picture.svelte";
 
 const label = (kind: string, name: string): ObjectLabel => ({ kind, namespace: "default", name });
 const [SET, POD] = [label("ReplicaSet", "web-a"), label("Pod", "web-a-1")];
@@ -33,7 +34,7 @@ function opened(
   const state = controlPlaneState("cskae", NOW);
   const event: HeldWatchEvent = { id: "1", at: NOW, to: at(to), type: "ADDED", object: SET, revision: 1 };
   const step = { stepping: true, held: [{ ...event, id: "2" }], delivered: [{ event, reconciliations, done: true }] };
-  return Ui.open("cluster", new StoredLab({ ...state, controlPlane: { ...state.controlPlane!, step } }, replies));
+  return Ui.mount(Picture, new StoredLab({ ...state, controlPlane: { ...state.controlPlane!, step } }, replies));
 }
 
 test("creations come before status updates", async () => {

@@ -8,7 +8,7 @@ const STORY_MS = 9000;
 /** The share of a step's time after which its write has arrived in etcd. */
 export const ARRIVAL = 0.75;
 
-class StoryPlayer {
+export class StoryPlayer {
   story = $state.raw<Story | null>(null);
   /** The step that is shown; undefined while the picture is live. */
   current = $state<number | undefined>();
@@ -96,5 +96,3 @@ class StoryPlayer {
           }, ms);
   }
 }
-
-export const storyPlayer = new StoryPlayer();

@@ -8,10 +8,13 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import Tick from "../../parts/Tick.svelte";
   import { catalogText as t, topicNames } from "../../text/catalog.ts";
   import CatalogDetails from "./CatalogDetails.svelte";
+
+  const app = useApp();
+  const { drills, lab } = app;
 
   let level = $state("*");
   let flavour = $state<"*" | DrillSummary["flavour"]>("*");
@@ -89,7 +92,12 @@
     value={flavour}
     onchange={(one) => (flavour = one)}
   />
-  <button class="btn" disabled={!drills.loaded || !lab.online} data-testid="exam-wish" onclick={() => openExamDialog()}>
+  <button
+    class="btn"
+    disabled={!drills.loaded || !lab.online}
+    data-testid="exam-wish"
+    onclick={() => openExamDialog(app)}
+  >
     {t.exam}
   </button>
 </div>

@@ -3,12 +3,13 @@
   import type { DrillSummary } from "../../../core/contract/drills/state.ts";
   import { SEED_MAX } from "../../../core/contract/drills/exam.ts";
   import { span } from "../../derive/format.ts";
-  import { drills, lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { catalogText as t } from "../../text/catalog.ts";
   import { text } from "../../text/index.ts";
   import Markdown from "./Markdown.svelte";
 
   const { drill }: { drill: DrillSummary } = $props();
+  const { drills, lab, screen } = useApp();
   let seed = $state("");
   let starting = $state(false);
   const number = $derived(seed.trim() === "" ? 0 : Number(seed));

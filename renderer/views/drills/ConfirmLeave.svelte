@@ -1,19 +1,21 @@
 <!-- Asks for confirmation to give up an open drill, or to leave one that is over. -->
 <script lang="ts">
-  import { drills, lab, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
 
+  const app = useApp();
+  const { drills, lab, preferences } = app;
   const t = drillsText.pane;
   let busy = $state(false);
   const over = $derived(drills.drill?.phase !== "open");
 
   async function go(leaves: boolean): Promise<void> {
     busy = true;
-    if (leaves) await attempt(t.leave, drills.leave());
+    if (leaves) await attempt(app, t.leave, drills.leave());
     else {
       preferences.set("view", "drills");
-      await attempt(t.giveUp, lab.call("drill.giveUp", {}));
+      await attempt(app, t.giveUp, lab.call("drill.giveUp", {}));
     }
     busy = false;
     drills.leaving = false;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { DrillReport, DrillView } from "../../../core/contract/drills/state.ts";
   import { span } from "../../derive/format.ts";
-  import { drills } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import AttemptDetails from "./AttemptDetails.svelte";
   import ConfirmLeave from "./ConfirmLeave.svelte";
@@ -12,6 +12,7 @@
   import Solution from "./Solution.svelte";
 
   const { drill, report }: { drill: DrillView; report: DrillReport } = $props();
+  const { drills } = useApp();
   const t = drillsText.debrief;
   const failed = $derived(report.checks.filter(({ passed }) => !passed));
 </script>

@@ -3,10 +3,12 @@
   import type { DrillView } from "../../../core/contract/drills/state.ts";
   import { toggleDrillCluster } from "../../actions/drills.ts";
   import { count, span } from "../../derive/format.ts";
-  import { drills, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
 
   const { drill }: { drill: DrillView } = $props();
+  const app = useApp();
+  const { drills, screen } = app;
   const t = drillsText.figures;
   const { acknowledged, downSince, longestMs, dangers } = $derived(drill.figures);
 </script>
@@ -25,7 +27,7 @@
     <span><b class:bad={dangers > 0}>{dangers}</b> <span class="muted">{t.dangers(dangers)}</span></span>
   </div>
   {#if drills.isWorking}
-    <button class="btn" aria-keyshortcuts="F2" data-testid="drill-cluster" onclick={toggleDrillCluster}>
+    <button class="btn" aria-keyshortcuts="F2" data-testid="drill-cluster" onclick={() => toggleDrillCluster(app)}>
       {drills.showsTerminal ? t.showCluster : t.showTerminal} <kbd>F2</kbd>
     </button>
   {/if}

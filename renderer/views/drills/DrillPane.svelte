@@ -3,7 +3,7 @@
   import { act } from "../../actions/act.ts";
   import { count, span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
-  import { drills, lab, preferences, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { examText } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";
@@ -11,6 +11,8 @@
   import ConfirmLeave from "./ConfirmLeave.svelte";
   import Markdown from "./Markdown.svelte";
 
+  const app = useApp();
+  const { drills, lab, preferences, screen } = app;
   const t = drillsText.pane;
   const f = drillsText.figures;
   const drill = $derived(drills.drill);
@@ -40,8 +42,8 @@
     if (green < all && !asking) asking = true;
     else {
       asking = false;
-      if (inExam) void attempt(examText.finish, drills.submitTask());
-      else act(t.finish, "drill.finish", {});
+      if (inExam) void attempt(app, examText.finish, drills.submitTask());
+      else act(app, t.finish, "drill.finish", {});
     }
   }
 </script>
@@ -141,7 +143,7 @@
           class="btn"
           disabled={!lab.online || drill.hintsLeft === 0}
           data-testid="drill-hint"
-          onclick={() => act(t.hints, "drill.hint", {})}
+          onclick={() => act(app, t.hints, "drill.hint", {})}
         >
           {#if drill.hintsLeft === 0}{t.noHints}{:else}{t.hint(
               drill.hints.length + 1,
@@ -154,13 +156,13 @@
             class="btn"
             disabled={!lab.online}
             data-testid="drill-reveal"
-            onclick={() => act(t.reveal, "drill.reveal", {})}
+            onclick={() => act(app, t.reveal, "drill.reveal", {})}
           >
             {t.reveal} <span class="muted">{t.costs(drill.hintCosts)}</span>
           </button>
         {/if}
         <span class="break"></span>
-        <button class="btn quiet" disabled={!lab.online} onclick={() => act(t.look, "drill.check", {})}>
+        <button class="btn quiet" disabled={!lab.online} onclick={() => act(app, t.look, "drill.check", {})}>
           {t.look}
         </button>
         <button class="btn quiet" data-testid="drill-give-up" onclick={() => (drills.leaving = true)}>

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { drills, lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText as t } from "../../text/drills.ts";
   import ClusterView from "../cluster/ClusterView.svelte";
   import Catalog from "./Catalog.svelte";
@@ -14,6 +14,7 @@
   import ExamSheet from "./ExamSheet.svelte";
   import SetupPage from "./SetupPage.svelte";
 
+  const { drills, lab } = useApp();
   const drill = $derived(drills.drill);
 
   $effect(() => {

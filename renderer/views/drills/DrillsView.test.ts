@@ -5,6 +5,7 @@ import type { DrillSummary } from "../../../core/contract/drills/state.ts";
 import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";
+import DrillsView from "./DrillsView.svelte";
 
 const drill = (name: string, title: string, level: number): DrillSummary => ({
   ...{ name, title, level, why: `Why **${name}** matters.` },
@@ -14,8 +15,8 @@ const drill = (name: string, title: string, level: number): DrillSummary => ({
 
 test("describes the first drill, and filters the catalog by level", async () => {
   const drills = [drill("save", "Save a snapshot", 1), drill("recover", "Recover from a lost quorum", 4)];
-  const ui = await Ui.open(
-    "drills",
+  const ui = await Ui.mount(
+    DrillsView,
     new StoredLab(etcdLab().state, {
       "drills.list": () => ({ drills, learner: "Ada" }),
       "drill.now": ({ after }) =>

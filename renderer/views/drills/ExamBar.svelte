@@ -1,11 +1,13 @@
 <!-- Replaces the status bar during an exam task: the task's position, the clock, the flag and the way back. -->
 <script lang="ts">
   import { span } from "../../derive/format.ts";
-  import { drills, lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";
   import FlagButton from "./FlagButton.svelte";
 
+  const app = useApp();
+  const { drills, lab, screen } = app;
   const WARNING_MS = 5 * 60_000;
   const tasks = $derived(drills.exam?.tasks ?? []);
   const at = $derived(tasks.findIndex(({ name }) => name === drills.drill?.name));
@@ -24,7 +26,7 @@
     class="btn"
     disabled={!lab.online}
     data-testid="exam-tasks"
-    onclick={() => attempt(t.allTasks, drills.leave())}
+    onclick={() => attempt(app, t.allTasks, drills.leave())}
   >
     {t.allTasks}
   </button>

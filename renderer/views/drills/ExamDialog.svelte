@@ -6,11 +6,12 @@
   import { type ExamSettings } from "../../../core/contract/drills/exam.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { topicNames } from "../../text/catalog.ts";
   import { examText as t } from "../../text/exam.ts";
 
   const { code, onclose }: { code: string; onclose: () => void } = $props();
+  const { drills, lab, preferences } = useApp();
   const numbers = (...all: number[]) =>
     all
       .filter((one, at) => all.indexOf(one) === at)

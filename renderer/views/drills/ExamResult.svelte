@@ -5,7 +5,7 @@
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";
   import AttemptDetails from "./AttemptDetails.svelte";
@@ -16,6 +16,8 @@
   import Solution from "./Solution.svelte";
 
   const { exam, result }: { exam: ExamView; result: NonNullable<ExamView["result"]> } = $props();
+  const app = useApp();
+  const { lab } = app;
   let opened = $state.raw<{ task: ExamTaskView; debrief: ExamDebrief } | null>(null);
 
   async function open(task: ExamTaskView): Promise<void> {
@@ -58,7 +60,7 @@
             disabled={!lab.online}
             aria-label="{t.debrief}: {task.title}"
             data-testid="exam-debrief-{task.name}"
-            onclick={() => attempt(t.debrief, open(task))}
+            onclick={() => attempt(app, t.debrief, open(task))}
           >
             {t.debrief}
           </button>
@@ -70,7 +72,7 @@
         class="btn main"
         disabled={!lab.online}
         data-testid="exam-close"
-        onclick={() => act(t.close, "drill.exam.end", {})}
+        onclick={() => act(app, t.close, "drill.exam.end", {})}
       >
         {t.close}
       </button>

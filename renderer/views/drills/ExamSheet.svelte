@@ -3,13 +3,15 @@
   import { EXAM_LABS_MAX, type ExamView } from "../../../core/contract/drills/exam.ts";
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
-  import { drills, lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
   import { attempt } from "./attempt.ts";
   import FlagButton from "./FlagButton.svelte";
   import Page from "./Page.svelte";
 
   const { exam }: { exam: ExamView } = $props();
+  const app = useApp();
+  const { drills, lab } = app;
   const unopened = $derived(exam.tasks.filter(({ state }) => state === "new").length);
   const isFull = $derived(exam.tasks.filter(({ done }) => !done).length - unopened >= EXAM_LABS_MAX);
   let asking = $state(false);
@@ -35,7 +37,7 @@
             disabled={!lab.online || (isFull && task.state === "new")}
             aria-label="{verb}: {task.title}"
             data-testid="exam-begin-{task.name}"
-            onclick={() => attempt(verb, drills.start(task.name, 0))}
+            onclick={() => attempt(app, verb, drills.start(task.name, 0))}
           >
             {verb}
           </button>
@@ -50,7 +52,7 @@
         class:danger={asking}
         disabled={!lab.online}
         data-testid="exam-hand-in"
-        onclick={() => (asking ? act(t.handIn, "drill.exam.end", {}) : (asking = true))}
+        onclick={() => (asking ? act(app, t.handIn, "drill.exam.end", {}) : (asking = true))}
       >
         {t.handIn}
       </button>

@@ -1,10 +1,12 @@
 <!-- Saves the debrief of a drill, or the result of an exam, in one of three formats. -->
 <script lang="ts">
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { saveReport } from "./files.ts";
 
   const { label }: { label: string } = $props();
+  const app = useApp();
+  const { lab } = app;
 </script>
 
 <span class="small muted">{label}</span>
@@ -13,7 +15,7 @@
     class="btn quiet"
     disabled={!lab.online}
     data-testid="export-{format}"
-    onclick={() => void saveReport(format)}
+    onclick={() => void saveReport(app, format)}
   >
     {drillsText.debrief.formats[format]}
   </button>

@@ -1,10 +1,11 @@
 <!-- An external link. A browser opens it; the desktop app never navigates, so it copies the URL. -->
 <script lang="ts">
-  import { screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text as words } from "../../text/index.ts";
   import { drillsText } from "../../text/drills.ts";
 
   const { url, text }: { url: string; text: string } = $props();
+  const { screen } = useApp();
   const t = drillsText.debrief;
   const inApp = window.quorumLab !== undefined;
 

@@ -5,7 +5,7 @@
   import { nextDrill } from "../../../core/contract/drills/next-drill.ts";
   import { drillNameOf, SCENARIOS } from "../../../core/contract/rehearsal/state.ts";
   import { startLessonAfterDrill } from "../../actions/drills.ts";
-  import { drills, lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
   import { numbered } from "../learn/numbered.ts";
@@ -17,6 +17,8 @@
     readonly seed?: number;
   }
   const { name, passed, seed }: Props = $props();
+  const app = useApp();
+  const { drills, lab } = app;
   const t = drillsText.debrief;
   let lessons = $state.raw<readonly LessonSummary[]>([]);
   let busy = $state(false);
@@ -42,7 +44,7 @@
 
   async function go(what: string, action: Promise<void>): Promise<void> {
     busy = true;
-    await attempt(what, action);
+    await attempt(app, what, action);
     busy = false;
   }
 
@@ -52,7 +54,7 @@
   async function takeLesson(lessonName: string): Promise<void> {
     const reloads = drills.shown;
     await drills.leaveForLesson(lessonName);
-    if (!reloads) startLessonAfterDrill();
+    if (!reloads) startLessonAfterDrill(app);
   }
 </script>
 
@@ -74,7 +76,7 @@
       data-testid="drill-lesson"
       onclick={() => go(t.next, takeLesson(lesson.name))}
     >
-      {t.nextLesson(numbered(lesson).number, lesson.title)}
+      {t.nextLesson(numbered(app, lesson).number, lesson.title)}
     </button>
   {/if}
   {#if isRehearsal}

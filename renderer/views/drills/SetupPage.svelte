@@ -4,18 +4,20 @@
   import { span } from "../../derive/format.ts";
   import SelfTestButton from "../../parts/SelfTestButton.svelte";
   import Stages from "../../parts/Stages.svelte";
-  import { drills, lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
 
   const { drill }: { drill: DrillView } = $props();
+  const app = useApp();
+  const { drills, lab, screen } = app;
   const t = drillsText.setUp;
   let busy = $state(false);
   const from = $derived(drill.steps[0]?.at ?? screen.now);
 
   function go(what: string, action: () => Promise<void>): void {
     busy = true;
-    void attempt(what, action()).then(() => (busy = false));
+    void attempt(app, what, action()).then(() => (busy = false));
   }
 </script>
 

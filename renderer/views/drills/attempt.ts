@@ -1,8 +1,8 @@
 /** Runs an action of the drill pages, and shows a notice if it fails. */
-import { screen } from "../../state/app.svelte.ts";
+import type { App } from "../../state/app.svelte.ts";
 import { text } from "../../text/index.ts";
 
-export async function attempt(what: string, action: Promise<unknown>): Promise<void> {
+export async function attempt({ screen }: App, what: string, action: Promise<unknown>): Promise<void> {
   try {
     await action;
   } catch (error) {

@@ -1,11 +1,11 @@
 /** Downloads debriefs and exam results. */
 import type { DrillFile, ReportFormat } from "../../../core/contract/drills/state.ts";
 import { download } from "../../parts/download.ts";
-import { lab, screen } from "../../state/app.svelte.ts";
+import type { App } from "../../state/app.svelte.ts";
 import { text } from "../../text/index.ts";
 import { drillsText } from "../../text/drills.ts";
 
-export async function save(what: string, asked: Promise<DrillFile>): Promise<void> {
+export async function save({ screen }: App, what: string, asked: Promise<DrillFile>): Promise<void> {
   try {
     const file = await asked;
     download(new Blob([file.text], { type: file.type }), file.name);
@@ -15,6 +15,6 @@ export async function save(what: string, asked: Promise<DrillFile>): Promise<voi
   }
 }
 
-export function saveReport(format: ReportFormat): Promise<void> {
-  return save(drillsText.debrief.exports, lab.call("drill.export", { format }));
+export function saveReport(app: App, format: ReportFormat): Promise<void> {
+  return save(app, drillsText.debrief.exports, app.lab.call("drill.export", { format }));
 }

@@ -7,11 +7,12 @@
   import Loading from "../../parts/Loading.svelte";
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { keys, lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 
+  const app = useApp();
+  const { keys, lab, screen } = app;
   const t = text.keys;
   const selected = $derived(screen.selection?.kind === "key" ? screen.selection.key : null);
   const list = $derived(keys.list);
@@ -19,21 +20,21 @@
 
 <div class="table">
   <div class="head micro faint">
-    <span class="key">{t.columns.key}</span><span class="n">{t.columns.size}</span>{#if shows("key-revisions")}
+    <span class="key">{t.columns.key}</span><span class="n">{t.columns.size}</span>{#if screen.shows("key-revisions")}
       <span class="n version">
         <Term id="key-version" label={t.columns.version} />
       </span><span class="n revision">
         <Term id="mod-revision" label={t.columns.revision} />
       </span>
     {/if}<span class="lease">
-      {#if shows("key-leases")}<Term id="lease" label={t.columns.lease} />{/if}
+      {#if screen.shows("key-leases")}<Term id="lease" label={t.columns.lease} />{/if}
     </span>
   </div>
   {#if keys.status === "failed" && keys.needsUser}
     <div class="failed" role="alert">
       <span class="bad small"><b class="strong">{t.needsUser}</b> {keys.failure}</span>
       <span class="muted small">{t.needsUserHint}</span>
-      <button class="btn" data-testid="give-user" onclick={() => userAction().run()}>{t.giveUser}</button>
+      <button class="btn" data-testid="give-user" onclick={() => userAction(app).run()}>{t.giveUser}</button>
     </div>
   {:else if keys.status === "failed" && !keys.unrecorded}
     <div class="failed" role="alert">
@@ -68,12 +69,12 @@
         {#snippet row(item)}
           <span class="key mono"><LongName text={item.name} /></span>
           <span class="n muted">{item.valueBytes < 0 ? t.sizeUnread : size(item.valueBytes)}</span>
-          {#if shows("key-revisions")}
+          {#if screen.shows("key-revisions")}
             <span class="n version muted">{count(item.version)}</span>
             <span class="n revision muted">{count(item.modRevision)}</span>
           {/if}
           <span class="lease mono faint cut" title={item.lease}>
-            {!shows("key-leases") || item.lease === "0" || item.lease === "" ? "" : item.lease.slice(-4)}
+            {!screen.shows("key-leases") || item.lease === "0" || item.lease === "" ? "" : item.lease.slice(-4)}
           </span>
         {/snippet}
       </VirtualList>

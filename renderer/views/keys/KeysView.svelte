@@ -5,18 +5,19 @@
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { keys, lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { KeyTree } from "../../state/key-tree.svelte.ts";
   import { ThrottledReload } from "../../state/throttled-reload.ts";
   import { text } from "../../text/index.ts";
   import KeyTable from "./KeyTable.svelte";
   import PrefixTree from "./PrefixTree.svelte";
 
+  const app = useApp();
+  const { keys, lab, screen } = app;
   const t = text.keys;
   const tree = new KeyTree(lab, () => keys.asOf);
   const levels = new ThrottledReload(() => tree.refresh(), 0);
-  const showsTree = $derived(shows("key-tree") || keys.prefix !== "");
+  const showsTree = $derived(screen.shows("key-tree") || keys.prefix !== "");
 
   onMount(() => () => {
     levels.stop();
@@ -55,7 +56,7 @@
         {t.toNow}
       </button>{/if}
     <span class="grow"></span>
-    {#if shows("toolbar") || keys.filter !== ""}
+    {#if screen.shows("toolbar") || keys.filter !== ""}
       <input
         class="field"
         type="search"
@@ -64,7 +65,7 @@
         bind:value={keys.filter}
         data-testid="keys-filter"
       />
-      <button class="btn" disabled={!lab.connected} data-testid="put" onclick={() => putAction().run()}>
+      <button class="btn" disabled={!lab.connected} data-testid="put" onclick={() => putAction(app).run()}>
         <Icon name="plus" size={14} />{t.put}
       </button>
     {/if}

@@ -2,11 +2,12 @@
 <script lang="ts">
   import { base64OfText } from "../../derive/bytes.ts";
   import Tree from "../../parts/Tree.svelte";
-  import { keys } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import type { KeyTree } from "../../state/key-tree.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const { tree }: { tree: KeyTree } = $props();
+  const { keys } = useApp();
   const t = text.keys;
 
   const rows = $derived([

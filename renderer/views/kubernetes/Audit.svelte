@@ -6,10 +6,10 @@
   import Loading from "../../parts/Loading.svelte";
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { auditText as t } from "../../text/audit.ts";
 
+  const { lab, screen } = useApp();
   const RELOAD_MS = 2000;
   const TYPING_MS = 150;
   const FILTER_CHARS_MAX = 200;
@@ -52,7 +52,7 @@
   {:else if log.files.length === 0}
     <div class="off">
       <p class="strong">{t.off}</p>
-      {#if shows("toolbar")}
+      {#if screen.shows("toolbar")}
         <p class="muted">{t.offHint}</p>
         <div class="samples small">
           <figure>
@@ -67,7 +67,7 @@
       {/if}
     </div>
   {:else}
-    {#if shows("toolbar")}
+    {#if screen.shows("toolbar")}
       <div class="bar small">
         <input
           class="field"

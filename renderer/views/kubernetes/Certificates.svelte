@@ -3,10 +3,11 @@
   import type { HostCertificate } from "../../../core/contract/kubernetes/state.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
   import Term from "../../glossary/Term.svelte";
 
+  const { lab, screen } = useApp();
   const t = kubernetesText.certificates;
   const LOOK_MS = 2000;
   const DAY_MS = 86_400_000;

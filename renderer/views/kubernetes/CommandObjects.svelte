@@ -2,13 +2,16 @@
 <script lang="ts">
   import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
   import { base64OfText } from "../../derive/bytes.ts";
-  import { shows } from "../../parts/visible.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { objectsText } from "../../text/objects.ts";
   import DeleteTree from "./DeleteTree.svelte";
   import ObjectLabel from "./ObjectLabel.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
 
   const { followed }: { followed: readonly FollowedRequest[] } = $props();
+  const app = useApp();
+  const { screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const PODS_MAX = 4;
   const t = objectsText.scheduling;
   const deletes = $derived(
@@ -28,7 +31,7 @@
 </script>
 
 {#if deletes.length > 0}{#key commandId}<DeleteTree requests={deletes} />{/key}{/if}
-{#if pods.length > 0 && shows("scheduling")}
+{#if pods.length > 0 && screen.shows("scheduling")}
   <p class="small" data-testid="scheduling-links">
     {t.links}
     {#each pods.slice(0, PODS_MAX) as pod, at (at)}<ObjectLabel object={pod} tab="scheduling" />{/each}

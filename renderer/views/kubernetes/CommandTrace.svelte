@@ -1,13 +1,13 @@
 <!-- The trace of a command: an overview of its stages, the writes that it caused, and its own requests. -->
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
-  import { shows } from "../../parts/visible.svelte.ts";
   import { agentName, isFailure, mayStillWrite } from "../../../core/contract/kubernetes/request-groups.ts";
   import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
   import { requestName } from "../../../core/contract/kubernetes/state.ts";
   import { base64OfText } from "../../derive/bytes.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { stagesText } from "../../text/request-stages.ts";
   import { causeTree, isEvent } from "./cause-tree.ts";
@@ -17,7 +17,11 @@
   import RequestStages from "./RequestStages.svelte";
   import TreeLines from "./TreeLines.svelte";
   import RequestTarget from "./RequestTarget.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
+
+  const app = useApp();
+  const { screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
 
   let events = $state(false);
   /** Expanding the stages lasts. Collapsing them holds for one command, so that the next refusal is not hidden. */
@@ -36,7 +40,7 @@
   const showsDetails = $derived(
     command !== undefined &&
       command.id !== collapsedCommand &&
-      (expanded || !wrote || !shows("command-requests") || isFailure(command.main)),
+      (expanded || !wrote || !screen.shows("command-requests") || isFailure(command.main)),
   );
 
   function toggleDetails(): void {
@@ -98,12 +102,12 @@
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll all" role="region" tabindex="0" aria-label={t.followTitle} data-testid="followed">
-    {#if shows("command-stages")}<CommandStages {followed} words={command?.words ?? ""} />{/if}
-    {#if shows("request-stages") && command?.main.stages !== undefined}
+    {#if screen.shows("command-stages")}<CommandStages {followed} words={command?.words ?? ""} />{/if}
+    {#if screen.shows("request-stages") && command?.main.stages !== undefined}
       <div class="between">
         {#if showsDetails}<h3>{stagesText.title}</h3>{:else}<RequestStages request={command.main} compact isMain />{/if}
         <span class="grow"></span>
-        {#if shows("command-requests")}
+        {#if screen.shows("command-requests")}
           <button class="btn toggle" aria-expanded={showsDetails} onclick={toggleDetails}>
             {stagesText.details}
           </button>
@@ -111,7 +115,7 @@
       </div>
       {#if showsDetails}<RequestStages request={command.main} isMain />{/if}
     {/if}
-    {#if shows("command-writes")}
+    {#if screen.shows("command-writes")}
       <CommandObjects {followed} />
       {#if wrote}
         <div class="between">
@@ -130,7 +134,7 @@
       {/if}
       {#if kubernetes.followedMore}<p class="small faint">{t.moreFollowed}</p>{/if}
     {/if}
-    {#if shows("command-requests")}
+    {#if screen.shows("command-requests")}
       <div class="between"><h3>{t.ownRequests}</h3></div>
       <ol>
         {#each own as one (requestName(one.request))}{@render request(one, [])}{/each}

@@ -1,17 +1,20 @@
 <!-- API requests grouped by command, newest first, with the trace of the selected command. -->
 <script lang="ts">
   import { isFailure } from "../../../core/contract/kubernetes/request-groups.ts";
-  import { shows } from "../../parts/visible.svelte.ts";
   import { clock, milliseconds } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import CommandTrace from "./CommandTrace.svelte";
   import RequestTarget from "./RequestTarget.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
   import { untrack } from "svelte";
 
+  const app = useApp();
+  const { screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const runs = $derived(kubernetes.servers.some((server) => server.runs));
 
   $effect(() => {
@@ -20,10 +23,10 @@
   });
 </script>
 
-<div class="panes" class:single={kubernetes.commands.length === 0 || !shows("command-list")}>
-  {#if shows("command-list") || kubernetes.commands.length === 0}
+<div class="panes" class:single={kubernetes.commands.length === 0 || !screen.shows("command-list")}>
+  {#if screen.shows("command-list") || kubernetes.commands.length === 0}
     <div class="list">
-      {#if shows("toolbar")}
+      {#if screen.shows("toolbar")}
         <label class="all small" title={t.heartbeats}>
           <input type="checkbox" bind:checked={kubernetes.everybody} />{t.controllersToo}
         </label>

@@ -1,10 +1,12 @@
 <!-- What a CustomResourceDefinition defines: its kind, its versions, its schema, and a link to its objects. -->
 <script lang="ts">
   import type { DefinitionSummary } from "../../../core/contract/kubernetes/object-relations.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { objectsText } from "../../text/objects.ts";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
 
   const { definition }: { definition: DefinitionSummary } = $props();
+  const kubernetes = useApp().feature(KubernetesStore);
   const t = objectsText.definition;
   const objects = $derived(kubernetes.resources.find(({ resource }) => resource === definition.resource)?.count ?? 0);
 </script>

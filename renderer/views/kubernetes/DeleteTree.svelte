@@ -2,17 +2,21 @@
 <script lang="ts">
   import { type KubeRequest, requestName } from "../../../core/contract/kubernetes/state.ts";
   import type { DeletionRow, Wait } from "../../../core/contract/kubernetes/object-relations.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { objectsText as t } from "../../text/objects.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";
   import ObjectLabel from "./ObjectLabel.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
   import TreeLines, { treeLines } from "./TreeLines.svelte";
 
   const { requests }: { requests: readonly KubeRequest[] } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const kubernetes = app.feature(KubernetesStore);
   /** The trace of a write can arrive after the change in etcd. */
   const lastStep = $derived(kubernetes.requests.findLast(({ deletions }) => deletions !== undefined));
   const answer = new LiveAnswer(
+    app,
     () => lab.call("kubernetes.deletion", { requests: requests.map(requestName) }),
     () => lastStep,
   );

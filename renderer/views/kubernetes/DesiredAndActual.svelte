@@ -1,15 +1,17 @@
 <!-- For a lesson: an object that holds a desired state, beside the object that a controller makes from it. -->
 <script lang="ts">
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";
 
   /** Both are keys in base64. */
   const { desired, actual }: { desired: string; actual: string } = $props();
+  const app = useApp();
+  const { lab } = app;
   const read = async (key: string) => (await lab.call("kubernetes.object", { key, revision: 0 })).found;
   const sides = [
-    ["desired", new LiveAnswer(() => read(desired))],
-    ["actual", new LiveAnswer(() => read(actual))],
+    ["desired", new LiveAnswer(app, () => read(desired))],
+    ["actual", new LiveAnswer(app, () => read(actual))],
   ] as const;
   /** The metadata would push the fields that differ out of sight, and the heading has the name. */
   const withoutMetadata = (yaml: string): string => yaml.replace(/^metadata:\n(?: .*\n?)*/m, "");

@@ -1,10 +1,12 @@
 <!-- Suggested experiments. Clicking a line types it into the terminal without running it. -->
 <script lang="ts">
   import { showDrill } from "../../actions/drills.ts";
-  import { lab, preferences, terminals } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
   import { experiments } from "./experiments.ts";
 
+  const app = useApp();
+  const { lab, preferences, terminals } = app;
   const t = kubernetesText.experiments;
   /** The drill about caches that are stale after a restore. */
   const STALE_CACHES = "stale-caches";
@@ -34,7 +36,7 @@
       {#if name === "past"}<div class="ways">
           <button class="btn" onclick={() => preferences.set("view", "snapshots")}>{t.toSnapshots}</button><button
             class="btn"
-            onclick={() => showDrill(STALE_CACHES)}
+            onclick={() => showDrill(app, STALE_CACHES)}
           >
             {t.toDrills}
           </button>

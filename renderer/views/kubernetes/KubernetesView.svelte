@@ -2,7 +2,7 @@
 <script lang="ts">
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
   import { text } from "../../text/index.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
@@ -16,8 +16,11 @@
   import Objects from "./Objects.svelte";
   import ServerStrip from "./ServerStrip.svelte";
   import Servers from "./Servers.svelte";
-  import { kubernetes, type KubernetesTab } from "./store.svelte.ts";
+  import { KubernetesStore, type KubernetesTab } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab, screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const tabs: readonly (readonly [KubernetesTab, string])[] = [
     ["objects", t.tabs.objects],
     ["commands", t.tabs.commands],
@@ -61,8 +64,12 @@
     <Empty title={text.cluster.empty} hint={text.cluster.emptyHint} command={text.cluster.emptyCommand} />
   {:else if nothing}
     <Empty title={t.none} hint={t.noneHint}>
-      {#if whyNoOffer() === ""}<div class="ways">
-          <button class="btn main" aria-disabled={attempt.busy} onclick={() => void attempt.run(openKubernetesLab)}>
+      {#if whyNoOffer(app) === ""}<div class="ways">
+          <button
+            class="btn main"
+            aria-disabled={attempt.busy}
+            onclick={() => void attempt.run(() => openKubernetesLab(app))}
+          >
             {t.startCluster}
           </button>
           <button

@@ -6,6 +6,7 @@ import { controlPlaneState } from "../../testing/control-plane-state.ts";
 import { etcdLab, NOW } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";
+import KubernetesView from "./KubernetesView.svelte";
 
 const WEB: ObjectSummary = {
   ...{ resource: "deployments", namespace: "shop", name: "web", kind: "Deployment", apiVersion: "apps/v1" },
@@ -35,7 +36,7 @@ test("starts with the Deployments that etcd stores", async () => {
       };
     },
   });
-  const ui = await Ui.open("kubernetes", lab);
+  const ui = await Ui.mount(KubernetesView, lab);
   expect(ui.text("kubernetes")).toMatch(/configmaps 3 .*deployments 1/);
   expect(ui.text("kubernetes")).toMatch(/web .*42/);
 });
@@ -62,6 +63,6 @@ test("says why it cannot read the objects", async () => {
       throw new Error("etcdserver: no leader");
     },
   });
-  const ui = await Ui.open("kubernetes", lab);
+  const ui = await Ui.mount(KubernetesView, lab);
   expect(ui.text("kubernetes")).toContain("Could not read the objects. etcdserver: no leader");
 });

@@ -1,11 +1,12 @@
 <!-- A sequence diagram of one request. -->
 <script lang="ts">
   import type { FollowedRequest } from "../../../core/contract/kubernetes/state.ts";
-  import { preferences, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { LANES, laneSteps, type LaneStep } from "./lane-steps.ts";
 
   const { one, onobject }: { one: FollowedRequest; onobject: (key: string) => void } = $props();
+  const { preferences, screen } = useApp();
   const steps = $derived(laneSteps(one));
   const x = (lane: LaneStep["from"]): number => ((LANES.indexOf(lane) + 0.5) / LANES.length) * 100;
 </script>

@@ -6,31 +6,35 @@
   import Icon from "../../parts/Icon.svelte";
   import LongName from "../../parts/LongName.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { isAskedFor, shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { objectsText } from "../../text/objects.ts";
   import Definition from "./Definition.svelte";
-  import { chosenTab, LiveAnswer, type ObjectTab } from "./object-page.svelte.ts";
+  import { LiveAnswer } from "./object-page.svelte.ts";
   import OwnerTree from "./OwnerTree.svelte";
   import Scheduling from "./Scheduling.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore, type ObjectTab } from "./store.svelte.ts";
   import StoredObject from "./StoredObject.svelte";
 
   const props: { name: string } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const key = untrack(() => props.name);
-  const answer = new LiveAnswer(async () => (await lab.call("kubernetes.object", { key, revision: 0 })).found);
+  const answer = new LiveAnswer(app, async () => (await lab.call("kubernetes.object", { key, revision: 0 })).found);
   /** Null if the object has been deleted. */
   const found = $derived(answer.value);
 
   const tabs = $derived(found ? tabsOf(found) : []);
-  const tab = $derived((tabs.find(([one]) => chosenTab.key === key && one === chosenTab.tab) ?? tabs[0])?.[0]);
+  const tab = $derived(
+    (tabs.find(([one]) => kubernetes.chosenTab.key === key && one === kubernetes.chosenTab.tab) ?? tabs[0])?.[0],
+  );
   const asked = $derived(
-    found?.pod !== undefined && isAskedFor("scheduling")
+    found?.pod !== undefined && screen.isAskedFor("scheduling")
       ? "scheduling"
-      : isAskedFor("owner-tree")
+      : screen.isAskedFor("owner-tree")
         ? "owners"
-        : isAskedFor("object-bytes")
+        : screen.isAskedFor("object-bytes")
           ? "both"
           : undefined,
   );
@@ -41,22 +45,22 @@
   // The tab stays when the reason for it ends, such as when a pending pod is bound.
   $effect(() => {
     if (asked !== undefined) choose(asked);
-    else if (suggested !== undefined && untrack(() => chosenTab.key) !== key) choose(suggested);
+    else if (suggested !== undefined && untrack(() => kubernetes.chosenTab.key) !== key) choose(suggested);
   });
 
   function choose(tab: ObjectTab): void {
-    Object.assign(chosenTab, { key, tab });
+    kubernetes.chosenTab = { key, tab };
   }
 
   function tabsOf({ yaml, pod, definition }: ObjectDetail): (readonly [ObjectTab, string])[] {
-    const hasBytes = yaml !== "" && shows("object-bytes");
+    const hasBytes = yaml !== "" && screen.shows("object-bytes");
     const all = [
       ["both", t.both, hasBytes],
       ["object", t.object, true],
       ["bytes", t.bytes, hasBytes],
       ["definition", objectsText.tabs.definition, definition !== undefined],
-      ["owners", objectsText.tabs.owners, shows("owner-tree")],
-      ["scheduling", objectsText.tabs.scheduling, pod !== undefined && shows("scheduling")],
+      ["owners", objectsText.tabs.owners, screen.shows("owner-tree")],
+      ["scheduling", objectsText.tabs.scheduling, pod !== undefined && screen.shows("scheduling")],
     ] as const;
     return all.flatMap(([one, label, exists]) => (exists ? [[one, label] as const] : []));
   }

@@ -2,9 +2,12 @@
 <script lang="ts">
   import type { ObjectLink } from "../../../core/contract/kubernetes/object-relations.ts";
   import LongName from "../../parts/LongName.svelte";
-  import { type ObjectTab, openObject } from "./object-page.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
+  import { openObject } from "./object-page.svelte.ts";
+  import type { ObjectTab } from "./store.svelte.ts";
 
   const { object, tab = "owners" }: { object: Omit<ObjectLink, "namespace">; tab?: ObjectTab } = $props();
+  const app = useApp();
 </script>
 
 <span class="object">
@@ -12,7 +15,7 @@
   {#if object.key === ""}
     <b class="strong"><LongName text={object.name} /></b>
   {:else}
-    <button class="strong" onclick={() => openObject(object.key, tab)}><LongName text={object.name} /></button>
+    <button class="strong" onclick={() => openObject(app, object.key, tab)}><LongName text={object.name} /></button>
   {/if}
 </span>
 

@@ -7,20 +7,22 @@
   import LongName from "../../parts/LongName.svelte";
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { age } from "./age.ts";
   import ObjectDetail from "./ObjectDetail.svelte";
   import ResourceTree from "./ResourceTree.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
   import Term from "../../glossary/Term.svelte";
 
+  const app = useApp();
+  const { lab, screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const { list } = kubernetes;
   const namespaced = $derived(kubernetes.namespace === "" && list.rows.some((row) => row.namespace !== ""));
   /** The key prefix does not always match the kind: Nodes are stored under "minions". */
   const kind = $derived(kubernetes.resources.find((one) => one.resource === kubernetes.resource)?.kind ?? "");
-  const showsTree = $derived(shows("resource-tree") || kubernetes.resource === "");
+  const showsTree = $derived(screen.shows("resource-tree") || kubernetes.resource === "");
 </script>
 
 <div class="panes" class:with-tree={showsTree} class:open={kubernetes.key !== ""}>
@@ -34,7 +36,7 @@
       </h2>
       {#if kind !== ""}<span class="kind muted nowrap">{kind}</span>{/if}
       <span class="grow"></span>
-      {#if shows("toolbar") || kubernetes.filter !== ""}
+      {#if screen.shows("toolbar") || kubernetes.filter !== ""}
         <input
           class="field"
           type="search"

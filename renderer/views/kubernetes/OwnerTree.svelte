@@ -1,7 +1,7 @@
 <!-- An object below its owners and above its dependents, with their finalizers, and what its deletion waits for. -->
 <script lang="ts">
   import type { ObjectDetail } from "../../../core/contract/kubernetes/state.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { objectsText as t } from "../../text/objects.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";
   import ObjectLabel from "./ObjectLabel.svelte";
@@ -9,7 +9,9 @@
   import WaitingFor from "./WaitingFor.svelte";
 
   const { object }: { object: ObjectDetail } = $props();
-  const answer = new LiveAnswer(() => lab.call("kubernetes.relations", { key: object.key }));
+  const app = useApp();
+  const { lab } = app;
+  const answer = new LiveAnswer(app, () => lab.call("kubernetes.relations", { key: object.key }));
   const relations = $derived(answer.value);
   const lines = $derived(treeLines(relations?.rows ?? []));
   /** blockOwnerDeletion matters only in a foreground deletion. */

@@ -4,8 +4,11 @@
   import { count } from "../../derive/format.ts";
   import LongName from "../../parts/LongName.svelte";
   import Tree, { type TreeRow } from "../../parts/Tree.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
+
+  const kubernetes = useApp().feature(KubernetesStore);
 
   interface Row extends TreeRow {
     readonly resource: string;

@@ -2,7 +2,7 @@
   Bars for etcd's revision and the highest one that each API server has seen. A longer bar means that etcd was restored.
 -->
 <script lang="ts">
-  import { shows } from "../../parts/visible.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import type { ApiserverHealth } from "./apiserver-health.ts";
 
@@ -11,6 +11,7 @@
     readonly servers: readonly (ApiserverHealth & { readonly host: string })[];
   }
   const { revision, servers }: Props = $props();
+  const { screen } = useApp();
   const most = $derived(Math.max(1, revision, ...servers.map(({ seen }) => seen)));
   const share = (n: number): string => `${(n / most) * 100}%`;
 </script>
@@ -32,7 +33,7 @@
       host,
       seen,
       condition === "ahead" ? seen - revision : 0,
-      shows("server-status") ? t.state[condition] : t.stops.names.server,
+      screen.shows("server-status") ? t.state[condition] : t.stops.names.server,
     )}
   {/each}
 </ul>

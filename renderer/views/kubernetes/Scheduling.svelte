@@ -2,17 +2,21 @@
 <script lang="ts">
   import type { PodPlacement } from "../../../core/contract/kubernetes/state.ts";
   import { clock } from "../../derive/format.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { objectsText } from "../../text/objects.ts";
   import { whyNoDecision } from "./no-decision.ts";
   import { LiveAnswer } from "./object-page.svelte.ts";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
 
   const { uid, pod }: { uid: string; pod: PodPlacement } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const t = objectsText.scheduling;
   /** The report can arrive after the change in etcd, but not after the scheduler's next request. */
   const lastRequest = $derived(kubernetes.requests.findLast(({ agent }) => agent === "default-scheduler"));
   const answer = new LiveAnswer(
+    app,
     () => lab.call("kubernetes.scheduling", { uid }),
     () => [uid, lastRequest],
   );

@@ -1,13 +1,15 @@
 <!-- One status chip per API server, followed by an explanation of each problem. -->
 <script lang="ts">
   import { clock } from "../../derive/format.ts";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { apiserverHealth, type ApiserverHealth, storeRevision } from "./apiserver-health.ts";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
   import type { ApiserverView } from "../../../core/contract/kubernetes/state.ts";
 
+  const app = useApp();
+  const { lab, screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const revision = $derived(storeRevision(lab.members));
   const assessed = $derived(kubernetes.servers.map((server) => ({ server, ...apiserverHealth(server, revision) })));
   /** A problem that several API servers share is shown once. */
@@ -47,7 +49,7 @@
   }
 </script>
 
-{#if kubernetes.servers.length > 0 && shows("server-status")}
+{#if kubernetes.servers.length > 0 && screen.shows("server-status")}
   <div class="strip" role="group" aria-label={t.strip} data-testid="kubernetes-strip">
     <span class="small muted nowrap" class:bad={revision === 0}>
       {revision === 0 ? t.noMembers : t.members(revision)}
@@ -56,7 +58,7 @@
     {#each assessed as { server, condition, tone, seen } (server.host)}
       <span
         class="chip small {tone}"
-        title={shows("server-banner") ? wordsOf(server, { condition, tone, seen }) : undefined}
+        title={screen.shows("server-banner") ? wordsOf(server, { condition, tone, seen }) : undefined}
         data-testid="apiserver-{server.host}"
       >
         <i class="dot" aria-hidden="true"></i><b class="strong">{server.host}</b>
@@ -64,7 +66,7 @@
       </span>
     {/each}
   </div>
-  {#if shows("server-banner")}
+  {#if screen.shows("server-banner")}
     {#each troubles as { hosts, tone, words } (hosts.join() + tone)}
       <p class="trouble small {tone}" role="status" data-testid="kubernetes-trouble">
         <b class="strong">{hosts.join(", ")}:</b> <span>{words}</span>

@@ -3,16 +3,18 @@
   import type { KubeRequest } from "../../../core/contract/kubernetes/state.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import ApiWatchers from "./ApiWatchers.svelte";
   import Experiments from "./Experiments.svelte";
   import { apiserverHealth, lastAnswers, storeRevision } from "./apiserver-health.ts";
   import Revisions from "./Revisions.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
   import Term from "../../glossary/Term.svelte";
 
+  const app = useApp();
+  const { lab, screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const revision = $derived(storeRevision(lab.members));
   const servers = $derived(kubernetes.servers);
   const assessed = $derived(servers.map((server) => ({ host: server.host, ...apiserverHealth(server, revision) })));
@@ -49,12 +51,12 @@
     <Empty title={t.noCommandsDeaf} />
   {:else}
     <h2>{t.scale}</h2>
-    {#if shows("server-notes")}<p class="muted small">{t.scaleHint}</p>{/if}
+    {#if screen.shows("server-notes")}<p class="muted small">{t.scaleHint}</p>{/if}
     <Revisions {revision} servers={assessed} />
 
-    {#if shows("server-reads")}
+    {#if screen.shows("server-reads")}
       <h2>{t.reads}</h2>
-      {#if shows("server-notes")}<p class="muted small">{t.readsHint}</p>{/if}
+      {#if screen.shows("server-notes")}<p class="muted small">{t.readsHint}</p>{/if}
       <table class="small" data-testid="last-reads">
         <thead>
           <tr>
@@ -84,15 +86,15 @@
       </table>
     {/if}
 
-    {#if shows("server-notes")}
+    {#if screen.shows("server-notes")}
       <h2>{t.experiments.title}</h2>
       <p class="muted small">{t.experiments.hint}</p>
       <Experiments />
     {/if}
 
-    {#if shows("server-caches")}
+    {#if screen.shows("server-caches")}
       <h2><Term id="watch-cache" label={t.caches} /></h2>
-      {#if shows("server-notes")}<p class="muted small">{t.cachesHint}</p>{/if}
+      {#if screen.shows("server-notes")}<p class="muted small">{t.cachesHint}</p>{/if}
       {#if resources.length === 0}<p class="faint small">{t.noCaches}</p>{:else}
         <table class="small numbers" data-testid="caches">
           <thead>
@@ -130,12 +132,12 @@
       {/if}
     {/if}
 
-    {#if shows("server-watches")}
+    {#if screen.shows("server-watches")}
       <h2><Term id="watch" label={t.streams} /></h2>
       <div data-testid="streams"><ApiWatchers /></div>
     {/if}
 
-    {#if shows("server-notes")}
+    {#if screen.shows("server-notes")}
       <h2>{t.real}</h2>
       <p class="muted small" data-testid="simulated">{t.realWords}</p>
     {/if}

@@ -5,14 +5,17 @@
   import { hexDump } from "../../../core/contract/keys/hex-dump.ts";
   import { bytesOf, printableKey } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
-  import { keys, preferences, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { objectsText } from "../../text/objects.ts";
   import ObjectLabel from "./ObjectLabel.svelte";
-  import { kubernetes } from "./store.svelte.ts";
+  import { KubernetesStore } from "./store.svelte.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { found, look }: { found: ObjectDetail; look: "both" | "object" | "bytes" } = $props();
+  const app = useApp();
+  const { keys, preferences, screen } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const HEX_BYTES = 4096;
 
   const hex = $derived(hexDump(bytesOf(found.value).subarray(0, HEX_BYTES)));

@@ -1,11 +1,12 @@
 <!-- Why an object that is due for deletion still exists. -->
 <script lang="ts">
   import type { Wait } from "../../../core/contract/kubernetes/object-relations.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { objectsText } from "../../text/objects.ts";
   import ObjectLabel from "./ObjectLabel.svelte";
 
   const { waits }: { waits: readonly Wait[] } = $props();
+  const { lab, screen } = useApp();
   const t = objectsText.waits;
 </script>
 

@@ -15,7 +15,8 @@ import type {
 } from "../../../core/contract/kubernetes/state.ts";
 import { requestName } from "../../../core/contract/kubernetes/state.ts";
 import { printableKey } from "../../derive/bytes.ts";
-import { lab } from "../../state/app.svelte.ts";
+import type { App } from "../../state/app.svelte.ts";
+import type { LabStore } from "../../state/lab.svelte.ts";
 import { ChangedKeys, KeyRows, type RowPage } from "../../state/key-rows.svelte.ts";
 import { ThrottledReload } from "../../state/throttled-reload.ts";
 
@@ -28,6 +29,7 @@ const GROWS_MS = 60_000;
 const FOLLOWED_MAX = 200;
 
 export type KubernetesTab = "objects" | "commands" | "servers" | "audit" | "certificates";
+export type ObjectTab = "both" | "object" | "bytes" | "owners" | "scheduling" | "definition";
 type Status = "idle" | "loading" | "ready" | "failed";
 
 const words = (error: unknown): string => (error instanceof Error ? error.message : String(error));
@@ -37,7 +39,7 @@ function inOrder(apiservers: readonly ApiserverView[]): readonly ApiserverView[]
   return [...apiservers].sort((a, b) => a.host.localeCompare(b.host, "en", { numeric: true }));
 }
 
-class KubernetesStore {
+export class KubernetesStore {
   tab = $state<KubernetesTab>("objects");
   status = $state<Status>("idle");
   failure = $state("");
@@ -56,6 +58,8 @@ class KubernetesStore {
   key = $state("");
   /** The base64 key of the object that a lesson shows beside it, as the actual state; "" if there is none. */
   actual = $state("");
+  /** The tab of an object's page. It applies only to the object with this key. */
+  chosenTab = $state.raw<{ readonly key: string; readonly tab: ObjectTab }>({ key: "", tab: "both" });
   /** Incremented when keys change. */
   changes = $state(0);
 
@@ -93,6 +97,7 @@ class KubernetesStore {
   });
   readonly total = $derived(this.resources.reduce((sum, one) => sum + one.count, 0));
 
+  readonly #lab: LabStore;
   readonly #changed = new ChangedKeys();
   readonly #refresh = new ThrottledReload(() => {
     this.changes += 1;
@@ -101,7 +106,8 @@ class KubernetesStore {
   #follow: ReturnType<typeof setTimeout> | undefined;
   #follows = false;
 
-  constructor() {
+  constructor({ lab }: App) {
+    this.#lab = lab;
     lab.on("kubernetes", ({ apiservers, requests }) => {
       this.servers = inOrder(apiservers);
       if (requests.length === 0) return;
@@ -115,7 +121,7 @@ class KubernetesStore {
 
   /** Subscribes to the API servers' reports. Returns a function that unsubscribes. */
   lookAtServers(): () => void {
-    const stop = lab.look("kubernetes");
+    const stop = this.#lab.look("kubernetes");
     void this.#readTrace();
     return stop;
   }
@@ -123,7 +129,7 @@ class KubernetesStore {
   /** Subscribes to the reports and the objects. Returns a function that unsubscribes. */
   look(): () => void {
     const stop = this.lookAtServers();
-    const stopHearing = lab.on("keys", ({ keys }) => {
+    const stopHearing = this.#lab.on("keys", ({ keys }) => {
       this.#changed.add(keys);
       this.#refresh.soon();
     });
@@ -137,7 +143,7 @@ class KubernetesStore {
 
   async #readTrace(): Promise<void> {
     try {
-      const { apiservers, requests } = await lab.call("kubernetes.trace", {});
+      const { apiservers, requests } = await this.#lab.call("kubernetes.trace", {});
       this.servers = inOrder(apiservers);
       // The reply includes the requests that arrived as updates in the meantime.
       this.requests = requests;
@@ -150,11 +156,11 @@ class KubernetesStore {
 
   /** Reloads the displayed data. @param changed the keys whose rows are out of date */
   async reload(changed: readonly string[] | "many" = "many"): Promise<void> {
-    if (!lab.connected) return;
+    if (!this.#lab.connected) return;
     const isCurrent = this.status === "ready" && this.resource !== "";
     if (this.status !== "ready") this.status = "loading";
     try {
-      const read = await lab.call("kubernetes.resources", { revision: 0 });
+      const read = await this.#lab.call("kubernetes.resources", { revision: 0 });
       this.resources = read.resources;
       this.others = read.others;
       this.status = "ready";
@@ -214,12 +220,12 @@ class KubernetesStore {
   async #page(after: string): Promise<RowPage<ObjectSummary>> {
     const { resource, namespace, filter } = this;
     const args = { resource, namespace, after, limit: PAGE, revision: 0, containing: filter };
-    const { objects, more, searched } = await lab.call("kubernetes.objects", args);
+    const { objects, more, searched } = await this.#lab.call("kubernetes.objects", args);
     return { rows: objects, more, searched };
   }
 
   async #row(key: string): Promise<ObjectSummary | null> {
-    const { found } = await lab.call("kubernetes.object", { key, revision: 0 });
+    const { found } = await this.#lab.call("kubernetes.object", { key, revision: 0 });
     if (found === null || !this.#isListed(found)) return null;
     const { yaml: _yaml, managed: _managed, value: _value, ...summary } = found;
     return summary;
@@ -256,12 +262,10 @@ class KubernetesStore {
     try {
       this.#answer = {
         id,
-        ...(await lab.call("kubernetes.follow", { requests: requests.slice(-FOLLOWED_MAX).map(requestName) })),
+        ...(await this.#lab.call("kubernetes.follow", { requests: requests.slice(-FOLLOWED_MAX).map(requestName) })),
       };
     } catch {
       // Keep the displayed trace. The banner reports that the UI is not live.
     }
   }
 }
-
-export const kubernetes = new KubernetesStore();

@@ -3,12 +3,15 @@
   import { untrack } from "svelte";
   import ClassPanel from "../../classroom/ClassPanel.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { learnText as t } from "../../text/learn.ts";
   import PathTab from "./PathTab.svelte";
-  import { learn } from "./store.svelte.ts";
+  import { LearnStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { drills, lab } = app;
+  const learn = app.feature(LearnStore);
   const tabs = [
     ["path", t.tabs.path],
     ["class", t.tabs.class],

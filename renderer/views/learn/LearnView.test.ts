@@ -5,6 +5,7 @@ import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
 import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";
+import LearnView from "./LearnView.svelte";
 
 const lesson = (number: number, name: string, title: string, completed: boolean): LessonSummary => ({
   ...{ number, name, title, completed },
@@ -17,7 +18,7 @@ test("counts the completed lessons of a track, and offers the next one", async (
     "lessons.list": () => ({ lessons }),
     "drills.list": () => ({ drills: [], learner: "Ada" }),
   });
-  const ui = await Ui.open("learn", lab);
+  const ui = await Ui.mount(LearnView, lab);
   expect(ui.text()).toContain("Understand Raft and etcd, and run a cluster. 1 of 2 lessons");
   expect(ui.text("learn-next")).toContain("Elections");
 });

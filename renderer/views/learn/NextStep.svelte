@@ -1,7 +1,7 @@
 <!-- What comes next: the first open step, or the exam at the end of the track. -->
 <script lang="ts">
   import { examAction, startDrill } from "../../actions/learn.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
   import { lessonLabel } from "../../text/lesson-names.ts";
   import LessonButtons from "./LessonButtons.svelte";
@@ -9,6 +9,8 @@
 
   /** `exam` describes the exam; it is undefined if the track does not end in one. */
   const { path, track, exam }: { path: Path; track: string; exam: string | undefined } = $props();
+  const app = useApp();
+  const { lab } = app;
   const { next, progress } = $derived(path);
 </script>
 
@@ -21,7 +23,7 @@
     </div>
     {#if next.kind === "lesson"}<LessonButtons step={next} main />
     {:else}
-      <button class="btn main" disabled={!lab.online} data-testid="learn-start" onclick={() => startDrill(next)}>
+      <button class="btn main" disabled={!lab.online} data-testid="learn-start" onclick={() => startDrill(app, next)}>
         {t.startNext.drill}
       </button>
     {/if}
@@ -36,7 +38,7 @@
       <p class="muted">{exam ?? t.completeHint}</p>
     </div>
     {#if exam !== undefined}
-      <button class="btn main" disabled={!lab.online} data-testid="learn-start" onclick={() => examAction().run()}>
+      <button class="btn main" disabled={!lab.online} data-testid="learn-start" onclick={() => examAction(app).run()}>
         {t.takeExam}
       </button>
     {/if}

@@ -3,15 +3,18 @@
   import { examAction } from "../../actions/learn.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { drills, lab, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
   import NextStep from "./NextStep.svelte";
   import { pathOf, stepsOf } from "./path.ts";
   import StepList from "./StepList.svelte";
-  import { learn } from "./store.svelte.ts";
+  import { LearnStore } from "./store.svelte.ts";
   import TrackChoice from "./TrackChoice.svelte";
   import { TRACKS } from "./tracks.ts";
 
+  const app = useApp();
+  const { drills, lab, preferences } = app;
+  const learn = app.feature(LearnStore);
   const installed = $derived(stepsOf(learn.lessons, drills.all));
   const track = $derived(TRACKS[preferences.get("track")]);
   const path = $derived(pathOf(track, installed));
@@ -48,7 +51,7 @@
             <h2>{t.exam}</h2>
             <p class="small muted">{exam}</p>
           </div>
-          <button class="btn" disabled={examAction().blocked !== ""} onclick={() => examAction().run()}>
+          <button class="btn" disabled={examAction(app).blocked !== ""} onclick={() => examAction(app).run()}>
             {t.takeExam}
           </button>
         </section>

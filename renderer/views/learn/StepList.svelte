@@ -3,6 +3,7 @@
   import { showDrill } from "../../actions/drills.ts";
   import Icon from "../../parts/Icon.svelte";
   import Tick from "../../parts/Tick.svelte";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { learnText as t } from "../../text/learn.ts";
   import { lessonLabel } from "../../text/lesson-names.ts";
@@ -10,6 +11,7 @@
   import { keyOf, progressOf, type Step } from "./path.ts";
 
   const { title, steps, next }: { title: string; steps: readonly Step[]; next?: Step | undefined } = $props();
+  const app = useApp();
   const { done, total } = $derived(progressOf(steps));
 </script>
 
@@ -43,7 +45,11 @@
           {#if step.kind === "lesson"}
             <LessonButtons {step} />
           {:else}
-            <button class="btn" aria-label={text.actions.drillStart(step.title)} onclick={() => showDrill(step.name)}>
+            <button
+              class="btn"
+              aria-label={text.actions.drillStart(step.title)}
+              onclick={() => showDrill(app, step.name)}
+            >
               {t.startDrill}
             </button>
           {/if}

@@ -1,11 +1,12 @@
 <!-- The tracks as radio buttons, each with the learner's progress. -->
 <script lang="ts">
-  import { preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
   import { type Path, pathOf, progressOf, type Step } from "./path.ts";
   import { TRACK_IDS, TRACKS } from "./tracks.ts";
 
   const { installed }: { installed: readonly Step[] } = $props();
+  const { preferences } = useApp();
   const id = $props.id();
   const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
   const chosen = $derived(preferences.get("track"));

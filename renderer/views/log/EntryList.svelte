@@ -4,13 +4,13 @@
   import { hasNoEtcd } from "../../derive/member-display.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { entryAt } from "./lanes.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { onselect }: { onselect: (host: string, index: number) => void } = $props();
+  const { lab, screen } = useApp();
   const t = text.log;
   /** A key of this length is never truncated, so it needs no tooltip. */
   const SHORT_KEY = 24;
@@ -27,7 +27,7 @@
 </script>
 
 <div class="head micro faint">
-  <span class="index"><Term id="raft-log" label={t.columns.index} /></span>{#if shows("terms")}
+  <span class="index"><Term id="raft-log" label={t.columns.index} /></span>{#if screen.shows("terms")}
     <span class="term-column">
       {t.term}
     </span>
@@ -52,7 +52,7 @@
 >
   {#snippet row(entry)}
     <span class="index">{count(entry.index)}</span>
-    {#if shows("terms")}<span class="term-column"><TermChip term={entry.term} /></span>{/if}
+    {#if screen.shows("terms")}<span class="term-column"><TermChip term={entry.term} /></span>{/if}
     <span class="kind cut">{entry.operation}</span>
     <span class="key mono cut" title={entry.key.length > SHORT_KEY ? entry.key : undefined}>{entry.key}</span>
     <span class="n muted">{size(entry.bytes)}</span>

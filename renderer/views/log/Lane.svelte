@@ -3,9 +3,9 @@
   uncommitted. Hatched: overwritten. Line: commit index. Check mark: applied.
 -->
 <script lang="ts">
-  import { shows } from "../../parts/visible.svelte.ts";
   import type { LogView, MemberView, PeerProgress } from "../../../core/contract/state.ts";
   import { roleOf, termClass, memberLabel } from "../../derive/member-display.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import type { Selection } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
   import { CELL_PITCH, CELL_WIDTH, HEAD_WIDTH } from "./cell-size.ts";
@@ -26,8 +26,9 @@
     readonly onselect: (index: number) => void;
   }
   const { member, log, progress, cells, columns, from, to, id, selected, onselect }: Props = $props();
+  const { screen } = useApp();
   const t = text.log;
-  const terms = $derived(shows("terms"));
+  const terms = $derived(screen.shows("terms"));
 
   const x = (index: number): number => (index - columns.first) * CELL_PITCH;
   const commit = $derived(member.raft?.commit ?? 0);
@@ -80,7 +81,7 @@
             : ''}"
           class="{termClass(terms ? cell.entry.term : PLAIN_TERM)} {cell.state}"
           class:long={cell.entry.term > 99}
-          class:applied={shows("applied") && cell.state === "committed" && cell.index <= applied}
+          class:applied={screen.shows("applied") && cell.state === "committed" && cell.index <= applied}
           class:instead={cell.overwrote > 0}
           style:left="{(cell.index - from) * CELL_PITCH}px"
           title="{t.entryOfTerm(cell.index, cell.entry.term)}: {cell.entry.operation} {cell.entry.key}{cell.overwrote >
@@ -98,14 +99,14 @@
         class:own={selected.host === member.host}
         style:left="{x(selected.index) - 2}px"
       ></u>{/if}
-    {#if commit >= from && shows("commit")}
+    {#if commit >= from && screen.shows("commit")}
       <u
         class="commit"
         style:left="{Math.max(0, x(Math.max(columns.first, from)))}px"
         style:width="{Math.max(0, x(Math.min(commit, to) + 1) - x(Math.max(columns.first, from)) - 2)}px"
       ></u>
     {/if}
-    {#if progress !== undefined && shows("progress")}
+    {#if progress !== undefined && screen.shows("progress")}
       {#if progress.match > 0 && inSight(progress.match)}<b
           class="match"
           title="{t.legend.match} {progress.match}"

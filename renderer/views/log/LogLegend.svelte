@@ -1,35 +1,35 @@
 <!-- The legend of the log view. -->
 <script lang="ts">
-  import { shows } from "../../parts/visible.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
   import { termClass } from "../../derive/member-display.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { PLAIN_TERM } from "./lanes.ts";
 
+  const { lab, screen } = useApp();
   const t = text.log.legend;
   /** The swatches have the color of the newest cells. */
-  const term = $derived(shows("terms") ? (lab.clusterStatus?.term ?? PLAIN_TERM) : PLAIN_TERM);
+  const term = $derived(screen.shows("terms") ? (lab.clusterStatus?.term ?? PLAIN_TERM) : PLAIN_TERM);
 </script>
 
 <div class="legend {termClass(term)}">
   <span>
-    {#if shows("terms")}<Term id="term" label={t.term} />{:else}<Term id="raft-log" label={t.entry} />{/if}
+    {#if screen.shows("terms")}<Term id="term" label={t.term} />{:else}<Term id="raft-log" label={t.entry} />{/if}
   </span>
-  {#if shows("legend-committed")}
+  {#if screen.shows("legend-committed")}
     <span><i class="solid"></i><Term id="commit-index" label={t.solid} focusable={false} /></span>
   {/if}
-  {#if shows("legend-uncommitted")}<span><i class="dashed"></i><Term id="wal" label={t.dashed} /></span>{/if}
-  {#if shows("legend-unwritten")}<span><i class="open"></i>{t.open}</span>{/if}
-  {#if shows("legend-overwritten")}<span><i class="hatched"></i>{t.hatched}</span>{/if}
-  {#if shows("progress")}
+  {#if screen.shows("legend-uncommitted")}<span><i class="dashed"></i><Term id="wal" label={t.dashed} /></span>{/if}
+  {#if screen.shows("legend-unwritten")}<span><i class="open"></i>{t.open}</span>{/if}
+  {#if screen.shows("legend-overwritten")}<span><i class="hatched"></i>{t.hatched}</span>{/if}
+  {#if screen.shows("progress")}
     <span><b class="match"></b><Term id="match-index" label={t.match} /></span>
     <span><b class="next"></b><Term id="next-index" label={t.next} /></span>
   {/if}
-  {#if shows("commit")}
+  {#if screen.shows("commit")}
     <span><b class="line"></b><Term id="commit-index" label={t.commit} /></span>
   {/if}
-  {#if shows("applied")}
+  {#if screen.shows("applied")}
     <span><b class="check"></b><Term id="applied-index" label={t.applied} /></span>
   {/if}
 </div>

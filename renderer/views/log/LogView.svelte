@@ -10,8 +10,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, preferences, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import StepQueue from "../step-mode/StepQueue.svelte";
   import EntryList from "./EntryList.svelte";
@@ -21,6 +20,8 @@
   import { cellsOf, columnsOf, commitOf, entryAt, storeKeyOf } from "./lanes.ts";
   import { throttledLogState } from "./throttled-state.svelte.ts";
 
+  const app = useApp();
+  const { lab, preferences, screen } = app;
   const t = text.log;
   const OVERSCAN = 6;
   const TAIL_COLUMNS = 3;
@@ -33,7 +34,7 @@
   let width = $state(800);
   let following = $state(true);
 
-  const picture = throttledLogState();
+  const picture = throttledLogState(app);
   const columns = $derived(picture.state === null ? { first: 1, last: 0 } : columnsOf(picture.state));
   const empty = $derived(columns.last < columns.first);
   const total = $derived((columns.last - columns.first + 1 + TAIL_COLUMNS) * CELL_PITCH);
@@ -162,13 +163,13 @@
 <section class="view" aria-label={text.views.log} data-testid="log">
   <div class="pane-head">
     <h1>{text.views.log}</h1>
-    {#if shows("toolbar")}
+    {#if screen.shows("toolbar")}
       {#if !empty}<span class="count">{t.entries(columns.last)}, {t.window(columns.first)}</span>{/if}
       <span class="grow"></span>
       <button class="btn" aria-pressed={following} disabled={empty} onclick={follow}>
         <Icon name="follow" size={14} />{t.follow}
       </button>
-      <button class="btn" disabled={empty} onclick={() => jumpAction().run()}>{t.jump}</button>
+      <button class="btn" disabled={empty} onclick={() => jumpAction(app).run()}>{t.jump}</button>
     {/if}
   </div>
   {#if lab.state === null}
@@ -179,7 +180,7 @@
   {:else}
     <div
       class="scroll lanes"
-      class:large={!shows("entry-list") && lanes.length <= LARGE_LANES_MAX}
+      class:large={!screen.shows("entry-list") && lanes.length <= LARGE_LANES_MAX}
       class:chosen={entrySelection !== null && entrySelection.index >= from && entrySelection.index <= to}
       role="grid"
       tabindex="0"
@@ -218,7 +219,7 @@
     </div>
     <LogLegend />
     <!-- In step mode, show the held messages, so that the effect of each on the logs is visible. -->
-    {#if lab.mail.stepping && shows("step-queue")}<StepQueue />{:else if shows("entry-list")}<EntryList
+    {#if lab.mail.stepping && screen.shows("step-queue")}<StepQueue />{:else if screen.shows("entry-list")}<EntryList
         onselect={select}
       />{/if}
   {/if}

@@ -5,13 +5,13 @@
  */
 import { untrack } from "svelte";
 import type { LabState } from "../../../core/contract/state.ts";
-import { lab } from "../../state/app.svelte.ts";
+import type { App } from "../../state/app.svelte.ts";
 
 const PACE_MS = 300;
 /** How long a log update waits for the matching status update. */
 const ALONE_MS = 160;
 
-export function throttledLogState(): { readonly state: LabState | null } {
+export function throttledLogState({ lab }: App): { readonly state: LabState | null } {
   let shown = $state.raw(untrack(() => lab.state));
   let shownAt = -Infinity;
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -4,12 +4,13 @@
   import type { BucketView, PairRow } from "../../../core/contract/members/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import PairList from "./PairList.svelte";
   import Term from "../../glossary/Term.svelte";
 
   const { host, file, buckets }: { host: string; file: string; buckets: readonly BucketView[] } = $props();
+  const { lab } = useApp();
   const t = text.member.disk;
   const PAGE = 500;
   /** The limit on loaded pairs. Scrolling further drops the first ones. */

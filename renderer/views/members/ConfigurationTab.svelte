@@ -4,10 +4,11 @@
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const { host }: { host: string } = $props();
+  const { lab } = useApp();
   const t = text.member;
   let found = $state.raw<MemberConfiguration | null>(null);
   let failure = $state("");

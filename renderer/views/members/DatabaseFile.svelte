@@ -6,12 +6,13 @@
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Buckets from "./Buckets.svelte";
   import Pages from "./Pages.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
+  const { lab } = useApp();
   const t = text.member.disk;
   let answer = $state.raw<{ database: DatabaseView | null; damage: Damage | null } | null>(null);
   let failure = $state("");

@@ -3,11 +3,12 @@
   import type { RaftView } from "../../../core/contract/state.ts";
   import { size } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { quotaOf } from "./quota.ts";
 
   const { host, raft }: { host: string; raft: RaftView } = $props();
+  const { lab } = useApp();
   const t = text.member.disk.usage;
   let quota = $state<number | null>(null);
   const free = $derived(Math.max(0, raft.dbSize - raft.dbSizeInUse));

@@ -5,8 +5,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import DatabaseFile from "./DatabaseFile.svelte";
   import DatabaseUsage from "./DatabaseUsage.svelte";
@@ -14,6 +13,7 @@
   import WalFile from "./WalFile.svelte";
 
   const { host }: { host: string } = $props();
+  const { lab, screen } = useApp();
   const t = text.member.disk;
   const BACKEND = "member/snap/db";
   let directory = $state("");
@@ -83,7 +83,7 @@
         {#snippet row(one)}
           <span class="name mono cut" title={one.name}>{shortName(one.name)}</span>
           <span class="bytes muted small">
-            {one.name !== BACKEND || shows("database-internals") ? size(one.bytes) : ""}
+            {one.name !== BACKEND || screen.shows("database-internals") ? size(one.bytes) : ""}
           </span>
         {/snippet}
       </VirtualList>
@@ -96,7 +96,7 @@
           {#if file.kind === "wal"}<WalFile {host} file={file.name} />
           {:else if file.kind === "database"}
             {#if usage !== null}<DatabaseUsage {host} raft={usage} />{/if}
-            {#if usage === null || shows("database-internals")}<DatabaseFile {host} file={file.name} />{/if}
+            {#if usage === null || screen.shows("database-internals")}<DatabaseFile {host} file={file.name} />{/if}
           {:else if file.kind === "snap"}<SnapFile {host} file={file.name} />
           {:else}<Empty
               title={shortName(file.name)}

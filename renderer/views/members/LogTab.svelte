@@ -7,10 +7,11 @@
   import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const { host }: { host: string } = $props();
+  const { lab } = useApp();
   const t = text.member.log;
   type Least = keyof typeof t.levels;
   const KEPT_MAX = LOG_LINES_MAX * 2;

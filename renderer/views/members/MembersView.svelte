@@ -3,7 +3,7 @@
   import { hasNoEtcd, memberLabel } from "../../derive/member-display.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { lab, preferences } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import ConfigurationTab from "./ConfigurationTab.svelte";
   import DiskTab from "./DiskTab.svelte";
@@ -13,6 +13,7 @@
   import Term from "../../glossary/Term.svelte";
   import { roleTerm } from "../../glossary/terms.ts";
 
+  const { lab, preferences } = useApp();
   const t = text.member;
   const tabs = Object.entries(t.tabs) as readonly (readonly [MemberTab, string])[];
   const hosts = $derived(lab.members.map((member) => member.host));

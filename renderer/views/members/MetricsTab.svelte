@@ -6,11 +6,12 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import LineChart, { type Line } from "../../parts/LineChart.svelte";
-  import { lab, meters } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import type { GlossaryId } from "../../../core/contract/glossary/terms.ts";
 
   const { host }: { host: string } = $props();
+  const { lab, meters } = useApp();
   const t = text.member;
   /** A longer gap between samples means that the member was down, and interrupts the line. */
   const GAP_MS = 5000;

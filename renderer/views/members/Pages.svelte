@@ -9,13 +9,14 @@
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
   import PairList from "./PairList.svelte";
   import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
+  const { lab } = useApp();
   const t = text.member.disk;
   let chosen = $state<number | null>(null);
   let page = $state.raw<PageView | null>(null);

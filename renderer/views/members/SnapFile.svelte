@@ -6,11 +6,12 @@
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
+  const { lab } = useApp();
   const t = text.member.disk;
   let answer = $state.raw<{ snap: SnapFileView | null; damage: Damage | null } | null>(null);
   let failure = $state("");

@@ -8,12 +8,13 @@
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
   import TermChip from "../../parts/TermChip.svelte";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
+  const { lab } = useApp();
   const t = text.member.disk;
   let damage = $state.raw<Damage | null>(null);
   let end = $state(0);

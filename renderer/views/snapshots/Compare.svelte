@@ -7,10 +7,11 @@
   import { printableKey } from "../../derive/bytes.ts";
   import { clock, count } from "../../derive/format.ts";
   import PagedRows from "../../parts/PagedRows.svelte";
-  import { lab, screen, snapshots } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { LIVE, sideKey } from "../../state/snapshots.svelte.ts";
   import { text } from "../../text/index.ts";
 
+  const { lab, screen, snapshots } = useApp();
   const t = text.snapshots;
   const kinds: readonly DifferenceKind[] = ["added", "changed", "removed"];
   const tones: Record<DifferenceKind, string> = { added: "good", changed: "warn", removed: "bad" };

@@ -3,11 +3,12 @@
   import type { SnapshotView } from "../../../core/contract/snapshots/state.ts";
   import { count, size, span } from "../../derive/format.ts";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { screen, snapshots } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { sideKey } from "../../state/snapshots.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 
+  const { screen, snapshots } = useApp();
   const t = text.snapshots;
   const tones: Record<SnapshotView["state"], string> = {
     waiting: "",

@@ -5,13 +5,14 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import Icon from "../../parts/Icon.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, preferences, snapshots } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Compare from "./Compare.svelte";
   import SnapshotTable from "./SnapshotTable.svelte";
   import Term from "../../glossary/Term.svelte";
 
+  const app = useApp();
+  const { lab, preferences, screen, snapshots } = app;
   const t = text.snapshots;
 
   $effect(() => {
@@ -29,7 +30,7 @@
         <Term id="snapshot" label={t.count(snapshots.shown.length)} />
       </span>{/if}
     <span class="grow"></span>
-    {#if shows("toolbar")}
+    {#if screen.shows("toolbar")}
       <button
         class="btn quiet pointer"
         title={t.backupsHint}
@@ -48,9 +49,9 @@
       </button>
       <button
         class="btn"
-        disabled={saveSnapshotAction().blocked !== ""}
+        disabled={saveSnapshotAction(app).blocked !== ""}
         data-testid="snapshot-save"
-        onclick={() => saveSnapshotAction().run()}
+        onclick={() => saveSnapshotAction(app).run()}
       >
         <Icon name="snapshot" size={14} />{t.save}
       </button>
@@ -76,10 +77,10 @@
   {:else if snapshots.shown.length === 0}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}
-    <div class="panes" class:single={lab.past !== null || !shows("snapshot-compare")}>
+    <div class="panes" class:single={lab.past !== null || !screen.shows("snapshot-compare")}>
       <SnapshotTable />
       {#if lab.past !== null}<p class="note muted small">{t.pastHint}</p>
-      {:else if shows("snapshot-compare")}<Compare />{/if}
+      {:else if screen.shows("snapshot-compare")}<Compare />{/if}
     </div>
   {/if}
 </section>

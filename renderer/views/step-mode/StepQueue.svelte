@@ -8,10 +8,11 @@
   import { isLive, shapeOf } from "../../derive/member-display.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
+  const app = useApp();
+  const { lab, screen } = app;
   const t = text.mail;
   /** etcd's election timeout in ticks. After this many a follower would grant a vote, but does not campaign yet. */
   const ELECTION_TICKS = 10;
@@ -38,7 +39,7 @@
   function decide(what: string, ids: readonly string[], fate: "delivered" | "dropped"): void {
     const waiting = new Set(lab.mail.letters.map((letter) => letter.id));
     decided = new Set([...[...decided].filter((id) => waiting.has(id)), ...ids]);
-    act(what, "step.settle", { letters: ids, fate }, (done) => {
+    act(app, what, "step.settle", { letters: ids, fate }, (done) => {
       if (!done) decided = new Set([...decided].filter((id) => !ids.includes(id)));
     });
   }
@@ -79,7 +80,7 @@
       {t.loseAll}
     </button>
   </div>
-  {#if shows("step-timers")}
+  {#if screen.shows("step-timers")}
     <div class="clocks small">
       <span class="muted">{t.clocks}</span>
       {#each live as member (member.host)}
@@ -89,7 +90,7 @@
           title={t.fireHint(leads)}
           disabled={!lab.connected}
           data-testid="fire-{member.host}"
-          onclick={() => act(t.fire(member.host, leads), "step.ticks", { host: member.host, count: 0 })}
+          onclick={() => act(app, t.fire(member.host, leads), "step.ticks", { host: member.host, count: 0 })}
         >
           {t.fire(member.host, leads)}
         </button>
@@ -99,13 +100,13 @@
         title={t.passHint(ELECTION_TICKS)}
         disabled={!lab.connected}
         data-testid="pass-time"
-        onclick={() => act(t.pass, "step.ticks", { host: "", count: ELECTION_TICKS })}
+        onclick={() => act(app, t.pass, "step.ticks", { host: "", count: ELECTION_TICKS })}
       >
         {t.pass}
       </button>
     </div>
   {/if}
-  {#if letters.length === 0}<p class="muted small">{t.none} {shows("toolbar") ? t.noneHint : ""}</p>{/if}
+  {#if letters.length === 0}<p class="muted small">{t.none} {screen.shows("toolbar") ? t.noneHint : ""}</p>{/if}
   <!-- Rendered even when empty, so that the keyboard focus stays here for the next message. -->
   <!-- svelte-ignore a11y_no_static_element_interactions -->
   <div class="letters" {onkeydown}>
@@ -118,10 +119,10 @@
       onchoose={(letter) => (chosen = letter.id)}
     >
       {#snippet row(letter)}
-        {@const words = heldMessageText(letter, shows("terms"))}
+        {@const words = heldMessageText(letter, screen.shows("terms"))}
         {@const loss = lossOf(letter)}
         <span class="way mono">{wayOf(letter)}</span>
-        {#if shows("terms")}
+        {#if screen.shows("terms")}
           <span class="term-of">
             {#if letter.term > 0}<TermChip term={letter.term} />{/if}
           </span>

@@ -5,14 +5,16 @@
   import { undoFault } from "../../actions/index.ts";
   import Icon from "../../parts/Icon.svelte";
   import LongName from "../../parts/LongName.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { survivalText as t } from "../../text/survival.ts";
-  import { survival } from "./store.svelte.ts";
+  import { SurvivalStore } from "./store.svelte.ts";
   import { faultOf } from "./trial.ts";
 
   const { row, columns }: { row: SurvivalRow; columns: readonly (keyof Effects)[] } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
+  const survival = app.feature(SurvivalStore);
 
   const TONES: Readonly<Record<Outcome, string>> = { continues: "good", partial: "warn", stops: "bad", unknown: "" };
   const fault = $derived(faultOf(row, lab.faults));
@@ -25,9 +27,9 @@
   });
 
   function toggle(): void {
-    if (fault !== undefined) undoFault(fault);
-    else if (row.kind === "zone") act(label, "zone.powerOff", { zone: row.name });
-    else act(label, "fault.power", { host: row.name });
+    if (fault !== undefined) undoFault(app, fault);
+    else if (row.kind === "zone") act(app, label, "zone.powerOff", { zone: row.name });
+    else act(app, label, "fault.power", { host: row.name });
   }
 </script>
 
@@ -55,14 +57,14 @@
       {#if isObserved}<span class="kind">{t.prediction}</span>{/if}
     </th>
     {@render cells(row.predicted, "predicted")}
-    {#if shows("survival-buttons")}
+    {#if screen.shows("survival-buttons")}
       <td rowspan={isObserved ? 2 : 1}>
         <button
           class="btn"
           class:main={fault !== undefined}
           aria-label={label}
-          title={offlineOr(blocked) || label}
-          disabled={offlineOr(blocked) !== ""}
+          title={offlineOr(app, blocked) || label}
+          disabled={offlineOr(app, blocked) !== ""}
           data-testid="survival-try-{row.kind}-{row.name}"
           onclick={toggle}
         >

@@ -7,14 +7,16 @@
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { survivalText as t } from "../../text/survival.ts";
   import LossRows from "./LossRows.svelte";
   import { survivalMarkdown } from "./markdown.ts";
-  import { survival } from "./store.svelte.ts";
+  import { SurvivalStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab, screen } = app;
+  const survival = app.feature(SurvivalStore);
   const isConcealed = $derived(lab.state?.lab.concealed === true);
   const isLive = $derived(lab.connected && !isConcealed && !lab.bare);
   const displayed = $derived(survival.displayed);
@@ -25,7 +27,10 @@
   );
 
   function copyTable(table: SurvivalTable): void {
-    copy(survivalMarkdown(table, columns, (row) => (survival.isObserved(row) ? survival.observed : null)));
+    copy(
+      app,
+      survivalMarkdown(table, columns, (row) => (survival.isObserved(row) ? survival.observed : null)),
+    );
   }
 
   survival.forgetUnlessTrying();
@@ -67,7 +72,7 @@
               {#if column === "reads"}<Term id="linearizable" label={t.columns.reads} />{:else}{t.columns[column]}{/if}
             </th>
           {/each}
-          {#if shows("survival-buttons")}<th scope="col" class="action">{t.tryIt}</th>{/if}
+          {#if screen.shows("survival-buttons")}<th scope="col" class="action">{t.tryIt}</th>{/if}
         </tr>
       </thead>
       {#each displayed.table.rows as row (`${row.kind} ${row.name}`)}

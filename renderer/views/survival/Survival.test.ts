@@ -7,6 +7,7 @@ import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";
 import { survivalMarkdown } from "./markdown.ts";
+import ClusterView from "../cluster/ClusterView.svelte";
 
 const TABLE: SurvivalTable = {
   answer: "Writes stop if any one host is lost.",
@@ -25,8 +26,8 @@ const TABLE: SurvivalTable = {
 };
 
 test("gives the answer, and what the loss of each host stops", async () => {
-  const ui = await Ui.open(
-    "cluster",
+  const ui = await Ui.mount(
+    ClusterView,
     new StoredLab(etcdLab(2).state, { "survival.read": () => ({ table: TABLE, observed: null }) }),
   );
   await ui.click("Survival");

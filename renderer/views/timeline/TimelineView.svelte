@@ -9,10 +9,10 @@
   import Segments from "../../parts/Segments.svelte";
   import TermChip from "../../parts/TermChip.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
 
+  const { lab, screen } = useApp();
   const t = text.timeline;
   const kinds = Object.keys(t.kindNames) as TimelineEvent["kind"][];
   let host = $state("*");
@@ -61,13 +61,13 @@
       {matching === events.length ? t.events(events.length) : t.shown(matching, events.length)}
     </span>
     <span class="grow"></span>
-    {#if shows("toolbar")}
+    {#if screen.shows("toolbar")}
       <button class="btn" aria-pressed={folding} onclick={() => (folding = !folding)}>{t.fold}</button>
       <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} />
       {#if hosts.length > 0}<Segments label={t.hosts} {choices} value={host} onchange={(one) => (host = one)} />{/if}
     {/if}
   </div>
-  {#if events.length > 0 && shows("toolbar")}
+  {#if events.length > 0 && screen.shows("toolbar")}
     <div class="kinds" role="group" aria-label={t.kinds}>
       {#each kinds.filter((kind) => present.has(kind)) as kind (kind)}
         <button class="chip" aria-pressed={!hidden.has(kind)} onclick={() => toggle(kind)}>
@@ -86,7 +86,7 @@
     <div class="heads micro faint" aria-hidden="true">
       <span class="when"></span>
       {#each hosts as one (one)}<span class="lane">{one}</span>{/each}
-      {#if shows("terms")}<span class="grow right term-column">{text.cluster.term}</span>{/if}
+      {#if screen.shows("terms")}<span class="grow right term-column">{text.cluster.term}</span>{/if}
     </div>
     <VirtualList
       items={shown}

@@ -7,10 +7,12 @@
   import Empty from "../../parts/Empty.svelte";
   import LeaseRing from "../../parts/LeaseRing.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { lab, screen, watching } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 
+  const app = useApp();
+  const { lab, screen, watching } = app;
   const t = text.watching;
   const timer = $derived(watching.timer);
   const counts = $derived(
@@ -25,7 +27,7 @@
   const chosen = $derived(leases.find((one) => one.id === selected));
 
   function revoke(): void {
-    if (chosen !== undefined) act(t.revokeOf(chosen.id), "lease.revoke", { lease: chosen.id });
+    if (chosen !== undefined) act(app, t.revokeOf(chosen.id), "lease.revoke", { lease: chosen.id });
   }
 
   function onkeydown(event: KeyboardEvent): void {

@@ -5,20 +5,22 @@
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, watching } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { apiWatchersText } from "../../text/api-watchers.ts";
   import { text } from "../../text/index.ts";
   import ApiWatchers from "../kubernetes/ApiWatchers.svelte";
-  import { kubernetes } from "../kubernetes/store.svelte.ts";
+  import { KubernetesStore } from "../kubernetes/store.svelte.ts";
   import LeaseTable from "./LeaseTable.svelte";
   import WatcherTable from "./WatcherTable.svelte";
 
+  const app = useApp();
+  const { lab, screen, watching } = app;
+  const kubernetes = app.feature(KubernetesStore);
   const t = text.watching;
   let chosen = $state<"api" | "etcd">("api");
   /** The API servers' reports are not recorded. */
-  const hasApi = $derived(shows("api-watchers") && lab.past === null && kubernetes.servers.length > 0);
-  const hasEtcd = $derived(shows("watcher-list") || shows("lease-list"));
+  const hasApi = $derived(screen.shows("api-watchers") && lab.past === null && kubernetes.servers.length > 0);
+  const hasEtcd = $derived(screen.shows("watcher-list") || screen.shows("lease-list"));
 
   $effect(() => {
     void lab.epoch;
@@ -59,8 +61,8 @@
       />{/if}
   {:else}
     <div class="panes">
-      {#if shows("watcher-list")}<WatcherTable />{/if}
-      {#if shows("lease-list")}<LeaseTable />{/if}
+      {#if screen.shows("watcher-list")}<WatcherTable />{/if}
+      {#if screen.shows("lease-list")}<LeaseTable />{/if}
     </div>
     {#if lab.past !== null}<p class="note muted small">{t.pastHint}</p>{/if}
   {/if}

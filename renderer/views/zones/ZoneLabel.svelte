@@ -6,17 +6,18 @@
   import ActionIcon from "../../parts/ActionIcon.svelte";
   import Icon from "../../parts/Icon.svelte";
   import LongName from "../../parts/LongName.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab, screen } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { zonesText as t } from "../../text/zones.ts";
 
   const { group }: { group: Zone } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
   const zone = $derived(group.name);
 
   function openMenu(event: MouseEvent & { currentTarget: HTMLElement }): void {
     event.preventDefault();
     const { left, bottom } = event.currentTarget.getBoundingClientRect();
-    const menu = { x: left, y: bottom + 2, label: t.zone(zone), actions: zoneActions(zone) };
+    const menu = { x: left, y: bottom + 2, label: t.zone(zone), actions: zoneActions(app, zone) };
     screen.openMenu({ ...menu, returnTo: event.currentTarget });
   }
 </script>
@@ -24,7 +25,7 @@
 <div class="label">
   {#if zone === ""}
     <span class="name faint cut">{t.noZone}</span>
-  {:else if shows("zone-buttons")}
+  {:else if screen.shows("zone-buttons")}
     <button class="name" aria-label={t.more(zone)} aria-haspopup="menu" onclick={openMenu} oncontextmenu={openMenu}>
       <LongName text={zone} tail={3} /><span class="chevron"><Icon name="down" size={12} /></span>
     </button>
@@ -36,9 +37,9 @@
       <Icon name={kind === "isolated" ? "isolate" : "power"} size={12} /><span class="words">{t.states[kind]}</span>
     </span>
   {/each}
-  {#if zone !== "" && shows("zone-buttons")}
+  {#if zone !== "" && screen.shows("zone-buttons")}
     <span class="actions" data-testid="zone-buttons">
-      {#each zoneActions(zone) as action (action.id)}<ActionIcon {action} />{/each}
+      {#each zoneActions(app, zone) as action (action.id)}<ActionIcon {action} />{/each}
     </span>
   {/if}
 </div>

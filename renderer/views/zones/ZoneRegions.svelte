@@ -1,12 +1,13 @@
 <!-- The zones behind the hosts of a picture, and below them one line for the latency between each two. -->
 <script lang="ts">
   import { LANES_MAX, statesOf, type ZoneLatency } from "../../derive/zones.ts";
-  import { lab } from "../../state/app.svelte.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { zonesText as t } from "../../text/zones.ts";
   import { LANE_HEIGHT, type ZoneFrame } from "./frames.ts";
   import ZoneLabel from "./ZoneLabel.svelte";
 
   const { frames, latencies }: { frames: readonly ZoneFrame[]; latencies: readonly ZoneLatency[] } = $props();
+  const { lab } = useApp();
   /** The shortest line that has room for the round-trip time too. */
   const LONG_LINE = 230;
   const bottom = $derived(Math.max(...frames.map(({ y, height }) => y + height)));

@@ -1,8 +1,12 @@
 <!-- The ways to add an input without dropping it. -->
 <script lang="ts">
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
-  import { diagnosis } from "./store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
+
+  const app = useApp();
+  const { lab } = app;
+  const diagnosis = app.feature(DiagnosisStore);
 </script>
 
 <div>

@@ -4,7 +4,7 @@
   import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
   import { startDrill } from "../../../actions/learn.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { drills, lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Verdict from "../Verdict.svelte";
   import Card from "./Card.svelte";
@@ -13,6 +13,8 @@
 
   /** `others` counts the causes that follow it, and `children` are further buttons. */
   const { cause, others = 0, children }: { cause: Cause; others?: number; children?: Snippet } = $props();
+  const app = useApp();
+  const { drills, lab } = app;
   /** More would push what not to do off the first screen. */
   const EVIDENCE_SHOWN = 3;
   // With --drills, the catalog may lack it.
@@ -28,7 +30,7 @@
         class="btn"
         title={t.practiceHint(drill.title)}
         disabled={!lab.online || drills.drill === undefined}
-        onclick={() => startDrill(drill)}
+        onclick={() => startDrill(app, drill)}
       >
         <Icon name="play" size={14} />{t.practice}
       </button>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from "svelte";
   import type { DiagnosisReport } from "../../../../core/contract/diagnosis/report.ts";
-  import { drills, lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Verdict from "../Verdict.svelte";
   import { advisesSalvage } from "./advice.ts";
@@ -13,9 +13,12 @@
   import EvidenceList from "./EvidenceList.svelte";
   import LogTimeline from "./LogTimeline.svelte";
   import Steps from "./Steps.svelte";
-  import { diagnosis } from "./store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
 
   const { report }: { report: DiagnosisReport } = $props();
+  const app = useApp();
+  const { drills, lab } = app;
+  const diagnosis = app.feature(DiagnosisStore);
   const { causes, symptoms, logs, directories } = $derived(report);
   const advised = $derived(causes.some(advisesSalvage));
 

@@ -2,10 +2,12 @@
 <script lang="ts">
   import Dialog from "../../../parts/Dialog.svelte";
   import DialogFooter from "../../../parts/DialogFooter.svelte";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
-  import { diagnosis } from "./store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
 
   const { onclose }: { onclose: () => void } = $props();
+  const diagnosis = useApp().feature(DiagnosisStore);
 </script>
 
 <Dialog title={t.close.title} {onclose}>

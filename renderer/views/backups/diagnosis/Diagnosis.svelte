@@ -3,12 +3,12 @@
   import { untrack } from "svelte";
   import type { DiagnosisCommands } from "../../../../core/contract/diagnosis/commands.ts";
   import Empty from "../../../parts/Empty.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { backupsText } from "../../../text/backups.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Progress from "../Progress.svelte";
   import { Query } from "../../../state/query.svelte.ts";
-  import { backups } from "../store.svelte.ts";
+  import { BackupsStore } from "../store.svelte.ts";
   import CauseTab from "./CauseTab.svelte";
   import CloseDialog from "./CloseDialog.svelte";
   import InputBar from "./InputBar.svelte";
@@ -16,8 +16,12 @@
   import PendingJob from "./PendingJob.svelte";
   import SalvageTab from "./SalvageTab.svelte";
   import StartPage from "./StartPage.svelte";
-  import { diagnosis } from "./store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
+  const diagnosis = app.feature(DiagnosisStore);
   const status = $derived(backups.diagnosis);
   const { upload } = $derived(diagnosis);
   const reports = new Query<DiagnosisCommands["backups.diagnosis.reports"]["reply"]>();

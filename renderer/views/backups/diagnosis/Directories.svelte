@@ -2,15 +2,19 @@
 <script lang="ts">
   import { isInInput } from "../../../../core/contract/diagnosis/commands.ts";
   import type { DiagnosisReport } from "../../../../core/contract/diagnosis/report.ts";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { diagnosisText } from "../../../text/diagnosis.ts";
-  import { backups } from "../store.svelte.ts";
+  import { BackupsStore } from "../store.svelte.ts";
   import Card from "./Card.svelte";
-  import { diagnosis } from "./store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
 
   const { report }: { report: DiagnosisReport } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
+  const diagnosis = app.feature(DiagnosisStore);
   const { directories, comparison } = $derived(report);
   const t = diagnosisText.directories;
   const TONES = { yes: "good", no: "bad", "as-new-member": "warn", "not-checked": "" } as const;

@@ -3,12 +3,16 @@
   import { PLATFORM_NAMES, PLATFORMS } from "../../../../core/contract/diagnosis/platforms.ts";
   import Icon from "../../../parts/Icon.svelte";
   import Segments from "../../../parts/Segments.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
-  import { backups } from "../store.svelte.ts";
+  import { BackupsStore } from "../store.svelte.ts";
   import AddButtons from "./AddButtons.svelte";
-  import { diagnosis } from "./store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
+  const diagnosis = app.feature(DiagnosisStore);
   const tabs = Object.entries(t.tabs) as [keyof typeof t.tabs, string][];
 </script>
 

@@ -1,14 +1,18 @@
 <!-- Takes the place of a job's report: its progress, or why there is none. -->
 <script lang="ts">
   import Empty from "../../../parts/Empty.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { backupsText } from "../../../text/backups.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
   import Progress from "../Progress.svelte";
-  import { backups } from "../store.svelte.ts";
-  import { diagnosis } from "./store.svelte.ts";
+  import { BackupsStore } from "../store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
 
   const { job, onretry }: { job: "diagnosis" | "salvage"; onretry: () => unknown } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
+  const diagnosis = app.feature(DiagnosisStore);
   const status = $derived(backups.diagnosis[job]);
   const stopped = $derived(status?.state === "failed" ? backupsText.failed(t.running[job]) : backupsText.canceled);
 </script>

@@ -3,7 +3,7 @@
   import type { SalvagedFile, SalvageSummary } from "../../../../core/contract/diagnosis/commands.ts";
   import type { Cause } from "../../../../core/contract/diagnosis/report.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { lab, screen } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { diagnosisText } from "../../../text/diagnosis.ts";
   import Verdict from "../Verdict.svelte";
@@ -11,16 +11,19 @@
   import Card from "./Card.svelte";
   import Columns from "./Columns.svelte";
   import Steps from "./Steps.svelte";
-  import { diagnosis } from "./store.svelte.ts";
+  import { DiagnosisStore } from "./store.svelte.ts";
   import { saveSalvaged } from "./transfer.ts";
 
   const { report, doubtfulKeys, causes = [] }: SalvageSummary & { causes: readonly Cause[] | undefined } = $props();
+  const app = useApp();
+  const { lab, screen } = app;
+  const diagnosis = app.feature(DiagnosisStore);
   const t = diagnosisText.salvage;
   const attempt = new Attempt();
   const unlisted = $derived(doubtfulKeys - report.doubtfulKeys.length);
 
   function save(file: SalvagedFile): void {
-    void attempt.run(async () => (await saveSalvaged(file)) && screen.notice(t.saved, "plain"));
+    void attempt.run(async () => (await saveSalvaged(app, file)) && screen.notice(t.saved, "plain"));
   }
 </script>
 

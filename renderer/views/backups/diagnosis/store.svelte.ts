@@ -3,25 +3,34 @@ import { PASTED_BYTES_MAX } from "../../../../core/contract/diagnosis/commands.t
 import type { Platform } from "../../../../core/contract/diagnosis/platforms.ts";
 import { focusView } from "../../../frame/pane-focus.ts";
 import { chooseDirectory, chooseFiles } from "../../../parts/choose-file.ts";
-import { lab, screen } from "../../../state/app.svelte.ts";
+import type { App } from "../../../state/app.svelte.ts";
 import { backupsText } from "../../../text/backups.ts";
 import { diagnosisText as t } from "../../../text/diagnosis.ts";
 import { capitalized } from "../../../text/wording.ts";
-import { backups, type BackupTab, type Upload } from "../store.svelte.ts";
+import { BackupsStore, type BackupTab, type Upload } from "../store.svelte.ts";
 import { fileSource, pickedSource, type Source } from "./sources.ts";
 import { sendSource } from "./transfer.ts";
 
-class DiagnosisStore {
+export class DiagnosisStore {
   tab = $state<keyof typeof t.tabs>("cause");
   dialog = $state<"paste" | "close" | null>(null);
   upload = $state.raw<Upload | null>(null);
   /** What went wrong in the last action, a sentence each. */
   problems = $state<string[]>([]);
-  readonly isEmpty = $derived(backups.diagnosis.inputs.length === 0 && backups.diagnosis.salvage === null);
-  readonly isOpen = $derived(backups.diagnosing || !this.isEmpty);
+  readonly isEmpty = $derived.by(
+    () => this.#backups.diagnosis.inputs.length === 0 && this.#backups.diagnosis.salvage === null,
+  );
+  readonly isOpen = $derived.by(() => this.#backups.diagnosing || !this.isEmpty);
+  readonly #app: App;
+  readonly #backups: BackupsStore;
+
+  constructor(app: App) {
+    this.#app = app;
+    this.#backups = app.feature(BackupsStore);
+  }
 
   show(): void {
-    backups.diagnosing = true;
+    this.#backups.diagnosing = true;
     // The button that was pressed may be removed.
     focusView();
   }
@@ -29,7 +38,7 @@ class DiagnosisStore {
   paste(text: string): Promise<void> {
     return this.run(async () => {
       if (new Blob([JSON.stringify(text)]).size > PASTED_BYTES_MAX) throw new Error(t.tooLongToPaste(PASTED_BYTES_MAX));
-      await lab.call("backups.diagnosis.paste", { text });
+      await this.#app.lab.call("backups.diagnosis.paste", { text });
     });
   }
 
@@ -39,7 +48,7 @@ class DiagnosisStore {
   }
 
   async add(sources: readonly Source[]): Promise<void> {
-    if (this.upload !== null) return screen.notice(backupsText.stillCopying(this.upload.name), "plain");
+    if (this.upload !== null) return this.#app.screen.notice(backupsText.stillCopying(this.upload.name), "plain");
     const controller = new AbortController();
     await this.run(async () => {
       for (const source of sources) if (!controller.signal.aborted) await this.#send(source, controller);
@@ -48,7 +57,7 @@ class DiagnosisStore {
   }
 
   remove(name: string): Promise<void> {
-    return this.run(() => lab.call("backups.diagnosis.remove", { name }));
+    return this.run(() => this.#app.lab.call("backups.diagnosis.remove", { name }));
   }
 
   /** @param change changes the inputs first */
@@ -56,7 +65,7 @@ class DiagnosisStore {
     this.tab = "cause";
     return this.#act(async () => {
       await change?.();
-      await lab.call("backups.diagnosis.run", {});
+      await this.#app.lab.call("backups.diagnosis.run", {});
     });
   }
 
@@ -64,42 +73,42 @@ class DiagnosisStore {
   async choosePlatform(platform: Platform | null): Promise<void> {
     this.tab = "cause";
     this.problems = [];
-    await lab
+    await this.#app.lab
       .call("backups.diagnosis.platform", { platform })
       .catch((error: Error) => this.problems.push(capitalized(error.message)));
-    await backups.refresh();
+    await this.#backups.refresh();
   }
 
   async salvage(): Promise<void> {
-    await this.#act(() => lab.call("backups.diagnosis.salvage", {}));
+    await this.#act(() => this.#app.lab.call("backups.diagnosis.salvage", {}));
     this.tab = "salvage";
   }
 
   cancel(job: "diagnosis" | "salvage"): Promise<void> {
-    return this.#act(() => lab.call("backups.diagnosis.cancel", { job }));
+    return this.#act(() => this.#app.lab.call("backups.diagnosis.cancel", { job }));
   }
 
   /** @param name of an input; null for the salvaged snapshot */
   openAsBackup(name: string | null, tab: BackupTab = "check"): Promise<void> {
     return this.#act(async () => {
-      const { id } = await lab.call("backups.diagnosis.open", { name });
-      await backups.refresh();
-      backups.show(id);
-      backups.tab = tab;
+      const { id } = await this.#app.lab.call("backups.diagnosis.open", { name });
+      await this.#backups.refresh();
+      this.#backups.show(id);
+      this.#backups.tab = tab;
     });
   }
 
   /** Asks first if closing deletes a salvaged snapshot. */
   requestClose(): void {
-    if (backups.diagnosis.salvage?.state !== "done") return void this.close();
-    backups.diagnosing = true;
+    if (this.#backups.diagnosis.salvage?.state !== "done") return void this.close();
+    this.#backups.diagnosing = true;
     this.dialog = "close";
   }
 
   async close(): Promise<void> {
     this.upload?.cancel();
-    await this.#act(() => lab.call("backups.diagnosis.close", {}));
-    backups.diagnosing = this.problems.length > 0;
+    await this.#act(() => this.#app.lab.call("backups.diagnosis.close", {}));
+    this.#backups.diagnosing = this.problems.length > 0;
   }
 
   async #send(source: Source, controller: AbortController): Promise<void> {
@@ -107,7 +116,7 @@ class DiagnosisStore {
       this.upload = { name: source.name, done, total, cancel: () => controller.abort() };
     };
     onProgress(0, 0);
-    await sendSource(source, { signal: controller.signal, onProgress }).catch((error: Error) => {
+    await sendSource(this.#app, source, { signal: controller.signal, onProgress }).catch((error: Error) => {
       if (!controller.signal.aborted) this.problems.push(t.notAdded(source.name, error.message));
     });
   }
@@ -117,10 +126,8 @@ class DiagnosisStore {
     this.dialog = null;
     this.show();
     await action().catch((error: Error) => this.problems.push(capitalized(error.message)));
-    await backups.refresh();
+    await this.#backups.refresh();
     // A dialog has returned the focus to a button that is gone by now.
     if (document.activeElement === document.body) focusView();
   }
 }
-
-export const diagnosis = new DiagnosisStore();

@@ -8,18 +8,18 @@ import {
   type UploadEntry,
 } from "../../../../core/contract/diagnosis/commands.ts";
 import { isReadable, post, type UploadOptions } from "../../../link/upload.ts";
-import { lab } from "../../../state/app.svelte.ts";
+import type { App } from "../../../state/app.svelte.ts";
 import { diagnosisText as t } from "../../../text/diagnosis.ts";
 import type { Source } from "./sources.ts";
 
 /** @throws Error with a message for the user, or the signal's reason */
-export async function sendSource(source: Source, options: UploadOptions): Promise<void> {
-  if (window.quorumLabFiles === undefined) return upload(source, options);
+export async function sendSource(app: App, source: Source, options: UploadOptions): Promise<void> {
+  if (window.quorumLabFiles === undefined) return upload(app, source, options);
   const { error } = await window.quorumLabFiles.addToDiagnosis(source.file);
   if (error !== undefined) throw new Error(error);
 }
 
-async function upload(source: Source, options: UploadOptions): Promise<void> {
+async function upload({ lab }: App, source: Source, options: UploadOptions): Promise<void> {
   const listed = await source.list();
   if (listed.length > UPLOAD_ENTRIES_MAX) throw new Error(t.tooManyFiles(UPLOAD_ENTRIES_MAX));
   const entries: UploadEntry[] = [];
@@ -35,7 +35,7 @@ async function upload(source: Source, options: UploadOptions): Promise<void> {
 }
 
 /** @returns whether it is known to be saved. A browser does not report the end of a download. */
-export async function saveSalvaged(file: SalvagedFile): Promise<boolean> {
+export async function saveSalvaged({ lab }: App, file: SalvagedFile): Promise<boolean> {
   const { ticket } = await lab.call("backups.diagnosis.download", { file });
   if (window.quorumLabFiles === undefined) {
     const href = `${SALVAGED_DOWNLOAD_PATH}?ticket=${ticket}`;

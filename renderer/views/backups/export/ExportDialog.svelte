@@ -5,12 +5,12 @@
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { backupsText } from "../../../text/backups.ts";
   import type { Inspection } from "../inspection.svelte.ts";
   import Pending from "../Pending.svelte";
   import { Query } from "../../../state/query.svelte.ts";
-  import { backups } from "../store.svelte.ts";
+  import { BackupsStore } from "../store.svelte.ts";
   import { ExportChoice } from "./choice.svelte.ts";
   import ExportPreview from "./ExportPreview.svelte";
   import ExportScope from "./ExportScope.svelte";
@@ -23,6 +23,9 @@
     readonly onclose: () => void;
   }
   const { backup, inspection, before, onclose }: Props = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
   const t = backupsText.export;
   /** The preview waits for a pause in typing. */
   const PAUSE_MS = 250;

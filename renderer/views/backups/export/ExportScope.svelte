@@ -3,13 +3,14 @@
   import { onMount } from "svelte";
   import type { HelmReleaseName } from "../../../../core/contract/backups/commands.ts";
   import Segments from "../../../parts/Segments.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { backupsText } from "../../../text/backups.ts";
   import { type Inspection, SEARCH_CHARS_MAX } from "../inspection.svelte.ts";
   import { Query } from "../../../state/query.svelte.ts";
   import type { ExportChoice, Scope } from "./choice.svelte.ts";
 
   const { choice, inspection }: { choice: ExportChoice; inspection: Inspection } = $props();
+  const { lab } = useApp();
   const t = backupsText.export;
   const { id, contents, matches, isKubernetes } = $derived(inspection);
   const { scope, namespace } = $derived(choice);

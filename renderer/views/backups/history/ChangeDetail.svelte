@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { backupsText } from "../../../text/backups.ts";
   import DetailHead from "../DetailHead.svelte";
@@ -19,6 +19,7 @@
     readonly onkeys: () => void;
   }
   const { id, row, onundo, onexport, onkeys }: Props = $props();
+  const { lab } = useApp();
   const t = historyText.detail;
   const query = new Query<string>();
 

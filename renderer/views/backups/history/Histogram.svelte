@@ -1,12 +1,13 @@
 <!-- The changes over time, or over revisions. Selecting bars narrows the list, and zooming in divides them further. -->
 <script lang="ts">
   import type { TimelineOverview } from "../../../../core/contract/backups/timeline.ts";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { barAfterKey, heightOf } from "./bars.ts";
   import type { History } from "./history.svelte.ts";
 
   const { history, overview }: { history: History; overview: TimelineOverview } = $props();
+  const { lab } = useApp();
   const t = historyText.histogram;
   const id = $props.id();
   const { bars, axis } = $derived(overview);

@@ -5,7 +5,7 @@
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
   import { focusView } from "../../../frame/pane-focus.ts";
   import Empty from "../../../parts/Empty.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { historyText as t } from "../../../text/backup-history.ts";
   import { backupsText } from "../../../text/backups.ts";
   import ExportDialog from "../export/ExportDialog.svelte";
@@ -21,6 +21,7 @@
   import UndoDialog from "./UndoDialog.svelte";
 
   const { backup, inspection, onkeys }: { backup: OpenBackup; inspection: Inspection; onkeys: () => void } = $props();
+  const { lab } = useApp();
   const { id, history, isKubernetes, hasWal } = $derived(inspection);
   const { result, search, selected, opened } = $derived(history);
   const groups = $derived(backupsText.groups(inspection.contents));

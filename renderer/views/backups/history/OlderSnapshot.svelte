@@ -1,12 +1,15 @@
 <!-- Chooses another open backup as the source of the values that were last written before the WAL begins. -->
 <script lang="ts">
   import type { OpenBackup } from "../../../../core/contract/backups/commands.ts";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { Attempt } from "../../../state/attempt.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
-  import { backups } from "../store.svelte.ts";
+  import { BackupsStore } from "../store.svelte.ts";
 
   const { backup }: { backup: OpenBackup } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
   const t = historyText.older;
   const attempt = new Attempt();
   const candidates = $derived(backups.all?.filter(({ id, state }) => id !== backup.id && state === "ready") ?? []);

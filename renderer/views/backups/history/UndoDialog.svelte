@@ -4,16 +4,19 @@
   import type { BackupCommands } from "../../../../core/contract/backups/commands.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import { download } from "../../../parts/download.ts";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
   import { backupsText } from "../../../text/backups.ts";
   import Command from "../Command.svelte";
   import Pending from "../Pending.svelte";
   import { Query } from "../../../state/query.svelte.ts";
-  import { backups } from "../store.svelte.ts";
+  import { BackupsStore } from "../store.svelte.ts";
   import UndoPlan from "./UndoPlan.svelte";
 
   const { id, revision, onclose }: { id: string; revision: number; onclose: () => void } = $props();
+  const app = useApp();
+  const { lab } = app;
+  const backups = app.feature(BackupsStore);
   const t = historyText.undo;
   const query = new Query<BackupCommands["backups.undo"]["reply"]>();
   /** in the order in which they were chosen */

@@ -6,7 +6,7 @@ import {
   type TimelineSearch,
   type TimelineSpan,
 } from "../../../../core/contract/backups/timeline.ts";
-import { lab } from "../../../state/app.svelte.ts";
+import type { LabStore } from "../../../state/lab.svelte.ts";
 import { Paged } from "../../../state/paged.svelte.ts";
 import { Query } from "../../../state/query.svelte.ts";
 
@@ -35,8 +35,10 @@ export class History {
   /** The last request. It never fails. */
   #loading: Promise<unknown> = Promise.resolve();
   #requests = 0;
+  readonly #lab: LabStore;
 
-  constructor(id: string) {
+  constructor(lab: LabStore, id: string) {
+    this.#lab = lab;
     this.#id = id;
   }
 
@@ -74,18 +76,18 @@ export class History {
   /** @param at the position of the row to show next */
   #load(search: TimelineSearch, at: number | null): Promise<void> {
     const [id, shown, { expanded }, mine] = [this.#id, this.search, this, ++this.#requests];
-    const rows = new Paged((from, limit) => lab.call("backups.changes", { id, search, expanded, from, limit }));
+    const rows = new Paged((from, limit) => this.#lab.call("backups.changes", { id, search, expanded, from, limit }));
     this.listing = !this.#listed.has(search.routine);
     const request = async (): Promise<Listed> => {
       if (mine !== this.#requests) throw new Error("A newer request has replaced this one.");
-      const { overview } = await lab.call("backups.timeline", { id, search: shown });
+      const { overview } = await this.#lab.call("backups.timeline", { id, search: shown });
       this.#listed.add(search.routine);
       await rows.reload();
       if (rows.status === "failed") throw new Error(rows.failure);
       const row =
         at === null
           ? undefined
-          : (await lab.call("backups.changes", { id, search, expanded, from: at, limit: 1 })).rows[0];
+          : (await this.#lab.call("backups.changes", { id, search, expanded, from: at, limit: 1 })).rows[0];
       if (mine === this.#requests) this.opened = row === undefined ? null : { row, at: at! };
       return { overview, rows, search };
     };

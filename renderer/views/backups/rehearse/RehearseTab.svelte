@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { isVendor, type Scenario } from "../../../../core/contract/rehearsal/state.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { drills, lab, preferences, screen } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { text } from "../../../text/index.ts";
   import { rehearsalText as t } from "../../../text/rehearsal.ts";
   import { save } from "../../drills/files.ts";
@@ -16,13 +16,18 @@
 
   const POLL_MS = 500;
   const { id, unlocks }: { id: string; unlocks: number } = $props();
-  const rehearsal = new RehearsalState(untrack(() => id));
+  const app = useApp();
+  const { drills, lab, preferences, screen } = app;
+  const rehearsal = new RehearsalState(
+    lab,
+    untrack(() => id),
+  );
   const view = $derived(rehearsal.query.value);
   const isRunning = $derived(rehearsal.isRunning);
   const possible = $derived(view?.scenarios.flatMap(({ scenario, whyNot }) => (whyNot === "" ? scenario : [])) ?? []);
   let dialog = $state<"settings" | "runbook" | null>(null);
   const close = (): void => void (dialog = null);
-  const saveRunbook = (): void => void save(t.runbook.save, lab.call("rehearsal.runbook", { id }));
+  const saveRunbook = (): void => void save(app, t.runbook.save, lab.call("rehearsal.runbook", { id }));
 
   $effect(() => {
     // With other keys, the backend plans the rehearsal again.

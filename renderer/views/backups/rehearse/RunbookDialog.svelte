@@ -3,12 +3,13 @@
   import { untrack } from "svelte";
   import Dialog from "../../../parts/Dialog.svelte";
   import DialogFooter from "../../../parts/DialogFooter.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { rehearsalText } from "../../../text/rehearsal.ts";
   import Markdown from "../../drills/Markdown.svelte";
   import { Query } from "../../../state/query.svelte.ts";
 
   const { id, onsave, onclose }: { id: string; onsave: () => void; onclose: () => void } = $props();
+  const { lab } = useApp();
   const t = rehearsalText.runbook;
   const runbook = new Query<string>();
   void runbook.run(async () => (await lab.call("rehearsal.runbook", { id: untrack(() => id) })).text);

@@ -3,7 +3,7 @@
   import type { ScenarioView } from "../../../../core/contract/rehearsal/commands.ts";
   import { SCENARIO_TITLES } from "../../../../core/contract/rehearsal/state.ts";
   import Icon from "../../../parts/Icon.svelte";
-  import { lab } from "../../../state/app.svelte.ts";
+  import { useApp } from "../../../state/app.svelte.ts";
   import { rehearsalText as t } from "../../../text/rehearsal.ts";
   import { capitalized } from "../../../text/wording.ts";
   import { inSettingsTerms } from "./settings-terms.ts";
@@ -15,6 +15,7 @@
     readonly onhand: () => void;
   }
   const { view, namespace, onrun, onhand }: Props = $props();
+  const { lab } = useApp();
   const { scenario, whyNot, state: phase, steps, problem, result } = $derived(view);
   const title = $derived(SCENARIO_TITLES[scenario]);
   const busy = $derived(phase !== "idle");

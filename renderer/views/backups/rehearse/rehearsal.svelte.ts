@@ -1,7 +1,7 @@
 /** The rehearsal of one open backup. The backend keeps it, so it outlasts a reload and a switch to the drill's lab. */
 import type { RehearsalSettings, RehearsalView } from "../../../../core/contract/rehearsal/commands.ts";
 import type { Scenario } from "../../../../core/contract/rehearsal/state.ts";
-import { lab } from "../../../state/app.svelte.ts";
+import type { LabStore } from "../../../state/lab.svelte.ts";
 import { Query } from "../../../state/query.svelte.ts";
 import { inSettingsTerms } from "./settings-terms.ts";
 
@@ -10,8 +10,10 @@ const DEFAULTS: RehearsalSettings = { distribution: "", namespace: "", etcdDirec
 export class RehearsalState {
   readonly id: string;
   readonly query = new Query<RehearsalView>();
+  readonly #lab: LabStore;
 
-  constructor(id: string) {
+  constructor(lab: LabStore, id: string) {
+    this.#lab = lab;
     this.id = id;
   }
 
@@ -26,7 +28,7 @@ export class RehearsalState {
   load(): Promise<void> {
     const { id } = this;
     return this.query.run(
-      async () => (await lab.call("rehearsal.now", { id })).view ?? (await this.#plan(this.settings)),
+      async () => (await this.#lab.call("rehearsal.now", { id })).view ?? (await this.#plan(this.settings)),
     );
   }
 
@@ -38,7 +40,7 @@ export class RehearsalState {
 
   async #plan(settings: RehearsalSettings): Promise<RehearsalView> {
     try {
-      return (await lab.call("rehearsal.plan", { id: this.id, settings })).view;
+      return (await this.#lab.call("rehearsal.plan", { id: this.id, settings })).view;
     } catch (error) {
       if (error instanceof Error) error.message = inSettingsTerms(error.message);
       throw error;
@@ -46,12 +48,12 @@ export class RehearsalState {
   }
 
   async run(scenarios: readonly Scenario[]): Promise<void> {
-    await lab.call("rehearsal.run", { id: this.id, scenarios });
+    await this.#lab.call("rehearsal.run", { id: this.id, scenarios });
     await this.load();
   }
 
   async cancel(): Promise<void> {
-    await lab.call("rehearsal.cancel", { id: this.id });
+    await this.#lab.call("rehearsal.cancel", { id: this.id });
     await this.load();
   }
 }
