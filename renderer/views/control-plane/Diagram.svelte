@@ -3,6 +3,7 @@
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import type { LabState } from "../../../core/contract/state.ts";
   import { useApp } from "../../state/app.svelte.ts";
+  import { stable } from "../../state/stable.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { lanesHeight } from "../zones/frames.ts";
   import ZoneRegions from "../zones/ZoneRegions.svelte";
@@ -14,7 +15,7 @@
   import Stored from "./Stored.svelte";
   import { StoryPlayer } from "./story-player.svelte.ts";
   import StoryMarks from "./StoryMarks.svelte";
-  import { type HostColumn, keyOf, type Link, linksOf, type PeerLink, peerLinksOf } from "./topology.ts";
+  import { type HostColumn, keyOf, linksOf, peerLinksOf } from "./topology.ts";
   import Traffic from "./Traffic.svelte";
 
   interface Props {
@@ -37,9 +38,8 @@
   let focused = $state("");
   const below = $derived(lanesHeight(lab.zoneLatencies));
   const layout = $derived(layOut(columns, width - SLACK, height - SLACK, { below, hasPods }));
-  // The state changes several times a second, and the links rarely do.
-  const linksText = $derived(JSON.stringify([linksOf(labState, lab.clusterStatus), peerLinksOf(labState)]));
-  const [links, peers] = $derived(JSON.parse(linksText) as [Link[], PeerLink[]]);
+  const links = $derived.by(stable(() => linksOf(labState, lab.clusterStatus)));
+  const peers = $derived.by(stable(() => peerLinksOf(labState)));
   const off = $derived(lab.faults.filter(({ kind }) => kind === "powered-off").map(({ host }) => host));
   const stored = $derived(labState.controlPlane?.stored ?? undefined);
   const running = $derived(labState.controlPlane?.running);

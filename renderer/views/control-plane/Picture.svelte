@@ -3,6 +3,7 @@
   import { onDestroy, untrack } from "svelte";
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import { useApp } from "../../state/app.svelte.ts";
+  import { stable } from "../../state/stable.svelte.ts";
   import Diagram from "./Diagram.svelte";
   import { displayedTime } from "./displayed-time.ts";
   import Elections from "./Elections.svelte";
@@ -11,7 +12,7 @@
   import PictureLegend from "./PictureLegend.svelte";
   import { StoryPlayer } from "./story-player.svelte.ts";
   import Story from "./Story.svelte";
-  import { columnsOf, type HostColumn } from "./topology.ts";
+  import { columnsOf } from "./topology.ts";
   import WatchQueue from "./WatchQueue.svelte";
 
   const app = useApp();
@@ -28,9 +29,7 @@
   let width = $state(USUAL.width);
   let height = $state(USUAL.height);
   let shown = $state.raw<TrafficMark | undefined>();
-  // The state changes several times a second, and the columns rarely do.
-  const columnsText = $derived(JSON.stringify(lab.state === null ? [] : columnsOf(lab.state)));
-  const columns = $derived(JSON.parse(columnsText) as HostColumn[]);
+  const columns = $derived.by(stable(() => (lab.state === null ? [] : columnsOf(lab.state))));
   const now = $derived(displayedTime(app));
   const controlPlane = $derived(lab.state?.controlPlane);
   const hasPods = $derived(controlPlane?.stored !== undefined && lab.state?.lab.rehearsal !== true);

@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import { useApp } from "../../state/app.svelte.ts";
+  import { stable } from "../../state/stable.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { displayedTime } from "./displayed-time.ts";
   import type { Layout } from "./layout.ts";
@@ -31,8 +32,8 @@
   let beats = $state.raw<ReadonlyMap<string, TrafficMark>>(new Map());
   let coming = new Map<string, TrafficMark>();
   const isPast = $derived(lab.past !== null);
-  const situation = $derived(
-    JSON.stringify([
+  const situation = $derived.by(
+    stable(() => [
       lab.state?.faults.map(({ id }) => id),
       lab.state?.members.map(({ process }) => process),
       lab.state?.services.map(({ active }) => active),
