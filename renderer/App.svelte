@@ -2,8 +2,6 @@
   The layout: navigation rail, status bar, time strip, view, inspector and terminals. A job has none of the lab's parts.
 -->
 <script lang="ts">
-  import { onMount, untrack } from "svelte";
-  import { startLessonAfterDrill } from "./actions/drills.ts";
   import { hasControlPlane } from "./derive/control-plane.ts";
   import Banner from "./frame/Banner.svelte";
   import Dock from "./frame/Dock.svelte";
@@ -23,7 +21,6 @@
     examBarPart,
     firstDeploymentPart,
     keepingPart,
-    prefetchComponents,
     viewParts,
     welcomePart,
   } from "./lazy.ts";
@@ -35,12 +32,10 @@
   import { useApp } from "./state/app.svelte.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";
-  import { isJob } from "./views/index.ts";
-  import { listenToHelpMenu } from "./glossary/actions.ts";
   import Tooltip from "./glossary/Tooltip.svelte";
 
   const app = useApp();
-  const { drills, keeping, lab, navigation, preferences, rewind, screen, terminals, watching, welcome } = app;
+  const { drills, keeping, lab, navigation, preferences, rewind, screen, terminals, welcome } = app;
   const { showsTerminal, inExamTask } = $derived(drills);
   const { view, showsJob } = $derived(navigation);
   const stale = $derived(!lab.online && lab.past === null && lab.state !== null);
@@ -52,6 +47,7 @@
   let width = $state(1280);
   let height = $state(800);
   const { alone } = preferences;
+  const windowName = $derived(text.windowNames[alone === "terminal" ? alone : view]);
   /** One view without navigation: in a separate window, in presenter mode, or in an exam. */
   const singleView = $derived(alone !== null || screen.presenting || inExamTask);
   const offersDeployment = $derived(
@@ -63,14 +59,7 @@
     return side === "hidden" && view === "drills" ? "left" : side;
   });
   const widthPreference = $derived(showsTerminal ? "taskWidth" : "drillWidth");
-  /** The welcome page and lessons take the drill pane's place. Presenter mode shows the page only on request. */
-  const showsWelcome = $derived(
-    alone === null &&
-      !inExamTask &&
-      welcome.shown !== "nothing" &&
-      (!screen.presenting || welcome.shown === "lesson" || welcome.asked > 0),
-  );
-  const showsLesson = $derived(showsWelcome && welcome.shown === "lesson");
+  const showsWelcome = $derived(welcome.hasPane);
   const taskPane = $derived(showsWelcome ? "left" : drillPane);
   const paneText = $derived(text.side.panes[showsWelcome && welcome.shown !== "nothing" ? welcome.shown : "drill"]);
   /** With the task pane open, a narrow window has space for the selection, but not for events and faults. */
@@ -94,7 +83,6 @@
     if (showsTerminal) return "fill";
     return alone !== null || (showsJob && !terminals.open) ? "none" : preferences.get("dockSide");
   });
-  const drillHost = $derived(drills.shown ? drills.drill?.host : undefined);
   const presentsPicture = $derived(
     screen.presenting && view === "cluster" && lab.state !== null && hasControlPlane(lab.state),
   );
@@ -117,112 +105,11 @@
       height - (timeStrip ? 80 : 44),
     ),
   );
-
-  onMount(() => prefetchComponents(lab));
-  onMount(() => listenToHelpMenu(app));
-  $effect(() => {
-    const large = screen.presenting;
-    document.documentElement.toggleAttribute("data-presenting", large);
-    untrack(() => {
-      terminals.large = large;
-      terminals.restyle();
-    });
-  });
-  $effect(() => {
-    if (alone !== null)
-      document.title = text.windows.title(
-        text.windowNames[alone === "terminal" ? alone : view],
-        lab.state?.lab.name ?? "",
-      );
-  });
-
-  // The lesson pane chooses the parts, but loads later. Until then, the status bar would show a starting lab as an outage.
-  $effect.pre(() => {
-    if (!showsLesson) return;
-    screen.parts = new Set();
-    screen.overviewTab = "etcd";
-    return () => {
-      screen.parts = null;
-      screen.overviewTab = "control-plane";
-    };
-  });
-
-  // A job shows nothing of a recording that was just opened.
-  $effect(() => {
-    if (rewind.facts !== null && alone === null) untrack(() => navigation.showLab());
-  });
-  // A job gets the whole window, also if it was chosen on the welcome page.
-  $effect(() => {
-    if (isJob(view)) welcome.asked = 0;
-  });
-
-  // Reattach the terminals after each snapshot, and mark them as lost on a disconnect.
-  $effect(() => {
-    void lab.epoch;
-    const connected = lab.online;
-    // Untracked, so that state which the sessions read while connecting does not rerun this effect.
-    untrack(() => terminals.reconnect(connected));
-  });
-
-  $effect(() => {
-    void lab.epoch;
-    untrack(() => void rewind.onSnapshot());
-  });
-
-  // In a drill's lab, follow the drill from the first snapshot on, and activate the terminal of its host.
-  $effect(() => {
-    void lab.epoch;
-    if (lab.present?.lab.id?.startsWith("drill~") === true) drills.follow();
-  });
-  $effect(() => {
-    if (drillHost === undefined) return;
-    untrack(() => {
-      if (terminals.active === "") terminals.active = drillHost;
-      if (showsTerminal) terminals.focusSoon();
-    });
-  });
-  // A link in a terminal may have chosen another view, but the exam's task list is in the Practice view.
-  $effect(() => {
-    if (inExamTask && preferences.get("view") !== "drills") preferences.set("view", "drills");
-  });
-  $effect(() => {
-    if (lab.online) untrack(() => startLessonAfterDrill(app));
-  });
-
-  // Save preferences that changed while the backend was unreachable, or that only the browser has stored.
-  $effect(() => {
-    if (lab.online) untrack(() => preferences.keep());
-  });
-
-  // Members report watchers and leases only while they are displayed. A selected lease is displayed in every view.
-  const watches = $derived(view === "watchers" || screen.selection?.kind === "lease");
-  $effect(() => {
-    void lab.epoch;
-    if (!watches || !lab.connected) return;
-    return lab.look("watching");
-  });
-  // While disconnected, the last report stays on screen, grayed out like the rest.
-  $effect(() => {
-    if (!watches) watching.clear();
-  });
-
-  // xterm stores resolved colors, so it must be restyled when the theme changes.
-  $effect(() => {
-    void preferences.get("theme");
-    void preferences.get("contrast");
-    void preferences.get("terminalSize");
-    untrack(() => terminals.restyle());
-  });
-  $effect(() => {
-    const queries = ["(prefers-color-scheme: dark)", "(prefers-contrast: more)"].map((query) => matchMedia(query));
-    const restyle = (): void => terminals.restyle();
-    for (const media of queries) media.addEventListener("change", restyle);
-    return () => {
-      for (const media of queries) media.removeEventListener("change", restyle);
-    };
-  });
 </script>
 
+<svelte:head>
+  {#if alone !== null}<title>{text.windows.title(windowName, lab.state?.lab.name ?? "")}</title>{/if}
+</svelte:head>
 <svelte:window
   onkeydown={(event) => keeping.current === null && handleShortcut(app, event)}
   bind:innerWidth={width}

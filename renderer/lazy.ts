@@ -15,7 +15,7 @@ export type Load = (lab: LabStore) => Promise<Module>;
 /** The backend serves the code, so the first load waits until the backend is reachable. */
 function part(load: () => Promise<Module>): Load {
   let loaded: Module | undefined;
-  return async (lab) => (loaded ??= await lab.reachable().then(load));
+  return async (lab) => (loaded ??= await lab.reachable().then<Module>(load));
 }
 
 /** Each view's component, by path. The cluster view is in the main bundle. */

@@ -9,6 +9,7 @@ import {
 } from "../../core/contract/classroom/state.ts";
 import type { LessonSummary } from "../../core/contract/lessons/state.ts";
 import type { App } from "../state/app.svelte.ts";
+import { Query } from "../state/query.svelte.ts";
 import { classText } from "../text/classroom.ts";
 import { LearnStore } from "../views/learn/store.svelte.ts";
 
@@ -42,7 +43,7 @@ export class ClassroomStore {
   /** How many batches of results are being read. */
   collecting = $state(0);
   readonly #app: App;
-  #loads = 0;
+  readonly #loading = new Query<void>();
   #opening: Promise<void> = Promise.resolve();
 
   constructor(app: App) {
@@ -50,8 +51,11 @@ export class ClassroomStore {
   }
 
   /** Shows whatever can be loaded: a corrupt record must not hide the classes. */
-  async load(): Promise<void> {
-    const turn = ++this.#loads;
+  load(): Promise<void> {
+    return this.#loading.run((signal) => this.#load(signal));
+  }
+
+  async #load(signal: AbortSignal): Promise<void> {
     const [classes, lessons, learner, overview] = await Promise.allSettled([
       this.#app.lab.call("class.list", {}),
       this.#app.lab.call("lessons.list", {}),
@@ -59,7 +63,7 @@ export class ClassroomStore {
       this.#app.lab.call("class.summary", {}),
       this.#app.drills.load(),
     ]);
-    if (turn !== this.#loads) return;
+    signal.throwIfAborted();
     if (classes.status === "fulfilled") this.classes = classes.value.classes;
     if (lessons.status === "fulfilled") this.lessons = lessons.value.lessons;
     if (learner.status === "fulfilled") this.learner = learner.value;

@@ -4,6 +4,7 @@
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
   import { useApp } from "../state/app.svelte.ts";
+  import { Query } from "../state/query.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import ValueDiff from "./ValueDiff.svelte";
@@ -11,19 +12,12 @@
   const { diff, row }: { diff: SnapshotDiff; row: DifferenceRow } = $props();
   const { lab, screen } = useApp();
   const t = text.snapshots;
-  let values = $state.raw<SnapshotCommands["snapshots.values"]["reply"] | null>(null);
-  let failure = $state("");
+  const query = new Query<SnapshotCommands["snapshots.values"]["reply"]>();
+  const { value: values, failure } = $derived(query);
 
   $effect(() => {
-    const args = { id: diff.id, key: row.key };
-    let over = false;
-    values = null;
-    failure = "";
-    lab.call("snapshots.values", args).then(
-      (found) => !over && (values = found),
-      (error: unknown) => !over && (failure = error instanceof Error ? error.message : String(error)),
-    );
-    return () => (over = true);
+    query.clear();
+    void query.run(() => lab.call("snapshots.values", { id: diff.id, key: row.key }));
   });
 </script>
 

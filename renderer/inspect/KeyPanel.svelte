@@ -1,12 +1,13 @@
 <!-- A key: its value as text, JSON or hex, its metadata and its history. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
-  import type { Commands, KeyDetail, KeyRevision } from "../../core/contract/protocol.ts";
+  import type { Commands, KeyRevision } from "../../core/contract/protocol.ts";
   import { prettyJson, printableKey, textOf } from "../derive/bytes.ts";
   import { count, size as sizeOf } from "../derive/format.ts";
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { Query } from "../state/query.svelte.ts";
   import { ThrottledReload } from "../state/throttled-reload.ts";
   import { text } from "../text/index.ts";
   import KeyHistory from "./KeyHistory.svelte";
@@ -23,15 +24,16 @@
   const HISTORY_MAX = 100;
   const REFRESH_MS = 120;
 
-  let found = $state.raw<KeyDetail | null>(null);
+  const valueQuery = new Query<Commands["keys.get"]["reply"]>();
+  const historyQuery = new Query<void>();
+  const stepQuery = new Query<void>();
+  /** It stays when a later read fails. */
   let history = $state.raw<Commands["keys.history"]["reply"] | null>(null);
-  let status = $state<"loading" | "ready" | "failed">("loading");
-  let failure = $state("");
-  let historyFailure = $state("");
   let chosenFormat = $state<ValueFormat | null>(null);
   let at = $state<number | null>(null);
-  let asked = 0;
 
+  const found = $derived(valueQuery.value?.found ?? null);
+  const historyFailure = $derived(historyQuery.failure || stepQuery.failure);
   const revisions = $derived(history?.revisions ?? []);
   const shown = $derived(at === null ? null : (revisions.find((step) => step.revision === at) ?? null));
   const value = $derived(shown?.value ?? found?.value ?? "");
@@ -41,33 +43,17 @@
     return words === null ? "hex" : prettyJson(words) === null ? "text" : "json";
   });
 
-  const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
-  async function readValue(): Promise<void> {
-    const mine = asked;
-    try {
-      const detail = await lab.call("keys.get", { key: name, revision: keys.then });
-      if (mine !== asked) return;
-      found = detail.found;
-      status = "ready";
-    } catch (error) {
-      if (mine !== asked) return;
-      status = "failed";
-      failure = messageOf(error);
-    }
+  function readValue(): Promise<void> {
+    return valueQuery.refresh(() => lab.call("keys.get", { key: name, revision: keys.then }));
   }
 
-  async function readHistory(): Promise<void> {
-    const mine = asked;
+  function readHistory(): Promise<void> {
     const { then } = keys;
-    try {
+    return historyQuery.refresh(async (signal) => {
       const read = await lab.call("keys.history", { key: name, limit: HISTORY_MAX });
-      if (mine !== asked) return;
+      signal.throwIfAborted();
       history = then === 0 ? read : { ...read, revisions: read.revisions.filter((step) => step.revision <= then) };
-      historyFailure = "";
-    } catch (error) {
-      if (mine === asked) historyFailure = messageOf(error);
-    }
+    });
   }
 
   // Read separately: the history takes longer, and the value is useful without it.
@@ -75,7 +61,9 @@
 
   /** Reads again and discards pending responses, which belong to another time or to a closed connection. */
   function read(): void {
-    asked += 1;
+    valueQuery.abort();
+    historyQuery.abort();
+    stepQuery.clear();
     for (const one of readings) one.now();
   }
 
@@ -86,16 +74,13 @@
     if (wanted !== undefined) untrack(() => void readStep(wanted));
   });
 
-  async function readStep({ revision, version, deleted }: KeyRevision): Promise<void> {
-    const mine = asked;
-    try {
+  function readStep({ revision, version, deleted }: KeyRevision): Promise<void> {
+    return stepQuery.refresh(async (signal) => {
       const then = await lab.call("keys.get", { key: name, revision });
+      signal.throwIfAborted();
       const whole = { revision, version, deleted, value: then.found?.value ?? "" };
-      if (mine === asked && history !== null)
-        history = { ...history, revisions: revisions.map((step) => (step.revision === revision ? whole : step)) };
-    } catch (error) {
-      if (mine === asked) historyFailure = messageOf(error);
-    }
+      history &&= { ...history, revisions: revisions.map((step) => (step.revision === revision ? whole : step)) };
+    });
   }
 
   onMount(() => {
@@ -108,9 +93,9 @@
       for (const one of readings) one.stop();
     };
   });
+  lab.whileConnected(read);
   $effect(() => {
-    void lab.epoch;
-    if (lab.connected || keys.then > 0) untrack(read);
+    if (keys.then > 0) untrack(read);
   });
 
   function edit(): void {
@@ -120,11 +105,11 @@
 </script>
 
 <PanelHead title={printableKey(name)} mono onclose={() => (screen.selection = null)} />
-{#if status === "loading"}
-  <p class="muted small">{t.loading}</p>
-{:else if status === "failed"}
-  <p class="bad small">{t.failed} {failure}</p>
+{#if valueQuery.failure !== ""}
+  <p class="bad small">{t.failed} {valueQuery.failure}</p>
   <button class="btn again" onclick={read}>{t.again}</button>
+{:else if valueQuery.value === null}
+  <p class="muted small">{t.loading}</p>
 {:else}
   {#if screen.shows("toolbar")}
     <div class="bar">

@@ -4,6 +4,7 @@
   import { milliseconds } from "../derive/format.ts";
   import { summarizeTrace, recordedTrace } from "../derive/request-trace.ts";
   import { useApp } from "../state/app.svelte.ts";
+  import { Query } from "../state/query.svelte.ts";
   import { text } from "../text/index.ts";
 
   const { index, term }: { index: number; term: number } = $props();
@@ -13,36 +14,17 @@
   const ASKS = 5;
   const ASK_MS = 600;
 
-  let liveTrace = $state.raw<RaftRequestTrace | null>(null);
-  let asked = $state(false);
-  const way = $derived(lab.past === null ? liveTrace : recordedTrace(lab.past, index, term));
+  const live = new Query<{ readonly way: RaftRequestTrace | null }>();
+  const way = $derived(lab.past === null ? (live.value?.way ?? null) : recordedTrace(lab.past, index, term));
   const read = $derived(way === null ? null : summarizeTrace(way, (id) => lab.hostOf(id)));
 
   $effect(() => {
     if (lab.past !== null) return;
     const wanted = { index, term };
-    let left = ASKS;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let over = false;
-    liveTrace = null;
-    asked = false;
-    const ask = async (): Promise<void> => {
-      left -= 1;
-      try {
-        const found = await lab.call("request.way", wanted);
-        if (!over) liveTrace = found.way;
-      } catch {
-        // Disconnected: keep the known steps. The banner reports that the UI is not live.
-      }
-      if (over) return;
-      asked = true;
-      if (left > 0) timer = setTimeout(() => void ask(), ASK_MS);
-    };
-    void ask();
-    return () => {
-      over = true;
-      clearTimeout(timer);
-    };
+    live.clear();
+    // After a disconnect, the known steps stay. The banner reports that the UI is not live.
+    const request = () => lab.call("request.way", wanted).catch(() => live.value ?? { way: null });
+    return live.poll(request, { everyMs: ASK_MS, times: ASKS });
   });
 </script>
 
@@ -72,7 +54,7 @@
   </ol>
 {:else if lab.past !== null}
   <p class="muted small">{text.rewind.noWay}</p>
-{:else if asked}
+{:else if live.value !== null}
   <p class="muted small">{t.none}</p>
 {/if}
 

@@ -71,8 +71,7 @@ export class LessonStore {
     if (view.pages.at(-1)?.kind === "end") this.#app.feature(LearnStore).changes += 1;
     this.#app.terminals.locked = view.pages.length === 0 && view.problem === "";
     // This window may have opened a terminal just as the lesson opened its own.
-    if (this.view?.returningTo !== undefined && view.returningTo === undefined)
-      this.#app.terminals.reconnect(this.#app.lab.online);
+    if (this.view?.returningTo !== undefined && view.returningTo === undefined) this.#app.terminals.reconnect();
     this.#rebuiltPage = rebuiltPage(view);
     this.view = view;
   }

@@ -8,6 +8,7 @@
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { Query } from "../state/query.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
 
@@ -16,13 +17,12 @@
   const { lab } = app;
   const t = text.flip;
   let host = $state(untrack(() => first));
-  let files = $state.raw<readonly DataFile[] | null>(null);
-  let failure = $state("");
+  const query = new Query<readonly DataFile[]>();
+  const { value: files, failure } = $derived(query);
   let file = $state("");
   let region = $state<FileRegion>("middle");
   let offset = $state(0);
   let bit = $state(3);
-  let asked = 0;
 
   const member = $derived(lab.member(host));
   const runs = $derived(member !== undefined && ["running", "starting", "paused"].includes(member.process));
@@ -33,24 +33,15 @@
   ]);
 
   $effect(() => {
-    const of = host;
-    asked += 1;
-    const mine = asked;
-    files = null;
-    failure = "";
-    lab.call("disk.files", { host: of }).then(
-      (reply) => {
-        if (mine !== asked) return;
-        files = reply.files.filter((one) => one.bytes > 0);
-        // Default to the WAL, or else the database.
-        file =
-          (files.find((one) => one.kind === "wal") ?? files.find((one) => one.kind === "database") ?? files[0])?.name ??
-          "";
-      },
-      (error: unknown) => {
-        if (mine === asked) failure = error instanceof Error ? error.message : String(error);
-      },
-    );
+    query.clear();
+    void query.run(async (signal) => {
+      const all = (await lab.call("disk.files", { host })).files.filter((one) => one.bytes > 0);
+      signal.throwIfAborted();
+      // Default to the WAL, or else the database.
+      file =
+        (all.find((one) => one.kind === "wal") ?? all.find((one) => one.kind === "database") ?? all[0])?.name ?? "";
+      return all;
+    });
   });
 
   function apply(event: SubmitEvent): void {

@@ -3,6 +3,7 @@
   import type { Component } from "svelte";
   import type { Load } from "../lazy.ts";
   import { useApp } from "../state/app.svelte.ts";
+  import { Query } from "../state/query.svelte.ts";
   import { text } from "../text/index.ts";
   import Empty from "./Empty.svelte";
 
@@ -15,20 +16,13 @@
    * `Part` is absent if loading failed. An await block would mount the component again whenever an effect changes
    * something from which `load` is derived, and so lose its focus and its state.
    */
-  let result = $state.raw<{ readonly load: Load; readonly Part?: Component }>();
+  const query = new Query<{ readonly load: Load; readonly Part: Component | undefined }>();
+  const result = $derived(query.value);
 
-  $effect(() => {
-    const wanted = load;
-    let over = false;
-    wanted(lab).then(
-      (part) => !over && (result = { load: wanted, Part: part.default }),
-      () => !over && (result = { load: wanted }),
-    );
-    return () => (over = true);
-  });
+  $effect(() => void query.run(async () => ({ load, Part: (await load(lab).catch(() => undefined))?.default })));
 </script>
 
-{#if result === undefined || result.load !== load}
+{#if result === null || result.load !== load}
   {#if lab.away}<Empty title={text.later.away} hint={text.later.awayHint} />{/if}
 {:else if result.Part !== undefined}
   <result.Part />

@@ -39,6 +39,7 @@ export class App {
   readonly meters: MeterStore;
   readonly terminals: Terminals;
   readonly welcome: WelcomeStore;
+  readonly stopEffects: () => void;
   readonly #features = new Map<Feature<unknown>, unknown>();
 
   constructor(connection: BackendConnection) {
@@ -48,15 +49,20 @@ export class App {
     this.labs = new LabsStore(lab);
     this.drills = new DrillsStore(lab, this.labs, preferences);
     this.rewind = new RewindStore(lab, screen);
-    this.navigation = new Navigation(preferences, this.drills);
+    this.navigation = new Navigation(preferences, this.drills, this.rewind);
     this.lastMessages = new LastMessages(lab);
     this.keys = new KeysStore(lab);
     this.snapshots = new SnapshotsStore(lab);
-    this.watching = new WatchingStore(lab);
+    this.watching = new WatchingStore(lab, this.navigation, screen);
     this.meters = new MeterStore(lab);
     const links = createLinkResolver(lab, this.keys, preferences, screen);
-    this.terminals = new Terminals(lab, preferences, this.drills, this.navigation, links);
-    this.welcome = new WelcomeStore(lab, preferences, this.navigation);
+    this.terminals = new Terminals(lab, preferences, screen, this.drills, this.navigation, links);
+    this.welcome = new WelcomeStore(lab, preferences, screen, this.drills, this.navigation);
+    // The stores are created outside this root, so that an error in a derived value reaches the boundary of its reader.
+    this.stopEffects = $effect.root(() => {
+      for (const store of [screen, this.drills, this.navigation, this.watching, this.terminals, this.welcome])
+        store.startEffects();
+    });
   }
 
   /** Returns this window's instance of a feature's store, which is created on first use. */

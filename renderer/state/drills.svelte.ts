@@ -44,6 +44,8 @@ export class DrillsStore {
   );
   /** This window shows the lab of a drill that is not over. */
   readonly isOpen: boolean = $derived(this.shown && (this.drill?.phase === "open" || this.drill?.phase === "ending"));
+  /** The host on which the displayed drill begins. */
+  readonly host: string | undefined = $derived(this.shown ? this.drill?.host : undefined);
   /** This is the main window, and its user is working on the drill. */
   readonly isWorking: boolean = $derived.by(() => this.isOpen && this.#preferences.alone === null);
   /** An exam task has only its text and its terminals. */
@@ -61,6 +63,16 @@ export class DrillsStore {
     this.#lab = lab;
     this.#labs = labs;
     if (readTabStorage(BEGUN) !== "") this.follow();
+    lab.onSnapshot(() => {
+      if (lab.present?.lab.id?.startsWith("drill~") === true) this.follow();
+    });
+  }
+
+  startEffects(): void {
+    // A link in a terminal may have chosen another view, but the exam's task list is in the Practice view.
+    $effect(() => {
+      if (this.inExamTask && this.#preferences.get("view") !== "drills") this.#preferences.set("view", "drills");
+    });
   }
 
   /** The exam's remaining time at the wall time `now`. */

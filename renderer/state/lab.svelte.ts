@@ -24,8 +24,10 @@ import { statusMessageOf, clusterStatusOf } from "../derive/cluster-status.ts";
 import { CommandChannel } from "../link/commands.ts";
 import { spansOfTimeline, withFaults, withObservation } from "./history.ts";
 import type { FaultSpan, TermSpan } from "./history.ts";
+import { stable } from "./stable.svelte.ts";
 import { wantedLab, wantLab } from "./which-lab.ts";
 import { text } from "../text/index.ts";
+import { untrack } from "svelte";
 
 type EventChange = Extract<
   Change,
@@ -133,8 +135,6 @@ export class LabStore {
    * updates.
    */
   updatedAt = $state(0);
-  /** Incremented with every snapshot. Stores that cache data reload when it changes. */
-  epoch = $state(0);
   terms = $state.raw<readonly TermSpan[]>([]);
   faultSpans = $state.raw<readonly FaultSpan[]>([]);
 
@@ -142,10 +142,8 @@ export class LabStore {
   readonly faults = $derived(this.state?.faults ?? []);
   /** The faults that the user can undo one by one. */
   readonly directFaults = $derived(directFaultsOf(this.faults));
-  // The members change several times a second, and their zones do not.
-  readonly #hostGroups = $derived(JSON.stringify(hostGroupsOf(this.members)));
   /** The zones, and then the hosts that are in no zone. */
-  readonly hostGroups = $derived(JSON.parse(this.#hostGroups) as readonly Zone[]);
+  readonly hostGroups: readonly Zone[] = $derived.by(stable(() => hostGroupsOf(this.members)));
   readonly zones = $derived(this.hostGroups.filter(({ name }) => name !== ""));
   readonly zoneLatencies = $derived(latenciesOf(this.zones, this.faults));
   readonly #hosts = $derived(this.members.map((member) => member.host).join(" "));
@@ -183,6 +181,8 @@ export class LabStore {
   readonly #link: BackendConnection;
   readonly #commands: CommandChannel;
   readonly #listeners = new Map<EventChange["type"], Set<(change: never) => void>>();
+  readonly #snapshotListeners: (() => void)[] = [];
+  #snapshots = $state(0);
   /** Identifies this window among the lab's windows. */
   readonly #viewer = `w${Math.random().toString(36).slice(2)}`;
   #seq = -1;
@@ -247,6 +247,36 @@ export class LabStore {
     this.#listeners.set(type, listeners);
     listeners.add(listener as (change: never) => void);
     return () => listeners.delete(listener as (change: never) => void);
+  }
+
+  /**
+   * Calls the listener after each snapshot, for the lifetime of the window. A snapshot follows every connect and every
+   * missed frame, so events and replies may have been lost before it.
+   */
+  onSnapshot(listener: () => void): void {
+    this.#snapshotListeners.push(listener);
+  }
+
+  /**
+   * An effect that loads or subscribes while the backend is reachable. It starts again after each snapshot.
+   * @param start is not tracked, and may return a function that stops it
+   * @param inputs reads the state whose changes also start it again
+   */
+  whileOnline(start: () => void | (() => void), inputs?: () => unknown): void {
+    this.#while(() => this.online, start, inputs);
+  }
+
+  /** Like `whileOnline`, but also stops while the past is displayed. */
+  whileConnected(start: () => void | (() => void), inputs?: () => unknown): void {
+    this.#while(() => this.connected, start, inputs);
+  }
+
+  #while(condition: () => boolean, start: () => void | (() => void), inputs?: () => unknown): void {
+    $effect(() => {
+      if (!condition()) return;
+      void [this.#snapshots, inputs?.()];
+      return untrack(start);
+    });
   }
 
   member(host: string): MemberView | undefined {
@@ -328,8 +358,9 @@ export class LabStore {
       this.#pending = [];
       this.#show(frame.state);
       if (this.terms.length === 0) this.terms = spansOfTimeline(frame.state);
-      this.epoch += 1;
       this.seenAt = this.#frameAt = Date.now();
+      this.#snapshots += 1;
+      for (const listener of this.#snapshotListeners) listener();
     } else if (frame.type === "changes") {
       if (frame.seq <= this.#seq) return;
       if (frame.seq !== this.#seq + 1) {

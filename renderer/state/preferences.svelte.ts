@@ -126,6 +126,8 @@ export class Preferences {
 
   constructor(lab: LabStore) {
     this.#lab = lab;
+    // Preferences may have changed while the backend was unreachable, or only the browser may have stored them.
+    lab.onSnapshot(() => this.#keep());
     if (!this.#unkept) this.#share();
     this.#kept = $state(withDefaults(this.#stored()));
     // A new window is about its lab or recording, whatever backup another window showed last.
@@ -160,11 +162,11 @@ export class Preferences {
     this.#held = { version: VERSION, ...this.#stored(), [name]: value };
     this.#share();
     this.#unkept = true;
-    this.keep();
+    this.#keep();
   }
 
   /** Sends unsaved preferences to the backend. */
-  keep(): void {
+  #keep(): void {
     const settings = this.#stored();
     if (!this.#unkept || Object.keys(settings).length === 0) return;
     this.#unkept = false;

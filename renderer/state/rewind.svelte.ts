@@ -88,6 +88,7 @@ export class RewindStore {
     this.#screen = screen;
     this.#live = new LabSource(lab);
     this.#source = this.#live;
+    lab.onSnapshot(() => void this.#followLab());
     let ticks = 0;
     setInterval(() => {
       ticks += 1;
@@ -95,8 +96,8 @@ export class RewindStore {
     }, SPAN_MS);
   }
 
-  /** Call after each snapshot from the backend. A different or restarted lab has a different recording. */
-  async onSnapshot(): Promise<void> {
+  /** A different or restarted lab has a different recording. */
+  async #followLab(): Promise<void> {
     const { present } = this.#lab;
     if (present === null) return;
     const started = present.lab.startedAt;

@@ -114,6 +114,10 @@ export class Screen {
     return () => clearInterval(timer);
   });
 
+  startEffects(): void {
+    $effect(() => void document.documentElement.toggleAttribute("data-presenting", this.presenting));
+  }
+
   /** The displayed wall time in ms, for computing ages. Updated once a second while live. */
   get now(): number {
     if (this.then !== null) return this.then;

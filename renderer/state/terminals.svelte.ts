@@ -1,4 +1,6 @@
 /** This window's terminals, one per host and created when first shown, and the active one. */
+import { untrack } from "svelte";
+import { on } from "svelte/events";
 import type { LinkResolver } from "../terminal/link-resolver.ts";
 import type { TerminalLink } from "../terminal/links-in-line.ts";
 import type { TerminalSession } from "../terminal/terminal-session.ts";
@@ -6,6 +8,7 @@ import type { DrillsStore } from "./drills.svelte.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Navigation } from "./navigation.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
+import type { Screen } from "./screen.svelte.ts";
 
 /** Shortcuts that the UI handles even while a terminal has the focus. */
 function isWindowKey(event: KeyboardEvent, inDrill: boolean): boolean {
@@ -18,13 +21,12 @@ function isWindowKey(event: KeyboardEvent, inDrill: boolean): boolean {
   );
 }
 
+/** How much larger the font is in presenter mode, in px. */
 const LARGER = 6;
 
 export class Terminals {
   active = $state("");
   searching = $state(false);
-  /** Use a larger font, in presenter mode. */
-  large = false;
   /** A lesson is setting up its lab, and may be typing in the terminals itself. */
   locked = false;
   /** The terminal's code is loaded, so `session` may be called. */
@@ -35,6 +37,7 @@ export class Terminals {
   #besideJob = $state(false);
   readonly #lab: LabStore;
   readonly #preferences: Preferences;
+  readonly #screen: Screen;
   readonly #drills: DrillsStore;
   readonly #navigation: Navigation;
   readonly #links: LinkResolver;
@@ -45,6 +48,7 @@ export class Terminals {
   constructor(
     lab: LabStore,
     preferences: Preferences,
+    screen: Screen,
     drills: DrillsStore,
     navigation: Navigation,
     links: LinkResolver,
@@ -53,13 +57,35 @@ export class Terminals {
     this.#drills = drills;
     this.#lab = lab;
     this.#preferences = preferences;
+    this.#screen = screen;
     this.#links = links;
+    lab.onSnapshot(() => this.reconnect());
     lab.on("terminal.output", (change) => {
       for (const session of this.#sessions.values()) session.output(change.id, change.data);
     });
     lab.on("terminal.closed", (change) => {
       for (const session of this.#sessions.values()) session.closed(change.id, change.code);
     });
+  }
+
+  startEffects(): void {
+    $effect(() => {
+      if (!this.#lab.online) for (const session of this.#sessions.values()) session.lost();
+    });
+    $effect(() => {
+      const { host } = this.#drills;
+      if (host === undefined) return;
+      untrack(() => {
+        if (this.active === "") this.active = host;
+        if (this.#drills.showsTerminal) this.focusSoon();
+      });
+    });
+    $effect(() => {
+      void [this.#preferences.get("theme"), this.#preferences.get("contrast"), this.#fontSize];
+      untrack(() => this.#restyle());
+    });
+    for (const query of ["(prefers-color-scheme: dark)", "(prefers-contrast: more)"])
+      $effect(() => on(matchMedia(query), "change", () => this.#restyle()));
   }
 
   /** Whether the dock is open. A job has it only on request. */
@@ -160,12 +186,9 @@ export class Terminals {
     void this.load().then(() => requestAnimationFrame(() => this.#sessions.get(this.front)?.focus()));
   }
 
-  /** Reattaches every terminal after a snapshot, or marks them all as closed on a disconnect. */
-  reconnect(connected: boolean): void {
-    for (const session of this.#sessions.values()) {
-      if (connected) void session.connect();
-      else session.lost();
-    }
+  /** Reattaches every terminal to its shell. */
+  reconnect(): void {
+    for (const session of this.#sessions.values()) void session.connect();
   }
 
   /** The distinct links that are visible in the active terminal, newest last. */
@@ -178,10 +201,11 @@ export class Terminals {
   }
 
   get #fontSize(): number {
-    return this.#preferences.get("terminalSize") + (this.large ? LARGER : 0);
+    return this.#preferences.get("terminalSize") + (this.#screen.presenting ? LARGER : 0);
   }
 
-  restyle(): void {
+  /** xterm stores resolved colors, so it must be restyled when the theme changes. */
+  #restyle(): void {
     for (const session of this.#sessions.values()) session.restyle(this.#fontSize);
   }
 }

@@ -27,6 +27,7 @@ export class Ui {
     const mounted = mount(component, { target: document.body, context: contextOf(app) });
     onTestFinished(async () => {
       await unmount(mounted);
+      app.stopEffects();
       session.close();
       restore();
     });
@@ -96,8 +97,6 @@ function prepareWindow(): () => void {
   vi.useFakeTimers({ now: NOW });
   // With reduced motion, messages and requests are drawn without the Web Animations API, which happy-dom lacks.
   localStorage.setItem("quorum-lab.window", JSON.stringify({ moving: false }));
-  // The UI is never idle, so it compiles no view that the test does not open.
-  vi.stubGlobal("requestIdleCallback", () => 0);
   const sizes = (["clientWidth", "clientHeight"] as const).map((name) =>
     vi.spyOn(HTMLElement.prototype, name, "get").mockReturnValue(SIZE[name]),
   );

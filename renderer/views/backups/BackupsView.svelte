@@ -1,6 +1,5 @@
 <!-- Your cluster: the user's own etcd backups, logs and data directories. It does not depend on the lab's cluster. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import Loading from "../../parts/Loading.svelte";
@@ -30,10 +29,9 @@
   const unavailable = $derived(rewind.hostRecording !== null);
 
   $effect(() => backups.remember());
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.online || unavailable) return;
-    untrack(() => void backups.refresh());
+  lab.whileOnline(() => {
+    if (unavailable) return;
+    void backups.refresh();
     const timer = setInterval(() => document.hidden || void backups.refresh(), POLL_MS);
     return () => clearInterval(timer);
   });

@@ -87,11 +87,12 @@ export class Inspection {
   find(change: Partial<BackupSearch> = {}): Promise<void> {
     const search = (this.search = { ...this.search, ...change });
     if (search.text !== this.typed) this.typed = "";
-    return this.matches.run(async () => {
+    return this.matches.run(async (signal) => {
       const rows = new Paged((from, limit) => this.#lab.call("backups.search", { id: this.id, search, from, limit }));
       // One at a time, and only the latest: in a large backup, a search takes longer than a keystroke.
-      await (this.#searching = this.#searching.then(() => (search === this.search ? rows.reload() : undefined)));
-      if (search === this.search) this.opened = null;
+      await (this.#searching = this.#searching.then(() => (signal.aborted ? undefined : rows.reload())));
+      signal.throwIfAborted();
+      this.opened = null;
       if (rows.status === "failed") throw new Error(rows.failure);
       return rows;
     });

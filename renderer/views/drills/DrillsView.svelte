@@ -1,6 +1,5 @@
 <!-- The Practice view: the catalog, the setup progress, the open drill, its debrief, or the exam. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import { useApp } from "../../state/app.svelte.ts";
@@ -17,13 +16,9 @@
   const { drills, lab } = useApp();
   const drill = $derived(drills.drill);
 
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.online) return;
-    untrack(() => {
-      drills.follow();
-      void drills.load();
-    });
+  lab.whileOnline(() => {
+    drills.follow();
+    void drills.load();
   });
 </script>
 

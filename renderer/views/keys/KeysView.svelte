@@ -24,16 +24,13 @@
     keys.leave();
   });
 
-  // Load on mount and after each snapshot. The tree reloads when keys are added or removed.
-  $effect(() => {
-    void lab.epoch;
-    if (lab.connected) untrack(() => void keys.reload());
-  });
+  lab.whileConnected(() => void keys.reload());
   // When rewound, query the recording again if the revision changed or the last query failed.
   $effect(() => {
     if (keys.status === "failed") void lab.past?.at;
     if (keys.then > 0) untrack(() => keys.reloadSoon());
   });
+  // The tree reloads when keys are added or removed.
   $effect(() => {
     void keys.changes;
     if (lab.online || keys.then > 0) untrack(() => levels.now());

@@ -7,6 +7,7 @@
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { auditText as t } from "../../text/audit.ts";
 
   const { lab, screen } = useApp();
@@ -17,8 +18,8 @@
   const ACCOUNT_CHARS = 18;
   let containing = $state("");
   let heartbeats = $state(false);
-  let log = $state.raw<KubernetesCommands["kubernetes.audit"]["reply"] | undefined>();
-  let failure = $state("");
+  const query = new Query<KubernetesCommands["kubernetes.audit"]["reply"]>();
+  const { value: log, failure } = $derived(query);
   let chosen = $state<string | null>(null);
   const selected = $derived(log?.rows.find(({ id }) => id === chosen));
 
@@ -26,28 +27,15 @@
   $effect(() => {
     const args = { containing, heartbeats };
     if (!lab.connected) return;
-    let isCurrent = true;
-    const read = async (): Promise<void> => {
-      try {
-        const reply = await lab.call("kubernetes.audit", args);
-        if (isCurrent) [log, failure] = [reply, ""];
-      } catch (error) {
-        if (isCurrent) failure = (error as Error).message;
-      }
-      if (isCurrent) timer = setTimeout(() => void read(), RELOAD_MS);
-    };
-    let timer = setTimeout(() => void read(), containing === "" ? 0 : TYPING_MS);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
+    const afterMs = containing === "" ? 0 : TYPING_MS;
+    return query.poll(() => lab.call("kubernetes.audit", args), { everyMs: RELOAD_MS, afterMs });
   });
 </script>
 
 <div class="audit" data-testid="audit">
   {#if failure !== ""}
     <Empty title={t.failed} hint={failure} />
-  {:else if log === undefined}
+  {:else if log === null}
     <Loading title={t.loading} />
   {:else if log.files.length === 0}
     <div class="off">

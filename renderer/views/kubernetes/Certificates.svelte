@@ -4,6 +4,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
   import Term from "../../glossary/Term.svelte";
 
@@ -13,8 +14,8 @@
   const DAY_MS = 86_400_000;
   const SOON_DAYS = 30;
   let chosen = $state("");
-  let held = $state.raw<readonly HostCertificate[]>();
-  let failure = $state("");
+  const query = new Query<readonly HostCertificate[]>();
+  const { value: held, failure } = $derived(query);
   const host = $derived(chosen || (lab.members[0]?.host ?? ""));
   const groups = $derived(
     [...new Set(held?.map(({ authority }) => authority))].map((authority) => ({
@@ -25,14 +26,8 @@
 
   // Poll, because no event reports a file that was changed in a terminal.
   $effect(() => {
-    const asked = host;
-    const look = (): void =>
-      void lab.call("kubernetes.certificates", { host: asked }).then(
-        (reply) => asked === host && ((held = reply.certificates), (failure = "")),
-        (error: unknown) => (failure = error instanceof Error ? error.message : String(error)),
-      );
-    const timers = [setTimeout(look), setInterval(look, LOOK_MS)];
-    return () => timers.forEach(clearTimeout);
+    const args = { host };
+    return query.poll(async () => (await lab.call("kubernetes.certificates", args)).certificates, { everyMs: LOOK_MS });
   });
 </script>
 

@@ -8,7 +8,6 @@
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { openKubernetesLab } from "../../welcome/kubernetes-lab.ts";
   import { whyNoOffer } from "../../welcome/offers.ts";
-  import { untrack } from "svelte";
   import Audit from "./Audit.svelte";
   import Certificates from "./Certificates.svelte";
   import Commands from "./Commands.svelte";
@@ -37,11 +36,7 @@
       (kubernetes.status === "ready" || (kubernetes.status === "failed" && lab.bare)),
   );
 
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.connected) return;
-    return untrack(() => kubernetes.look());
-  });
+  lab.whileConnected(() => kubernetes.look());
 </script>
 
 <section class="view" aria-label={t.title} data-testid="kubernetes">

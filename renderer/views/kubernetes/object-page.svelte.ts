@@ -1,5 +1,5 @@
 /** Links to an object's page, and answers that follow the changes in etcd. */
-import { tick, untrack } from "svelte";
+import { tick } from "svelte";
 import type { App } from "../../state/app.svelte.ts";
 import { ThrottledReload } from "../../state/throttled-reload.ts";
 import { KubernetesStore, type ObjectTab } from "./store.svelte.ts";
@@ -36,10 +36,10 @@ export class LiveAnswer<T> {
         this.failure = error instanceof Error ? error.message : String(error);
       }
     }, REFRESH_MS);
-    $effect(() => {
-      void [app.feature(KubernetesStore).changes, app.lab.epoch, version()];
-      if (app.lab.connected) untrack(() => (this.value === undefined ? reload.now() : reload.soon()));
-    });
+    app.lab.whileConnected(
+      () => (this.value === undefined ? reload.now() : reload.soon()),
+      () => [app.feature(KubernetesStore).changes, version()],
+    );
     $effect(() => () => reload.stop());
   }
 }

@@ -1,6 +1,5 @@
 <!-- The Learn page: the path through the lessons and drills, and the class. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import ClassPanel from "../../classroom/ClassPanel.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { useApp } from "../../state/app.svelte.ts";
@@ -17,14 +16,13 @@
     ["class", t.tabs.class],
   ] as const;
 
-  $effect(() => {
-    void [lab.epoch, learn.changes];
-    if (!lab.online) return;
-    untrack(() => {
+  lab.whileOnline(
+    () => {
       drills.follow();
       void learn.load();
-    });
-  });
+    },
+    () => learn.changes,
+  );
 </script>
 
 <section class="view" aria-label={text.views.learn} data-testid="learn">

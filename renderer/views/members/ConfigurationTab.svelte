@@ -5,34 +5,23 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { text } from "../../text/index.ts";
 
   const { host }: { host: string } = $props();
   const { lab } = useApp();
   const t = text.member;
-  let found = $state.raw<MemberConfiguration | null>(null);
-  let failure = $state("");
-  let asked = $state(0);
+  const query = new Query<MemberConfiguration>();
+  const { value: found, failure } = $derived(query);
   const process = $derived(lab.member(host)?.process ?? "");
+  const load = (): void => void query.run(() => lab.call("member.configuration", { host }));
 
   // Reload when the member restarts.
-  $effect(() => {
-    void lab.epoch;
-    void asked;
-    void process;
-    if (!lab.connected) return;
-    let over = false;
-    failure = "";
-    lab.call("member.configuration", { host }).then(
-      (answer) => !over && (found = answer),
-      (error: unknown) => !over && (failure = error instanceof Error ? error.message : String(error)),
-    );
-    return () => (over = true);
-  });
+  lab.whileConnected(load, () => [host, process]);
 </script>
 
 {#if failure !== ""}
-  <Empty title={t.failed} hint={failure}><button class="btn" onclick={() => (asked += 1)}>{t.again}</button></Empty>
+  <Empty title={t.failed} hint={failure}><button class="btn" onclick={load}>{t.again}</button></Empty>
 {:else if found === null}
   <Loading title={t.loading} />
 {:else}

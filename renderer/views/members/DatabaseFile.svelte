@@ -7,6 +7,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { text } from "../../text/index.ts";
   import Buckets from "./Buckets.svelte";
   import Pages from "./Pages.svelte";
@@ -14,23 +15,12 @@
   const { host, file }: { host: string; file: string } = $props();
   const { lab } = useApp();
   const t = text.member.disk;
-  let answer = $state.raw<{ database: DatabaseView | null; damage: Damage | null } | null>(null);
-  let failure = $state("");
-  let asked = $state(0);
+  const query = new Query<{ database: DatabaseView | null; damage: Damage | null }>();
+  const { value: answer, failure } = $derived(query);
   let part = $state<"buckets" | "pages">("buckets");
+  const load = (): void => void query.run(() => lab.call("disk.database", { host, file }));
 
-  $effect(() => {
-    void lab.epoch;
-    void asked;
-    if (!lab.connected) return;
-    let over = false;
-    failure = "";
-    lab.call("disk.database", { host, file }).then(
-      (found) => !over && (answer = found),
-      (error: unknown) => !over && (failure = error instanceof Error ? error.message : String(error)),
-    );
-    return () => (over = true);
-  });
+  lab.whileConnected(load, () => [host, file]);
 </script>
 
 <div class="head">
@@ -44,10 +34,10 @@
     onchange={(one) => (part = one)}
   />
   <span class="grow"></span>
-  <button class="btn quiet" disabled={!lab.connected} onclick={() => (asked += 1)}>{text.member.again}</button>
+  <button class="btn quiet" disabled={!lab.connected} onclick={load}>{text.member.again}</button>
 </div>
 {#if failure !== ""}<Empty title={text.member.failed} hint={failure}>
-    <button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button>
+    <button class="btn" onclick={load}>{text.member.again}</button>
   </Empty>
 {:else if answer === null}<Empty title={text.member.loading} />
 {:else}
@@ -71,7 +61,7 @@
         </span>
       {/each}
     </p>
-    {#key `${asked} ${lab.epoch}`}
+    {#key answer}
       {#if part === "buckets"}<Buckets {host} {file} buckets={database.buckets} />{:else}<Pages {host} {file} />{/if}
     {/key}
   {/if}

@@ -4,23 +4,22 @@
   import { size } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { text } from "../../text/index.ts";
   import { quotaOf } from "./quota.ts";
 
   const { host, raft }: { host: string; raft: RaftView } = $props();
   const { lab } = useApp();
   const t = text.member.disk.usage;
-  let quota = $state<number | null>(null);
+  const query = new Query<number | null>();
+  const quota = $derived(query.value);
   const free = $derived(Math.max(0, raft.dbSize - raft.dbSizeInUse));
   const share = (bytes: number): string => `${(100 * bytes) / Math.max(1, raft.dbSize, quota ?? 0)}%`;
 
-  $effect(() => {
-    if (!lab.connected) return;
-    lab.call("member.configuration", { host }).then(
-      ({ effective }) => (quota = quotaOf(effective)),
-      () => (quota = null),
-    );
-  });
+  lab.whileConnected(
+    () => void query.run(async () => quotaOf((await lab.call("member.configuration", { host })).effective)),
+    () => host,
+  );
 </script>
 
 <div class="usage" data-testid="database-usage">

@@ -1,11 +1,12 @@
 <!-- A member's data directory: the files on the left, and the selected file's contents on the right. -->
 <script lang="ts">
-  import type { DataFile } from "../../../core/contract/members/data-dir.ts";
+  import type { Commands } from "../../../core/contract/protocol.ts";
   import { size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { text } from "../../text/index.ts";
   import DatabaseFile from "./DatabaseFile.svelte";
   import DatabaseUsage from "./DatabaseUsage.svelte";
@@ -16,47 +17,25 @@
   const { lab, screen } = useApp();
   const t = text.member.disk;
   const BACKEND = "member/snap/db";
-  let directory = $state("");
-  let files = $state.raw<readonly DataFile[]>([]);
-  let more = $state(0);
-  let status = $state<"loading" | "ready" | "failed">("loading");
-  let failure = $state("");
-  let asked = $state(0);
+  const query = new Query<Commands["disk.files"]["reply"]>();
+  const { directory, files, more } = $derived(query.value ?? { directory: "", files: [], more: 0 });
   let chosen = $state<string | null>(null);
   const process = $derived(lab.member(host)?.process ?? "");
   const file = $derived(files.find((one) => one.name === chosen));
   /** Only a running member reports the sizes of its database. */
   const usage = $derived(chosen === BACKEND && process === "running" ? (lab.member(host)?.raft ?? null) : null);
 
-  $effect(() => {
-    void lab.epoch;
-    void asked;
-    void process;
-    if (!lab.connected) return;
-    let over = false;
-    lab.call("disk.files", { host }).then(
-      (answer) => {
-        if (over) return;
-        ({ directory, files, more } = answer);
-        status = "ready";
-      },
-      (error: unknown) => {
-        if (over) return;
-        status = "failed";
-        failure = error instanceof Error ? error.message : String(error);
-      },
-    );
-    return () => (over = true);
-  });
+  const load = (): void => void query.refresh(() => lab.call("disk.files", { host }));
+  lab.whileConnected(load, () => [host, process]);
 
   const shortName = (name: string): string => name.replace(/^member\//, "").replace(/0{6,}([0-9a-f])/g, "…$1");
 </script>
 
-{#if status === "failed"}
-  <Empty title={text.member.failed} hint={failure}>
-    <button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button>
+{#if query.failure !== ""}
+  <Empty title={text.member.failed} hint={query.failure}>
+    <button class="btn" onclick={load}>{text.member.again}</button>
   </Empty>
-{:else if status === "loading"}
+{:else if query.value === null}
   <Loading title={text.member.loading} />
 {:else if files.length === 0}
   <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
@@ -67,7 +46,7 @@
         <b class="mono cut" title={t.of(directory)}>{directory}</b><span class="grow"></span><button
           class="btn quiet"
           disabled={!lab.connected}
-          onclick={() => (asked += 1)}
+          onclick={load}
         >
           {text.member.again}
         </button>

@@ -1,6 +1,5 @@
 <!-- The member's process log, live and newest first, filtered by level and text. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/contract/members/page.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
@@ -47,22 +46,23 @@
     }
   }
 
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.connected) return;
-    const stopLooking = lab.look("journal", host);
-    const stop = lab.on("journal", (change) => {
-      if (change.host !== host) return;
-      const last = lines.at(-1)?.id ?? 0;
-      lines = [...lines, ...change.lines.filter((line) => line.id > last)].slice(-KEPT_MAX);
-      missed += change.missed;
-    });
-    untrack(() => void load());
-    return () => {
-      stop();
-      stopLooking();
-    };
-  });
+  lab.whileConnected(
+    () => {
+      const stopLooking = lab.look("journal", host);
+      const stop = lab.on("journal", (change) => {
+        if (change.host !== host) return;
+        const last = lines.at(-1)?.id ?? 0;
+        lines = [...lines, ...change.lines.filter((line) => line.id > last)].slice(-KEPT_MAX);
+        missed += change.missed;
+      });
+      void load();
+      return () => {
+        stop();
+        stopLooking();
+      };
+    },
+    () => host,
+  );
 
   const shown = $derived.by(() => {
     const wanted = words.toLowerCase();

@@ -1,6 +1,5 @@
 <!-- A chart for each of the member's metrics over the last minutes. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import type { MeterSample } from "../../../core/contract/members/page.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
@@ -23,18 +22,17 @@
     pending: "proposal",
   };
 
-  $effect(() => {
-    void lab.epoch;
-    const one = host;
-    if (lab.connected) untrack(() => void meters.show(one));
-  });
+  lab.whileConnected(
+    () => void meters.show(host),
+    () => host,
+  );
 
   const past = $derived(lab.past);
   const samples = $derived(
     past !== null
       ? (past.answers?.samples[host] ?? []).filter((one) => one.at <= past.at)
       : meters.host === host
-        ? meters.samples
+        ? (meters.samples.value ?? [])
         : [],
   );
   const line = (name: string, read: (sample: MeterSample) => number): Line => ({
@@ -67,11 +65,11 @@
 
 {#if past !== null && samples.length === 0}
   <Empty title={t.chartNone} hint={text.rewind.laterHint} />
-{:else if past === null && meters.status === "failed"}
-  <Empty title={t.failed} hint={meters.failure}>
+{:else if past === null && meters.samples.failure !== ""}
+  <Empty title={t.failed} hint={meters.samples.failure}>
     <button class="btn" onclick={() => void meters.show(host)}>{t.again}</button>
   </Empty>
-{:else if past === null && (meters.status === "loading" || meters.host !== host)}
+{:else if past === null && (meters.samples.value === null || meters.host !== host)}
   <Loading title={t.loading} />
 {:else if samples.length === 0}
   <Empty title={t.chartEmpty} />

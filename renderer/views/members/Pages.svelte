@@ -1,6 +1,5 @@
 <!-- All pages of a database in order, and the selected page's contents. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import type { Damage } from "../../../core/contract/snapshots/damage.ts";
   import type { PageRow, PageView } from "../../../core/contract/members/data-dir.ts";
   import { hexDump } from "../../../core/contract/keys/hex-dump.ts";
@@ -10,6 +9,7 @@
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
   import PairList from "./PairList.svelte";
@@ -19,24 +19,16 @@
   const { lab } = useApp();
   const t = text.member.disk;
   let chosen = $state<number | null>(null);
-  let page = $state.raw<PageView | null>(null);
-  let damage = $state.raw<Damage | null>(null);
-  let failure = $state("");
+  const query = new Query<{ page: PageView | null; damage: Damage | null }>();
+  const { page, damage } = $derived(query.value ?? { page: null, damage: null });
+  const { failure } = $derived(query);
 
   const rows = new Paged<PageRow>((from, limit) => lab.call("disk.pages", { host, file, from, limit }));
-  $effect(() => {
-    if (lab.connected) untrack(() => void rows.reload());
-  });
+  lab.whileConnected(() => void rows.reload());
 
-  async function open(id: number): Promise<void> {
+  function open(id: number): Promise<void> {
     chosen = id;
-    failure = "";
-    try {
-      const answer = await lab.call("disk.page", { host, file, page: id });
-      if (chosen === id) ({ page, damage } = answer);
-    } catch (error) {
-      if (chosen === id) failure = error instanceof Error ? error.message : String(error);
-    }
+    return query.run(() => lab.call("disk.page", { host, file, page: id }));
   }
 </script>
 

@@ -7,25 +7,22 @@
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
   const { lab } = useApp();
   const t = text.member.disk;
-  let answer = $state.raw<{ snap: SnapFileView | null; damage: Damage | null } | null>(null);
-  let failure = $state("");
+  const query = new Query<{ snap: SnapFileView | null; damage: Damage | null }>();
+  const { value: answer, failure } = $derived(query);
   const names = (ids: readonly string[]): string =>
     ids.map((id) => lab.hostOf(id) || id).join(", ") || text.cluster.none;
 
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.connected) return;
-    lab.call("disk.snap", { host, file }).then(
-      (found) => (answer = found),
-      (error: unknown) => (failure = error instanceof Error ? error.message : String(error)),
-    );
-  });
+  lab.whileConnected(
+    () => void query.run(() => lab.call("disk.snap", { host, file })),
+    () => [host, file],
+  );
 </script>
 
 {#if failure !== ""}<Empty title={text.member.failed} hint={failure} />

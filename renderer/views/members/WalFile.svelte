@@ -1,6 +1,5 @@
 <!-- The records of a WAL segment, in file order. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import type { Damage } from "../../../core/contract/snapshots/damage.ts";
   import type { WalRow } from "../../../core/contract/members/data-dir.ts";
   import { count } from "../../derive/format.ts";
@@ -27,10 +26,7 @@
     return page;
   });
   const detail = $derived(chosen === null ? undefined : rows.row(chosen));
-  $effect(() => {
-    void lab.epoch;
-    if (lab.connected) untrack(() => void rows.reload());
-  });
+  lab.whileConnected(() => void rows.reload());
 </script>
 
 <div class="head small">

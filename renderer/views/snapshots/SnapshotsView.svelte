@@ -1,6 +1,5 @@
 <!-- The Snapshots view: all snapshot files in the lab, and a comparison of two of them. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import { saveSnapshotAction } from "../../actions/index.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
@@ -15,10 +14,8 @@
   const { lab, preferences, screen, snapshots } = app;
   const t = text.snapshots;
 
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.connected) return;
-    untrack(() => void snapshots.load());
+  lab.whileConnected(() => {
+    void snapshots.load();
     return lab.look("snapshots");
   });
 </script>

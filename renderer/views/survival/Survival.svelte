@@ -1,6 +1,5 @@
 <!-- "What does this survive?": a one-sentence answer, and a row for the loss of each zone and each host. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import type { SurvivalTable } from "../../../core/contract/survival/state.ts";
   import Term from "../../glossary/Term.svelte";
   import { copy } from "../../parts/copy.ts";
@@ -35,10 +34,10 @@
 
   survival.forgetUnlessTrying();
   $effect(() => () => survival.forgetUnlessTrying());
-  $effect(() => {
-    void [lab.epoch, survival.off];
-    return isLive ? untrack(() => survival.poll()) : undefined;
-  });
+  lab.whileConnected(
+    () => (isLive ? survival.poll() : undefined),
+    () => [isLive, survival.off],
+  );
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll it) -->

@@ -2,6 +2,8 @@
 import type { Effects, SurvivalRow } from "../../../core/contract/survival/state.ts";
 import type { App } from "../../state/app.svelte.ts";
 import type { LabStore } from "../../state/lab.svelte.ts";
+import { Query } from "../../state/query.svelte.ts";
+import { stable } from "../../state/stable.svelte.ts";
 import { describes, type Displayed, faultOf, nextDisplayed } from "./trial.ts";
 
 const IDLE_POLL_MS = 2000;
@@ -9,17 +11,16 @@ const TRIAL_POLL_MS = 1000;
 
 export class SurvivalStore {
   displayed = $state.raw<Displayed | null>(null);
-  observed = $state.raw<Effects | null>(null);
+  readonly #reading = new Query<Effects | null>();
+  readonly observed = $derived(this.#reading.value);
   /** why the last reading failed; otherwise "" */
-  problem = $state("");
+  readonly problem = $derived(this.#reading.failure);
 
   readonly #lab: LabStore;
-  /** A string, so that other changes of the faults do not restart the polling. */
-  readonly #offKey = $derived.by(() =>
-    (this.#lab.present?.faults ?? []).flatMap(({ kind, host }) => (kind === "powered-off" ? [host] : [])).join(" "),
-  );
   /** the hosts that are powered off now */
-  readonly off = $derived(this.#offKey.split(" ").filter((host) => host !== ""));
+  readonly off = $derived.by(
+    stable(() => (this.#lab.present?.faults ?? []).flatMap(({ kind, host }) => (kind === "powered-off" ? [host] : []))),
+  );
   /** Hosts have been powered off since the displayed table was made. */
   readonly isTrying = $derived(this.off.some((host) => this.displayed?.table.off.includes(host) === false));
 
@@ -43,30 +44,20 @@ export class SurvivalStore {
 
   /** Reads the lab until the returned function is called. Call it again when `off` changes. */
   poll(): () => void {
-    let isOver = false;
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const read = async (): Promise<void> => {
-      const probe = this.displayed?.table.rows.some((row) => this.isObserved(row)) === true;
-      try {
-        const report = document.hidden ? undefined : await this.#lab.call("survival.read", { probe });
-        if (isOver) return;
-        if (report !== undefined) {
-          this.displayed = nextDisplayed(this.displayed, report.table, performance.now());
-          this.observed = report.observed;
-          this.problem = "";
-        }
-      } catch (error) {
-        if (isOver) return;
-        this.observed = null;
-        this.problem = error instanceof Error ? error.message : String(error);
-      }
-      timer = setTimeout(() => void read(), this.off.length > 0 ? TRIAL_POLL_MS : IDLE_POLL_MS);
-    };
-    void read();
+    const everyMs = this.off.length > 0 ? TRIAL_POLL_MS : IDLE_POLL_MS;
+    const stop = this.#reading.poll((signal) => this.#read(signal), { everyMs });
     return () => {
-      isOver = true;
-      clearTimeout(timer);
-      this.observed = null;
+      stop();
+      this.#reading.value = null;
     };
+  }
+
+  async #read(signal: AbortSignal): Promise<Effects | null> {
+    if (document.hidden) return this.observed;
+    const probe = this.displayed?.table.rows.some((row) => this.isObserved(row)) === true;
+    const { table, observed } = await this.#lab.call("survival.read", { probe });
+    signal.throwIfAborted();
+    this.displayed = nextDisplayed(this.displayed, table, performance.now());
+    return observed;
   }
 }

@@ -1,6 +1,5 @@
 <!-- The Watchers view: the clients that watch the API servers, and the watchers and leases of etcd. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import Loading from "../../parts/Loading.svelte";
@@ -22,11 +21,7 @@
   const hasApi = $derived(screen.shows("api-watchers") && lab.past === null && kubernetes.servers.length > 0);
   const hasEtcd = $derived(screen.shows("watcher-list") || screen.shows("lease-list"));
 
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.connected) return;
-    return untrack(() => kubernetes.lookAtServers());
-  });
+  lab.whileConnected(() => kubernetes.lookAtServers());
 </script>
 
 <section class="view" aria-label={t.title} data-testid="watchers">

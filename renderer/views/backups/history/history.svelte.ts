@@ -32,9 +32,8 @@ export class History {
   listing = $state(false);
   readonly #id: string;
   readonly #listed = new Set<boolean>();
-  /** The last request. It never fails. */
-  #loading: Promise<unknown> = Promise.resolve();
-  #requests = 0;
+  /** The last request, if there was one. It never fails. */
+  #loading: Promise<unknown> | undefined;
   readonly #lab: LabStore;
 
   constructor(lab: LabStore, id: string) {
@@ -70,16 +69,18 @@ export class History {
   /** For when other values can be read. */
   reload(): void {
     this.#listed.clear();
-    if (this.#requests > 0) void this.find();
+    if (this.#loading !== undefined) void this.find();
   }
 
   /** @param at the position of the row to show next */
   #load(search: TimelineSearch, at: number | null): Promise<void> {
-    const [id, shown, { expanded }, mine] = [this.#id, this.search, this, ++this.#requests];
+    const [id, shown, { expanded }] = [this.#id, this.search, this];
     const rows = new Paged((from, limit) => this.#lab.call("backups.changes", { id, search, expanded, from, limit }));
     this.listing = !this.#listed.has(search.routine);
-    const request = async (): Promise<Listed> => {
-      if (mine !== this.#requests) throw new Error("A newer request has replaced this one.");
+    const request = async (signal: AbortSignal, previous: unknown): Promise<Listed> => {
+      // One at a time, and only the latest: listing a long history takes longer than a keystroke.
+      await previous;
+      signal.throwIfAborted();
       const { overview } = await this.#lab.call("backups.timeline", { id, search: shown });
       this.#listed.add(search.routine);
       await rows.reload();
@@ -88,12 +89,11 @@ export class History {
         at === null
           ? undefined
           : (await this.#lab.call("backups.changes", { id, search, expanded, from: at, limit: 1 })).rows[0];
-      if (mine === this.#requests) this.opened = row === undefined ? null : { row, at: at! };
+      signal.throwIfAborted();
+      this.opened = row === undefined ? null : { row, at: at! };
       return { overview, rows, search };
     };
-    // One at a time, and only the latest: listing a long history takes longer than a keystroke.
-    const result = this.#loading.then(request);
-    this.#loading = result.catch(() => undefined);
-    return this.result.run(() => result);
+    const previous = this.#loading;
+    return (this.#loading = this.result.run((signal) => request(signal, previous)));
   }
 }
