@@ -1,5 +1,6 @@
 <!-- A lease: its TTL, and the keys that are deleted when it expires. -->
 <script lang="ts">
+  import { onMount } from "svelte";
   import { act } from "../actions/act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
@@ -26,6 +27,8 @@
     preferences.set("view", "keys");
     screen.selection = { kind: "key", key };
   }
+
+  onMount(() => watching.display());
 </script>
 
 <PanelHead title={t.lease(id)} mono onclose={() => (screen.selection = null)} />

@@ -1,5 +1,6 @@
 /** The stores of one window. A component gets them with `useApp`, and a plain function as its first parameter. */
 import { getContext } from "svelte";
+import { on } from "svelte/events";
 import type { BackendConnection } from "../../core/contract/protocol.ts";
 import { Tooltip } from "../glossary/tooltip.svelte.ts";
 import { createLinkResolver } from "../terminal/link-resolver.ts";
@@ -53,7 +54,7 @@ export class App {
     this.lastMessages = new LastMessages(lab);
     this.keys = new KeysStore(lab);
     this.snapshots = new SnapshotsStore(lab);
-    this.watching = new WatchingStore(lab, this.navigation, screen);
+    this.watching = new WatchingStore(lab);
     this.meters = new MeterStore(lab);
     const links = createLinkResolver(lab, this.keys, preferences, screen);
     this.terminals = new Terminals(lab, preferences, screen, this.drills, this.navigation, links);
@@ -67,10 +68,19 @@ export class App {
 
   /** Returns this window's instance of a feature's store, which is created on first use. */
   feature<Store>(Class: Feature<Store>): Store {
-    // Without a root of its own, the store's derived values would stop updating with the component that asked first.
-    if (!this.#features.has(Class)) $effect.root(() => void this.#features.set(Class, new Class(this)));
+    if (!this.#features.has(Class)) runOutsideComponents(() => this.#features.set(Class, new Class(this)));
     return this.#features.get(Class) as Store;
   }
+}
+
+/**
+ * A derived value belongs to the component that creates it, and stops updating with that component. Under
+ * `$effect.root`, its errors would reach no boundary. Only an event handler runs at once and has no owner.
+ */
+function runOutsideComponents(run: () => void): void {
+  const target = new EventTarget();
+  on(target, "run", run, { capture: true });
+  target.dispatchEvent(new Event("run"));
 }
 
 /** The `context` option of Svelte's `mount`. */

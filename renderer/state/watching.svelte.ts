@@ -1,8 +1,6 @@
 /** Each member's last report of its watchers and leases, at the displayed time. */
 import type { WatchingView } from "../../core/contract/watching/state.ts";
 import type { LabStore } from "./lab.svelte.ts";
-import type { Navigation } from "./navigation.svelte.ts";
-import type { Screen } from "./screen.svelte.ts";
 
 export class WatchingStore {
   #views = $state.raw<ReadonlyMap<string, WatchingView>>(new Map());
@@ -13,17 +11,11 @@ export class WatchingStore {
   readonly timer = $derived(this.views.filter((one) => one.timesLeases).sort((a, b) => b.at - a.at)[0]);
 
   readonly #lab: LabStore;
-  readonly #navigation: Navigation;
-  readonly #screen: Screen;
-  /** A selected lease is displayed in every view. */
-  readonly #isDisplayed = $derived.by(
-    () => this.#navigation.view === "watchers" || this.#screen.selection?.kind === "lease",
-  );
+  #displays = 0;
+  #isDisplayed = $state(false);
 
-  constructor(lab: LabStore, navigation: Navigation, screen: Screen) {
+  constructor(lab: LabStore) {
     this.#lab = lab;
-    this.#navigation = navigation;
-    this.#screen = screen;
     lab.on("watching", ({ watching }) => {
       this.#views = new Map([...this.#views, [watching.host, watching]]);
     });
@@ -31,9 +23,15 @@ export class WatchingStore {
 
   startEffects(): void {
     $effect(() => {
-      // Members report only while their reports are displayed. After a disconnect, the last reports stay on screen.
+      // After a disconnect, the last reports stay on screen. Reports that are not displayed would become stale.
       if (this.#isDisplayed) this.#lab.whileConnected(() => this.#lab.look("watching"));
       else this.#views = new Map();
     });
+  }
+
+  /** Members report only while a component displays their reports. @returns a function that ends this display */
+  display(): () => void {
+    this.#isDisplayed = ++this.#displays > 0;
+    return () => (this.#isDisplayed = --this.#displays > 0);
   }
 }

@@ -1,5 +1,6 @@
 <!-- The Watchers view: the clients that watch the API servers, and the watchers and leases of etcd. -->
 <script lang="ts">
+  import { onMount } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import Loading from "../../parts/Loading.svelte";
@@ -21,6 +22,7 @@
   const hasApi = $derived(screen.shows("api-watchers") && lab.past === null && kubernetes.servers.length > 0);
   const hasEtcd = $derived(screen.shows("watcher-list") || screen.shows("lease-list"));
 
+  onMount(() => watching.display());
   lab.whileConnected(() => kubernetes.lookAtServers());
 </script>
 
