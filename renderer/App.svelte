@@ -25,6 +25,7 @@
     welcomePart,
   } from "./lazy.ts";
   import Palette from "./overlay/Palette.svelte";
+  import Boundary from "./parts/Boundary.svelte";
   import Lazy from "./parts/Lazy.svelte";
   import Splitter from "./parts/Splitter.svelte";
   import MenuLayer from "./parts/MenuLayer.svelte";
@@ -121,10 +122,12 @@
 {:else}
   <div class="frame" class:single-view={singleView} class:time-strip={timeStrip} class:past>
     {#if !singleView}<Rail />{/if}
-    {#if inExamTask}<header data-pane="exam">
-        <Lazy load={examBarPart} />
-      </header>{:else if showsJob && lab.state !== null}<JobBar />{:else}<TopBar />{/if}
-    {#if timeStrip}<TimeStrip />{/if}
+    <Boundary kind="bar" subject={showsJob}>
+      {#if inExamTask}<header data-pane="exam"><Lazy load={examBarPart} /></header>
+      {:else if showsJob && lab.state !== null}<JobBar />
+      {:else}<TopBar />{/if}
+    </Boundary>
+    {#if timeStrip}<Boundary kind="bar"><TimeStrip /></Boundary>{/if}
     <div
       class="work"
       style:grid-template-columns={panes.columns}
@@ -136,9 +139,12 @@
         <Dock {stale} at="main" size={0} max={0} />
       {:else}
         <main class:stale class:with-offer={offersDeployment}>
-          {#if offersDeployment}<div><Lazy load={firstDeploymentPart} /></div>{/if}
-          {#if notRecorded}<NotRecorded name={text.views[view]} />{:else if view === "cluster"}<ClusterView
-            />{:else}<Lazy load={viewParts[view]} />{/if}
+          <Boundary kind="view" subject={view}>
+            {#if offersDeployment}<div><Lazy load={firstDeploymentPart} /></div>{/if}
+            {#if notRecorded}<NotRecorded name={text.views[view]} />
+            {:else if view === "cluster"}<ClusterView />
+            {:else}<Lazy load={viewParts[view]} />{/if}
+          </Boundary>
         </main>
       {/if}
       {#if taskPane !== "hidden"}
@@ -152,7 +158,7 @@
             edge={taskPane === "left" ? "end" : "start"}
             onchange={(value) => preferences.set(widthPreference, value)}
           />
-          <Lazy load={showsWelcome ? welcomePart : drillPart} />
+          <Boundary subject={paneText}><Lazy load={showsWelcome ? welcomePart : drillPart} /></Boundary>
         </section>
       {/if}
       {#if inspector !== "hidden"}<Inspector
@@ -176,10 +182,12 @@
 <Notices />
 <!-- Its own landmark, because the menu is outside all the others. -->
 {#if screen.menu !== null}<section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>{/if}
-{#if screen.dialog !== null}<Lazy load={dialogPart} />{/if}
+{#if screen.dialog !== null}
+  <Boundary subject={screen.dialog} onclose={() => (screen.dialog = null)}><Lazy load={dialogPart} /></Boundary>
+{/if}
 <Tooltip />
 <DropFile />
-{#if screen.paletteOpen}<Palette />{/if}
+{#if screen.paletteOpen}<Boundary onclose={() => (screen.paletteOpen = false)}><Palette /></Boundary>{/if}
 {#if screen.presenting}<PresenterLayer />{/if}
 
 <style>

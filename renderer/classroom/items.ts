@@ -27,8 +27,8 @@ export interface Item {
 export function itemsOf(app: App, one: ClassView): Item[] {
   const exam: Item = { kind: "exam", name: one.exam, title: one.exam, run: () => openExamDialog(app, one.exam) };
   return [
-    ...one.lessons.map((one) => lessonItem(app, one)),
-    ...one.drills.map((one) => drillItem(app, one)),
+    ...one.lessons.map((item) => lessonItem(app, item)),
+    ...one.drills.map((item) => drillItem(app, item)),
     ...one.labs.map(({ name, path }): Item => ({ kind: "lab", name, title: name, run: () => importLab(app, path) })),
     ...(one.exam === "" ? [] : [exam]),
   ];

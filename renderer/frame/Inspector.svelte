@@ -1,6 +1,7 @@
 <!-- The side pane with the selection, the recent events and the active faults. -->
 <script lang="ts">
   import { detailsPart, storyPart } from "../lazy.ts";
+  import Boundary from "../parts/Boundary.svelte";
   import Lazy from "../parts/Lazy.svelte";
   import Splitter from "../parts/Splitter.svelte";
   import { useApp } from "../state/app.svelte.ts";
@@ -47,17 +48,19 @@
     {edge}
     onchange={(value) => preferences.set("sideWidth", value)}
   />
-  {#if hasStory}<Lazy load={storyPart} />{/if}
+  {#if hasStory}<Boundary><Lazy load={storyPart} /></Boundary>{/if}
   {#if selection !== null && (selection.kind !== "member" || member !== undefined)}
     <div class="details scroll" class:tall={tall || selectionOnly} data-testid="details">
-      <Lazy load={detailsPart} />
+      <Boundary subject={selection}><Lazy load={detailsPart} /></Boundary>
     </div>
   {:else if besideTimeline && !selectionOnly}
     <CauseHint />
   {/if}
-  {#if !tall && !selectionOnly && screen.shows("events")}<RecentEvents />{/if}
+  {#if !tall && !selectionOnly && screen.shows("events")}<Boundary><RecentEvents /></Boundary>{/if}
   <!-- While a drill hides its faults, the list has only the learner's own. -->
-  {#if !selectionOnly && screen.shows("faults") && (!concealed || lab.faults.length > 0)}<ActiveFaults />{/if}
+  {#if !selectionOnly && screen.shows("faults") && (!concealed || lab.faults.length > 0)}<Boundary>
+      <ActiveFaults />
+    </Boundary>{/if}
   {#if !selectionOnly && concealed}<p class="concealed muted small" data-testid="faults-hidden">
       {drillFrameText.concealed}
     </p>{/if}

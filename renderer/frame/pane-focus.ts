@@ -20,6 +20,11 @@ function focus(pane: HTMLElement | undefined): void {
   pane.focus();
 }
 
+/** Focuses the pane around a control that is about to be removed. */
+export function focusPaneOf(control: HTMLElement): void {
+  focus(control.closest<HTMLElement>(PANES.join()) ?? undefined);
+}
+
 /** Focuses the next visible pane, or the previous one if `step` is -1. */
 export function focusNextPane(step: 1 | -1): void {
   const panes = PANES.flatMap((pane) => [...document.querySelectorAll<HTMLElement>(pane)]).filter(

@@ -11,7 +11,7 @@ const EVERYTHING = "quorum-lab.show-everything";
 
 export class LessonStore {
   view = $state.raw<LessonView | null>(null);
-  /** Identifies the display that a step applied last. Mounting the pane again must not undo the learner's choice of a view. */
+  /** The key of the last display that a step applied. Mounting the pane again must not undo the learner's choice. */
   applied = "";
   /** The earlier page to which the learner went back; null on the current page. */
   #earlier = $state<number | null>(null);

@@ -4,7 +4,7 @@
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { type Component, mount, unmount } from "svelte";
-import { onTestFinished, vi } from "vitest";
+import { expect, onTestFinished, vi } from "vitest";
 import type { LabBackend } from "../../core/contract/backend.ts";
 import type { BackendConnection, BackendFrame } from "../../core/contract/protocol.ts";
 import { WindowSession } from "../../core/lab/ui-server/window-session.ts";
@@ -19,19 +19,24 @@ const FRAME_MS = 16;
 const CONTROLS = "button, summary, [role=option], [role=row], [role=treeitem]";
 
 export class Ui {
+  /** The errors that a boundary has caught. The test fails unless it removes them. */
+  readonly errors: unknown[] = [];
+
   /** Mounts one view, or another component without props, with new stores. It is removed when the test ends. */
   static async mount(component: Component, backend: LabBackend): Promise<Ui> {
     const restore = prepareWindow();
     const { connection, connect, session } = connectionTo(backend);
     const app = new App(connection);
+    const ui = new Ui(app);
+    vi.stubGlobal("reportError", (error: unknown) => ui.errors.push(error));
     const mounted = mount(component, { target: document.body, context: contextOf(app) });
     onTestFinished(async () => {
       await unmount(mounted);
       app.stopEffects();
       session.close();
       restore();
+      expect(ui.errors).toEqual([]);
     });
-    const ui = new Ui(app);
     connect();
     await ui.advance();
     return ui;
@@ -40,6 +45,11 @@ export class Ui {
   /** Opens a window that shows this view with the status bar, and has the inspector, menus, dialogs and notices. */
   static async open(view: View, backend: LabBackend): Promise<Ui> {
     history.replaceState(null, "", `/?view=${view}`);
+    return Ui.openMainWindow(backend);
+  }
+
+  /** Opens a window that also has the rail, the time strip and the side panes. */
+  static async openMainWindow(backend: LabBackend): Promise<Ui> {
     // A test of one view need not compile the frame.
     return Ui.mount((await import("../App.svelte")).default, backend);
   }
@@ -96,7 +106,8 @@ export class Ui {
 function prepareWindow(): () => void {
   vi.useFakeTimers({ now: NOW });
   // With reduced motion, messages and requests are drawn without the Web Animations API, which happy-dom lacks.
-  localStorage.setItem("quorum-lab.window", JSON.stringify({ moving: false }));
+  // The terminal needs a real browser.
+  localStorage.setItem("quorum-lab.window", JSON.stringify({ moving: false, dockOpen: false, welcome: false }));
   const sizes = (["clientWidth", "clientHeight"] as const).map((name) =>
     vi.spyOn(HTMLElement.prototype, name, "get").mockReturnValue(SIZE[name]),
   );

@@ -367,6 +367,11 @@ export const frameText = {
   },
   presenter: { leave: "Escape exits presenter mode; L toggles the ring at the pointer" },
   stages: { done: "done", now: "in progress" },
+  failedPart: {
+    title: "Could not show this part of the UI",
+    hint: "The lab is not affected.",
+    retry: "Try again",
+  },
   later: {
     away: "This part of the UI is not loaded yet",
     awayHint: "The lab is unreachable. Loading resumes when it is back.",
