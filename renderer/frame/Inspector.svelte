@@ -1,10 +1,10 @@
 <!-- The side pane with the selection, the recent events and the active faults. -->
 <script lang="ts">
   import { detailsPart, storyPart } from "../lazy.ts";
+  import Boundary from "../parts/Boundary.svelte";
   import Lazy from "../parts/Lazy.svelte";
   import Splitter from "../parts/Splitter.svelte";
-  import { shows } from "../parts/visible.svelte.ts";
-  import { lab, preferences, screen } from "../state/app.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { drillFrameText } from "../text/drill-frame.ts";
   import { text } from "../text/index.ts";
   import { SIDE_MIN } from "./arrangement.ts";
@@ -21,6 +21,7 @@
     readonly selectionOnly: boolean;
   }
   const { stale, size, max, edge, selectionOnly }: Props = $props();
+  const { lab, preferences, screen } = useApp();
   const selection = $derived(screen.selection);
   /** The timeline already lists the events, so the inspector explains their causes instead. */
   const besideTimeline = $derived(preferences.get("view") === "timeline");
@@ -31,7 +32,7 @@
     preferences.get("view") === "cluster" &&
       screen.overviewTab === "control-plane" &&
       lab.state?.controlPlane?.stored !== undefined &&
-      shows("story") &&
+      screen.shows("story") &&
       !selectionOnly,
   );
   const member = $derived(selection?.kind === "member" ? lab.member(selection.host) : undefined);
@@ -47,17 +48,19 @@
     {edge}
     onchange={(value) => preferences.set("sideWidth", value)}
   />
-  {#if hasStory}<Lazy load={storyPart} />{/if}
+  {#if hasStory}<Boundary><Lazy load={storyPart} /></Boundary>{/if}
   {#if selection !== null && (selection.kind !== "member" || member !== undefined)}
     <div class="details scroll" class:tall={tall || selectionOnly} data-testid="details">
-      <Lazy load={detailsPart} />
+      <Boundary subject={selection}><Lazy load={detailsPart} /></Boundary>
     </div>
   {:else if besideTimeline && !selectionOnly}
     <CauseHint />
   {/if}
-  {#if !tall && !selectionOnly && shows("events")}<RecentEvents />{/if}
+  {#if !tall && !selectionOnly && screen.shows("events")}<Boundary><RecentEvents /></Boundary>{/if}
   <!-- While a drill hides its faults, the list has only the learner's own. -->
-  {#if !selectionOnly && shows("faults") && (!concealed || lab.faults.length > 0)}<ActiveFaults />{/if}
+  {#if !selectionOnly && screen.shows("faults") && (!concealed || lab.faults.length > 0)}<Boundary>
+      <ActiveFaults />
+    </Boundary>{/if}
   {#if !selectionOnly && concealed}<p class="concealed muted small" data-testid="faults-hidden">
       {drillFrameText.concealed}
     </p>{/if}

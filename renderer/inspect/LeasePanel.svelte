@@ -1,16 +1,19 @@
 <!-- A lease: its TTL, and the keys that are deleted when it expires. -->
 <script lang="ts">
+  import { onMount } from "svelte";
   import { act } from "../actions/act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
   import { remainingTtlMs } from "../derive/lease.ts";
   import LeaseRing from "../parts/LeaseRing.svelte";
-  import { lab, preferences, screen, watching } from "../state/app.ts";
+  import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
   import Term from "../glossary/Term.svelte";
 
   const { id }: { id: string } = $props();
+  const app = useApp();
+  const { lab, preferences, screen, watching } = app;
   const t = text.watching;
   const view = $derived(watching.timer ?? watching.views[0]);
   const lease = $derived(view?.leases.find((one) => one.id === id));
@@ -24,6 +27,8 @@
     preferences.set("view", "keys");
     screen.selection = { kind: "key", key };
   }
+
+  onMount(() => watching.display());
 </script>
 
 <PanelHead title={t.lease(id)} mono onclose={() => (screen.selection = null)} />
@@ -35,7 +40,7 @@
       class="btn danger"
       disabled={!lab.connected}
       data-testid="lease-revoke"
-      onclick={() => act(t.revokeOf(id), "lease.revoke", { lease: id })}
+      onclick={() => act(app, t.revokeOf(id), "lease.revoke", { lease: id })}
     >
       {t.revoke}
     </button>

@@ -11,6 +11,8 @@ export class WatchingStore {
   readonly timer = $derived(this.views.filter((one) => one.timesLeases).sort((a, b) => b.at - a.at)[0]);
 
   readonly #lab: LabStore;
+  #displays = 0;
+  #isDisplayed = $state(false);
 
   constructor(lab: LabStore) {
     this.#lab = lab;
@@ -19,8 +21,17 @@ export class WatchingStore {
     });
   }
 
-  /** Call when the reports are no longer displayed. They would be stale by the next time. */
-  clear(): void {
-    this.#views = new Map();
+  startEffects(): void {
+    $effect(() => {
+      // After a disconnect, the last reports stay on screen. Reports that are not displayed would become stale.
+      if (this.#isDisplayed) this.#lab.whileConnected(() => this.#lab.look("watching"));
+      else this.#views = new Map();
+    });
+  }
+
+  /** Members report only while a component displays their reports. @returns a function that ends this display */
+  display(): () => void {
+    this.#isDisplayed = ++this.#displays > 0;
+    return () => (this.#isDisplayed = --this.#displays > 0);
   }
 }

@@ -146,7 +146,12 @@ describe("the faults of zones", { timeout: 60_000 }, () => {
   it("can be recorded, and a recording with malformed zones is refused", async () => {
     await lab.execute("zone.latency", checkArgs("zone.latency", { zone: "a", other: "b", amount: 7 }));
     const key = JSON.stringify({ at: 0, state: lab.snapshot().state, terminals: {} });
-    expect(validate(keyFrame, JSON.parse(key)).state.members.map(({ zone }) => zone)).toEqual(["a", "a", "b", undefined]);
+    expect(validate(keyFrame, JSON.parse(key)).state.members.map(({ zone }) => zone)).toEqual([
+      "a",
+      "a",
+      "b",
+      undefined,
+    ]);
     for (const field of ["zone", "zones", "causedBy", "hosts", "peers"])
       expect(() => validate(keyFrame, JSON.parse(key.replace(`"${field}":`, `"${field}":1,"x":`)))).toThrow(field);
   });

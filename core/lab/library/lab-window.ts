@@ -46,7 +46,9 @@ export class LabWindow implements WindowBackend {
   }
 
   execute(name: CommandName, args: unknown): Promise<unknown> {
-    return isServedBy(name, "lab", "recording", "window") ? this.lab.execute(name, args) : this.options.command(name, args);
+    return isServedBy(name, "lab", "recording", "window")
+      ? this.lab.execute(name, args)
+      : this.options.command(name, args);
   }
 
   show(lab: Lab, id: string): void {

@@ -51,7 +51,8 @@ export class RecordingBackend implements LabBackend {
   }
 
   async execute(name: CommandName, args: unknown): Promise<unknown> {
-    if (!isServedBy(name, "recording")) throw new CommandError("recorded", "this is a recording: there is no live cluster");
+    if (!isServedBy(name, "recording"))
+      throw new CommandError("recorded", "this is a recording: there is no live cluster");
     return dispatch(this.handlers, name, args);
   }
 }

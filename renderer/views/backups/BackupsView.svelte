@@ -1,23 +1,27 @@
 <!-- Your cluster: the user's own etcd backups, logs and data directories. It does not depend on the lab's cluster. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { lab, rewind } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { backupsText as t } from "../../text/backups.ts";
   import { diagnosisText } from "../../text/diagnosis.ts";
   import { text } from "../../text/index.ts";
   import BackupTabs from "./BackupTabs.svelte";
   import Diagnosis from "./diagnosis/Diagnosis.svelte";
-  import { diagnosis } from "./diagnosis/store.svelte.ts";
+  import { DiagnosisStore } from "./diagnosis/store.svelte.ts";
   import { takePasted } from "./drop.ts";
   import DropZone from "./DropZone.svelte";
   import FileTab from "./FileTab.svelte";
   import NotOpened from "./NotOpened.svelte";
   import Opening from "./Opening.svelte";
   import Progress from "./Progress.svelte";
-  import { backups } from "./store.svelte.ts";
+  import { BackupsStore } from "./store.svelte.ts";
+
+  const app = useApp();
+  const { lab, rewind } = app;
+  const backups = app.feature(BackupsStore);
+  const diagnosis = app.feature(DiagnosisStore);
 
   /** Other windows open and close backups too, and the backend sends no events about them. */
   const POLL_MS = 2000;
@@ -25,16 +29,15 @@
   const unavailable = $derived(rewind.hostRecording !== null);
 
   $effect(() => backups.remember());
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.online || unavailable) return;
-    untrack(() => void backups.refresh());
+  lab.whileOnline(() => {
+    if (unavailable) return;
+    void backups.refresh();
     const timer = setInterval(() => document.hidden || void backups.refresh(), POLL_MS);
     return () => clearInterval(timer);
   });
 </script>
 
-<svelte:window onpaste={(event) => unavailable || takePasted(event)} />
+<svelte:window onpaste={(event) => unavailable || takePasted(app, event)} />
 
 <section class="view" aria-label={text.views.backups} data-testid="backups">
   <div class="pane-head">

@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { TrafficMark } from "../../../core/contract/control-plane/state.ts";
   import type { LabState } from "../../../core/contract/state.ts";
-  import { lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
+  import { stable } from "../../state/stable.svelte.ts";
   import { pictureText as t } from "../../text/control-plane.ts";
   import { lanesHeight } from "../zones/frames.ts";
   import ZoneRegions from "../zones/ZoneRegions.svelte";
@@ -12,9 +13,9 @@
   import Pods from "./Pods.svelte";
   import ProgramBox from "./ProgramBox.svelte";
   import Stored from "./Stored.svelte";
-  import { storyPlayer } from "./story-player.svelte.ts";
+  import { StoryPlayer } from "./story-player.svelte.ts";
   import StoryMarks from "./StoryMarks.svelte";
-  import { type HostColumn, keyOf, type Link, linksOf, type PeerLink, peerLinksOf } from "./topology.ts";
+  import { type HostColumn, keyOf, linksOf, peerLinksOf } from "./topology.ts";
   import Traffic from "./Traffic.svelte";
 
   interface Props {
@@ -25,6 +26,9 @@
     readonly onshown: (mark: TrafficMark | undefined) => void;
   }
   const { labState, columns, now, hasPods, onshown }: Props = $props();
+  const app = useApp();
+  const { lab } = app;
+  const storyPlayer = app.feature(StoryPlayer);
   /** Rounding must not bring up a scroll bar. */
   const SLACK = 2;
 
@@ -34,9 +38,8 @@
   let focused = $state("");
   const below = $derived(lanesHeight(lab.zoneLatencies));
   const layout = $derived(layOut(columns, width - SLACK, height - SLACK, { below, hasPods }));
-  // The state changes several times a second, and the links rarely do.
-  const linksText = $derived(JSON.stringify([linksOf(labState, lab.clusterStatus), peerLinksOf(labState)]));
-  const [links, peers] = $derived(JSON.parse(linksText) as [Link[], PeerLink[]]);
+  const links = $derived.by(stable(() => linksOf(labState, lab.clusterStatus)));
+  const peers = $derived.by(stable(() => peerLinksOf(labState)));
   const off = $derived(lab.faults.filter(({ kind }) => kind === "powered-off").map(({ host }) => host));
   const stored = $derived(labState.controlPlane?.stored ?? undefined);
   const running = $derived(labState.controlPlane?.running);

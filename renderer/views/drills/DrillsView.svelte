@@ -1,9 +1,8 @@
 <!-- The Practice view: the catalog, the setup progress, the open drill, its debrief, or the exam. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
-  import { drills, lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { drillsText as t } from "../../text/drills.ts";
   import ClusterView from "../cluster/ClusterView.svelte";
   import Catalog from "./Catalog.svelte";
@@ -14,15 +13,12 @@
   import ExamSheet from "./ExamSheet.svelte";
   import SetupPage from "./SetupPage.svelte";
 
+  const { drills, lab } = useApp();
   const drill = $derived(drills.drill);
 
-  $effect(() => {
-    void lab.epoch;
-    if (!lab.online) return;
-    untrack(() => {
-      drills.follow();
-      void drills.load();
-    });
+  lab.whileOnline(() => {
+    drills.follow();
+    void drills.load();
   });
 </script>
 

@@ -5,34 +5,32 @@
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { keys, lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { KeyTree } from "../../state/key-tree.svelte.ts";
   import { ThrottledReload } from "../../state/throttled-reload.ts";
   import { text } from "../../text/index.ts";
   import KeyTable from "./KeyTable.svelte";
   import PrefixTree from "./PrefixTree.svelte";
 
+  const app = useApp();
+  const { keys, lab, screen } = app;
   const t = text.keys;
   const tree = new KeyTree(lab, () => keys.asOf);
   const levels = new ThrottledReload(() => tree.refresh(), 0);
-  const showsTree = $derived(shows("key-tree") || keys.prefix !== "");
+  const showsTree = $derived(screen.shows("key-tree") || keys.prefix !== "");
 
   onMount(() => () => {
     levels.stop();
     keys.leave();
   });
 
-  // Load on mount and after each snapshot. The tree reloads when keys are added or removed.
-  $effect(() => {
-    void lab.epoch;
-    if (lab.connected) untrack(() => void keys.reload());
-  });
+  lab.whileConnected(() => void keys.reload());
   // When rewound, query the recording again if the revision changed or the last query failed.
   $effect(() => {
     if (keys.status === "failed") void lab.past?.at;
     if (keys.then > 0) untrack(() => keys.reloadSoon());
   });
+  // The tree reloads when keys are added or removed.
   $effect(() => {
     void keys.changes;
     if (lab.online || keys.then > 0) untrack(() => levels.now());
@@ -55,7 +53,7 @@
         {t.toNow}
       </button>{/if}
     <span class="grow"></span>
-    {#if shows("toolbar") || keys.filter !== ""}
+    {#if screen.shows("toolbar") || keys.filter !== ""}
       <input
         class="field"
         type="search"
@@ -64,7 +62,7 @@
         bind:value={keys.filter}
         data-testid="keys-filter"
       />
-      <button class="btn" disabled={!lab.connected} data-testid="put" onclick={() => putAction().run()}>
+      <button class="btn" disabled={!lab.connected} data-testid="put" onclick={() => putAction(app).run()}>
         <Icon name="plus" size={14} />{t.put}
       </button>
     {/if}

@@ -6,10 +6,11 @@
   import Loading from "../../parts/Loading.svelte";
   import LongName from "../../parts/LongName.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { auditText as t } from "../../text/audit.ts";
 
+  const { lab, screen } = useApp();
   const RELOAD_MS = 2000;
   const TYPING_MS = 150;
   const FILTER_CHARS_MAX = 200;
@@ -17,8 +18,8 @@
   const ACCOUNT_CHARS = 18;
   let containing = $state("");
   let heartbeats = $state(false);
-  let log = $state.raw<Reply<"kubernetes.audit"> | undefined>();
-  let failure = $state("");
+  const query = new Query<Reply<"kubernetes.audit">>();
+  const { value: log, failure } = $derived(query);
   let chosen = $state<string | null>(null);
   const selected = $derived(log?.rows.find(({ id }) => id === chosen));
 
@@ -26,33 +27,20 @@
   $effect(() => {
     const args = { containing, heartbeats };
     if (!lab.connected) return;
-    let isCurrent = true;
-    const read = async (): Promise<void> => {
-      try {
-        const reply = await lab.call("kubernetes.audit", args);
-        if (isCurrent) [log, failure] = [reply, ""];
-      } catch (error) {
-        if (isCurrent) failure = (error as Error).message;
-      }
-      if (isCurrent) timer = setTimeout(() => void read(), RELOAD_MS);
-    };
-    let timer = setTimeout(() => void read(), containing === "" ? 0 : TYPING_MS);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
+    const afterMs = containing === "" ? 0 : TYPING_MS;
+    return query.poll(() => lab.call("kubernetes.audit", args), { everyMs: RELOAD_MS, afterMs });
   });
 </script>
 
 <div class="audit" data-testid="audit">
   {#if failure !== ""}
     <Empty title={t.failed} hint={failure} />
-  {:else if log === undefined}
+  {:else if log === null}
     <Loading title={t.loading} />
   {:else if log.files.length === 0}
     <div class="off">
       <p class="strong">{t.off}</p>
-      {#if shows("toolbar")}
+      {#if screen.shows("toolbar")}
         <p class="muted">{t.offHint}</p>
         <div class="samples small">
           <figure>
@@ -67,7 +55,7 @@
       {/if}
     </div>
   {:else}
-    {#if shows("toolbar")}
+    {#if screen.shows("toolbar")}
       <div class="bar small">
         <input
           class="field"

@@ -1,27 +1,28 @@
 <!-- The Learn page: the path through the lessons and drills, and the class. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import ClassPanel from "../../classroom/ClassPanel.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { learnText as t } from "../../text/learn.ts";
   import PathTab from "./PathTab.svelte";
-  import { learn } from "./store.svelte.ts";
+  import { LearnStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { drills, lab } = app;
+  const learn = app.feature(LearnStore);
   const tabs = [
     ["path", t.tabs.path],
     ["class", t.tabs.class],
   ] as const;
 
-  $effect(() => {
-    void [lab.epoch, learn.changes];
-    if (!lab.online) return;
-    untrack(() => {
+  lab.whileOnline(
+    () => {
       drills.follow();
       void learn.load();
-    });
-  });
+    },
+    () => learn.changes,
+  );
 </script>
 
 <section class="view" aria-label={text.views.learn} data-testid="learn">

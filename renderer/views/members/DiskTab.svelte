@@ -1,12 +1,12 @@
 <!-- A member's data directory: the files on the left, and the selected file's contents on the right. -->
 <script lang="ts">
-  import type { DataFile } from "../../../core/contract/members/data-dir.ts";
+  import type { Reply } from "../../../core/contract/commands.ts";
   import { size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
+  import { Query } from "../../state/query.svelte.ts";
   import { text } from "../../text/index.ts";
   import DatabaseFile from "./DatabaseFile.svelte";
   import DatabaseUsage from "./DatabaseUsage.svelte";
@@ -14,49 +14,28 @@
   import WalFile from "./WalFile.svelte";
 
   const { host }: { host: string } = $props();
+  const { lab, screen } = useApp();
   const t = text.member.disk;
   const BACKEND = "member/snap/db";
-  let directory = $state("");
-  let files = $state.raw<readonly DataFile[]>([]);
-  let more = $state(0);
-  let status = $state<"loading" | "ready" | "failed">("loading");
-  let failure = $state("");
-  let asked = $state(0);
+  const query = new Query<Reply<"disk.files">>();
+  const { directory, files, more } = $derived(query.value ?? { directory: "", files: [], more: 0 });
   let chosen = $state<string | null>(null);
   const process = $derived(lab.member(host)?.process ?? "");
   const file = $derived(files.find((one) => one.name === chosen));
   /** Only a running member reports the sizes of its database. */
   const usage = $derived(chosen === BACKEND && process === "running" ? (lab.member(host)?.raft ?? null) : null);
 
-  $effect(() => {
-    void lab.epoch;
-    void asked;
-    void process;
-    if (!lab.connected) return;
-    let over = false;
-    lab.call("disk.files", { host }).then(
-      (answer) => {
-        if (over) return;
-        ({ directory, files, more } = answer);
-        status = "ready";
-      },
-      (error: unknown) => {
-        if (over) return;
-        status = "failed";
-        failure = error instanceof Error ? error.message : String(error);
-      },
-    );
-    return () => (over = true);
-  });
+  const load = (): void => void query.refresh(() => lab.call("disk.files", { host }));
+  lab.whileConnected(load, () => [host, process]);
 
   const shortName = (name: string): string => name.replace(/^member\//, "").replace(/0{6,}([0-9a-f])/g, "…$1");
 </script>
 
-{#if status === "failed"}
-  <Empty title={text.member.failed} hint={failure}>
-    <button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button>
+{#if query.failure !== ""}
+  <Empty title={text.member.failed} hint={query.failure}>
+    <button class="btn" onclick={load}>{text.member.again}</button>
   </Empty>
-{:else if status === "loading"}
+{:else if query.value === null}
   <Loading title={text.member.loading} />
 {:else if files.length === 0}
   <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
@@ -67,7 +46,7 @@
         <b class="mono cut" title={t.of(directory)}>{directory}</b><span class="grow"></span><button
           class="btn quiet"
           disabled={!lab.connected}
-          onclick={() => (asked += 1)}
+          onclick={load}
         >
           {text.member.again}
         </button>
@@ -83,7 +62,7 @@
         {#snippet row(one)}
           <span class="name mono cut" title={one.name}>{shortName(one.name)}</span>
           <span class="bytes muted small">
-            {one.name !== BACKEND || shows("database-internals") ? size(one.bytes) : ""}
+            {one.name !== BACKEND || screen.shows("database-internals") ? size(one.bytes) : ""}
           </span>
         {/snippet}
       </VirtualList>
@@ -96,7 +75,7 @@
           {#if file.kind === "wal"}<WalFile {host} file={file.name} />
           {:else if file.kind === "database"}
             {#if usage !== null}<DatabaseUsage {host} raft={usage} />{/if}
-            {#if usage === null || shows("database-internals")}<DatabaseFile {host} file={file.name} />{/if}
+            {#if usage === null || screen.shows("database-internals")}<DatabaseFile {host} file={file.name} />{/if}
           {:else if file.kind === "snap"}<SnapFile {host} file={file.name} />
           {:else}<Empty
               title={shortName(file.name)}

@@ -1,6 +1,5 @@
 <!-- The records of a WAL segment, in file order. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import type { Damage } from "../../../core/contract/snapshots/damage.ts";
   import type { WalRow } from "../../../core/contract/members/data-dir.ts";
   import { count } from "../../derive/format.ts";
@@ -8,12 +7,13 @@
   import Empty from "../../parts/Empty.svelte";
   import PagedRows from "../../parts/PagedRows.svelte";
   import TermChip from "../../parts/TermChip.svelte";
-  import { lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
   import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
+  const { lab } = useApp();
   const t = text.member.disk;
   let damage = $state.raw<Damage | null>(null);
   let end = $state(0);
@@ -26,10 +26,7 @@
     return page;
   });
   const detail = $derived(chosen === null ? undefined : rows.row(chosen));
-  $effect(() => {
-    void lab.epoch;
-    if (lab.connected) untrack(() => void rows.reload());
-  });
+  lab.whileConnected(() => void rows.reload());
 </script>
 
 <div class="head small">

@@ -1,20 +1,21 @@
 <!-- "What does this survive?": a one-sentence answer, and a row for the loss of each zone and each host. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import type { SurvivalTable } from "../../../core/contract/survival/state.ts";
   import Term from "../../glossary/Term.svelte";
   import { copy } from "../../parts/copy.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
-  import { shows } from "../../parts/visible.svelte.ts";
-  import { lab } from "../../state/app.ts";
+  import { useApp } from "../../state/app.svelte.ts";
   import { text } from "../../text/index.ts";
   import { survivalText as t } from "../../text/survival.ts";
   import LossRows from "./LossRows.svelte";
   import { survivalMarkdown } from "./markdown.ts";
-  import { survival } from "./store.svelte.ts";
+  import { SurvivalStore } from "./store.svelte.ts";
 
+  const app = useApp();
+  const { lab, screen } = app;
+  const survival = app.feature(SurvivalStore);
   const isConcealed = $derived(lab.state?.lab.concealed === true);
   const isLive = $derived(lab.connected && !isConcealed && !lab.bare);
   const displayed = $derived(survival.displayed);
@@ -25,15 +26,18 @@
   );
 
   function copyTable(table: SurvivalTable): void {
-    copy(survivalMarkdown(table, columns, (row) => (survival.isObserved(row) ? survival.observed : null)));
+    copy(
+      app,
+      survivalMarkdown(table, columns, (row) => (survival.isObserved(row) ? survival.observed : null)),
+    );
   }
 
   survival.forgetUnlessTrying();
   $effect(() => () => survival.forgetUnlessTrying());
-  $effect(() => {
-    void [lab.epoch, survival.off];
-    return isLive ? untrack(() => survival.poll()) : undefined;
-  });
+  lab.whileConnected(
+    () => (isLive ? survival.poll() : undefined),
+    () => [isLive, survival.off],
+  );
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll it) -->
@@ -67,7 +71,7 @@
               {#if column === "reads"}<Term id="linearizable" label={t.columns.reads} />{:else}{t.columns[column]}{/if}
             </th>
           {/each}
-          {#if shows("survival-buttons")}<th scope="col" class="action">{t.tryIt}</th>{/if}
+          {#if screen.shows("survival-buttons")}<th scope="col" class="action">{t.tryIt}</th>{/if}
         </tr>
       </thead>
       {#each displayed.table.rows as row (`${row.kind} ${row.name}`)}

@@ -91,7 +91,8 @@ export class DiagnosisService {
   /** @throws CommandError, or a system error */
   async upload(ticket: string, bytes: number, content: Readable): Promise<void> {
     const entries = this.announced.redeem(ticket);
-    if (bytes !== totalBytes(entries)) throw new CommandError("bad-argument", "the upload does not have the announced size");
+    if (bytes !== totalBytes(entries))
+      throw new CommandError("bad-argument", "the upload does not have the announced size");
     await this.inputs.upload(entries, content);
     this.discard("diagnosis");
   }

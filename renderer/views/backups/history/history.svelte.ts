@@ -6,9 +6,9 @@ import {
   type TimelineSearch,
   type TimelineSpan,
 } from "../../../../core/contract/backups/timeline.ts";
-import { lab } from "../../../state/app.ts";
+import type { LabStore } from "../../../state/lab.svelte.ts";
 import { Paged } from "../../../state/paged.svelte.ts";
-import { Query } from "../query.svelte.ts";
+import { Query } from "../../../state/query.svelte.ts";
 
 export const ALL_CHANGES = { text: "", namespace: null, span: null } as const;
 
@@ -32,11 +32,12 @@ export class History {
   listing = $state(false);
   readonly #id: string;
   readonly #listed = new Set<boolean>();
-  /** The last request. It never fails. */
-  #loading: Promise<unknown> = Promise.resolve();
-  #requests = 0;
+  /** The last request, if there was one. It never fails. */
+  #loading: Promise<unknown> | undefined;
+  readonly #lab: LabStore;
 
-  constructor(id: string) {
+  constructor(lab: LabStore, id: string) {
+    this.#lab = lab;
     this.#id = id;
   }
 
@@ -68,30 +69,31 @@ export class History {
   /** For when other values can be read. */
   reload(): void {
     this.#listed.clear();
-    if (this.#requests > 0) void this.find();
+    if (this.#loading !== undefined) void this.find();
   }
 
   /** @param at the position of the row to show next */
   #load(search: TimelineSearch, at: number | null): Promise<void> {
-    const [id, shown, { expanded }, mine] = [this.#id, this.search, this, ++this.#requests];
-    const rows = new Paged((from, limit) => lab.call("backups.changes", { id, search, expanded, from, limit }));
+    const [id, shown, { expanded }] = [this.#id, this.search, this];
+    const rows = new Paged((from, limit) => this.#lab.call("backups.changes", { id, search, expanded, from, limit }));
     this.listing = !this.#listed.has(search.routine);
-    const request = async (): Promise<Listed> => {
-      if (mine !== this.#requests) throw new Error("A newer request has replaced this one.");
-      const { overview } = await lab.call("backups.timeline", { id, search: shown });
+    const request = async (signal: AbortSignal, previous: unknown): Promise<Listed> => {
+      // One at a time, and only the latest: listing a long history takes longer than a keystroke.
+      await previous;
+      signal.throwIfAborted();
+      const { overview } = await this.#lab.call("backups.timeline", { id, search: shown });
       this.#listed.add(search.routine);
       await rows.reload();
       if (rows.status === "failed") throw new Error(rows.failure);
       const row =
         at === null
           ? undefined
-          : (await lab.call("backups.changes", { id, search, expanded, from: at, limit: 1 })).rows[0];
-      if (mine === this.#requests) this.opened = row === undefined ? null : { row, at: at! };
+          : (await this.#lab.call("backups.changes", { id, search, expanded, from: at, limit: 1 })).rows[0];
+      signal.throwIfAborted();
+      this.opened = row === undefined ? null : { row, at: at! };
       return { overview, rows, search };
     };
-    // One at a time, and only the latest: listing a long history takes longer than a keystroke.
-    const result = this.#loading.then(request);
-    this.#loading = result.catch(() => undefined);
-    return this.result.run(() => result);
+    const previous = this.#loading;
+    return (this.#loading = this.result.run((signal) => request(signal, previous)));
   }
 }
