@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import type { SelfTestReport } from "../../core/contract/self-test/report.ts";
 import type { LabState } from "../../core/contract/state.ts";
-import { etcdLab } from "../testing/lab-states.ts";
+import { etcdLab, TWO_SITES } from "../testing/lab-states.ts";
 import { StoredLab } from "../testing/stored-lab.ts";
 import { Ui } from "../testing/ui.ts";
 
@@ -47,6 +47,18 @@ test("a lab that failed to start offers the self-test, which shows the cause and
   await ui.advance(1000);
   expect(ui.text("self-test-checks")).toMatch(/Failed: There is too little memory\.\s*Fix: Close other programs\./);
   expect(ui.text("self-test-verdict")).toBe("The self-test failed: Memory.");
+});
+
+test("the self-test runs while the window shows the past", async () => {
+  let report: SelfTestReport | null = null;
+  const replies = { "selfTest.read": () => report, "selfTest.start": () => (report = running) };
+  const ui = await Ui.openMainWindow(new StoredLab(etcdLab().snapshot().state, replies));
+  await ui.showRecording(TWO_SITES, 1000);
+  await ui.click("Settings");
+  await ui.click("Test this computer");
+  await ui.advance(1000);
+  expect(ui.app.lab.past).not.toBeNull();
+  expect(ui.text("self-test-verdict")).toBe("0 of 1 checks done.");
 });
 
 test("members that fail after they have started do not offer it", async () => {
