@@ -27,13 +27,17 @@ export function ownMaterial({ drills, lessons }: GivenMaterial, dist = distDirec
 
 /** @param drills the directory of `--drills` */
 export function drillLibrary(drills: string | undefined, dist = distDirectory()): DrillLibrary {
-  return new DrillLibrary(ownMaterial({ drills }, dist).drill[0]!, () => classStore().directories("drill"));
+  return new DrillLibrary(
+    ownMaterial({ drills }, dist).drill[0]!,
+    () => classStore().directories("drill"),
+    join(dist, "drills"),
+  );
 }
 
 /** @param lessons the directory of `--lessons` */
 export function lessonLibrary(lessons: string | undefined, dist = distDirectory()): LessonLibrary {
   const [first, ...others] = ownMaterial({ lessons }, dist).lesson;
-  return new LessonLibrary(first!, () => [...others, ...classStore().directories("lesson")], others.at(-1));
+  return new LessonLibrary(first!, () => [...others, ...classStore().directories("lesson")], join(dist, "lessons"));
 }
 
 export function learnerRecord(): RecordFile {

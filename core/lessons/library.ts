@@ -8,19 +8,17 @@ import type { Lesson } from "./format/lesson.ts";
 import { readLesson } from "./format/read-lesson.ts";
 
 export class LessonLibrary extends Material {
+  /** The directory whose lessons come first, so that a teacher's lessons do not change their numbers. */
+  private readonly course: string;
   private readonly parsed = new ParseCache((files): Lesson => {
     const { lesson, problems } = readLesson(files);
     if (lesson === undefined) throw new DrillFormatError(files.name, problems);
     return lesson;
   });
 
-  /** @param builtIn the directory whose lessons come first, so that a teacher's lessons do not change their numbers */
-  constructor(
-    directory: string,
-    more?: () => readonly string[],
-    private readonly builtIn = directory,
-  ) {
-    super("lesson", directory, more);
+  constructor(directory: string, more?: () => readonly string[], builtIn?: string) {
+    super("lesson", directory, more, builtIn);
+    this.course = builtIn ?? directory;
   }
 
   /** @throws DrillFormatError with all of the lesson's problems */
@@ -30,7 +28,7 @@ export class LessonLibrary extends Material {
 
   /** False for a teacher's lesson, also one that replaces a built-in lesson. */
   isBuiltIn(name: string): boolean {
-    return [this.directory, this.builtIn].find((one) => existsSync(join(one, name))) === this.builtIn;
+    return [this.directory, this.course].find((one) => existsSync(join(one, name))) === this.course;
   }
 
   /** Every lesson that can be read, in the order of the course, and the reason for each that cannot. */
@@ -45,7 +43,7 @@ export class LessonLibrary extends Material {
         invalid.push({ name, problem: error.message });
       }
     }
-    const source = ({ name }: Lesson): number => (existsSync(join(this.builtIn, name)) ? 0 : 1);
+    const source = ({ name }: Lesson): number => (existsSync(join(this.course, name)) ? 0 : 1);
     return { lessons: lessons.sort((a, b) => source(a) - source(b) || a.order - b.order), invalid };
   }
 

@@ -52,7 +52,7 @@ test("a lab that failed to start offers the self-test, which shows the cause and
 test("the self-test runs while the window shows the past", async () => {
   let report: SelfTestReport | null = null;
   const replies = { "selfTest.read": () => report, "selfTest.start": () => (report = running) };
-  const ui = await Ui.openMainWindow(new StoredLab(etcdLab().snapshot().state, replies));
+  const ui = await Ui.openMainWindow(new StoredLab(labWithFailedMembers(true), replies));
   await ui.showRecording(TWO_SITES, 1000);
   await ui.click("Settings");
   await ui.click("Test this computer");

@@ -19,8 +19,8 @@ function parse(files: DrillFiles, seed: number, places?: readonly HostAddresses[
 export class DrillLibrary extends Material {
   private readonly listed = new ParseCache((files) => parse(files, 1));
 
-  constructor(directory: string, more?: () => readonly string[]) {
-    super("drill", directory, more);
+  constructor(directory: string, more?: () => readonly string[], builtIn?: string) {
+    super("drill", directory, more, builtIn);
   }
 
   /** @throws DrillFormatError with all of the drill's problems */

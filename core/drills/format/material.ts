@@ -1,8 +1,9 @@
 /** Reads drills or lessons as text, from directories that have one subdirectory for each. */
 import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from "node:fs";
-import { join, sep } from "node:path";
+import { dirname, join, sep } from "node:path";
 import { InputError } from "../../base/platform/input-text.ts";
-import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
+import { decodeInput, decodeStored } from "../../base/platform/node/decode-input.ts";
+import { MEBIBYTE, readInputFile } from "../../base/platform/node/input-file.ts";
 import { DrillFormatError } from "./drill.ts";
 import type { DrillFiles } from "./read-drill.ts";
 
@@ -21,7 +22,7 @@ const FILES_MAX = 100;
  * are not read.
  * @throws DrillFormatError
  */
-function textOf(directory: string, file: string, drill: string, kind: Kind): string {
+function textOf(directory: string, file: string, drill: string, kind: Kind, decode: typeof decodeInput): string {
   const refuse = (message: string): never => {
     throw new DrillFormatError(drill, [{ file, line: 0, message }]);
   };
@@ -35,7 +36,7 @@ function textOf(directory: string, file: string, drill: string, kind: Kind): str
   if (about.size > FILE_BYTES_MAX) return refuse(`is larger than ${FILE_BYTES_MAX} bytes`);
   let text: string;
   try {
-    text = readInputText(real, FILE_BYTES_MAX).replace(/\r\n?/g, "\n");
+    text = decode(readInputFile(real, FILE_BYTES_MAX), real).replace(/\r\n?/g, "\n");
   } catch (error) {
     if (error instanceof InputError) return refuse(error.problem);
     throw error;
@@ -55,11 +56,15 @@ function namesIn(directory: string): string[] {
 }
 
 export class Material {
-  /** @param more further directories, such as those of classes. If a name occurs twice, the first directory wins. */
+  /**
+   * @param more further directories, such as those of classes. If a name occurs twice, the first directory wins.
+   * @param builtIn the directory that comes with Quorum Lab
+   */
   constructor(
     private readonly kind: Kind,
     readonly directory: string,
     private readonly more: () => readonly string[] = () => [],
+    protected readonly builtIn?: string,
   ) {}
 
   names(): string[] {
@@ -89,7 +94,8 @@ export class Material {
       throw new DrillFormatError(title, [
         { file: files[FILES_MAX]!, line: 0, message: `a ${this.kind} can have at most ${FILES_MAX} files` },
       ]);
-    const texts = new Map(files.map((file) => [file, textOf(directory, file, title, this.kind)]));
+    const decode = dirname(directory) === this.builtIn ? decodeStored : decodeInput;
+    const texts = new Map(files.map((file) => [file, textOf(directory, file, title, this.kind, decode)]));
     return { name: title, texts };
   }
 }

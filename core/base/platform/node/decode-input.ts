@@ -28,7 +28,7 @@ export function decodeInput(bytes: Uint8Array, file: string): string {
   return decodeAs(SUPPORTED[chardet.detect(bytes, DETECTION).encoding ?? ""], bytes, file);
 }
 
-/** Quorum Lab writes its own files in UTF-8, so they need no detector, whose models take 50 MB. @throws InputError */
+/** The files that Quorum Lab writes or ships are UTF-8. They need no detector, whose models take 50 MB. @throws InputError */
 export function decodeStored(bytes: Uint8Array, file: string): string {
   return decodeAs("utf-8", bytes, file);
 }
