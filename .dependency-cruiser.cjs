@@ -554,9 +554,9 @@ module.exports = {
       to: { path: "^core/drills/", pathNot: "^core/drills/(checks|format|records)/" },
     },
     {
-      name: "the checks of drills are in no cycle, not even through types",
+      name: "the contract and the checks of drills are in no cycle, not even through types",
       severity: "error",
-      from: { path: "^core/drills/checks/" },
+      from: { path: "^core/(contract|drills/checks)/" },
       to: { circular: true },
     },
     {

@@ -1,12 +1,7 @@
 /** Actions on a control-plane component: stopping, pausing, isolating or misconfiguring it. */
-import {
-  isComponent,
-  COMPONENT_LABELS,
-  type ComponentName,
-  type ComponentView,
-} from "../../core/contract/control-plane/components.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/control-plane/components.ts";
 import type { ComponentFaultKind } from "../../core/contract/control-plane/state.ts";
-import type { ServiceView } from "../../core/contract/members/state.ts";
+import { isComponent, type ComponentView, type ServiceView } from "../../core/contract/members/state.ts";
 import type { App } from "../state/app.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";

@@ -1,6 +1,6 @@
 /** The actions of the picture of the control plane: the menus of its boxes, and step mode. */
-import { isComponent, type ComponentName } from "../../core/contract/control-plane/components.ts";
-import type { MemberView } from "../../core/contract/members/state.ts";
+import type { ComponentName } from "../../core/contract/control-plane/components.ts";
+import { isComponent, type MemberView } from "../../core/contract/members/state.ts";
 import { act, offlineOr } from "./act.ts";
 import { misconfigureActions, toggleAction, turnAction } from "./components.ts";
 import { memberActions, memberMenu } from "./members.ts";

@@ -1,10 +1,6 @@
 /** Whether a lab has a Kubernetes control plane, and its problems for the status bar. */
-import {
-  isComponent,
-  LEADS,
-  type ComponentName,
-  type ComponentView,
-} from "../../core/contract/control-plane/components.ts";
+import { LEADS, type ComponentName } from "../../core/contract/control-plane/components.ts";
+import { isComponent, type ComponentView } from "../../core/contract/members/state.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { headlineText as t, type ProblemText } from "../text/headline.ts";
 import { sidesOf } from "./partition.ts";

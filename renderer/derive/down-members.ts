@@ -2,11 +2,10 @@
  * Members whose process has ended. The backend lists only the faults that it injected and can revert, but to the user a
  * killed member is a fault too, however it was killed. So is a component that was stopped in a window.
  */
-import { type ComponentView, isComponent } from "../../core/contract/control-plane/components.ts";
 import { isLessonPace } from "../../core/contract/faults/severity.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import type { ActiveFault } from "../../core/contract/faults/state.ts";
-import type { MemberView } from "../../core/contract/members/state.ts";
+import { type ComponentView, isComponent, type MemberView } from "../../core/contract/members/state.ts";
 import { clusterMembersOf } from "./cluster-status.ts";
 import { shapeOf } from "./member-display.ts";
 import { directFaultsOf } from "./zones.ts";

@@ -1,11 +1,11 @@
 /** Strings of the frame around the views: status bar, time slider, actions, terminals and notices. */
 import { plural } from "../../core/base/text/numbers.ts";
 import type { FaultKind } from "../../core/contract/faults/state.ts";
-import type { MemberView, ProcessState, Role } from "../../core/contract/members/state.ts";
+import type { MemberView, ProcessState, Role, ComponentView } from "../../core/contract/members/state.ts";
 import type { MessageMark } from "../../core/contract/raft/state.ts";
 import type { HostFaultKind } from "../../core/contract/faults/host/index.ts";
 import type { LinkFaultKind } from "../../core/contract/faults/link/index.ts";
-import { COMPONENT_LABELS, type ComponentView } from "../../core/contract/control-plane/components.ts";
+import { COMPONENT_LABELS } from "../../core/contract/control-plane/components.ts";
 import type { FaultRow } from "../derive/fault-rows.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { lessonWords, type NumberedLesson } from "./lesson-names.ts";

@@ -2,11 +2,11 @@
 import { plural } from "../../core/base/text/numbers.ts";
 import {
   type ClusterProfile,
-  DISTRIBUTION_NAMES,
   type Scenario,
   type ScenarioResult,
   unsupportedLayoutNotice,
 } from "../../core/contract/rehearsal/state.ts";
+import { DISTRIBUTION_NAMES } from "../../core/contract/diagnosis/distributions.ts";
 import { capitalized } from "./wording.ts";
 
 const seconds = (value: number): string => `${value.toFixed(1)} s`;

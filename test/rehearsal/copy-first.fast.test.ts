@@ -3,7 +3,7 @@ import { marked } from "marked";
 import { afterAll, describe, expect, it } from "vitest";
 import type { Cause, FixStep } from "../../core/contract/diagnosis/report.ts";
 import { type Platform, PLATFORM_NAMES, PLATFORMS } from "../../core/contract/diagnosis/platforms.ts";
-import { VENDORS } from "../../core/contract/rehearsal/state.ts";
+import { VENDORS } from "../../core/contract/diagnosis/distributions.ts";
 import { diagnose } from "../../core/recovery/diagnosis/index.ts";
 import { everyCause } from "../../core/recovery/diagnosis/testing/causes.ts";
 import {

@@ -3,12 +3,8 @@ import { spawnSync } from "node:child_process";
 import { marked } from "marked";
 import { describe, expect, it } from "vitest";
 import type { Finding } from "../../core/contract/backups/report.ts";
-import {
-  type Distribution,
-  DISTRIBUTIONS,
-  SCENARIO_TITLES,
-  type ScenarioResult,
-} from "../../core/contract/rehearsal/state.ts";
+import { SCENARIO_TITLES, type ScenarioResult } from "../../core/contract/rehearsal/state.ts";
+import { type Distribution, DISTRIBUTIONS } from "../../core/contract/diagnosis/distributions.ts";
 import { type RunbookInput, runbookText } from "../../core/recovery/runbook/markdown/index.ts";
 import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
 import { type Block, printedCode, printedSteps } from "./runbook-harness/markdown-steps.ts";

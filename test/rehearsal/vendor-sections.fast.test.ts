@@ -2,7 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { marked } from "marked";
 import { describe, expect, it } from "vitest";
-import { type ClusterProfile, type ScenarioResult, type Vendor, VENDORS } from "../../core/contract/rehearsal/state.ts";
+import type { ClusterProfile, ScenarioResult } from "../../core/contract/rehearsal/state.ts";
+import { type Vendor, VENDORS } from "../../core/contract/diagnosis/distributions.ts";
 import type { RunbookInput } from "../../core/recovery/runbook/markdown/index.ts";
 import { managedRunbook } from "../../core/recovery/runbook/markdown/vendors/index.ts";
 import { COVERED } from "../../core/recovery/runbook/markdown/vendors/vendor.ts";

@@ -3,13 +3,12 @@ import { plural } from "../../base/text/numbers.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import {
   type ClusterProfile,
-  DISTRIBUTION_NAMES,
-  isVendor,
   SCENARIO_TITLES,
   type ScenarioResult,
   type StepResult,
   unsupportedLayoutNotice,
 } from "../../contract/rehearsal/state.ts";
+import { DISTRIBUTION_NAMES, isVendor } from "../../contract/diagnosis/distributions.ts";
 import type { Rehearsal } from "../../rehearsal/index.ts";
 
 const linesOf = (lines: readonly string[]): string => lines.map((line) => `${plainLine(line)}\n`).join("");

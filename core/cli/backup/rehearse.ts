@@ -7,13 +7,13 @@ import { plainJson } from "../../base/text/plain-json.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import {
-  DISTRIBUTIONS,
   PREFLIGHT_HEADING,
   type RehearsalReport,
   RUNBOOK_HEADING,
   SCENARIO_TITLES,
   SCENARIOS,
 } from "../../contract/rehearsal/state.ts";
+import { DISTRIBUTIONS } from "../../contract/diagnosis/distributions.ts";
 import { UsageError } from "../syntax/usage-error.ts";
 import { thisBuild } from "../build-identity.ts";
 import { Keyboard } from "../keyboard.ts";

@@ -1,5 +1,5 @@
 /** What runs a user's etcd. It decides the commands and paths of a recovery. */
-import { DISTRIBUTION_NAMES, DISTRIBUTIONS } from "../rehearsal/state.ts";
+import { DISTRIBUTION_NAMES, DISTRIBUTIONS } from "./distributions.ts";
 
 export const PLATFORMS = [...DISTRIBUTIONS, "bitnami", "compose"] as const;
 export type Platform = (typeof PLATFORMS)[number];

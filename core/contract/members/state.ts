@@ -4,6 +4,7 @@ import { memberStatus, type PeerProgress, type Role } from "../../base/probe/rec
 import { finite } from "../../base/schema/fields.ts";
 import { absentOrTrue } from "../../base/schema/recorded.ts";
 import type { Infer } from "../../base/schema/validate.ts";
+import { type ComponentName, isComponentName } from "../control-plane/components.ts";
 import { impossibleFaults } from "../faults/state.ts";
 import { zoneName } from "../zones/state.ts";
 
@@ -64,3 +65,6 @@ export const serviceView = v.object({
   stoppedAt: v.exactOptional(finite),
 });
 export type ServiceView = Infer<typeof serviceView>;
+
+export type ComponentView = ServiceView & { readonly name: ComponentName };
+export const isComponent = (service: ServiceView): service is ComponentView => isComponentName(service.name);

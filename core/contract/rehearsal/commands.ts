@@ -5,14 +5,8 @@ import type { Infer } from "../../base/schema/validate.ts";
 import { type CommandTable, noReply, replyOf, servedBy } from "../command-entry.ts";
 import type { DrillFile } from "../drills/state.ts";
 import { base64UpTo, identifier, onId } from "../fields.ts";
-import {
-  type ClusterProfile,
-  DISTRIBUTIONS,
-  type Scenario,
-  type ScenarioResult,
-  SCENARIOS,
-  type StepResult,
-} from "./state.ts";
+import { type ClusterProfile, type Scenario, type ScenarioResult, SCENARIOS, type StepResult } from "./state.ts";
+import { DISTRIBUTIONS } from "../diagnosis/distributions.ts";
 
 export const CONFIG_FILES_MAX = 20;
 export const CONFIG_FILE_BYTES_MAX = 64 * 1024;

@@ -3,8 +3,8 @@
  * evicted pods.
  */
 import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
-import { isComponent, LEADS, COMPONENT_LABELS, type ComponentView } from "../../contract/control-plane/components.ts";
-import type { ServiceView } from "../../contract/members/state.ts";
+import { LEADS, COMPONENT_LABELS } from "../../contract/control-plane/components.ts";
+import { isComponent, type ComponentView, type ServiceView } from "../../contract/members/state.ts";
 import type { TimelineEvent } from "../../contract/timeline/state.ts";
 import type { TimelineNote } from "./observation.ts";
 

@@ -1,10 +1,6 @@
 /** Describes the cluster that a backup came from: by --set, then the backup and --config, and then by defaults. */
-import {
-  type ClusterProfile,
-  type Distribution,
-  DISTRIBUTION_NAMES,
-  isVendor,
-} from "../../contract/rehearsal/state.ts";
+import type { ClusterProfile } from "../../contract/rehearsal/state.ts";
+import { type Distribution, DISTRIBUTION_NAMES, isVendor } from "../../contract/diagnosis/distributions.ts";
 import { at, isPlainObject, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { type Backup, detectVendor, PkiLayout } from "../backup/index.ts";
 import type { Task } from "../etcd-files/index.ts";

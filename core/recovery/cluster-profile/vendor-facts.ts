@@ -1,5 +1,6 @@
 /** What a vendor's procedure needs to know beyond etcd's members. */
-import type { Vendor, VendorFacts } from "../../contract/rehearsal/state.ts";
+import type { VendorFacts } from "../../contract/rehearsal/state.ts";
+import type { Vendor } from "../../contract/diagnosis/distributions.ts";
 import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
 import type { Backup } from "../backup/index.ts";

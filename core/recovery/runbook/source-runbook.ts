@@ -1,6 +1,6 @@
 /** The procedures' input and the runbook for a backup. Neither needs a lab. */
 import type { RehearsalSource } from "../cluster-profile/index.ts";
-import { isVendor } from "../../contract/rehearsal/state.ts";
+import { isVendor } from "../../contract/diagnosis/distributions.ts";
 import { isUnavailable } from "../findings/index.ts";
 import { preflightFile } from "./procedure/preflight/index.ts";
 import type { ProcedureInput } from "./procedure/step.ts";

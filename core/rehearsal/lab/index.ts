@@ -15,12 +15,8 @@ import {
   PLAIN_SHAPE,
   type RealEtcdRelease,
 } from "../../contract/labs/state.ts";
-import {
-  type ClusterProfile,
-  type ControlPlaneProfile,
-  DISTRIBUTION_NAMES,
-  isVendor,
-} from "../../contract/rehearsal/state.ts";
+import type { ClusterProfile, ControlPlaneProfile } from "../../contract/rehearsal/state.ts";
+import { DISTRIBUTION_NAMES, isVendor } from "../../contract/diagnosis/distributions.ts";
 import { EncryptionConfigError, parseEncryptionConfig } from "../../kubernetes/server/storage/encryption-config.ts";
 import type { Lab } from "../../lab/index.ts";
 import { rebuiltProfile } from "./empty-hosts.ts";

@@ -1,9 +1,8 @@
 /** Which programs and connections the picture of the control plane has. Pure. */
-import { isComponent } from "../../../core/contract/control-plane/components.ts";
 import type { Endpoint } from "../../../core/contract/control-plane/endpoint.ts";
 import type { LabState } from "../../../core/contract/state.ts";
 import type { FaultKind } from "../../../core/contract/faults/state.ts";
-import type { MemberView, ServiceView } from "../../../core/contract/members/state.ts";
+import { isComponent, type MemberView, type ServiceView } from "../../../core/contract/members/state.ts";
 import { type ClusterStatus, clusterMembersOf, follows } from "../../derive/cluster-status.ts";
 import { componentsInUse, lacksEtcd } from "../../derive/control-plane.ts";
 import { hasNoEtcd } from "../../derive/member-display.ts";

@@ -1,5 +1,6 @@
 /** `quorum-lab backup`. */
-import { DISTRIBUTIONS, SCENARIOS } from "../../../contract/rehearsal/state.ts";
+import { SCENARIOS } from "../../../contract/rehearsal/state.ts";
+import { DISTRIBUTIONS } from "../../../contract/diagnosis/distributions.ts";
 import type { CommandDefinition, CommandGroup, Operands, OptionDefinition, Options } from "../definition.ts";
 import { directory, file, FINDING_OPTIONS, json, one } from "./common.ts";
 

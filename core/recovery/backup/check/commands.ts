@@ -1,6 +1,6 @@
 /** Parts of the commands that findings print. test/backup/printed-commands.test.ts runs them with the real programs. */
 import { basename, join } from "node:path";
-import type { Vendor } from "../../../contract/rehearsal/state.ts";
+import type { Vendor } from "../../../contract/diagnosis/distributions.ts";
 import { argument, type Result } from "../../findings/index.ts";
 import { asFix, compact, DEFRAGMENT as DEFRAGMENT_ARGUMENTS, proceduresFor } from "../../procedures/index.ts";
 import type { Backup } from "../backup.ts";

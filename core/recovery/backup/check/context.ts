@@ -1,7 +1,7 @@
 /** The input of every rule of `check`. */
 import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { DetectedPlatform } from "../../../contract/diagnosis/platforms.ts";
-import type { Vendor } from "../../../contract/rehearsal/state.ts";
+import type { Vendor } from "../../../contract/diagnosis/distributions.ts";
 import { isUnavailable } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { Backup } from "../backup.ts";

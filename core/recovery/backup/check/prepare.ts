@@ -1,7 +1,7 @@
 /** Gathers the input of the rules from a backup and the options of `check`. */
 import { basename, relative } from "node:path";
 import type { Platform } from "../../../contract/diagnosis/platforms.ts";
-import { VENDORS } from "../../../contract/rehearsal/state.ts";
+import { VENDORS } from "../../../contract/diagnosis/distributions.ts";
 import type { Backup } from "../backup.ts";
 import type { PkiCopy, UnreadableCopy } from "../pki/copy.ts";
 import { readNodes } from "./nodes.ts";

@@ -1,5 +1,5 @@
 /** Recognizes the distributions that manage etcd themselves. */
-import type { Vendor } from "../../../contract/rehearsal/state.ts";
+import type { Vendor } from "../../../contract/diagnosis/distributions.ts";
 import type { Backup } from "../backup.ts";
 import type { NodeFacts } from "./nodes.ts";
 

@@ -1,7 +1,7 @@
 /** Which platform the Kubernetes objects in a data directory show. A rehearsal detects it in the same way. */
 import { dirname } from "node:path";
 import type { DetectedPlatform } from "../../../contract/diagnosis/platforms.ts";
-import { isVendor } from "../../../contract/rehearsal/state.ts";
+import { isVendor } from "../../../contract/diagnosis/distributions.ts";
 import { Backup } from "../../backup/index.ts";
 import { detectProfile } from "../../cluster-profile/index.ts";
 import type { Directory } from "../../data-directory/index.ts";

@@ -2,7 +2,8 @@
 import { code, plain, table } from "../../../base/text/markdown.ts";
 import { formatBytes } from "../../../base/text/numbers.ts";
 import type { Finding } from "../../../contract/backups/report.ts";
-import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../../contract/rehearsal/state.ts";
+import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
+import { DISTRIBUTION_NAMES } from "../../../contract/diagnosis/distributions.ts";
 import { firstWithBump, restoreTool } from "../../findings/index.ts";
 import { UNPACKERS } from "../procedure/backup-file.ts";
 import { minorVersion } from "../procedure/etcd-tools.ts";

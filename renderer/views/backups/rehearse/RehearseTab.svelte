@@ -1,7 +1,8 @@
 <!-- Rehearses the recovery of the backup's cluster, and saves the runbook. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { isVendor, type Scenario } from "../../../../core/contract/rehearsal/state.ts";
+  import type { Scenario } from "../../../../core/contract/rehearsal/state.ts";
+  import { isVendor } from "../../../../core/contract/diagnosis/distributions.ts";
   import Icon from "../../../parts/Icon.svelte";
   import { useApp } from "../../../state/app.svelte.ts";
   import { text } from "../../../text/index.ts";

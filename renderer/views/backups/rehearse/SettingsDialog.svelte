@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import { CONFIG_FILE_BYTES_MAX, CONFIG_FILES_MAX } from "../../../../core/contract/rehearsal/commands.ts";
-  import { DISTRIBUTION_NAMES, DISTRIBUTIONS } from "../../../../core/contract/rehearsal/state.ts";
+  import { DISTRIBUTION_NAMES, DISTRIBUTIONS } from "../../../../core/contract/diagnosis/distributions.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import DialogFooter from "../../../parts/DialogFooter.svelte";
   import Icon from "../../../parts/Icon.svelte";

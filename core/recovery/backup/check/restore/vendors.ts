@@ -1,7 +1,7 @@
 /** What each distribution's own tool accepts, and its command. No test runs these tools: each entry cites its source. */
 import { basename, resolve } from "node:path";
 import { quote } from "../../../../base/text/shell-quote.ts";
-import { DISTRIBUTION_NAMES, type Vendor } from "../../../../contract/rehearsal/state.ts";
+import { DISTRIBUTION_NAMES, type Vendor } from "../../../../contract/diagnosis/distributions.ts";
 import { argument, type Result } from "../../../findings/index.ts";
 import {
   bootstrapFrom,

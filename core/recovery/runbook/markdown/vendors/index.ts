@@ -1,11 +1,6 @@
 /** The runbook's sections for a cluster whose etcd the generic procedures must not touch. */
-import {
-  isVendor,
-  type Scenario,
-  type ScenarioResult,
-  SCENARIO_TITLES,
-  type Vendor,
-} from "../../../../contract/rehearsal/state.ts";
+import { type Scenario, type ScenarioResult, SCENARIO_TITLES } from "../../../../contract/rehearsal/state.ts";
+import { isVendor, type Vendor } from "../../../../contract/diagnosis/distributions.ts";
 import { COPY_BY_HAND, notRunOn, ROLES } from "../../../procedures/index.ts";
 import type { Action } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";
