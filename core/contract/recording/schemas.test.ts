@@ -47,7 +47,7 @@ function objectsOf(schema: Schema, values: unknown[], path: string): [Schema, pa
   return [[schema, path, present], ...below];
 }
 
-test("the sample of the oldest recording has every kind of object", () => {
+test("testing/oldest-recording.ts has a sample of every kind of object", () => {
   const objects = LINES.flatMap(([name, schema, sample]) => objectsOf(schema, [sample], name));
   const sampled = new Set(objects.filter(([, , found]) => found.length > 0).map(([{ entries }]) => entries));
   expect(objects.filter(([{ entries }]) => !sampled.has(entries)).map(([, path]) => path)).toEqual([]);
