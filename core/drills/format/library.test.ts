@@ -113,7 +113,7 @@ describe("an untrusted drill directory", () => {
       "an unknown encoding",
       "setup.sh",
       () => Buffer.from("# \xcf\xf0\xe8\xe2\xe5\xf2", "latin1"),
-      "setup.sh: is in an encoding other than",
+      "setup.sh: is not a text file, or its encoding is not supported",
     ],
   ])("is reported as invalid with %s", (_, name, change, words) => {
     copyOfFirstKey();
