@@ -68,9 +68,9 @@ const schema = v.object({
   format: v.literal(FORMAT),
   version: v.literal(VERSION),
   name: v.string(),
-  savedAt: finite,
+  savedAt: v.exactOptional(finite),
   /** version of the program that saved it */
-  program: v.string(),
+  program: v.exactOptional(v.string()),
   entries: listUpTo(listedEntry, ENTRIES_MAX),
 });
 
