@@ -1,5 +1,5 @@
 /**
- * Exposes the link to the backend, the Help menu's events and the Your cluster view's files to the page. The page gets
+ * Exposes the link to the backend, the Help menu's events and the files that the user picks to the page. The page gets
  * nothing else from Electron.
  */
 import { contextBridge, ipcRenderer, webUtils } from "electron";
@@ -44,6 +44,7 @@ const files: AppFilesLink<File> = {
   openBackup: (file) => ipcRenderer.invoke(OPEN_BACKUP, webUtils.getPathForFile(file)),
   addToDiagnosis: (file) =>
     ipcRenderer.invoke(ADD_TO_DIAGNOSIS, webUtils.getPathForFile(file), file.webkitRelativePath),
+  pathOf: (file) => webUtils.getPathForFile(file),
   saveSalvaged: (ticket) => ipcRenderer.invoke(SAVE_SALVAGED, ticket),
 };
 

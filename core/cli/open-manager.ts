@@ -72,6 +72,7 @@ export async function openManager(
       realEtcd: catalog.realEtcdIn(directory),
       directory,
       id,
+      keepsHistory: true,
       published: requested.get(directory)?.published ?? [],
       otherBlocks: catalog.otherBlocks(id),
       onDiskNotice: (text) => process.stderr.write(`quorum-lab: ${text}\n`),

@@ -42,6 +42,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       ...(catalog !== undefined && { otherBlocks: catalog.otherBlocks(catalog.idOf(directory)) }),
       realEtcd: catalog?.realEtcdIn(directory) ?? [],
       onDiskNotice: (text) => terminal.err(`lab: ${text}\n`),
+      keepsHistory: !fresh,
       name: "script",
       members: args.members,
       version,

@@ -35,6 +35,7 @@ export async function serveApp(
     const served = await serveUi({
       host: manager,
       backups: manager.backups,
+      savedLabs: manager.imports,
       directory: uiDirectory(),
       port: args.port,
       origin: args.origin,

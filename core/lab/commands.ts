@@ -83,8 +83,15 @@ const handlers: Handlers<CommandsOf<"lab" | "recording">, [lab: CommandContext]>
     lab.faults.checkAllowed("undo", id);
     lab.faults.undo(id);
   },
-  "fault.heal": (_args, { faults, seen }) =>
-    seen.concealment.isActive ? faults.undoVisible() : faults.heal({ keepLessonPace: true }),
+  "fault.heal": async (_args, { faults, seen }) => {
+    try {
+      if (seen.concealment.isActive) faults.undoVisible();
+      else faults.heal({ keepLessonPace: true });
+    } finally {
+      // Programs start last, so that they find their hosts powered on and their files restored.
+      await faults.stopped.start();
+    }
+  },
   "keys.list": (args, lab) => lab.keys.list(args, lab.pastKeys.knownSize),
   "keys.get": (args, lab) => lab.keys.get(args),
   "keys.history": (args, lab) => lab.keys.history(args),

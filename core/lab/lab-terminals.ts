@@ -35,14 +35,16 @@ export class LabTerminals {
   private readonly history = new History();
   private nextId = 1;
 
+  /** @param runNumber sets the IDs apart from those that the lab's recording has from earlier runs */
   constructor(
     private readonly world: ShellWorld,
     private readonly feed: ChangeFeed,
+    private readonly runNumber = 1,
   ) {}
 
   openOn(host: SimulatedHost, columns: number, rows: number): string {
     if (this.open.size >= TERMINALS_MAX) throw new CommandError("busy", `more than ${TERMINALS_MAX} terminals`);
-    const id = `t${this.nextId++}`;
+    const id = `t${this.nextId++}${this.runNumber > 1 ? `-${this.runNumber}` : ""}`;
     const onOutput = (data: string): void => {
       terminal.replay = (terminal.replay + data).slice(-TERMINAL_REPLAY_BYTES);
       this.feed.terminalOutput(id, data);

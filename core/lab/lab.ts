@@ -11,6 +11,8 @@ import type { ChangesFrame, LabBackend } from "../contract/backend.ts";
 import type { CommandName } from "../contract/commands.ts";
 import type { LabState } from "../contract/state.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
+import { tryWriting } from "./history/files.ts";
+import { LabHistory } from "./history/lab-history.ts";
 import type { Keys } from "./keys/keys.ts";
 import type { Observation } from "./observation/observation.ts";
 import { LabDirectory } from "./startup/lab-directory.ts";
@@ -29,14 +31,19 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   const directory = await LabDirectory.take(options);
   const endConfinement = confine();
   let lab: Lab | undefined;
+  let history: LabHistory | undefined;
   try {
-    lab = new Lab(directory, assemble(options, directory), options.clock, endConfinement);
+    history = options.keepsHistory === true ? await LabHistory.open(directory, options.clock) : undefined;
+    lab = new Lab(directory, assemble(options, directory, history), options.clock, endConfinement);
     await lab.publish(options.published ?? []);
     return lab;
   } catch (error) {
     try {
-      if (lab === undefined) directory.release();
-      else await lab.close();
+      if (lab !== undefined) await lab.close();
+      else {
+        await history?.close("discard");
+        directory.release();
+      }
     } finally {
       // The disk that failed the lab can fail its release too.
       endConfinement();
@@ -143,6 +150,8 @@ export class Lab implements LabBackend {
     return () => {
       stop();
       if (!feed.watched) this.parts.subscriptions.clear();
+      if (this.closing === undefined && this.parts.history !== undefined)
+        tryWriting(() => this.home.remember({ usedAt: this.clock.now() }));
       this.look();
     };
   }
@@ -171,6 +180,9 @@ export class Lab implements LabBackend {
       this.parts;
     this.parts.computerDisk.close();
     keeper.close();
+    seen.feed.flush();
+    // It is awaited when the processes have stopped, and must not keep them running if it fails.
+    const historyKept = Promise.allSettled([this.parts.history?.close(graceMs > 0 ? "keep" : "discard")]);
     for (const real of this.parts.realMembers) real.close();
     bootstrap?.end();
     services.end();
@@ -186,6 +198,7 @@ export class Lab implements LabBackend {
     keys.close();
     if (graceMs > 0) await Promise.all(this.hosts.map((host) => host.closeClients(graceMs)));
     await Promise.all(this.hosts.map((host) => host.close(graceMs)));
+    const [kept] = await historyKept;
     seen.close();
     try {
       // the lab may be closed before a member has started
@@ -197,6 +210,7 @@ export class Lab implements LabBackend {
     } finally {
       this.home.release();
     }
+    if (kept.status === "rejected") throw kept.reason;
   }
 
   /** Members send detailed telemetry only while a window is subscribed. */

@@ -58,9 +58,17 @@ export interface StepControl {
   ticks(host: string, count: number): void;
 }
 
+/** The components that were stopped in a window. */
+export interface StoppedComponentControl {
+  list(): readonly Pick<FaultRow, "id" | "text">[];
+  /** @param id absent: all of them */
+  start(id?: string): Promise<void>;
+}
+
 /** @throws Error with a message for the user */
 export interface FaultControl {
   readonly zones: ZoneFaultControl;
+  readonly stopped: StoppedComponentControl;
   link(from: string, to: string, kind: LinkFaultKind, amount: number): FaultRow;
   disk(host: string, kind: DiskFaultKind, amount: number): FaultRow;
   /** slows Raft down by this factor on all members; 1 is real time */

@@ -5,7 +5,6 @@ import { act, offlineOr, realEtcdReason } from "./act.ts";
 import { printableKey } from "../derive/bytes.ts";
 import { paneActions } from "./panes.ts";
 import { controlPlaneActions, showOverview } from "./control-plane.ts";
-import { startComponent } from "./components.ts";
 import { drillActions } from "./drills.ts";
 import { inLab } from "./in-lab.ts";
 import { examAction } from "./learn.ts";
@@ -34,15 +33,9 @@ export function healAction(app: App): Action {
     icon: "heal",
     blocked: offlineOr(app, app.lab.faultCount === 0 ? t.noFaults : ""),
     run: () => {
-      const { downMembers, stoppedComponents } = app.lab;
-      const start = async (): Promise<void> => {
-        // A static pod needs its kubelet.
-        await Promise.all(stoppedComponents.filter(({ pod }) => pod !== true).map((one) => startComponent(app, one)));
-        for (const { host } of downMembers) startMember(app, host);
-        await Promise.all(stoppedComponents.filter(({ pod }) => pod === true).map((one) => startComponent(app, one)));
-      };
-      // Programs start last, so that they find their hosts powered on and their files restored.
-      act(app, t.heal, "fault.heal", {}, () => void start());
+      const { downMembers } = app.lab;
+      // Members start last, so that they find their hosts powered on and their files restored.
+      act(app, t.heal, "fault.heal", {}, () => downMembers.forEach(({ host }) => startMember(app, host)));
     },
   };
 }

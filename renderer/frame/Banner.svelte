@@ -3,7 +3,8 @@
 -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
-  import { clock, span } from "../derive/format.ts";
+  import { elapsed } from "../derive/elapsed.ts";
+  import { clock } from "../derive/format.ts";
   import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
 
@@ -22,7 +23,7 @@
     <p>
       <b class="mark">{facts === null ? t.mark(clock(past.at)) : t.recording(clock(past.at))}</b>
       <span>
-        {facts === null ? t.ago(span(rewind.to - past.at)) : t.ofFile(facts.lab, day.format(past.at), facts.file)}
+        {facts === null ? t.ago(elapsed(rewind.to - past.at)) : t.ofFile(facts.lab, day.format(past.at), facts.file)}
       </span>
       {#if facts !== null && facts.note !== ""}<span class="note">{facts.note}</span>{/if}
     </p>

@@ -1,5 +1,6 @@
-<!-- Opens backups, logs, a recording, a class or results that are dropped here. The browser never navigates to them. -->
+<!-- Opens a saved lab, backups, logs, a recording, a class or results that are dropped here. The browser never opens them. -->
 <script lang="ts">
+  import { isSavedLabName } from "../../core/contract/labs/state.ts";
   import { isClassFile } from "../classroom/show.ts";
   import { useApp } from "../state/app.svelte.ts";
   import { classText } from "../text/classroom.ts";
@@ -40,6 +41,12 @@
     );
   }
 
+  function dropSavedLab(file: File): void {
+    if (screen.dialog?.kind !== "labs" && document.querySelector("dialog[open]") !== null)
+      screen.notice(text.drop.dialogOpen, "plain");
+    else screen.dialog = { kind: "labs", page: { name: "import", file } };
+  }
+
   function ondrop(event: DragEvent): void {
     if (!hasFiles(event)) return;
     event.preventDefault();
@@ -47,6 +54,8 @@
     const files = [...(event.dataTransfer?.files ?? [])];
     const [file] = files;
     if (file === undefined) return;
+    const isImporting = screen.dialog?.kind === "labs" && screen.dialog.page.name === "import";
+    if (isImporting || isSavedLabName(file.name)) return dropSavedLab(file);
     if (preferences.alone !== null ? inClass : files.some(isForClass)) return dropOnClass(files);
     // The entries are available only during the event.
     const entries = [...event.dataTransfer!.items]

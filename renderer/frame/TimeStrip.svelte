@@ -1,9 +1,12 @@
 <!--
   A time axis with terms (color and number), faults (red lines below) and events (ticks above). It is also a slider that
-  rewinds the whole UI, by pointer or keyboard. While the past is displayed, it names the commands and faults.
+  rewinds the whole UI, by pointer or keyboard. While the past is displayed, it names the commands and faults. A period in
+  which the lab was closed is only a break in the axis.
 -->
 <script lang="ts">
+  import { roughDuration } from "../../core/base/text/duration.ts";
   import { foldEvents } from "../derive/fold-events.ts";
+  import { elapsed } from "../derive/elapsed.ts";
   import { clock, clockMinute, span as spanOf } from "../derive/format.ts";
   import { termClass } from "../derive/member-display.ts";
   import Icon from "../parts/Icon.svelte";
@@ -30,6 +33,7 @@
 
   const past = $derived(lab.past !== null || rewind.at !== null);
   const file = $derived(rewind.axis);
+  const time = $derived(rewind.time);
   /** All known events, including those after the displayed time. */
   const timeline = $derived(lab.present?.timeline ?? []);
   const events = $derived(file !== null ? file.events : past ? [...timeline].sort((a, b) => a.at - b.at) : lab.events);
@@ -51,9 +55,11 @@
   const from = $derived.by(() => {
     if (file !== null) return Math.min(rewind.from, to - 1);
     const first = Math.min(events[0]?.at ?? to, terms[0]?.at ?? to, rewind.possible ? rewind.from : to);
-    return Math.max(to - RANGE_MS_MAX, Math.min(first, to - RANGE_MS_MIN));
+    return Math.max(time.after(to, -RANGE_MS_MAX), Math.min(first, time.after(to, -RANGE_MS_MIN)));
   });
-  const share = (at: number): number => (Math.min(to, Math.max(from, at)) - from) / Math.max(1, to - from);
+  const length = $derived(Math.max(1, time.between(from, to)));
+  const share = (at: number): number => time.between(from, Math.min(to, Math.max(from, at))) / length;
+  const breaks = $derived(time.closed.filter((period) => period.from > from && period.to <= to));
   const percent = (part: number): string => `${(part * 100).toFixed(3)}%`;
 
   const segments = $derived(
@@ -86,8 +92,8 @@
     !past
       ? t.now(lab.term)
       : file !== null
-        ? t.of(clock(moment), spanOf(moment - rewind.from))
-        : t.then(clock(moment), spanOf(to - moment)),
+        ? t.of(clock(moment), spanOf(time.between(rewind.from, moment)))
+        : t.then(clock(moment), elapsed(to - moment)),
   );
 
   /** @param width as a fraction of the strip */
@@ -103,7 +109,7 @@
   }
 
   function goTo(part: number): void {
-    const at = from + part * (to - from);
+    const at = time.after(from, part * length);
     if (part >= LIVE_SHARE && file === null) {
       if (past) rewind.goLive();
     } else void rewind.seek(at);
@@ -137,7 +143,7 @@
 
   function move(by: number): void {
     if (by > 0 && !past) return;
-    const at = moment + by;
+    const at = time.after(moment, by);
     if (file === null && at >= to) rewind.goLive();
     else void rewind.seek(at);
   }
@@ -185,8 +191,8 @@
     tabindex="0"
     aria-label={t.label}
     aria-valuemin={0}
-    aria-valuemax={Math.max(1, Math.round((to - first) / 1000))}
-    aria-valuenow={Math.max(0, Math.round((moment - first) / 1000))}
+    aria-valuemax={Math.max(1, Math.round(time.between(first, to) / 1000))}
+    aria-valuenow={Math.max(0, Math.round(time.between(first, moment) / 1000))}
     aria-valuetext={lastMark?.at === moment ? `${lastMark.text}: ${words}` : words}
     title={t.hint}
     data-testid="scrub"
@@ -209,6 +215,12 @@
       {/each}
       {#if past}<i class="later" style:left={percent(head)}></i>{/if}
     </span>
+    {#each breaks as period (period.to)}<i
+        class="break"
+        style:left={percent(share(period.to))}
+        title={t.closed(roughDuration(period.to - period.from))}
+        data-testid="time-break"
+      ></i>{/each}
     {#each ticks as event (event.id)}<i
         class="tick {event.tone}"
         style:left={percent(share(event.at))}
@@ -268,7 +280,7 @@
     </button>
   {/if}
   {#if inReplay}
-    <span class="mono muted nowrap" data-testid="replay-time">{spanOf(moment - from)} / {spanOf(to - from)}</span>
+    <span class="mono muted nowrap" data-testid="replay-time">{spanOf(time.between(from, moment))} / {spanOf(time.between(from, to))}</span>
   {:else}
     <span class="live small strong {lab.connected ? 'good' : past ? 'warn' : 'bad'}" data-testid="live">
       {lab.connected ? t.live : t.notLive}
@@ -336,6 +348,15 @@
     background: var(--surface);
     opacity: 0.55;
   }
+  .break {
+    top: 9px;
+    width: 6px;
+    height: 18px;
+    margin-left: -3px;
+    border-inline: 1px solid var(--ink-2);
+    background: var(--surface);
+    transform: skewX(-15deg);
+  }
   .stale .terms {
     filter: grayscale(1) opacity(0.6);
   }
@@ -363,7 +384,7 @@
     border-radius: 1px;
   }
   /* The names of the marks take the top row. */
-  .past :is(.terms, .tick, .stroke) {
+  .past :is(.terms, .tick, .stroke, .break) {
     translate: 0 6px;
   }
   .past .tick {

@@ -95,7 +95,7 @@ describe("the Heal button", () => {
     paused,
   );
 
-  test("starts the components that were stopped in a window, the kubelet first", async () => {
+  test("counts the components that were stopped in a window, and lets the lab start them", async () => {
     const calls: string[] = [];
     const replies = {
       "fault.heal": () => (calls.push("heal"), null),
@@ -106,7 +106,7 @@ describe("the Heal button", () => {
     };
     const ui = await Ui.open("cluster", new StoredLab(broken, replies));
     await ui.click(/^Heal 3 faults/);
-    expect(calls).toEqual(["heal", "m1 kubelet true", "m1 kube-apiserver true"]);
+    expect(calls).toEqual(["heal"]);
   });
 
   test.each([{ concealed: true }, { id: "drill~restore" }] as const)(

@@ -25,11 +25,13 @@
   // Fixed when the dialog opens, so that the saved range is the one that the user chose.
   const all = untrack(() => ({ from: rewind.from, to: rewind.to, marks: rewind.marks, displayed: lab.past?.at }));
   const holdsBackup = untrack(() => lab.present?.lab.rehearsal === true);
-  const length = Math.ceil((all.to - all.from) / 1000);
-  const secondOf = (at: number): number => Math.max(0, Math.floor((at - all.from) / 1000));
+  const time = untrack(() => rewind.time);
+  const sinceStart = (at: number): number => time.between(all.from, at);
+  const length = Math.ceil(sinceStart(all.to) / 1000);
+  const secondOf = (at: number): number => Math.max(0, Math.floor(sinceStart(at) / 1000));
   /** @param leadMs how long before a mark the range starts or ends */
   const choicesOf = (leadMs: number): [number, string][] => [
-    ...all.marks.map(({ at, text }): [number, string] => [secondOf(at - leadMs), `${span(at - all.from)} ${text}`]),
+    ...all.marks.map(({ at, text }): [number, string] => [secondOf(at - leadMs), `${span(sinceStart(at))} ${text}`]),
     ...(all.displayed === undefined ? [] : [[secondOf(all.displayed), t.displayed] satisfies [number, string]]),
   ];
   const starts: [number, string][] = [[0, t.start], ...choicesOf(LEAD_MS)];
@@ -46,7 +48,7 @@
   let withoutValues = $state(holdsBackup);
   let failure = $state("");
   const keepsSecrets = $derived(format === "recording" && !withoutSecrets);
-  const range = $derived({ from: all.from + first * 1000, to: Math.min(all.to, all.from + last * 1000) });
+  const range = $derived({ from: time.after(all.from, first * 1000), to: Math.min(all.to, time.after(all.from, last * 1000)) });
 
   function setFirst(second: number): void {
     first = Math.min(second, length - 1);

@@ -4,6 +4,7 @@
  */
 import type { LabState } from "../../core/contract/state.ts";
 import type { ActiveFault } from "../../core/contract/faults/state.ts";
+import { ends } from "../../core/contract/timeline/causes.ts";
 import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import { clusterStatusOf, votersOf } from "../derive/cluster-status.ts";
 import { faultOnsetsOf } from "../derive/down-members.ts";
@@ -37,6 +38,24 @@ export interface Moment {
 
 const SPANS_MAX = 300;
 
+/** Members report in overlapping batches, so a timeline is not in time order. */
+const inTimeOrder = (events: readonly TimelineEvent[]): TimelineEvent[] =>
+  events.toSorted((a, b) => a.at - b.at || a.id - b.id);
+
+/** The faults that are over. A member that is still down when its lab is reopened begins a new span then. */
+export function faultsOfTimeline({ timeline, lab }: LabState): FaultSpan[] {
+  if (lab.concealed === true) return [];
+  const events = inTimeOrder(timeline);
+  return events
+    .flatMap((event, index) => {
+      const isDown = event.what === "down" || event.what === "part-down";
+      if (!isDown && !event.what.endsWith("-fault")) return [];
+      const end = events.find((later, at) => at > index && (ends(later, event) || (isDown && "closedAt" in later)));
+      return end === undefined ? [] : { id: `event-${event.id}`, since: event.at, until: end.at };
+    })
+    .slice(-SPANS_MAX);
+}
+
 /** A leader counts until it steps down, goes down, or has too few followers. A single follower that loses it changes nothing. */
 export function spansOfTimeline(state: LabState): TermSpan[] {
   const spans: TermSpan[] = [];
@@ -44,13 +63,16 @@ export function spansOfTimeline(state: LabState): TermSpan[] {
   /** the members that do not follow the leader */
   const away = new Set<string>();
   let leader = "";
-  // Members report in overlapping batches, so the list is not in time order.
-  for (const event of [...state.timeline].sort((a, b) => a.at - b.at || a.id - b.id)) {
+  for (const event of inTimeOrder(state.timeline)) {
     const { at, host, kind, what } = event;
     const last = spans.at(-1);
+    // The members of a reopened lab have restarted.
+    if (event.closedAt !== undefined && last?.led === true) spans.push({ at, term: last.term, led: false });
     const term = what === "down" ? (last?.term ?? 0) : event.term;
     const isAboutLeader = what === "down" || (what !== "hands-over" && (kind === "election" || kind === "leader"));
-    if (!isAboutLeader || term <= 0 || term < (last?.term ?? 0)) continue;
+    // Only a restored cluster elects a leader in a lower term.
+    const isStale = term < (last?.term ?? 0) && what !== "leader-elected";
+    if (!isAboutLeader || term <= 0 || isStale) continue;
     const led = what === "leader-followed" || (kind === "leader" && event.tone !== "warn" && event.tone !== "bad");
     if (led && what !== "leader-followed") leader = host;
     if (led) away.delete(host);
@@ -114,5 +136,5 @@ export function axisOf(moments: readonly Moment[]): RecordedAxis {
       leader !== null,
     );
   }
-  return { terms, faults, events: [...events.values()].sort((a, b) => a.at - b.at || a.id - b.id) };
+  return { terms, faults, events: inTimeOrder([...events.values()]) };
 }

@@ -36,6 +36,8 @@ export class KeysStore {
    * choice.
    */
   readonly asOf = $derived(this.then === 0 ? this.at : this.then);
+  /** When rewound: the newest revision that the recorded keys show. The members report their revisions a little later. */
+  recordedRevision = $state(0);
   /** When rewound: changes may appear up to this many ms late. */
   late = $state(0);
   /** When rewound: keys were not being recorded at that time. */
@@ -157,6 +159,7 @@ export class KeysStore {
     if (prefix === this.prefix && asOf === this.asOf) {
       this.count = page.count;
       this.late = page.late ?? 0;
+      this.recordedRevision = page.recordedRevision ?? 0;
       // The page may be older than a change that has arrived meanwhile.
       const isLatest = asOf === 0 && this.revision === before;
       this.revision = isLatest ? page.revision : Math.max(this.revision, page.revision);

@@ -18,7 +18,7 @@ import type { Zone } from "../../core/contract/zones/state.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { statusMessageOf, clusterStatusOf } from "../derive/cluster-status.ts";
 import { CommandChannel } from "../link/commands.ts";
-import { spansOfTimeline, withFaults, withObservation } from "./history.ts";
+import { faultsOfTimeline, spansOfTimeline, withFaults, withObservation } from "./history.ts";
 import type { FaultSpan, TermSpan } from "./history.ts";
 import { stable } from "./stable.svelte.ts";
 import { wantedLab, wantLab } from "./which-lab.ts";
@@ -305,8 +305,9 @@ export class LabStore {
       this.#settled = true;
       this.#seq = frame.seq;
       this.#pending = [];
+      if (frame.state.lab.startedAt !== this.present?.lab.startedAt)
+        [this.terms, this.faultSpans] = [[], faultsOfTimeline(frame.state)];
       this.#show(frame.state);
-      if (this.terms.length === 0) this.terms = spansOfTimeline(frame.state);
       this.seenAt = this.#frameAt = Date.now();
       this.#snapshots += 1;
       for (const listener of this.#snapshotListeners) listener();

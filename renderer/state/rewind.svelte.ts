@@ -6,6 +6,7 @@ import type { WantedRange } from "../../core/contract/recording/range.ts";
 import type { SegmentSpan, TypedCommand, KeyFrame, Segment } from "../../core/contract/recording/state.ts";
 import type { RecordedChange } from "../../core/contract/changes.ts";
 import type { RecordingFacts } from "../../core/contract/recording/facts.ts";
+import { closedPeriodsOf, OpenTime } from "../../core/contract/recording/open-time.ts";
 import { Replay } from "../../core/contract/recording/replay.ts";
 import { type TimeMark, timeMarks } from "../derive/time-marks.ts";
 import { type FileMaker, FileSource, LabSource, type RecordingSource } from "../rewind/source.ts";
@@ -56,10 +57,11 @@ export class RewindStore {
   readonly to = $derived(this.segments.at(-1)?.to ?? 0);
   /** There is a recorded range to rewind to. */
   readonly possible = $derived(this.segments.length > 0 && this.to > this.from);
+  readonly #events = $derived.by(() => this.axis?.events ?? this.#lab.present?.timeline ?? []);
+  /** Measures time without the periods in which the lab was closed. */
+  readonly time = $derived(new OpenTime(closedPeriodsOf(this.#events)));
   /** The commands and faults in that range. */
-  readonly marks: readonly TimeMark[] = $derived.by(() =>
-    timeMarks(this.commands, this.axis?.events ?? this.#lab.present?.timeline ?? [], this.from, this.to),
-  );
+  readonly marks: readonly TimeMark[] = $derived(timeMarks(this.commands, this.#events, this.from, this.to));
   /** Set if the backend serves only a recording, and has no live state. */
   get hostRecording(): (RecordingFacts & { readonly file: string }) | null {
     return this.#lab.present?.lab.recording ?? null;
@@ -114,7 +116,7 @@ export class RewindStore {
   /** Shows the lab as it was a few seconds ago, paused. */
   async begin(back = STEP_BACK_MS): Promise<void> {
     await this.#refresh();
-    if (this.possible) await this.seek(this.to - back);
+    if (this.possible) await this.seek(this.time.after(this.to, -back));
     else this.#screen.notice(text.rewind.nothing, "plain");
   }
 
@@ -157,7 +159,7 @@ export class RewindStore {
       const gone = Math.min(TICK_MS_MAX, Math.max(0, now - last)) * this.speed;
       last = now;
       // Do not advance while a segment is being read.
-      if (!this.#moving) this.#playTo((this.at ?? 0) + gone);
+      if (!this.#moving) this.#playTo(this.time.after(this.at ?? 0, gone));
       this.#frame = requestAnimationFrame(tick);
     };
     this.#frame = requestAnimationFrame(tick);

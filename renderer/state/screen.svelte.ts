@@ -24,7 +24,9 @@ export type OverviewTab = "control-plane" | "etcd" | "survival";
 
 /** A page of the labs dialog: the list, or an operation on a lab. */
 export type LabsPage =
-  | { readonly name: "list" | "import" }
+  | { readonly name: "list" }
+  /** `file` was picked or dropped. */
+  | { readonly name: "import"; readonly file?: File }
   /** `template` is preselected. */
   | { readonly name: "create"; readonly template?: LabTemplate["id"] }
   | { readonly name: "open" | "clone" | "rename" | "save" | "delete"; readonly id: string };

@@ -25,7 +25,7 @@ export const frameText = {
   rail: { label: "Views", lab: "Lab", welcome: "Welcome", settings: "Settings" },
   drop: {
     any: {
-      title: "Drop a recording, an etcd backup, a log or a class",
+      title: "Drop a saved lab, a recording, an etcd backup, a log or a class",
       hint: "It opens in this window; no cluster is needed.",
     },
     backup: {
@@ -101,6 +101,7 @@ export const frameText = {
     live: "Live",
     notLive: "Not live",
     noLeader: "no leader",
+    closed: (duration: string) => `The lab was closed for ${duration}`,
   },
   rewind: {
     name: "Rewind",

@@ -353,7 +353,7 @@ END
       expect(faults()).toEqual([`component-isolated:${isolated}/${parts[1]}`]);
       await expect
         .poll(() => readFileSync(join(hosts.lab.directory, "state.json"), "utf8"), WAIT)
-        .toMatch(/"version": 2[^]*"component-isolated"/);
+        .toMatch(/"version": 3[^]*"component-isolated"/);
       hosts.lab.faults.heal();
     });
 

@@ -74,6 +74,8 @@ export interface AppFilesLink<PickedFile> {
   openBackup(file: PickedFile): Promise<BackupOpening>;
   /** Adds one to the diagnosis, in place. A file from a directory picker adds the directory that was picked. */
   addToDiagnosis(file: PickedFile): Promise<{ readonly error?: string }>;
+  /** The path of a saved lab that the user picked or dropped; "" if it is not a file on disk. */
+  pathOf(file: PickedFile): string;
   /** @param ticket from `backups.diagnosis.download` */
   saveSalvaged(ticket: string): Promise<{ readonly saved: boolean } | { readonly error: string }>;
 }

@@ -33,6 +33,8 @@ export const keyCommands = {
       count: number;
       revision: number;
       late?: number;
+      /** in a recording: the newest revision that the keys show */
+      recordedRevision?: number;
       searched?: SearchProgress;
     }>(),
   },

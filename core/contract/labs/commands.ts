@@ -2,9 +2,8 @@
 import * as v from "valibot";
 import { listUpTo, matching, textUpTo } from "../../base/schema/fields.ts";
 import { type CommandTable, noReply, replyOf, servedBy } from "../command-entry.ts";
-import { noArguments } from "../fields.ts";
+import { noArguments, pathText } from "../fields.ts";
 import {
-  computerPath,
   HOSTS_MAX,
   type ImportProgress,
   labShape,
@@ -13,6 +12,7 @@ import {
   normalizeShape,
   PREVIOUS_LAB_ACTIONS,
   realEtcdChoice,
+  type SavedLab,
   shapeProblem,
 } from "./state.ts";
 
@@ -76,11 +76,16 @@ export const labCommands = {
     args: v.object({ id: labId, stopFirst: v.boolean() }),
     reply: replyOf<{ path: string; bytes: number }>(),
   },
-  /** Creates a lab from such an archive. The name "" keeps the saved name. */
+  /** The archives in the saved-labs directory, newest first. */
+  "labs.saved": { ...LIBRARY, args: noArguments, reply: replyOf<{ files: readonly SavedLab[] }>() },
+  /**
+   * Creates a lab from such an archive. The name "" keeps the saved name. The path may be quoted, may begin with ~, and
+   * may be relative to the saved-labs directory.
+   */
   "labs.import": {
     ...LIBRARY,
     timeout: "long",
-    args: v.object({ path: computerPath, name: v.union([v.literal(""), labName], "a valid name") }),
+    args: v.object({ path: pathText, name: v.union([v.literal(""), labName], "a valid name") }),
     reply: replyOf<{ id: string; name: string }>(),
   },
   /** Of this window's `labs.import`; null if none is running. */

@@ -186,6 +186,21 @@ export function nameProblem(name: string): string {
   return /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}/\\]/u.test(name) ? "a name must not contain slashes or invisible characters" : "";
 }
 
+/** A file in the directory of the saved labs. */
+export interface SavedLab {
+  readonly name: string;
+  readonly path: string;
+  readonly bytes: number;
+  /** wall ms */
+  readonly savedAt: number;
+}
+
+/** A browser may have added a number to the name of a download. */
+export const isSavedLabName = (name: string): boolean => /\.qlab$|\.quorum-lab\b.*\.gz$/i.test(name);
+
+/** POST the file here with the UI's token. The response has the `path` for `labs.import`. */
+export const SAVED_LAB_UPLOAD_PATH = "/saved-labs";
+
 /** A path on the user's computer, not on a lab's host. */
 export const computerPath = v.pipe(pathText, v.regex(/^(\/|[A-Za-z]:[\\/])/, "an absolute path"));
 

@@ -18,6 +18,33 @@ const names = (book: KeyChangeLog, at: number, prefix = ""): string[] =>
   book.list({ prefix: b64(prefix), after: "", limit: 1000, at }).keys.map(({ key }) => atob(key));
 
 describe("the key change log", () => {
+  test("says which revision its keys show, also after a deletion and after a restore", () => {
+    const book = new KeyChangeLog(900_000);
+    book.write("a", step(1000, 10, "x"));
+    book.write("b", step(2000, 11, "y"));
+    book.write("b", { ...gone(3000, 12), createRevision: 0 });
+    book.settle(new Map([["a", step(4000, 5, "restored")]]), 4000);
+    const shown = (at: number): unknown => book.list({ prefix: b64("a"), after: "", limit: 9, at }).recordedRevision;
+    expect([1999, 2000, 3000, 4000].map(shown)).toEqual([10, 11, 12, 5]);
+  });
+
+  test("continues with a later log, and keeps what is older than its period if it is asked to", () => {
+    const logOf = (from: number, ...keys: string[]): KeyChangeLog =>
+      KeyChangeLog.of(
+        keys.map((key) => ({ key: b64(key), steps: [step(from, 2, key)] })),
+        { spans: [{ from, to: from + 1000 }], grain: { ms: 0, until: 0 } },
+      );
+    const book = new KeyChangeLog(900_000);
+    book.keptFrom = () => 1000;
+    book.append(logOf(1000, "a", "b"));
+    book.append(logOf(1e9, "b", "c"));
+    expect([names(book, 1500), names(book, 1e9)]).toEqual([
+      ["a", "b"],
+      ["b", "c"],
+    ]);
+    expect([1500, 5e8, 1e9].map((at) => book.covers(at))).toEqual([true, false, true]);
+  });
+
   test("lists the keys of a large store", () => {
     const book = new KeyChangeLog(900_000);
     for (let at = 0; at < 150_000; at++) book.write(`k${at}`, step(1000, 2, ""));

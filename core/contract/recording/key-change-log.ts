@@ -65,6 +65,8 @@ function summaryOf(name: string, step: KeyVersion): KeySummary {
 }
 
 export class KeyChangeLog {
+  /** Versions from this time on do not expire. A reopened lab's recording begins more than `msMax` ago. */
+  keptFrom: () => number = () => Number.POSITIVE_INFINITY;
   /** indexed by the key as a binary string, which sorts in byte order */
   private readonly lives = new Map<string, KeyVersion[]>();
   private names: readonly string[] = [];
@@ -156,6 +158,21 @@ export class KeyChangeLog {
         this.insert(steps, { ...last, at, version: 0, valueBytes: 0, value: null }, at);
     }
     this.sweep(at);
+  }
+
+  /** Adds the log of a later period, in which the store may have begun with other contents. */
+  append(later: KeyChangeLog): void {
+    const from = later.followed[0]?.from;
+    if (from === undefined) return;
+    const rows = new Map<string, KeyVersion>();
+    for (const name of later.lives.keys()) {
+      const step = later.alive(name, from);
+      if (step !== undefined) rows.set(name, { ...step, at: from });
+    }
+    this.settle(rows, from);
+    for (const [name, steps] of later.lives) for (const step of steps) if (step.at > from) this.write(name, step);
+    if (!this.full) this.followed = this.followed.concat(later.followed);
+    if (later.coarse.ms > 0) this.coarse = { ms: Math.max(later.coarse.ms, this.coarse.ms), until: later.coarse.until };
   }
 
   /** The value size of this revision of the key; undefined if unknown. @param key base64 */
@@ -281,8 +298,23 @@ export class KeyChangeLog {
     return step === undefined || step.version === 0 ? undefined : step;
   }
 
-  private about(prefix: string, at: number): Pick<Page, "count" | "revision" | "late"> {
-    return { count: this.count(prefix, at), revision: 0, ...(at < this.coarse.until && { late: this.coarse.ms }) };
+  private about(prefix: string, at: number): Omit<Page, "keys" | "more"> {
+    const late = at < this.coarse.until && { late: this.coarse.ms };
+    return { count: this.count(prefix, at), revision: 0, recordedRevision: this.revisionAt(at), ...late };
+  }
+
+  /** The newest revision that the keys show at this time. An earlier deletion may be from before a restore. */
+  private revisionAt(at: number): number {
+    let revision = 0;
+    let newest: KeyVersion | undefined;
+    for (const steps of this.lives.values()) {
+      const step = stepAt(steps, at);
+      if (step === undefined) continue;
+      if (step.version > 0) revision = Math.max(revision, step.revision);
+      if (step.at >= (newest?.at ?? step.at)) newest = step;
+    }
+    // Only a deletion that was watched has no `createRevision`, and has its own revision.
+    return newest?.createRevision === 0 ? Math.max(revision, newest.revision) : revision;
   }
 
   private count(prefix: string, at: number): number {
@@ -323,7 +355,7 @@ export class KeyChangeLog {
     this.sweptAt = now;
     this.counts.clear();
     const tooMuch = this.bytes > this.bytesMax;
-    let from = now - this.msMax;
+    let from = Math.min(now - this.msMax, this.keptFrom());
     if (!tooMuch && this.bytes < this.bytesMax / 4) {
       this.grain = Math.max(0, this.grain - 1);
       this.valueMax = RECORDED_VALUE_BYTES_MAX;

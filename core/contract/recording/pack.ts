@@ -44,7 +44,8 @@ const table = Uint32Array.from({ length: 256 }, (_, n) => {
 /** CRC-32 as used by gzip. */
 function crc32(bytes: Uint8Array): number {
   let value = 0xffffffff;
-  for (const byte of bytes) value = table[(value ^ byte) & 0xff]! ^ (value >>> 8);
+  // An iterator takes several times as long, and a lab checks its whole history when it opens.
+  for (let at = 0; at < bytes.length; at++) value = table[(value ^ bytes[at]!) & 0xff]! ^ (value >>> 8);
   return (value ^ 0xffffffff) >>> 0;
 }
 

@@ -7,6 +7,7 @@ import { writeFileParts } from "../recording/file.ts";
 import type { Progress, SegmentSource } from "../recording/range.ts";
 import type { Segment } from "../recording/state.ts";
 import { withTail } from "../recording/replay.ts";
+import type { LabState } from "../state.ts";
 import { PROMPT_START } from "../terminals/text.ts";
 import { base64Of } from "./base64.ts";
 import { RECORDING_START } from "./template.ts";
@@ -28,7 +29,7 @@ export async function makeReplay(source: SegmentSource, options: ReplayOptions, 
     onProgress,
     ({ key: { at, state, terminals }, frames }, index) => {
       // A terminal begins at the prompt that it has at the start of the range.
-      const tails = index === 0 ? mapValues(terminals, fromLastPrompt) : carried;
+      const tails = index === 0 ? mapValues(terminals, fromLastPrompt) : onlyOpen(carried, state);
       carried = frames.flatMap(({ changes }) => changes).reduce(withTail, tails);
       return { key: { at, state, terminals: tails }, frames };
     },
@@ -39,6 +40,10 @@ export async function makeReplay(source: SegmentSource, options: ReplayOptions, 
 
 const mapValues = (tails: Tails, map: (tail: string) => string): Tails =>
   Object.fromEntries(Object.entries(tails).map(([id, tail]) => [id, map(tail)]));
+
+/** A lab that is closed reports no end of its terminals. */
+const onlyOpen = (tails: Tails, { terminals }: LabState): Tails =>
+  Object.fromEntries(Object.entries(tails).filter(([id]) => terminals.some((one) => one.id === id)));
 
 const fromLastPrompt = (tail: string): string =>
   tail.slice(tail.includes(PROMPT_START) ? tail.lastIndexOf(PROMPT_START) : tail.lastIndexOf("\n") + 1);

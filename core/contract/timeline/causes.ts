@@ -42,7 +42,7 @@ const handsOver = (earlier: TimelineEvent, leader: string, { term }: TimelineEve
   earlier.what === "hands-over" && earlier.host === leader && earlier.term >= term - 1;
 
 /** Whether `later` reports that the fault was removed, or that the member, component or node has recovered. */
-function ends(later: TimelineEvent, { what, host, peer, hosts, peers }: TimelineEvent): boolean {
+export function ends(later: TimelineEvent, { what, host, peer, hosts, peers }: TimelineEvent): boolean {
   if (what === "down" || what === "failed" || what === "stopping") return later.what === "up" && later.host === host;
   if (what === "stepped-down" || what === "leader-lost")
     return (later.what === "leader-elected" || later.what === "leader-followed") && later.host === host;

@@ -10,7 +10,7 @@ export const ALL_PEERS = "*";
 
 /** One line of the timeline. */
 export const timelineEvent = v.object({
-  /** ascending, and unique while the lab is open */
+  /** ascending, also when the lab is reopened */
   id: finite,
   at: finite,
   /** "" when it concerns the lab as a whole */
@@ -58,6 +58,8 @@ export const timelineEvent = v.object({
   hosts: v.exactOptional(listUpTo(v.string(), HOSTS_MAX)),
   /** if that fault affects links: the hosts at their other ends */
   peers: v.exactOptional(listUpTo(v.string(), HOSTS_MAX)),
+  /** for the event that the lab was reopened: the wall time in ms at which it had been closed */
+  closedAt: v.exactOptional(finite),
 });
 export type TimelineEvent = Infer<typeof timelineEvent>;
 

@@ -3,7 +3,7 @@
  * them the way an operator would.
  */
 import { LEADS, type ComponentName } from "../../contract/control-plane/components.ts";
-import type { ServiceView } from "../../contract/members/state.ts";
+import { isComponent, type ServiceView } from "../../contract/members/state.ts";
 import { LISTENING_MESSAGE } from "../apiserver/apiserver-service.ts";
 import { UNIT_DIRECTORY } from "../host-files.ts";
 import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";
@@ -18,7 +18,16 @@ const PACKAGED = ["kubelet.service", "haproxy.service"];
 const REASON_CHARS = 200;
 const ACQUIRED = "successfully acquired lease";
 
+/** A component that was stopped in a window. */
+export interface ComponentStop {
+  readonly part: ComponentName;
+  /** wall ms */
+  readonly since: number;
+}
+
 export class HostComponents {
+  /** A reopened lab runs a stopped kubelet until its containers have started. The stop is listed meanwhile. */
+  isRestoring = false;
   /** IDs of containers that have logged that they are serving or leading. */
   private readonly working = new Set<string>();
   /** By unit: the PID that has logged that it is the leader. */
@@ -39,10 +48,22 @@ export class HostComponents {
       .filter(({ file, name }) => file.startsWith(`${UNIT_DIRECTORY}/`) || PACKAGED.includes(name));
     const views = [...units.map((unit) => this.unitView(unit)), ...PODS.flatMap((pod) => this.podView(pod) ?? [])];
     return views.map((view) => {
-      if (this.stopped.has(view.name) && this.isTurnedOn(view)) this.stopped.delete(view.name);
+      if (this.stopped.has(view.name) && !this.isRestoring && this.isTurnedOn(view))
+        this.stopped.delete(view.name);
       const stoppedAt = this.stopped.get(view.name);
       return stoppedAt === undefined ? view : { ...view, stoppedAt };
     });
+  }
+
+  stops(): ComponentStop[] {
+    if (this.stopped.size === 0) return [];
+    return this.views()
+      .filter(isComponent)
+      .flatMap(({ name, stoppedAt }) => (stoppedAt === undefined ? [] : { part: name, since: stoppedAt }));
+  }
+
+  restoreStops(stops: readonly ComponentStop[]): void {
+    for (const { part, since } of stops) this.stopped.set(part, since);
   }
 
   /** Processes a line of a container's log. @returns whether the views changed */

@@ -183,8 +183,10 @@ export class ActiveFaults {
       if (kind === "powered-off") return this.off(host);
       if (kind === "slow-motion") return this.slowMotion(amount);
       if (kind === "controller-steps") return this.controllerSteps();
-      if (kind === "component-isolated") {
-        if (part === undefined) throw new CommandError("bad-argument", "part: expected the isolated component");
+      if (kind === "paused") return this.paused(host);
+      if (kind === "component-isolated" || kind === "component-paused") {
+        if (part === undefined)
+          throw new CommandError("bad-argument", `part: expected the ${kind.replace("component-", "")} component`);
         return this.component(host, part as ComponentName, kind);
       }
       return kind === "step-mode" ? this.stepMode() : this.disk(host, kind as DiskFaultKind, amount);

@@ -59,9 +59,33 @@ it("restores an isolation and step mode", async () => {
   expect(lab.snapshot().state.controlPlane?.step.stepping).toBe(false);
   await lab.close("discard");
   expect(JSON.parse(readFileSync(join(directory, "state.json"), "utf8"))).toMatchObject({
-    version: 2,
+    version: 3,
     faults: [{ kind: "slow-motion" }],
   });
+});
+
+it("lists a stored pause before its process has started, and then heals it without pausing anything", async () => {
+  const pauses = [
+    { ...base, kind: "paused", host: "m1" },
+    { ...ISOLATED, kind: "component-paused" },
+  ];
+  await reopenWith(...pauses);
+  lab.start();
+  expect(lab.faults.lasting()).toEqual(pauses);
+  await lab.execute("fault.heal", {});
+  await lab.whenRestored();
+  expect(lab.faults.list()).toEqual([]);
+  await expect.poll(() => lab.machine("m1").view().process, { timeout: 30_000 }).toBe("running");
+});
+
+it("heals what it can while the computer's disk is full, and says why the members stay down", async () => {
+  await reopenWith(ISOLATED);
+  lab.seen.feed.setLab({ ...lab.snapshot().state.lab, diskFull: true });
+  lab.snapshot();
+  await expect(lab.execute("fault.heal", {})).rejects.toThrow(
+    `the computer's disk is full, so members cannot start or write. Free some space on the disk of ${directory}`,
+  );
+  expect(lab.faults.list()).toEqual([]);
 });
 
 it("refuses a stored isolation without its component", async () => {

@@ -2,6 +2,7 @@
  * Applies and undoes a lab's faults: updates the members, damages and restores files, signals processes and writes
  * timeline events. Both the shells and the UI inject faults through this class.
  */
+import { isOutOfSpace } from "../../base/platform/errno-text.ts";
 import type { BitLocation, FaultControl } from "../../userland/world.ts";
 import type { ChangeFeed } from "../observation/change-feed.ts";
 import type { Concealment } from "../observation/concealment.ts";
@@ -46,6 +47,8 @@ import {
   partitionNotes,
   removedNote,
 } from "./fault-notes.ts";
+import { StoppedComponents } from "./stopped-components.ts";
+import { isPause, StoredPauses } from "./stored-pauses.ts";
 import { ZoneFaults } from "./zone-faults.ts";
 
 const KILLED = exitText({ code: null, signal: "SIGKILL", failure: "" });
@@ -74,6 +77,8 @@ export interface FaultParts {
 export class LabFaults implements FaultControl {
   readonly zones: ZoneFaults;
   readonly deletedData: DeletedData;
+  readonly stopped: StoppedComponents;
+  readonly storedPauses: StoredPauses;
   private readonly board: ActiveFaults;
   private readonly files: FileFaults;
   private readonly reboots = new WeakSet<ActiveFault>();
@@ -89,6 +94,14 @@ export class LabFaults implements FaultControl {
       faulted: (fault) => this.faulted(fault),
     });
     this.deletedData = new DeletedData(this.board, parts);
+    this.stopped = new StoppedComponents(parts);
+    this.storedPauses = new StoredPauses({
+      machine: (host) => parts.machine(host),
+      observe: (machine) => {
+        this.processTurned(machine.name, machine.member.view().process === "paused");
+        this.componentsTurned(machine);
+      },
+    });
     this.files = parts.files;
     for (const fault of this.files.list()) this.board.keep(fault);
     parts.feed.setFaults(this.board.list());
@@ -111,11 +124,11 @@ export class LabFaults implements FaultControl {
       this.parts.concealment.checkAllowed(subcommand);
   }
 
-  /** The faults to store in state.json. File faults have their own file, and a reboot is temporary. A component's pause ends with its process: a kubelet that was paused at its start would run no control plane. */
+  /** The faults to store in state.json. File faults have their own file, and a reboot is temporary. */
   lasting(): StoredFault[] {
     return this.board
       .injected()
-      .filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault) && fault.kind !== "component-paused")
+      .filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault))
       .map(({ id: _id, text: _text, ...stored }) => stored);
   }
 
@@ -131,6 +144,7 @@ export class LabFaults implements FaultControl {
       const { kind, host, part } = fault;
       if (!this.board.layout.linkFaults(fault).every(isPossible)) this.board.drop(fault.id);
       if (kind === "powered-off") this.parts.machine(host).off = true;
+      if (isPause(fault)) this.storedPauses.add(fault);
       if (kind === "step-mode") this.parts.mail.step(true);
       if (kind === "controller-steps") this.parts.steps.set(true);
       if (kind === "component-isolated") this.parts.machine(host).links.isolate(part as ComponentName, true);
@@ -205,6 +219,7 @@ export class LabFaults implements FaultControl {
   /** @throws CommandError if the component is not running */
   resumeComponent(host: string, part: ComponentName): void {
     const machine = this.parts.machine(host);
+    if (this.storedPauses.cancel(componentFaultId("component-paused", host, part))) return this.componentsTurned(machine);
     machine.signal(runningComponent(machine, part, this.parts.controlPlane.isEmbedded(host, part)).pid, "SIGCONT");
   }
 
@@ -212,7 +227,7 @@ export class LabFaults implements FaultControl {
   componentsTurned(machine: SimulatedHost): void {
     for (const part of COMPONENT_NAMES) {
       const [id, process] = [componentFaultId("component-paused", machine.name, part), machine.processOf(part)];
-      if (isPaused(process) === (this.board.find(id) !== undefined)) continue;
+      if (this.storedPauses.has(id) || isPaused(process) === (this.board.find(id) !== undefined)) continue;
       if (isPaused(process)) this.faulted(this.board.component(machine.name, part, "component-paused"));
       else this.removed(this.board.undo(id), process === undefined ? "its process has exited" : "");
     }
@@ -348,6 +363,7 @@ export class LabFaults implements FaultControl {
   undoVisible(): void {
     // Powering on the last host of a zone also ends the zone's fault.
     for (const { id } of this.list()) if (this.board.find(id) !== undefined) this.undo(id);
+    if (this.parts.feed.state.lab.diskFull === true) throw new CommandError("failed", this.fullDiskText());
   }
 
   /** @param poweredOn for a zone that was off: the hosts that its fault had powered off */
@@ -367,6 +383,7 @@ export class LabFaults implements FaultControl {
       if (ofFiles) this.parts.filesChanged();
     }
     const fault = this.board.undo(id);
+    if (this.storedPauses.cancel(id)) return { fault, remark };
     if (fault.kind === "paused") this.parts.machine(fault.host).member.signal("SIGCONT");
     if (fault.kind === "controller-steps") this.parts.steps.set(false);
     if (fault.kind === "component-paused") this.resumeComponent(fault.host, fault.part as ComponentName);
@@ -398,14 +415,21 @@ export class LabFaults implements FaultControl {
         // resuming a process removes its fault from the list
         if (this.board.find(id) !== undefined) this.revert(id);
       } catch (error) {
-        if (!(error instanceof CommandError)) throw error;
-        failures.push(error.message);
-        this.parts.note({ host, kind: "fault", text: error.message, tone: "warn" });
+        if (!(error instanceof CommandError) && !isOutOfSpace(error)) throw error;
+        const text = error instanceof CommandError ? error.message : `${id} cannot be undone: the computer's disk is full`;
+        failures.push(text);
+        this.parts.note({ host, kind: "fault", text, tone: "warn" });
       }
     }
     if (faults.length > failures.length) this.parts.note(healedNote(faults.length - failures.length, failures.length));
     this.changed();
+    if (this.parts.feed.state.lab.diskFull === true) failures.push(this.fullDiskText());
     if (failures.length > 0) throw new CommandError("failed", failures.join("\n"));
+  }
+
+  private fullDiskText(): string {
+    const { folder } = this.parts.feed.state.lab;
+    return `the computer's disk is full, so members cannot start or write. Free some space on the disk of ${folder}`;
   }
 
   /** Takes a file fault off the list without undoing it. @throws CommandError */
@@ -453,7 +477,8 @@ export class LabFaults implements FaultControl {
     this.signalled(host, "SIGSTOP");
   }
   resume(host: string): void {
-    this.signalled(host, "SIGCONT");
+    if (this.storedPauses.cancel(`paused:${host}`)) this.processTurned(host, false);
+    else this.signalled(host, "SIGCONT");
   }
 
   private signalled(host: string, signal: "SIGKILL" | "SIGSTOP" | "SIGCONT"): void {
@@ -465,8 +490,10 @@ export class LabFaults implements FaultControl {
 
   /** Records that a process was paused or resumed. A pause is listed and healed like any other fault. */
   processTurned(host: string, paused: boolean): void {
+    const id = `paused:${host}`;
+    if (this.storedPauses.has(id) || paused === (this.board.find(id) !== undefined)) return;
     if (paused) this.board.paused(host);
-    else if (!this.board.drop(`paused:${host}`)) return;
+    else this.board.drop(id);
     this.changed();
   }
 

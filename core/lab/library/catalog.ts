@@ -30,6 +30,7 @@ import {
 } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
 import { repairLinks } from "./host-links.ts";
+import { settleHistory } from "../history/settle.ts";
 import { checkSideFiles } from "../side-files.ts";
 import { inspectChoices, type RealEtcdChoices } from "../real-etcd/choices.ts";
 import { isSince37 } from "../../base/platform/etcd-versions.ts";
@@ -240,6 +241,7 @@ export class LabCatalog {
     const unlock = lock(source);
     try {
       const file = readFile(source, id);
+      await settleHistory(source, file);
       return await this.fill(async (made) => {
         await copyLab(source, made, signal);
         const { usedAt: _, ...rest } = file;
@@ -311,6 +313,7 @@ export class LabCatalog {
       const file = readFile(directory, id);
       const target = path ?? this.savePath(file.name, ending);
       if (existsSync(target)) throw failed(`${target} already exists`);
+      await settleHistory(directory, file);
       const bytes = await saveArchive(
         directory,
         target,

@@ -2,11 +2,11 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { WindowSession } from "../ui-server/window-session.ts";
 import type { BackendFrame } from "../../contract/protocol.ts";
-import { LAB_TEMPLATES, type LabShape, type LabSummary } from "../../contract/labs/state.ts";
+import { LAB_TEMPLATES, type LabShape, type LabSummary, type SavedLab } from "../../contract/labs/state.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { type FakeMember, fakeMembers } from "../testing/fake-members.ts";
 import { DIST } from "../testing/test-library.ts";
@@ -36,6 +36,7 @@ beforeEach(async () => {
       directory,
       id,
       otherBlocks: catalog.otherBlocks(id),
+      keepsHistory: true,
       name: "lab",
       members: 1,
       version: "0",
@@ -203,6 +204,31 @@ describe("several labs", () => {
     expect(catalog.fileOf("~1").name).toBe("mine");
   });
 
+  it("counts a running lab as used until a window leaves it", async () => {
+    const window = new TestWindow();
+    const { id } = await window.ask<{ id: string }>("labs.create", { name: "other", shape });
+    const leftAt = Date.now() + 3_600_000;
+    const now = vi.spyOn(nodeClock, "now").mockReturnValue(leftAt);
+    await window.ask("labs.open", { id, left: "runs" }).finally(() => now.mockRestore());
+    expect(catalog.fileOf("~1").usedAt).toBe(leftAt);
+  });
+
+  it("lists the saved labs, and opens one by its name, by a quoted path and from the home directory", async () => {
+    const window = new TestWindow();
+    expect(await window.ask("labs.saved")).toEqual({ files: [] });
+    const { path } = await catalog.save(catalog.create("kept", shape), undefined, ".qlab");
+    writeFileSync(join(catalog.saved, "notes.txt"), "");
+    const { files } = await window.ask<{ files: SavedLab[] }>("labs.saved");
+    expect(files).toMatchObject([{ path }]);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    for (const variable of ["HOME", "USERPROFILE"]) vi.stubEnv(variable, base);
+    for (const typed of [files[0]!.name, `"${path}"`, ` '${path}' `, `~/saved/${files[0]!.name}`])
+      expect(await window.ask("labs.import", { path: typed, name: "" })).toHaveProperty("id");
+    await expect(window.ask("labs.import", { path: "gone.qlab", name: "" })).rejects.toThrow(
+      `${join(catalog.saved, "gone.qlab")}: no such file`,
+    );
+  });
+
   it("rejects invalid requests from a window", async () => {
     const window = new TestWindow();
     for (const [name, args] of [
@@ -210,7 +236,7 @@ describe("several labs", () => {
       ["labs.create", { name: "a", shape: { ...shape, voters: 12 } }],
       ["labs.open", { id: "../x", left: "runs" }],
       ["labs.delete", { id: "..", confirm: "x" }],
-      ["labs.import", { path: "relative.tar.gz", name: "" }],
+      ["labs.import", { path: "a\0.qlab", name: "" }],
     ] as const) {
       await expect(window.ask(name, args)).rejects.toMatchObject({ code: "bad-argument" });
     }

@@ -2,6 +2,7 @@
  * Manages the labs that run in this process, the library, and the windows, each of which shows one lab. When a window
  * leaves a lab, the user chooses whether it keeps running. No lab outlives the process.
  */
+import { resolve } from "node:path";
 import { CommandError, type MultiLabBackend, type WindowBackend } from "../../contract/backend.ts";
 import { TRAINING_SERVICES } from "../../contract/command-entry.ts";
 import { isServedBy, type Args, type CommandsOf, type Reply, type ServedBy } from "../../contract/commands.ts";
@@ -13,6 +14,7 @@ import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
 import { Imports } from "./imports.ts";
 import { LabDirectoryError } from "./lab-file.ts";
+import { listSavedLabs } from "./saved-labs.ts";
 import type { TrainingBackend, TrainingBackendFactory } from "./training-backend.ts";
 import { type ManagerCommand, LabWindow } from "./lab-window.ts";
 
@@ -34,6 +36,7 @@ const RUNNING_MAX = 8;
 
 export class LabManager implements MultiLabBackend {
   readonly backups: BackupService;
+  readonly imports: Imports;
   private readonly running = new Map<string, Lab>();
   private readonly windows = new Set<LabWindow>();
   /** the library lab that each window showed before a drill or a lesson */
@@ -42,7 +45,6 @@ export class LabManager implements MultiLabBackend {
   private selfTest: Promise<SelfTestBackend> | undefined;
   /** serializes the operations on each lab, so that it cannot be opened while it is closing */
   private readonly queues = new Map<string, Promise<unknown>>();
-  private readonly imports: Imports;
   private closed = false;
 
   private readonly handlers: Handlers<CommandsOf<"library">, [window: LabWindow]> = {
@@ -53,6 +55,7 @@ export class LabManager implements MultiLabBackend {
     }),
     "labs.save": ({ id, stopFirst }) =>
       this.still(id, stopFirst, () => this.options.catalog.save(id, undefined, DOCUMENT_EXTENSION)),
+    "labs.saved": () => ({ files: listSavedLabs(this.options.catalog.saved) }),
     "labs.import": ({ path, name }, window) => this.imports.run(path, name, window),
     "labs.importProgress": (_args, window) => this.imports.progressOf(window) ?? null,
     "labs.cancelImport": (_args, window) => this.imports.cancel(window),
@@ -100,7 +103,7 @@ export class LabManager implements MultiLabBackend {
 
   /** Imports a saved lab into the library and starts it. @returns its ID @throws CommandError */
   async takeSavedLab(path: string): Promise<string> {
-    const { id } = await this.imports.run(path, "");
+    const { id } = await this.imports.run(resolve(path), "");
     await this.inTurn(id, () => this.start(id));
     return id;
   }

@@ -248,7 +248,7 @@ describe("the stored state", { timeout: 60_000 }, () => {
 
   it.each([
     ["state.json", "{", "state.json cannot be read"],
-    ["state.json", '{"version": 3}', "written by a later release"],
+    ["state.json", '{"version": 4}', "written by a later release"],
     ["state.json", '{"faults": [{"kind": "cut", "host": "m9"}]}', "host: expected one of"],
     ["file-faults.json", "[{}]", "file-faults.json cannot be read: [0].fault: missing"],
   ])("is refused, and left as it is, if %s is %s", async (name, text, words) => {

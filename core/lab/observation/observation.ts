@@ -7,6 +7,7 @@ import type { MetersRecord } from "../../base/probe/records.ts";
 import { type RecordedReplies, SAMPLES_RECORDED, TRACES_RECORDED } from "../../contract/recording/state.ts";
 import type { LabState } from "../../contract/state.ts";
 import type { TimelineEvent } from "../../contract/timeline/state.ts";
+import type { LabHistory } from "../history/lab-history.ts";
 import { MeterHistory } from "../member-page/meter-history.ts";
 import { deflateQuickly } from "../recording/deflate.ts";
 import { Recorder } from "../recording/recorder.ts";
@@ -37,15 +38,15 @@ export class Observation {
     private readonly clock: Clock,
     begin: LabState,
     private readonly hosts: KnownHosts,
+    history?: LabHistory,
   ) {
-    this.feed = new ChangeFeed(clock, begin);
-    this.timeline = new Timeline(1, (event) => this.feed.event(event), hosts);
-    this.recorder = new Recorder({
-      clock,
-      state: () => this.feed.state,
-      answers: () => this.answers(),
-      deflate: deflateQuickly,
-    });
+    const timeline = history?.timeline() ?? begin.timeline;
+    this.feed = new ChangeFeed(clock, { ...begin, timeline });
+    this.timeline = new Timeline((timeline.at(-1)?.id ?? 0) + 1, (event) => this.feed.event(event), hosts);
+    this.recorder = new Recorder(
+      { clock, state: () => this.feed.state, answers: () => this.answers(), deflate: deflateQuickly, sink: history },
+      history?.earlier.splice(0),
+    );
     this.feed.record((frame) => this.recorder.take(frame));
     this.concealment = new Concealment(clock, this.feed, this.timeline, this.recorder);
   }
@@ -61,7 +62,9 @@ export class Observation {
   }
 
   measured(host: string, record: MetersRecord): void {
-    const sample = this.metersOf(host).add(record);
+    // resolve member IDs now, because they change with a restore
+    const peers = Object.entries(record.roundTrip).map(([id, totals]) => [this.hosts.hostOf(id) ?? id, totals] as const);
+    const sample = this.metersOf(host).add({ ...record, roundTrip: Object.fromEntries(peers) });
     if (sample !== undefined) this.feed.pass({ type: "meters", host, sample });
   }
 

@@ -1,7 +1,7 @@
 /**
  * Records a lab's last minutes in bounded memory, as segments that start with the full state and continue with changes.
  * A full segment is compressed off the event loop. The oldest segments are dropped when the size or time limit is
- * exceeded.
+ * exceeded. The time for which the lab was closed does not count.
  */
 import { crc32 } from "node:zlib";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -14,6 +14,8 @@ import {
   RECORDING_BYTES_MAX,
   RECORDING_MS_MAX,
   type RecordingSpan,
+  type SegmentSpan,
+  type TypedCommand,
   type Views,
   WATCHING_EVERY_MS,
 } from "../../contract/recording/state.ts";
@@ -33,6 +35,20 @@ const SEGMENT_CHARS_MAX = 8_000_000;
 /** Tolerance for the timing of periodic reports. */
 const SLACK_MS = 500;
 
+/** Is told of every change to the segments. */
+export interface SegmentSink {
+  appended(id: number, line: string): void;
+  sealed(id: number, packed: Buffer): void;
+  dropped(id: number): void;
+}
+
+/** The recording of an earlier period in which the lab was open. */
+export interface EarlierRun {
+  /** with IDs that ascend through all runs */
+  readonly segments: readonly (SegmentSpan & { readonly packed: Buffer })[];
+  readonly commands: readonly TypedCommand[];
+}
+
 export interface RecorderOptions {
   readonly clock: Clock;
   /** returns the state: initially, and after each frame */
@@ -41,6 +57,7 @@ export interface RecorderOptions {
   readonly answers?: () => RecordedReplies;
   /** raw deflate (RFC 1951); a rejection loses only that segment */
   readonly deflate: (bytes: Buffer) => Promise<Buffer>;
+  readonly sink?: SegmentSink | undefined;
   readonly bytesMax?: number;
   readonly msMax?: number;
 }
@@ -50,6 +67,8 @@ interface Kept {
   readonly id: number;
   readonly from: number;
   to: number;
+  /** for how long the lab had been closed before, in total */
+  readonly closedMs: number;
   lines: string[];
   chars: number;
   packed?: Buffer;
@@ -74,12 +93,33 @@ export class Recorder {
   private tails: Readonly<Record<string, string>> = {};
   private views: Views = NO_VIEWS;
   private readonly commands: TypedCommands;
+  private readonly earlierCommands: readonly TypedCommand[];
+  private closedMs = 0;
   private packing: Promise<void> = Promise.resolve();
   private stopped = false;
 
-  constructor(private readonly options: RecorderOptions) {
+  /** @param earlier oldest first */
+  constructor(
+    private readonly options: RecorderOptions,
+    earlier: readonly EarlierRun[] = [],
+  ) {
     this.before = options.state();
     this.commands = new TypedCommands(this.before.terminals);
+    this.earlierCommands = earlier.flatMap(({ commands }) => commands);
+    for (const { segments } of earlier) {
+      this.reopened(segments[0]!.from);
+      for (const segment of segments) {
+        this.kept.push({ ...segment, closedMs: this.closedMs, lines: [], chars: 0 });
+        this.bytes += segment.packed.length;
+        this.nextId = segment.id + 1;
+      }
+    }
+    this.reopened(options.clock.now());
+  }
+
+  /** The wall time at which the recording begins; infinite while it is empty. */
+  get from(): number {
+    return this.kept[0]?.from ?? Number.POSITIVE_INFINITY;
   }
 
   /** Records one frame of the feed, after it has been applied to the state. */
@@ -111,10 +151,10 @@ export class Recorder {
       segments: this.kept.map(({ id, from, to }) => ({
         id,
         from,
-        to: id === last?.id ? Math.max(to, Math.min(now, to + RECORDING_MS_MAX)) : to,
+        to: id === last?.id && last.packed === undefined ? Math.max(to, Math.min(now, to + RECORDING_MS_MAX)) : to,
       })),
       bytes: this.bytes,
-      commands: this.commands.since(this.kept[0]?.from ?? Number.POSITIVE_INFINITY),
+      commands: [...this.earlierCommands.filter(({ at }) => at >= this.from), ...this.commands.since(this.from)],
     };
   }
 
@@ -126,16 +166,33 @@ export class Recorder {
     return one.packed ?? this.pack(one);
   }
 
-  /** Stops recording and discards everything. */
-  stop(): void {
+  /** Stops recording, and seals the open segment at the present time. */
+  async finish(): Promise<void> {
+    const last = this.kept.at(-1);
+    if (!this.stopped && last !== undefined && last.packed === undefined) {
+      last.to = Math.max(last.to, this.options.clock.now());
+      this.write(last, JSON.stringify({ at: last.to, changes: [] }));
+      this.seal(last);
+    }
     this.stopped = true;
-    this.restart();
+    await this.packing;
   }
 
-  /** Discards what has been recorded so far. */
-  restart(): void {
+  /** Stops recording and frees the memory. The sink keeps what it has. */
+  stop(): void {
+    this.stopped = true;
     this.kept.length = 0;
     this.bytes = 0;
+  }
+
+  /** Discards what has been recorded so far, also in the sink. */
+  restart(): void {
+    for (const { id } of this.kept.splice(0)) this.options.sink?.dropped(id);
+    this.bytes = 0;
+  }
+
+  private reopened(at: number): void {
+    this.closedMs += Math.max(0, at - (this.kept.at(-1)?.to ?? at));
   }
 
   /**
@@ -149,7 +206,7 @@ export class Recorder {
 
   private openAt(at: number, before: LabState): Kept {
     const last = this.kept.at(-1);
-    if (last !== undefined) {
+    if (last !== undefined && last.packed === undefined) {
       const age = at - last.from;
       const full =
         age >= SEGMENT_MS_MAX ||
@@ -159,7 +216,7 @@ export class Recorder {
       this.seal(last);
     }
     const from = Math.max(at, last?.to ?? 0);
-    const open: Kept = { id: this.nextId++, from, to: from, lines: [], chars: 0 };
+    const open: Kept = { id: this.nextId++, from, to: from, closedMs: this.closedMs, lines: [], chars: 0 };
     this.kept.push(open);
     this.write(
       open,
@@ -172,6 +229,7 @@ export class Recorder {
     open.lines.push(line);
     open.chars += line.length + 1;
     this.bytes += line.length + 1;
+    this.options.sink?.appended(open.id, line);
   }
 
   private seal(one: Kept): void {
@@ -184,8 +242,11 @@ export class Recorder {
       one.lines = [];
       one.chars = 0;
       // a segment that failed to compress is dropped, and the span shows the gap
-      if (packed === undefined) this.kept.splice(at, 1);
-      else {
+      if (packed === undefined) {
+        this.kept.splice(at, 1);
+        this.options.sink?.dropped(one.id);
+      } else {
+        this.options.sink?.sealed(one.id, packed);
         one.packed = packed;
         this.bytes += packed.length;
       }
@@ -205,8 +266,10 @@ export class Recorder {
   private drop(now: number): void {
     const { bytesMax = RECORDING_BYTES_MAX, msMax = RECORDING_MS_MAX } = this.options;
     // the open segment is always kept; it has its own size limit
-    while (this.kept.length > 1 && (this.bytes > bytesMax || this.kept[1]!.from < now - msMax)) {
+    const isOld = ({ from, closedMs }: Kept): boolean => from - closedMs < now - this.closedMs - msMax;
+    while (this.kept.length > 1 && (this.bytes > bytesMax || isOld(this.kept[1]!))) {
       const [oldest] = this.kept.splice(0, 1);
+      this.options.sink?.dropped(oldest!.id);
       this.bytes -= oldest!.packed?.length ?? oldest!.chars;
     }
   }

@@ -12,6 +12,8 @@ export interface LabOptions {
   readonly name: string;
   /** the lab's ID in the library; absent if it is in none */
   readonly id?: string;
+  /** its timeline and its recording are stored in its directory, and continue when it is reopened */
+  readonly keepsHistory?: boolean;
   /** number of hosts of a new lab; ignored for an existing lab */
   readonly members: number;
   /** for a new lab; absent: all hosts are voters, without TLS */

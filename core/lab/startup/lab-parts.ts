@@ -17,6 +17,7 @@ import { ComputerDisk } from "../observation/computer-disk.ts";
 import { ControlPlane, type ControlPlaneOptions } from "../observation/control-plane/control-plane.ts";
 import { LabFaults } from "../faults/lab-faults.ts";
 import { StepMode } from "../faults/step-mode.ts";
+import type { LabHistory } from "../history/lab-history.ts";
 import { Keys } from "../keys/keys.ts";
 import { LabTerminals } from "../lab-terminals.ts";
 import { backupNotices } from "./backup-notices.ts";
@@ -53,6 +54,7 @@ export interface LabParts extends CommandContext {
   readonly world: ShellWorld;
   readonly keeper: StateKeeper;
   readonly computerDisk: ComputerDisk;
+  readonly history: LabHistory | undefined;
   /** undefined: there is nothing to do once a leader is elected */
   readonly bootstrap: ClusterBootstrap | undefined;
 }
@@ -61,7 +63,7 @@ type Watched = Pick<LabParts, "hosts" | "seen" | "disk" | "controlPlane"> & { re
 type Breakable = Pick<LabParts, "mail" | "steps" | "faults">;
 type Readers = Pick<LabParts, "keys" | "follower" | "pastKeys" | "registry" | "logs" | "snapshots">;
 
-export function assemble(options: LabOptions, directory: LabDirectory): LabParts {
+export function assemble(options: LabOptions, directory: LabDirectory, history: LabHistory | undefined): LabParts {
   const { clock } = options;
   const { shape, plan, move, lacksParts, file } = directory;
   const fileFaults = new FileFaults(options.directory, () => clock.now());
@@ -80,13 +82,14 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
       world: () => world,
     });
   const hosts = move?.isNone === false ? fileFaults.whileReaddressing(furnish) : furnish([]);
-  const watched = watch(options, directory, hosts, () => readers.keys.connection);
+  const watched = watch(options, directory, hosts, history, () => readers.keys.connection);
   const { seen, controlPlane } = watched;
   const { mail, steps, faults } = makeBreakable(options, watched, fileFaults, () => keeper.changed());
   const keeper: StateKeeper = new StateKeeper({ directory: options.directory, clock, hosts, faults, move });
   if (move !== undefined) renewUnlessExpiredOnPurpose(options, hosts, faults);
   directory.remember();
-  const readers: Readers = makeReaders(options, watched, mail);
+  const book = new KeyChangeLog(RECORDING_MS_MAX);
+  const readers: Readers = makeReaders(options, watched, mail, book);
   if (shape.auth) readers.keys.assume({ name: "root", password: LAB_USERS.root });
   const { subscriptions, poller } = attend(options, watched, readers);
   const world: ShellWorld = shellWorld(options, hosts, faults, mail, steps, readers.keys);
@@ -108,7 +111,7 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
   );
   for (const host of hosts.all) seen.feed.member(host.view());
   services.reportSoon();
-  const terminals = new LabTerminals(world, seen.feed);
+  const terminals = new LabTerminals(world, seen.feed, history?.runNumber);
   const bootstrap = bootstrapOf(options, directory, watched, readers.keys, world);
   const notices = [...backupNotices(shape, options.published), ...realEtcdNotices(hosts.all, options.realEtcd)];
   for (const text of notices) seen.note({ host: "", kind: "note", text, tone: "warn" });
@@ -120,7 +123,9 @@ export function assemble(options: LabOptions, directory: LabDirectory): LabParts
     user: () => readers.keys.user,
     isRehearsal: shape.rehearsal === true,
   });
+  history?.keepKeys(book, seen.recorder);
   return {
+    history,
     ...watched,
     ...readers,
     survival,
@@ -167,6 +172,7 @@ function watch(
   { id, directory, version, clock }: LabOptions,
   { file, shape }: LabDirectory,
   hosts: LabHosts,
+  history: LabHistory | undefined,
   client: ControlPlaneOptions["client"],
 ): Watched {
   const lab = {
@@ -194,6 +200,7 @@ function watch(
       shownOn: (host, text) => hosts.machine(host).files.shownText(text),
       termOn: (host) => hosts.all.find((one) => one.name === host)?.view().raft?.term ?? 0,
     },
+    history,
   );
   const expired = hosts.all.map((host) => [host, new ExpiredCertificates(host.files)] as const);
   const countExpired = (): void => {
@@ -269,14 +276,13 @@ function renewUnlessExpiredOnPurpose({ directory, clock }: LabOptions, hosts: La
 }
 
 /** Creates the parts that read from the cluster and from the hosts' files. */
-function makeReaders({ clock, programs }: LabOptions, { hosts, seen, controlPlane }: Watched, mail: StepMode): Readers {
+function makeReaders({ clock, programs }: LabOptions, { hosts, seen, controlPlane }: Watched, mail: StepMode, book: KeyChangeLog): Readers {
   const { feed, ways } = seen;
   const keys = new Keys(
     hosts.all.map((host) => (options) => new HostChannel(host, options)),
     () => mail.view().stepping,
   );
   const client = () => keys.connection;
-  const book = new KeyChangeLog(RECORDING_MS_MAX);
   const follower = new KeyFollower({
     client,
     clock,

@@ -18,7 +18,7 @@ import type { StoredFault } from "../faults/active-faults.ts";
 import { LabDirectoryError, readLabJson } from "../library/lab-file.ts";
 
 export const STATE_FILE = "state.json";
-export const STATE_VERSION = 2;
+export const STATE_VERSION = 3;
 
 const ENTRIES_MAX = 10_000;
 const KINDS: readonly FaultKind[] = [
@@ -31,6 +31,7 @@ const KINDS: readonly FaultKind[] = [
   "slow-motion",
   "step-mode",
   "component-isolated",
+  "component-paused",
   "controller-steps",
 ];
 const text = textUpTo(4096);
@@ -68,8 +69,12 @@ function schemaFor(names: readonly string[]) {
     /** link faults refer to member IDs, and must be active before the peer has started; "" if unknown */
     memberId: matching(/^[0-9a-f]{0,16}$/, "a member ID"),
     units: listUpTo(unit, ENTRIES_MAX),
-    /** containers that were still running after the kubelet had been stopped */
+    /** containers that were still running after the kubelet had been stopped or paused */
     containers: listUpTo(text, ENTRIES_MAX),
+    /** the number of application pods that were running then */
+    pods: v.optional(integer(0, Number.MAX_SAFE_INTEGER), 0),
+    /** components that were stopped in a window, with the wall time in ms */
+    stopped: v.optional(listUpTo(v.object({ part: v.picklist(COMPONENT_NAMES), since: finite }), ENTRIES_MAX), []),
   });
   return v.object({
     /** all but the file faults */
@@ -91,7 +96,6 @@ export function readState(directory: string, names: readonly string[]): StoredSt
 }
 
 /**
- * Restores all faults but the pauses, which must wait for their processes.
  * @param restore throws a CommandError if a fault does not fit the lab
  * @throws LabDirectoryError
  */
@@ -101,7 +105,7 @@ export function restoreFaults(
   restore: (faults: readonly StoredFault[]) => void,
 ): void {
   try {
-    restore(faults.filter(({ kind }) => kind !== "paused"));
+    restore(faults);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     throw new LabDirectoryError("lab-unreadable", `${join(directory, STATE_FILE)} cannot be read: ${error.message}`);

@@ -3,9 +3,11 @@
  * lab, which saving and cloning need too, neither heals it nor starts what was stopped.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { ComponentName } from "../../contract/control-plane/components.ts";
+import type { ActiveFault } from "../../contract/faults/state.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { restoreRules, rulesIn } from "../../userland/commands/network/link-rules.ts";
-import type { StoredFault } from "../faults/active-faults.ts";
+import { componentFaultId } from "../faults/active-faults.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
 import type { LabHosts } from "./lab-hosts.ts";
@@ -19,7 +21,7 @@ const CONTAINER_UNITS: ReadonlySet<string> = new Set(["kubelet.service", "contai
 
 /** A part of the state that can only be restored once a program runs. Until then it stays in the file. */
 interface Step {
-  readonly kept: Partial<StoredState>;
+  readonly kept?: HostState | undefined;
   isDue(): boolean;
   perform(): void;
 }
@@ -47,7 +49,10 @@ export class StateKeeper {
       directory,
       hosts.all.map(({ name }) => name),
     );
-    for (const { name, memberId } of this.stored.hosts) hosts.machine(name).member.id = memberId;
+    for (const { name, memberId, stopped } of this.stored.hosts) {
+      hosts.machine(name).member.id = memberId;
+      hosts.machine(name).parts.restoreStops(stopped);
+    }
     restoreFaults(directory, this.stored, (stored) => faults.restore(stored));
     const readdressed = (text: string): string =>
       text.replace(/\d+(\.\d+){3}/g, (address) => move?.addressFor(address) ?? address);
@@ -65,7 +70,7 @@ export class StateKeeper {
   boot(): void {
     const { hosts, faults, clock } = this.options;
     for (const id of this.stored.deletedInUse) this.deleteOnceOpen(id);
-    for (const fault of this.stored.faults) if (fault.kind === "paused") this.pauseOnceStarted(fault);
+    for (const fault of faults.storedPauses.list()) this.pauseOnceStarted(fault);
     for (const host of hosts.all) if (!host.off) this.bootHost(host);
     faults.logDiskErrors();
     this.phase = "booted";
@@ -87,28 +92,46 @@ export class StateKeeper {
     this.steps.clear();
   }
 
+  private storedOf(host: SimulatedHost): HostState | undefined {
+    return this.stored.hosts.find(({ name }) => name === host.name);
+  }
+
   private bootHost(host: SimulatedHost): void {
-    const state = this.stored.hosts.find(({ name }) => name === host.name);
-    if (state === undefined || state.containers.length === 0) return host.boot(state?.units);
-    const later = state.units.filter(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active");
+    const state = this.storedOf(host);
+    const later = state?.units.filter(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active") ?? [];
+    if (state === undefined || later.length === 0 || state.containers.length + state.pods === 0)
+      return host.boot(state?.units);
+    const isHealed = (): boolean => stopsKubelet(state.stopped) && !stopsKubelet(host.parts.stops());
+    host.parts.isRestoring = true;
     host.boot(state.units.filter((unit) => !later.includes(unit)));
     this.steps.add({
-      kept: { hosts: [state] },
-      isDue: () => state.containers.every((name) => runningContainers(host).includes(name)),
+      kept: state,
+      isDue: () => isHealed() || runsAsBefore(host, state),
       perform() {
+        const stopping = later.filter(({ name }) => name !== "kubelet.service" || !isHealed());
         // its journal reports a unit that cannot be stopped
-        for (const { name } of later) host.services.stop(name).catch(() => undefined);
+        void Promise.allSettled(stopping.map(({ name }) => host.services.stop(name))).then(
+          () => (host.parts.isRestoring = false),
+        );
       },
     });
   }
 
-  private pauseOnceStarted(fault: StoredFault): void {
-    const host = this.options.hosts.called(fault.host);
-    if (host === undefined) return;
+  private pauseOnceStarted(fault: ActiveFault): void {
+    const { hosts, faults } = this.options;
+    const host = hosts.machine(fault.host);
+    const part = fault.part as ComponentName | undefined;
+    // A kubelet that was paused at its start would run no containers.
+    const state = part === "kubelet" ? this.storedOf(host) : undefined;
+    const isReady = (): boolean => {
+      if (part === undefined) return hasStarted(host);
+      if (part === "kube-apiserver" && !host.apiservers.hears) return false;
+      return host.processOf(part) !== undefined && (state === undefined || runsAsBefore(host, state));
+    };
     this.steps.add({
-      kept: { faults: [fault] },
-      isDue: () => hasStarted(host),
-      perform: () => void host.member.signal("SIGSTOP"),
+      kept: state,
+      isDue: () => !faults.storedPauses.has(fault.id) || isReady(),
+      perform: () => faults.storedPauses.apply(fault),
     });
   }
 
@@ -121,7 +144,6 @@ export class StateKeeper {
     const host = faults.deletedData.reinstate(id);
     if (host !== undefined)
       this.steps.add({
-        kept: {},
         isDue: () => hasStarted(hosts.machine(host)),
         perform: () => faults.deletedData.deleteAgain(id),
       });
@@ -143,24 +165,48 @@ export class StateKeeper {
 
   private current(): StoredState {
     const { hosts, faults } = this.options;
-    const kept = [...this.steps].map((step) => step.kept);
     // a member that was started in a terminal is not restarted when the lab reopens
-    const lasting = faults.lasting().filter(({ kind, host }) => kind !== "paused" || isManaged(hosts.machine(host)));
+    const lasting = faults
+      .lasting()
+      .filter(
+        ({ kind, host }) =>
+          kind !== "paused" || faults.storedPauses.has(`paused:${host}`) || isManaged(hosts.machine(host)),
+      );
     const stateOf = (host: SimulatedHost): HostState => {
+      const stopped = host.parts.stops();
+      const kept = [...this.steps].find((step) => step.kept?.name === host.name)?.kept;
+      if (kept !== undefined) return { ...kept, stopped };
       const units = host.off ? [] : host.services.states();
-      const isUnattended = units.some(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active");
-      const memberId = lasting.length > 0 ? host.member.id : "";
-      return { name: host.name, memberId, units, containers: isUnattended ? runningContainers(host) : [] };
+      const isUnattended =
+        units.some(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active") ||
+        faults.active().some(({ id }) => id === componentFaultId("component-paused", host.name, "kubelet"));
+      return {
+        name: host.name,
+        memberId: lasting.length > 0 ? host.member.id : "",
+        units,
+        containers: isUnattended ? runningContainers(host) : [],
+        pods: isUnattended ? host.applicationPods.all.length : 0,
+        stopped,
+      };
     };
     return {
-      faults: [...lasting, ...kept.flatMap((one) => one.faults ?? [])],
+      faults: lasting,
       rules: rulesIn(faults),
       deletedInUse: faults.deletedData.inUse(),
       hosts: hosts.all
-        .map((host) => kept.flatMap((one) => one.hosts ?? []).find(({ name }) => name === host.name) ?? stateOf(host))
-        .filter(({ memberId, units }) => memberId !== "" || units.length > 0),
+        .map(stateOf)
+        .filter(
+          ({ memberId, units, containers, pods, stopped }) =>
+            memberId !== "" || units.length + containers.length + pods + stopped.length > 0,
+        ),
     };
   }
+}
+
+const stopsKubelet = (stops: HostState["stopped"]): boolean => stops.some(({ part }) => part === "kubelet");
+
+function runsAsBefore(host: SimulatedHost, { containers, pods }: HostState): boolean {
+  return containers.every((name) => runningContainers(host).includes(name)) && host.applicationPods.all.length >= pods;
 }
 
 /** The member has opened its files, or has exited. */

@@ -5,12 +5,15 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { LabBackend } from "../../contract/backend.ts";
+import { PLAIN_SHAPE } from "../../contract/labs/state.ts";
+import { Imports } from "../library/imports.ts";
 import { TestLibrary } from "../testing/test-library.ts";
 import { serveUi, type UiServer } from "./serve-ui.ts";
 
 const WAIT = { timeout: 20_000 };
 
 let library: TestLibrary;
+let imports: Imports;
 let served: UiServer;
 
 beforeEach(async () => {
@@ -18,7 +21,8 @@ beforeEach(async () => {
   const directory = join(library.files.directory, "window");
   mkdirSync(directory);
   writeFileSync(join(directory, "index.html"), "");
-  served = await serveUi({ host: {} as LabBackend, backups: library.service, directory, port: 0 });
+  imports = new Imports(library.catalog);
+  served = await serveUi({ host: {} as LabBackend, backups: library.service, savedLabs: imports, directory, port: 0 });
 });
 afterEach(async () => {
   await served.close();
@@ -36,6 +40,23 @@ async function responseTo(sent: ClientRequest): Promise<{ status: number | undef
   const [response] = (await once(sent, "response")) as [IncomingMessage];
   return { status: response.statusCode, body: await text(response) };
 }
+
+it("imports an uploaded saved lab, and keeps no copy of an upload", async () => {
+  const saved = await library.catalog.save(library.catalog.create("one", PLAIN_SHAPE));
+  const upload = async (content: Buffer): Promise<string> =>
+    (JSON.parse((await responseTo(post("/saved-labs").end(content))).body) as { path: string }).path;
+  expect(await imports.run(await upload(readFileSync(saved.path)), "two")).toEqual({ id: "two", name: "two" });
+  await expect(imports.run(await upload(Buffer.from("text")), "")).rejects.toThrow("not a gzip file");
+  expect(library.entries).toEqual(["one", "two"]);
+});
+
+it("refuses a saved lab without the token, and a saved lab that does not fit on the disk", async () => {
+  expect((await responseTo(post("/saved-labs", { Authorization: undefined }).end("x"))).status).toBe(403);
+  const huge = post("/saved-labs", { "Content-Length": 10 ** 14 });
+  huge.flushHeaders();
+  expect(await responseTo(huge)).toMatchObject({ status: 413, body: expect.stringContaining("disk space") as unknown });
+  expect(library.entries).toEqual([]);
+});
 
 it("opens an upload from a private copy with the file's name and time, and removes the copy on close", async () => {
   const content = readFileSync(await library.files.snapshot([["a", "1"]]));

@@ -10,7 +10,7 @@ import type { Duplex } from "node:stream";
 import { WebSocketServer } from "ws";
 import { UI_FRAME_BYTES_MAX } from "../../contract/check.ts";
 import type { LabBackend, MultiLabBackend } from "../../contract/backend.ts";
-import { answerUpload, type BackupUploads, isUpload } from "./backup-upload.ts";
+import { answerUpload, type BackupUploads, isUpload, type SavedLabUploads } from "./backup-upload.ts";
 import {
   bearerTokenGiven,
   hostAllowed,
@@ -31,6 +31,8 @@ export interface ServeUiOptions {
   readonly host: LabBackend | MultiLabBackend;
   /** receives uploaded backups; absent: uploads are refused */
   readonly backups?: BackupUploads;
+  /** receives uploaded saved labs */
+  readonly savedLabs?: SavedLabUploads;
   /** the built UI: dist/window */
   readonly directory: string;
   /** 0 picks a free port */
@@ -94,7 +96,7 @@ export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
     if (options.backups !== undefined && isUpload(request)) {
       if (!originAllowed(request.headers.origin, own, false) || !bearerTokenGiven(request.headers, token))
         return refuse(403, "An upload needs the origin and the token of this server's page.");
-      return void answerUpload(options.backups, request, response, headers);
+      return void answerUpload(options.backups, options.savedLabs, request, response, headers);
     }
     if (request.method !== "GET" && request.method !== "HEAD") return refuse(405, "Only GET and HEAD are allowed.");
     // The server has no request timeout, so a body could keep the connection open forever.

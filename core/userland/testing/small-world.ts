@@ -187,6 +187,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       powerOff: (on) => Promise.resolve(void put(`off:${on}`, `${on} is powered off`)),
       shutDown: (on, reboots) => void calls.push(`${reboots ? "reboot" : "shut down"} ${on}`),
       kill: (on) => Promise.resolve(void calls.push(`kill ${on}`)),
+      stopped: { list: () => [], start: () => Promise.resolve() },
       killed: () => [],
       startKilled: () => undefined,
       pause: (on) => void calls.push(`pause ${on}`),

@@ -62,7 +62,7 @@
   }
 </script>
 
-<form onsubmit={create}>
+<form onsubmit={create} oninput={() => (attempt.failure = "")}>
   <label class="name">
     {t.name}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" />
   </label>
@@ -214,8 +214,8 @@
     <p class="small {attempt.failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">
       {attempt.busy
         ? t.creating
-        : attempt.failure ||
-          problem ||
+        : problem ||
+          attempt.failure ||
           (real.on ? t.real.hint : shape.tls || shape.auth ? t.profile : t.shapeOf(complete))}
     </p>
     <button type="button" class="btn" onclick={onback}>{t.back}</button>

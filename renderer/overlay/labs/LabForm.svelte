@@ -16,6 +16,8 @@
     readonly cancellable?: boolean;
     /** The form can be submitted. */
     readonly ready: boolean;
+    /** An input that is not a field of the form. */
+    readonly subject?: unknown;
     readonly testid: string;
     readonly onback: () => void;
     /** Performs the operation. An error that it throws is displayed. */
@@ -32,6 +34,7 @@
     danger = false,
     cancellable = false,
     ready,
+    subject,
     testid,
     onback,
     ongo,
@@ -41,13 +44,20 @@
   const { lab } = useApp();
   const attempt = new Attempt();
 
+  // A failure describes the input that was sent.
+  const forgetFailure = (): void => void (attempt.failure = "");
+  $effect(() => {
+    void subject;
+    forgetFailure();
+  });
+
   async function send(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     await attempt.run(ongo);
   }
 </script>
 
-<form onsubmit={send}>
+<form onsubmit={send} oninput={forgetFailure}>
   {@render children?.()}
   {#each warnings as warning (warning)}<p class="small warn">{warning}</p>{/each}
   <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">

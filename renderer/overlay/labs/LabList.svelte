@@ -1,7 +1,8 @@
 <!-- The list of labs, with buttons for the selected one. -->
 <script lang="ts">
+  import { roughDuration } from "../../../core/base/text/duration.ts";
   import { act } from "../../actions/act.ts";
-  import { size, span } from "../../derive/format.ts";
+  import { size } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { useApp } from "../../state/app.svelte.ts";
@@ -12,14 +13,12 @@
   const app = useApp();
   const { lab, labs, screen } = app;
   const t = text.labs;
-  const DAY_MS = 86_400_000;
   let chosen = $state("");
   const selected = $derived(labs.find(chosen) ?? labs.shown);
 
-  function used(at: number): string {
-    if (at === 0) return t.never;
-    const ago = Math.max(0, screen.now - at);
-    return ago >= DAY_MS ? t.days(Math.floor(ago / DAY_MS)) : t.ago(span(ago));
+  function used({ usedAt, windows, state }: LabSummary): string {
+    if (windows > 0 || state === "elsewhere") return t.inUse;
+    return usedAt === 0 ? t.never : t.ago(roughDuration(screen.now - usedAt));
   }
 
   const tone = (one: LabSummary): string =>
@@ -108,7 +107,7 @@
           {/if}
         </span>
         <span class="size muted">{size(item.bytes)}</span>
-        <span class="used muted">{used(item.usedAt)}</span>
+        <span class="used muted">{used(item)}</span>
         <span class="state"><span class="badge {tone(item)}">{t.stateOf(item)}</span></span>
       {/snippet}
     </VirtualList>

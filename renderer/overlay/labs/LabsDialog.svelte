@@ -56,7 +56,7 @@
   <Dialog {title} broad={page.name === "list" || page.name === "create"} wide {onclose}>
     {#if page.name === "list"}<LabList />
     {:else if page.name === "create"}<CreateLab first={page.template} onback={list} />
-    {:else if page.name === "import"}<ImportLab onback={list} />
+    {:else if page.name === "import"}<ImportLab file={page.file} onback={list} />
     {:else if about === undefined}<p class="muted" role="status">{labs.failure === "" ? t.loading : labs.failure}</p>
     {:else if page.name === "open"}<OpenLab {about} onback={list} />
     {:else if page.name === "save"}<SaveLab {about} onback={list} />

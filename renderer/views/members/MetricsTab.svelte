@@ -50,7 +50,7 @@
       id: "trip",
       name: t.charts.roundTrip,
       print: milliseconds,
-      lines: peers.map((id) => line(lab.hostOf(id) || id.slice(0, 4), (one) => one.roundTripMs[id] ?? -1)),
+      lines: peers.map((id) => line(lab.named(id), (one) => one.roundTripMs[id] ?? -1)),
     },
     {
       id: "db",

@@ -45,7 +45,7 @@ ${ofHosts}  fault kill|pause|resume A [B...]    kill, pause or resume the etcd p
   fault zone ZONE isolate             isolate its hosts from all other hosts
   fault zone ZONE delay OTHER MS      add latency between two zones, in each direction
   fault undo ID                       undo one fault (see "fault list" for IDs)
-  fault heal                          undo all faults, and start killed members
+  fault heal                          undo all faults; start killed members and stopped components
   fault forget ID                     remove a file fault from the list: keep the damaged files, delete the originals
 `;
 
@@ -170,6 +170,8 @@ function perform(
       return `etcd on ${host(0)} was resumed\n`;
     case "undo": {
       if (args[0] === undefined) return undefined;
+      if (faults.stopped.list().some(({ id }) => id === args[0]))
+        return faults.stopped.start(args[0]).then(() => listed(faults));
       const killed = faults.killed().find((name) => killedId(name) === args[0]);
       if (killed !== undefined) faults.startKilled(killed);
       const remark = killed === undefined ? faults.undo(args[0]) : "";
@@ -180,13 +182,18 @@ function perform(
       faults.forget(args[0]);
       return listed(faults);
     case "heal":
-      faults.heal();
-      // Members start last, so that they find their files restored.
-      for (const name of faults.killed()) faults.startKilled(name);
-      return "all faults are healed\n";
+      return heal(faults);
     default:
       return undefined;
   }
+}
+
+async function heal(faults: FaultControl): Promise<string> {
+  faults.heal();
+  // Programs start last, so that they find their files restored.
+  await faults.stopped.start();
+  for (const name of faults.killed()) faults.startKilled(name);
+  return "all faults are healed\n";
 }
 
 function onHost(
@@ -262,7 +269,8 @@ const killedId = (host: string): string => `killed:${host}`;
 const killedText = (host: string): string => `etcd on ${host} was killed with SIGKILL`;
 
 function listed(faults: FaultControl): string {
-  const rows = [...faults.list(), ...faults.killed().map((host) => ({ id: killedId(host), text: killedText(host) }))];
+  const killed = faults.killed().map((host) => ({ id: killedId(host), text: killedText(host) }));
+  const rows = [...faults.list(), ...killed, ...faults.stopped.list()];
   return rows.length === 0 ? "no active faults\n" : rows.map((row) => `${row.id}\t${row.text}\n`).join("");
 }
 
