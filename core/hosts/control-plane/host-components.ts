@@ -48,8 +48,7 @@ export class HostComponents {
       .filter(({ file, name }) => file.startsWith(`${UNIT_DIRECTORY}/`) || PACKAGED.includes(name));
     const views = [...units.map((unit) => this.unitView(unit)), ...PODS.flatMap((pod) => this.podView(pod) ?? [])];
     return views.map((view) => {
-      if (this.stopped.has(view.name) && !this.isRestoring && this.isTurnedOn(view))
-        this.stopped.delete(view.name);
+      if (this.stopped.has(view.name) && !this.isRestoring && this.isTurnedOn(view)) this.stopped.delete(view.name);
       const stoppedAt = this.stopped.get(view.name);
       return stoppedAt === undefined ? view : { ...view, stoppedAt };
     });

@@ -219,7 +219,8 @@ export class LabFaults implements FaultControl {
   /** @throws CommandError if the component is not running */
   resumeComponent(host: string, part: ComponentName): void {
     const machine = this.parts.machine(host);
-    if (this.storedPauses.cancel(componentFaultId("component-paused", host, part))) return this.componentsTurned(machine);
+    if (this.storedPauses.cancel(componentFaultId("component-paused", host, part)))
+      return this.componentsTurned(machine);
     machine.signal(runningComponent(machine, part, this.parts.controlPlane.isEmbedded(host, part)).pid, "SIGCONT");
   }
 
@@ -416,7 +417,8 @@ export class LabFaults implements FaultControl {
         if (this.board.find(id) !== undefined) this.revert(id);
       } catch (error) {
         if (!(error instanceof CommandError) && !isOutOfSpace(error)) throw error;
-        const text = error instanceof CommandError ? error.message : `${id} cannot be undone: the computer's disk is full`;
+        const text =
+          error instanceof CommandError ? error.message : `${id} cannot be undone: the computer's disk is full`;
         failures.push(text);
         this.parts.note({ host, kind: "fault", text, tone: "warn" });
       }
