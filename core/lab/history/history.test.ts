@@ -65,7 +65,7 @@ async function incident(shape: Partial<LabShape> = {}): Promise<{ lab: Lab; at: 
 /** A copy of an open lab's files is what a kill leaves. */
 async function killed(lab: Lab): Promise<string> {
   await expect.poll(() => readdirSync(join(lab.directory, "run/history"))).toEqual(["1.gz", "2.jsonl"]);
-  cpSync(lab.directory, join(catalog.directory, "killed"), { recursive: true });
+  cpSync(lab.directory, join(catalog.directory, "killed"), { recursive: true, filter: (path) => !path.endsWith("lab.lock") });
   await lab.close("discard");
   return "killed";
 }
@@ -91,7 +91,9 @@ describe("a lab's history", { timeout: 60_000 }, () => {
     const lab = await open(id);
     expect(eventsOf(lab)).toEqual([...before, "the lab was reopened after 7 days"]);
     expect((await recordedStateAt(lab, first.at)).faults).toMatchObject([{ text: CUT }]);
-    expect(lab.seen.recorder.span().commands).toMatchObject([{ text: "echo --user root:**************** > /dev/null" }]);
+    expect(lab.seen.recorder.span().commands).toMatchObject([
+      { text: "echo --user root:**************** > /dev/null" },
+    ]);
     expect(await lab.execute("terminal.open", { host: "m1", columns: 80, rows: 24 })).toEqual({ id: "t1-2" });
     lab.snapshot();
     expect(await replayOf(lab)).toContain(CUT);

@@ -66,7 +66,8 @@ export class JournalWriter {
 const isDamage = (error: unknown): boolean =>
   [RecordingError, InputError, SchemaError, SyntaxError].some((kind) => error instanceof kind);
 
-const bytesOf = ({ path }: NumberedFile): Uint8Array<ArrayBuffer> => new Uint8Array(readInputFile(path, FILE_BYTES_MAX));
+const bytesOf = ({ path }: NumberedFile): Uint8Array<ArrayBuffer> =>
+  new Uint8Array(readInputFile(path, FILE_BYTES_MAX));
 
 /** The files of the segments, oldest first. */
 export function journalSegments(lab: string): NumberedFile[] {

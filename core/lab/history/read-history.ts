@@ -66,7 +66,7 @@ export async function readHistory(lab: string, now: number): Promise<StoredHisto
 async function readRun({ path }: NumberedFile, used: { unpacked: number }, before: number): Promise<OpenedRecording> {
   const bytes = new Uint8Array(readInputFile(path, BYTES_MAX));
   let unpacked = used.unpacked;
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const { size, end } = readMember(bytes, offset, path);
     if ((unpacked += size) > UNPACKED_BYTES_MAX) throw new InputError(path, "is too large when it is unpacked");
     offset = end;

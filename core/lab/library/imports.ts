@@ -40,7 +40,13 @@ export class Imports {
     }
     this.uploads.set(path, directory);
     // The library's next sweep removes what is left.
-    setTimeout(() => void this.claim(path)?.remove().catch(() => undefined), UNCLAIMED_MS).unref();
+    setTimeout(
+      () =>
+        void this.claim(path)
+          ?.remove()
+          .catch(() => undefined),
+      UNCLAIMED_MS,
+    ).unref();
     return path;
   }
 

@@ -63,7 +63,9 @@ export class Observation {
 
   measured(host: string, record: MetersRecord): void {
     // resolve member IDs now, because they change with a restore
-    const peers = Object.entries(record.roundTrip).map(([id, totals]) => [this.hosts.hostOf(id) ?? id, totals] as const);
+    const peers = Object.entries(record.roundTrip).map(
+      ([id, totals]) => [this.hosts.hostOf(id) ?? id, totals] as const,
+    );
     const sample = this.metersOf(host).add({ ...record, roundTrip: Object.fromEntries(peers) });
     if (sample !== undefined) this.feed.pass({ type: "meters", host, sample });
   }

@@ -276,7 +276,12 @@ function renewUnlessExpiredOnPurpose({ directory, clock }: LabOptions, hosts: La
 }
 
 /** Creates the parts that read from the cluster and from the hosts' files. */
-function makeReaders({ clock, programs }: LabOptions, { hosts, seen, controlPlane }: Watched, mail: StepMode, book: KeyChangeLog): Readers {
+function makeReaders(
+  { clock, programs }: LabOptions,
+  { hosts, seen, controlPlane }: Watched,
+  mail: StepMode,
+  book: KeyChangeLog,
+): Readers {
   const { feed, ways } = seen;
   const keys = new Keys(
     hosts.all.map((host) => (options) => new HostChannel(host, options)),

@@ -16,7 +16,10 @@ const STATUS: Readonly<Record<string, number>> = { "bad-argument": 400, "too-man
 
 export function isUpload({ method, url = "" }: IncomingMessage): boolean {
   const [path] = url.split("?");
-  return method === "POST" && [BACKUP_UPLOAD_PATH, BACKUP_UPLOAD_CHECK_PATH, DIAGNOSIS_UPLOAD_PATH, SAVED_LAB_UPLOAD_PATH].includes(path!);
+  return (
+    method === "POST" &&
+    [BACKUP_UPLOAD_PATH, BACKUP_UPLOAD_CHECK_PATH, DIAGNOSIS_UPLOAD_PATH, SAVED_LAB_UPLOAD_PATH].includes(path!)
+  );
 }
 
 /** Never rejects: a failure is the response. */
