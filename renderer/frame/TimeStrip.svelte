@@ -280,7 +280,9 @@
     </button>
   {/if}
   {#if inReplay}
-    <span class="mono muted nowrap" data-testid="replay-time">{spanOf(time.between(from, moment))} / {spanOf(time.between(from, to))}</span>
+    <span class="mono muted nowrap" data-testid="replay-time">
+      {spanOf(time.between(from, moment))} / {spanOf(time.between(from, to))}
+    </span>
   {:else}
     <span class="live small strong {lab.connected ? 'good' : past ? 'warn' : 'bad'}" data-testid="live">
       {lab.connected ? t.live : t.notLive}

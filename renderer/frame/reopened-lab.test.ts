@@ -26,8 +26,12 @@ function drawn(selector: string): string[] {
 test("a restored cluster has its leader, although its term is lower", async () => {
   const down = event(NOW - 60_000, { kind: "process", what: "down", tone: "plain" });
   const timeline = [elected(NOW - 100_000, term + 1), down, elected(NOW - 50_000)];
-  await Ui.open("cluster", new StoredLab({ ...state, timeline }));
-  expect(drawn(".terms i")).toEqual([`term ${term + 1} 0+40`, `term ${term + 1}, no leader 40+10`, `term ${term} 50+50`]);
+  await Ui.openMainWindow(new StoredLab({ ...state, timeline }));
+  expect(drawn(".terms i")).toEqual([
+    `term ${term + 1} 0+40`,
+    `term ${term + 1}, no leader 40+10`,
+    `term ${term} 50+50`,
+  ]);
 });
 
 test("a closed week is a break in the strip, and the incident before it can be reached and saved", async () => {
@@ -45,8 +49,12 @@ test("a closed week is a break in the strip, and the incident before it can be r
     { id: 2, from: reopenedAt, to: NOW },
   ];
   const lab = new StoredLab({ ...state, timeline }, { "recording.span": () => ({ segments, bytes: 0, commands: [] }) });
-  const ui = await Ui.open("cluster", lab);
-  expect(drawn(".terms i")).toEqual([`term ${term - 1} 0+60`, `term ${term - 1}, no leader 60+2`, `term ${term} 62+38`]);
+  const ui = await Ui.openMainWindow(lab);
+  expect(drawn(".terms i")).toEqual([
+    `term ${term - 1} 0+60`,
+    `term ${term - 1}, no leader 60+2`,
+    `term ${term} 62+38`,
+  ]);
   expect(drawn(".break")).toEqual(["The lab was closed for 7 days 60+0"]);
   expect(drawn(".stroke")).toEqual([" 30+10"]);
   expect(ui.element("scrub").getAttribute("aria-valuemax")).toBe("100");

@@ -48,7 +48,10 @@
   let withoutValues = $state(holdsBackup);
   let failure = $state("");
   const keepsSecrets = $derived(format === "recording" && !withoutSecrets);
-  const range = $derived({ from: time.after(all.from, first * 1000), to: Math.min(all.to, time.after(all.from, last * 1000)) });
+  const range = $derived({
+    from: time.after(all.from, first * 1000),
+    to: Math.min(all.to, time.after(all.from, last * 1000)),
+  });
 
   function setFirst(second: number): void {
     first = Math.min(second, length - 1);

@@ -151,7 +151,8 @@ export const labsText = {
   orDrop: "or drop it on this window",
   importPath: "Or a path on the computer that runs Quorum Lab",
   importName: "Name (optional)",
-  importHint: "The lab is added to your library. When you start it, its hosts run the services and scheduled scripts that were saved with it.",
+  importHint:
+    "The lab is added to your library. When you start it, its hosts run the services and scheduled scripts that were saved with it.",
   importGo: "Open",
   importing: "Extracting and verifying...",
   importingShare: (share: number) => `Extracting and verifying: ${Math.floor(share * 100)}%`,

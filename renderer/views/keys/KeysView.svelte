@@ -48,7 +48,9 @@
     {#if keys.status === "ready"}<span class="count">
         {t.count(keys.count)}{keys.then === 0 ? `, ${t.revision(keys.revision)}` : ""}
       </span>{/if}
-    {#if keys.asOf !== 0}<span class="badge accent" data-testid="keys-at">{t.asOf(keys.then === 0 ? keys.at : Math.max(keys.then, keys.recordedRevision))}</span>{/if}
+    {#if keys.asOf !== 0}<span class="badge accent" data-testid="keys-at">
+        {t.asOf(keys.then === 0 ? keys.at : Math.max(keys.then, keys.recordedRevision))}
+      </span>{/if}
     {#if keys.at !== 0 && keys.then === 0}<button class="btn quiet" onclick={() => keys.lookAt(0)}>
         {t.toNow}
       </button>{/if}
