@@ -26,7 +26,7 @@ const FAULTS = [
   "stopped:m3/kube-scheduler",
 ];
 
-describe.skipIf(!isBuilt)("a reopened lab with Kubernetes (npm run build)", { timeout: 900_000 }, () => {
+describe.skipIf(!isBuilt)("a reopened lab with Kubernetes (npm run build)", () => {
   let base = "";
   let catalog: LabCatalog;
   let lab: Lab;
@@ -75,7 +75,7 @@ describe.skipIf(!isBuilt)("a reopened lab with Kubernetes (npm run build)", { ti
     rmSync(base, { recursive: true, force: true });
   }, 60_000);
 
-  scenario("keeps its faults and its history", (step) => {
+  scenario("keeps its faults and its history", 300_000, (step) => {
     step("gets stopped and paused components", async () => {
       base = mkdtempSync(join(tmpdir(), "quorum-reopened-"));
       catalog = new LabCatalog({ directory: join(base, "labs"), saved: base, version: "0", now: Date.now });

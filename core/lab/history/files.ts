@@ -1,6 +1,7 @@
 /** The files of a lab's history. A lab may come from another person, so no link is followed. */
 import { lstatSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { goError } from "../../base/platform/errno-text.ts";
 
 /** Has one recording for each period in which the lab was open. */
 export const HISTORY = "history";
@@ -44,7 +45,10 @@ export function numberedFiles(lab: string, relative: string, extension: string):
     .sort((a, b) => a.number - b.number);
 }
 
-export const isSystemError = (error: unknown): error is Error => error instanceof Error && "syscall" in error;
+/** Leaves out the path of a system error, because the timeline is shared. */
+export const problemOf = (error: unknown): string => (isSystemError(error) ? goError(error) : String(error));
+
+const isSystemError = (error: unknown): error is Error => error instanceof Error && "syscall" in error;
 
 /** A disk that is full or gone costs a part of the history, but must not stop the lab. @returns whether it succeeded */
 export function tryWriting(write: () => void): boolean {

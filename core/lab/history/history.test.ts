@@ -153,6 +153,12 @@ describe("a lab's history", { timeout: 60_000 }, () => {
     expect(eventsOf(await open("killed"))).toContain(CUT);
   });
 
+  it("opens, and says so, if the journal of a killed lab cannot be read", async () => {
+    const keys = [await pack('{"spans":[],"grain":{"ms":0,"until":0}}'), await pack("{}\n")];
+    writeFileSync(pathOf(await killed((await incident()).lab), "run/history/1.keys"), Buffer.concat(keys));
+    expect(eventsOf(await open("killed"))).toEqual([expect.stringContaining("a part of the lab's history is missing")]);
+  });
+
   const hugePart = (part: Uint8Array): Buffer => Buffer.concat([part.subarray(0, -4), Buffer.from([0, 0, 0, 4])]);
   it.each<[string, (bytes: Buffer) => Uint8Array | Promise<Uint8Array>]>([
     ["the file is truncated", (bytes) => bytes.subarray(0, -9)],

@@ -8,7 +8,7 @@ import { pack } from "../../contract/recording/pack.ts";
 import { TIMELINE_WINDOW, type TimelineEvent } from "../../contract/timeline/state.ts";
 import type { LabFile } from "../library/lab-file.ts";
 import type { EarlierRun, Recorder, SegmentSink } from "../recording/recorder.ts";
-import { tryWriting } from "./files.ts";
+import { problemOf, tryWriting } from "./files.ts";
 import { JournalWriter, removeJournal } from "./journal.ts";
 import { readHistory, type StoredHistory } from "./read-history.ts";
 import { settleHistory } from "./settle.ts";
@@ -42,16 +42,13 @@ export class LabHistory implements SegmentSink {
 
   /** Call with the lab's lock. */
   static async open(home: Home, clock: Clock): Promise<LabHistory> {
-    const isSettled = await settleHistory(home.path, home.file);
+    const problem = await settleHistory(home.path, home.file);
     // The new segments would be mixed with those of the last run.
-    if (!isSettled) tryWriting(() => removeJournal(home.path));
-    let stored: StoredHistory = { runs: [], timeline: [], problem: "", nextNumber: 1 };
-    try {
-      stored = await readHistory(home.path, clock.now());
-    } catch (error) {
-      stored = { ...stored, problem: (error as NodeJS.ErrnoException).code ?? String(error) };
-    }
-    return new LabHistory(home, clock, isSettled ? stored : { ...stored, problem: "it could not be written" });
+    if (problem !== "") tryWriting(() => removeJournal(home.path));
+    const stored = await readHistory(home.path, clock.now()).catch(
+      (error: unknown): StoredHistory => ({ runs: [], timeline: [], problem: problemOf(error), nextNumber: 1 }),
+    );
+    return new LabHistory(home, clock, { ...stored, problem: problem || stored.problem });
   }
 
   private constructor(

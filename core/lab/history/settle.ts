@@ -6,7 +6,7 @@ import { writeFileParts } from "../../contract/recording/file.ts";
 import type { Segment } from "../../contract/recording/state.ts";
 import { keysWithoutSecrets, packWithoutSecrets } from "../../contract/replay-file/without-secrets.ts";
 import type { LabFile } from "../library/lab-file.ts";
-import { HISTORY, isSystemError, makeDirectory, numberedFiles } from "./files.ts";
+import { HISTORY, makeDirectory, numberedFiles, problemOf } from "./files.ts";
 import { journalSegments, readJournalKeys, readJournalSegment, removeJournal } from "./journal.ts";
 
 export const RECORDING = ".qrec";
@@ -18,9 +18,9 @@ const endOf = ({ key, frames }: Segment): number => (frames.at(-1) ?? key).at;
 /**
  * Call with the lab's lock: when the lab closes, and before a lab that may have been killed is opened or copied. If it
  * is killed itself, the next call does the work. Of two recordings of the same period, only the newer is read.
- * @returns false if the recording could not be written; the journal then stays
+ * @returns "", or why the recording could not be written; the journal then stays
  */
-export async function settleHistory(lab: string, file: Pick<LabFile, "name" | "shape">): Promise<boolean> {
+export async function settleHistory(lab: string, file: Pick<LabFile, "name" | "shape">): Promise<string> {
   try {
     const parts = await packJournal(lab, file);
     if (parts !== undefined) {
@@ -36,10 +36,10 @@ export async function settleHistory(lab: string, file: Pick<LabFile, "name" | "s
       }
     }
     removeJournal(lab);
-    return true;
+    return "";
   } catch (error) {
-    if (!isSystemError(error)) throw error;
-    return false;
+    // The journal may come from another person, and nothing in it may keep the lab from opening.
+    return problemOf(error);
   }
 }
 
