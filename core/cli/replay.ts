@@ -6,6 +6,7 @@ import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
 import { readPackedSegment } from "../contract/recording/file.ts";
 import { NOTE_CHARS_MAX } from "../contract/recording/facts.ts";
+import { closedPeriodsOf, OpenTime } from "../contract/recording/open-time.ts";
 import { makeReplay } from "../contract/replay-file/replay-file.ts";
 import { RECORDING_START, TEMPLATE_FILE } from "../contract/replay-file/template.ts";
 import { openRecordingFile } from "../lab/recording/recording-backend.ts";
@@ -46,11 +47,13 @@ export async function runReplay(input: CommandInput): Promise<number> {
   const { recording } = await openRecordingFile(input.operands[0]!);
   const { facts } = recording;
   const seconds = (ms: number): string => plural(Math.round(ms / 1000), "second");
-  const [from, to] = [facts.from + start, Math.min(facts.to, facts.from + end)];
+  // As in the player, the time for which the lab was closed does not count.
+  const time = new OpenTime(closedPeriodsOf(recording.keys.at(-1)!.state.timeline));
+  const [from, to] = [time.after(facts.from, start), Math.min(facts.to, time.after(facts.from, end))];
   if (from >= to)
     throw new CommandError(
       "bad-argument",
-      `--from is after the end: the recording has ${seconds(facts.to - facts.from)}`,
+      `--from is after the end: the recording has ${seconds(time.between(facts.from, facts.to))}`,
     );
   const page = await makeReplay(
     { span: async () => recording, read: (id) => readPackedSegment(recording.packedSegment(id), recording.file) },
@@ -67,7 +70,7 @@ export async function runReplay(input: CommandInput): Promise<number> {
   );
   if (!tryWriting(output, (file) => writeOutputFile(file, page))) return 1;
   process.stdout.write(
-    `Wrote ${plainLine(output)}: ${seconds(to - from)}, ${formatBytes(Buffer.byteLength(page))}.\n` +
+    `Wrote ${plainLine(output)}: ${seconds(time.between(from, to))}, ${formatBytes(Buffer.byteLength(page))}.\n` +
       "The Secrets and tokens that the lab recognizes are hidden. Play the file before you share it.\n",
   );
   return 0;

@@ -78,6 +78,14 @@ it("lists a stored pause before its process has started, and then heals it witho
   await expect.poll(() => lab.machine("m1").view().process, { timeout: 30_000 }).toBe("running");
 });
 
+it("pauses a member again once it has started, and keeps the fault's age", async () => {
+  const pause = { ...base, kind: "paused", host: "m1" };
+  await reopenWith(pause);
+  lab.start();
+  await expect.poll(() => lab.machine("m1").view().process, { timeout: 30_000 }).toBe("paused");
+  expect(lab.faults.lasting()).toEqual([pause]);
+});
+
 it("heals what it can while the computer's disk is full, and says why the members stay down", async () => {
   await reopenWith(ISOLATED);
   lab.seen.feed.setLab({ ...lab.snapshot().state.lab, diskFull: true });

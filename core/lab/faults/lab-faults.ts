@@ -228,6 +228,7 @@ export class LabFaults implements FaultControl {
   componentsTurned(machine: SimulatedHost): void {
     for (const part of COMPONENT_NAMES) {
       const [id, process] = [componentFaultId("component-paused", machine.name, part), machine.processOf(part)];
+      if (isPaused(process)) this.storedPauses.cancel(id);
       if (this.storedPauses.has(id) || isPaused(process) === (this.board.find(id) !== undefined)) continue;
       if (isPaused(process)) this.faulted(this.board.component(machine.name, part, "component-paused"));
       else this.removed(this.board.undo(id), process === undefined ? "its process has exited" : "");
@@ -493,6 +494,7 @@ export class LabFaults implements FaultControl {
   /** Records that a process was paused or resumed. A pause is listed and healed like any other fault. */
   processTurned(host: string, paused: boolean): void {
     const id = `paused:${host}`;
+    if (paused) this.storedPauses.cancel(id);
     if (this.storedPauses.has(id) || paused === (this.board.find(id) !== undefined)) return;
     if (paused) this.board.paused(host);
     else this.board.drop(id);

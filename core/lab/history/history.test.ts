@@ -65,7 +65,10 @@ async function incident(shape: Partial<LabShape> = {}): Promise<{ lab: Lab; at: 
 /** A copy of an open lab's files is what a kill leaves. */
 async function killed(lab: Lab): Promise<string> {
   await expect.poll(() => readdirSync(join(lab.directory, "run/history"))).toEqual(["1.gz", "2.jsonl"]);
-  cpSync(lab.directory, join(catalog.directory, "killed"), { recursive: true, filter: (path) => !path.endsWith("lab.lock") });
+  cpSync(lab.directory, join(catalog.directory, "killed"), {
+    recursive: true,
+    filter: (path) => !path.endsWith("lab.lock"),
+  });
   await lab.close("discard");
   return "killed";
 }

@@ -45,9 +45,12 @@ export class LabHistory implements SegmentSink {
     const problem = await settleHistory(home.path, home.file);
     // The new segments would be mixed with those of the last run.
     if (problem !== "") tryWriting(() => removeJournal(home.path));
-    const stored = await readHistory(home.path, clock.now()).catch(
-      (error: unknown): StoredHistory => ({ runs: [], timeline: [], problem: problemOf(error), nextNumber: 1 }),
-    );
+    const stored = await readHistory(home.path, clock.now()).catch((error: unknown): StoredHistory => ({
+      runs: [],
+      timeline: [],
+      problem: problemOf(error),
+      nextNumber: 1,
+    }));
     return new LabHistory(home, clock, { ...stored, problem: problem || stored.problem });
   }
 
