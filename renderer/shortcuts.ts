@@ -9,6 +9,7 @@ import { focusNextPane, focusView } from "./frame/pane-focus.ts";
 import { linksAction, presentAction } from "./actions/panes.ts";
 import { rewindAction } from "./rewind/actions.ts";
 import type { App } from "./state/app.svelte.ts";
+import { offersHeal } from "./state/guidance.ts";
 import { viewEntries, views } from "./views/index.ts";
 
 function takesText(target: EventTarget | null): boolean {
@@ -47,7 +48,7 @@ export function handleShortcut(app: App, event: KeyboardEvent): void {
     case "h":
     case "H": {
       const heal = inLab(app, healAction(app));
-      if ((heal.blocked ?? "") === "") take(() => heal.run());
+      if (offersHeal(app) && (heal.blocked ?? "") === "") take(() => heal.run());
       return;
     }
     case "b":

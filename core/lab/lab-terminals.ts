@@ -5,7 +5,7 @@ import type { SimulatedHost } from "../hosts/simulated-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import type { ChangeFeed } from "./observation/change-feed.ts";
 import { CommandError } from "../contract/backend.ts";
-import { LESSON_LAB } from "../contract/labs/state.ts";
+import { isTemporaryLab } from "../contract/labs/state.ts";
 import { TERMINAL_REPLAY_BYTES } from "../contract/terminals/state.ts";
 
 const TERMINALS_MAX = 32;
@@ -16,7 +16,7 @@ interface OpenTerminal {
   replay: string;
 }
 
-/** One line of suggested commands, short enough for the narrow terminal next to a drill. */
+/** One line of suggested commands. */
 function greeting(host: SimulatedHost): string {
   const faint = (words: string): string => `\x1b[90m${words}\x1b[0m`;
   return `${faint("Try ")}${firstLines(host).join(faint(", "))}${faint(" or ")}help${faint(".")}\r\n`;
@@ -59,8 +59,8 @@ export class LabTerminals {
     const terminal: OpenTerminal = { host: host.name, session, replay: "" };
     this.open.set(id, terminal);
     this.report();
-    // A lesson says itself what to run.
-    if (this.feed.state.lab.id?.startsWith(LESSON_LAB) !== true) onOutput(greeting(host));
+    // A lesson or a task says itself what to run, and may forbid what the greeting suggests.
+    if (!isTemporaryLab(this.feed.state.lab.id ?? "")) onOutput(greeting(host));
     session.start();
     return id;
   }

@@ -15,6 +15,7 @@ import { labActions, ownLabActions } from "./labs.ts";
 import { rewindActions } from "../rewind/actions.ts";
 import { savePictureActions } from "../save-picture/actions.ts";
 import type { App } from "../state/app.svelte.ts";
+import { offersHeal, offersUndo } from "../state/guidance.ts";
 import { type View, viewEntries, views } from "../views/index.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
@@ -61,14 +62,16 @@ export function stepAction(app: App): Action {
   };
 }
 
-function undoAction(app: App, fault: ActiveFault): Action {
-  return {
-    id: `undo-${fault.id}`,
-    label: text.faults.undoOf(fault.text),
-    icon: "heal",
-    blocked: offlineOr(app, ""),
-    run: () => undoFault(app, fault),
-  };
+function undoActions(app: App, faults: readonly ActiveFault[]): Action[] {
+  return faults
+    .filter((fault) => offersUndo(app, fault))
+    .map((fault) => ({
+      id: `undo-${fault.id}`,
+      label: text.faults.undoOf(fault.text),
+      icon: "heal",
+      blocked: offlineOr(app, ""),
+      run: () => undoFault(app, fault),
+    }));
 }
 
 /** Opens the dialog that lists all faults that can be injected into a member. */
@@ -93,7 +96,7 @@ export function faultOn({ lab }: App, from: string, to: string, kind: ActiveFaul
 export function linkActions(app: App, from: string, to: string): Action[] {
   const { lab, screen } = app;
   const isOnLink = (fault: ActiveFault): boolean => fault.host === from && fault.to === to;
-  const injected = lab.directFaults.filter(isOnLink);
+  const injected = lab.directFaults.filter((fault) => isOnLink(fault) && offersUndo(app, fault));
   const actions = linkFaultKinds.map((fault): Action => {
     const { amount, window } = linkFaults[fault];
     const common = { id: `${fault}-${from}-${to}`, short: window.menu, icon: window.icon };
@@ -123,7 +126,13 @@ export function linkActions(app: App, from: string, to: string): Action[] {
     });
   }
   const causes = new Set(lab.faults.filter(isOnLink).map(({ causedBy }) => causedBy));
-  return [...actions, ...lab.faults.filter(({ id }) => causes.has(id)).map((fault) => undoAction(app, fault))];
+  return [
+    ...actions,
+    ...undoActions(
+      app,
+      lab.faults.filter(({ id }) => causes.has(id)),
+    ),
+  ];
 }
 
 /** Both directions, for the menu of the link between two members. */
@@ -159,7 +168,7 @@ export function putAction(app: App): Action {
     label: t.put,
     icon: "plus",
     blocked: offlineOr(app, ""),
-    run: () => (app.screen.dialog = { kind: "put", key: "", value: "", editing: false, binary: false }),
+    run: () => (app.screen.dialog = { kind: "put", key: "", found: null }),
   };
 }
 
@@ -249,7 +258,8 @@ function keyActions(app: App): Action[] {
 /** Actions on the lab's cluster, its members and their links. */
 function clusterActions(app: App): Action[] {
   const { lab } = app;
-  const actions = [healAction(app), injectFaultAction(app), stepAction(app), ...rewindActions(app)];
+  const actions = [injectFaultAction(app), stepAction(app), ...rewindActions(app)];
+  if (offersHeal(app)) actions.unshift(healAction(app));
   for (const member of lab.members) actions.push(...memberMenu(app, member));
   for (const from of lab.members)
     for (const to of lab.members) if (from !== to) actions.push(...linkActions(app, from.host, to.host));
@@ -315,7 +325,7 @@ export function allActions(app: App): PaletteAction[] {
     },
     { id: "moving", label: t.moving, icon: "play", run: () => preferences.set("moving", true) },
     { id: "still", label: t.still, icon: "pause", run: () => preferences.set("moving", false) },
-    ...lab.directFaults.map((fault) => undoAction(app, fault)).map((action) => inLab(app, action)),
+    ...undoActions(app, lab.directFaults).map((action) => inLab(app, action)),
     ...viewActions(app),
     ...drillActions(app),
     examAction(app),

@@ -10,7 +10,7 @@ export function bytesOf(base64: string): Uint8Array {
   return bytes;
 }
 
-function base64Of(bytes: Uint8Array): string {
+export function base64Of(bytes: Uint8Array): string {
   let binary = "";
   // Spreading the array is eight times slower, and whole snapshots are encoded here.
   for (let at = 0; at < bytes.length; at += 8192)

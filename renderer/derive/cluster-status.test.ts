@@ -10,7 +10,8 @@ import { diffLines } from "./diff.ts";
 import { faultRows } from "./fault-rows.ts";
 import { memberLabel } from "./member-display.ts";
 import { recentEventsOf } from "./recent-events.ts";
-import { statusMessageOf, clusterStatusOf } from "./cluster-status.ts";
+import { clusterStatusOf } from "./cluster-status.ts";
+import { statusMessageOf } from "./headline.ts";
 import { bestSource, cautionOf } from "./snapshot-source.ts";
 import { axisOf, spansOfTimeline, withFaults, withObservation } from "../state/history.ts";
 import { wantedLab, wantLab } from "../state/which-lab.ts";
@@ -132,12 +133,10 @@ describe("the frame around the views", () => {
         })),
       });
     expect(without(/none/)).toBe(say(base));
-    expect(without(/m1/)).toMatch(/^warn: The API server is down on m1. The API server on m2 still answers./);
+    expect(without(/m1/)).toMatch(/^warn: The API server is down on m1. The controller manager is down on m1./);
     expect(without(/m1 kube-sch/)).toContain("The scheduler is down on m1.");
     expect(without(/m1|scheduler/)).toMatch(/^bad: No scheduler is running. New pods stay Pending/);
-    expect(without(/haproxy/)).toContain(
-      "No load balancer is running. kubectl cannot connect through the load balancer.",
-    );
+    expect(without(/haproxy/)).toMatch(/^bad: No load balancer is running. etcd: 5 of 5/);
     expect(without(/none/, /scheduler/)).toContain("No scheduler is running");
     expect(without(/none/, /m2 kube-api/)).toContain("The API server is down on m2");
     expect(without(/./)).toContain("No API server is running");
@@ -168,7 +167,6 @@ describe("the frame around the views", () => {
   test("the status bar warns of stale caches, unless a drill conceals causes", () => {
     const services = [{ host: "m1", name: "kube-apiserver", active: "active", detail: "", staleCaches: true }] as const;
     expect(say({ ...base, services })).toMatch(/^warn: API server caches on m1 may be stale/);
-    expect(say({ ...base, services })).not.toContain("reads and writes work");
     expect(say(reduce(base, redactChange({ type: "services", services }, 0)))).toBe(say(base));
   });
 
@@ -179,13 +177,13 @@ describe("the frame around the views", () => {
         members: state.members.map((one) => (one.host in counts ? { ...one, expired: counts[one.host]! } : one)),
       });
     expect(expiring(base, { m2: 1 })).toMatch(
-      /^warn: 5 of 5 members serving. A certificate has expired on m2. m\d is the etcd leader/,
+      /^warn: 5 of 5 members serving. A certificate has expired on m2. m\d is leader/,
     );
     expect(expiring(base, { m1: 3, m4: 1 })).toContain("4 certificates have expired on m1 and m4.");
     const all = (change: { process?: ProcessState; raft?: Partial<RaftView> }): LabState =>
       withMembers(Object.fromEntries(base.members.map(({ host }) => [host, change])));
     expect(expiring(all({ raft: { role: "pre-candidate", lead: "" } }), { m1: 1 })).toMatch(
-      /^warn: No leader. A certificate has expired on m1. Writes are blocked/,
+      /^warn: No leader. A certificate has expired on m1. .* writes are blocked/,
     );
     const cuts = base.members.flatMap((one) =>
       base.members.flatMap((other) => (one === other ? [] : cut(one.host, other.host))),
@@ -281,11 +279,9 @@ describe("the frame around the views", () => {
 
 describe("the status bar", () => {
   test("counts the members that follow the leader in its term, and the failures that can be tolerated", () => {
-    expect(say(base)).toBe(
-      "good: 5 of 5 members serving. m1 is leader in term 2; reads and writes work. Tolerates 2 more failures.",
-    );
+    expect(say(base)).toBe("good: 5 of 5 members serving. m1 is leader in term 2. Tolerates 2 more failures.");
     expect(say(withMembers({ m5: { process: "killed" } }))).toBe(
-      "warn: 4 of 5 members serving. m1 is leader in term 2; reads and writes work. Tolerates 1 more failure.",
+      "warn: 4 of 5 members serving. m1 is leader in term 2. Tolerates 1 more failure.",
     );
     expect(say(withMembers({ m4: { process: "paused" }, m5: { process: "killed" } }))).toContain(
       "One more failure loses quorum.",
@@ -325,38 +321,34 @@ describe("the status bar", () => {
   test("does not count a learner toward quorum, or call it down", () => {
     const dead = { process: "killed" as const };
     const two = { m1: dead, m2: dead, m5: { raft: { role: "learner" as const } } };
-    expect(say(withMembers(two))).toMatch(/Quorum lost: 2 of 4 voting members running\. .* need 3 voting members;/);
+    expect(say(withMembers(two))).toMatch(/Quorum lost: 2 of 4 voting members running\. .* need 3 voting members\./);
     expect(say(withMembers({ ...two, m3: dead, m4: dead }))).toContain("0 of 4 voting members");
   });
 
-  test("reports what stops and what still works without quorum", () => {
+  test("reports what stops without quorum", () => {
     const dead = { process: "killed" as const };
     expect(say(withMembers({ m1: dead, m2: dead, m3: dead }))).toBe(
-      "bad: Quorum lost: 2 of 5 members running. Writes and linearizable reads need 3 members; serializable reads still work.",
+      "bad: Quorum lost: 2 of 5 members running. Writes and linearizable reads need 3 members.",
     );
-    expect(say(withMembers({ m1: dead, m2: dead, m3: dead, m4: dead, m5: dead }))).toMatch(
-      /^bad: All members are down\./,
-    );
+    expect(say(withMembers({ m1: dead, m2: dead, m3: dead, m4: dead, m5: dead }))).toBe("bad: All members are down. ");
   });
 
   test("does not call a paused member down", () => {
     const [dead, paused] = [{ process: "killed" as const }, { process: "paused" as const }];
     expect(say(withMembers({ m1: paused, m2: paused, m3: paused, m4: dead, m5: dead }))).toBe(
-      "bad: No member is responding. m1, m2 and m3 are paused. Resume them to restore service.",
+      "bad: No member is responding. m1, m2 and m3 are paused.",
     );
-    expect(say(withMembers({ m1: paused, m2: dead, m3: dead, m4: dead, m5: dead }))).toContain(
-      "m1 is paused. Resume it and start the others to restore service.",
-    );
+    expect(say(withMembers({ m1: paused, m2: dead, m3: dead, m4: dead, m5: dead }))).toContain("m1 is paused.");
   });
 
-  test("distinguishes members that can elect a leader from partitioned ones", () => {
+  test("distinguishes an election from a partition, and does not promise a leader", () => {
     const lost = { raft: { role: "follower" as const, lead: "" } };
     const state = (faults: readonly ActiveFault[]): LabState =>
       withMembers({ m1: lost, m2: lost, m3: lost, m4: lost, m5: lost }, faults);
-    expect(say(state([]))).toContain("m1, m2, m3, m4 and m5 can elect one");
-    expect(say(state(["m2", "m3", "m4", "m5"].map((to) => cut("m1", to))))).toContain(
-      "m2, m3, m4 and m5 can elect one",
+    expect(say(state([]))).toBe(
+      "warn: No leader. m1, m2, m3, m4 and m5 are running in term 2; writes are blocked until a leader is elected.",
     );
+    expect(say(state(["m2", "m3", "m4", "m5"].map((to) => cut("m1", to))))).toMatch(/^warn: No leader/);
     const pieces = ["m1>m3", "m1>m4", "m1>m5", "m2>m3", "m2>m4", "m2>m5", "m3>m4", "m3>m5"].map((way) =>
       cut(way.slice(0, 2), way.slice(3)),
     );
@@ -373,7 +365,10 @@ describe("the status bar", () => {
 
   test("reports rejected writes on a NOSPACE alarm, and no cluster status while disconnected", () => {
     expect(say(withMembers({ m3: { raft: { alarms: ["NOSPACE"] } } }))).toContain(
-      "NOSPACE alarm on m3: writes are rejected",
+      "warn: 5 of 5 members serving. NOSPACE alarm: etcd rejects writes.",
+    );
+    expect(say(withMembers({ m3: { raft: { alarms: ["CORRUPT"] } } }))).toContain(
+      "warn: 5 of 5 members serving. CORRUPT alarm: etcd rejects reads and writes.",
     );
     expect(say(base, false)).toMatch(/Connecting|Not connected/);
     expect(say(null)).toMatch(/^plain: Connecting/);

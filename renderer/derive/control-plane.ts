@@ -17,7 +17,6 @@ interface WorkingEtcd {
   readonly leader: string;
   /** The hosts whose members follow the leader, and the leader's host. */
   readonly serving: readonly string[];
-  readonly isFull: boolean;
 }
 
 /** The control plane stops in a different way without each of these. The worst comes first. */
@@ -49,10 +48,12 @@ function withAbsent(parts: readonly ComponentView[]): ComponentView[] {
 }
 
 /** Unlike `hasControlPlane`, false again once the user has ended an experiment with the API server's unit. */
-export const runsKubernetes = ({ services }: LabState): boolean =>
-  services.some(
-    ({ name, active, pod, stoppedAt }) =>
-      name === "kube-apiserver" && (pod === true || active !== "inactive" || stoppedAt !== undefined),
+export const runsKubernetes = ({ services, controlPlane }: LabState): boolean =>
+  services.some(({ name, active, pod, stoppedAt }) =>
+    // A kubelet that has joined outlasts the API servers' manifests.
+    name === "kubelet"
+      ? active === "active" && controlPlane !== undefined
+      : name === "kube-apiserver" && (pod === true || active !== "inactive" || stoppedAt !== undefined),
   );
 
 /** Leaves out units that are installed, but were never used: as in production, a kubelet fails until its host joins. */
@@ -107,10 +108,9 @@ export function controlPlaneProblems(state: LabState, etcd: WorkingEtcd, now: nu
     hosts(name, true).filter((host) => !faultsOf(name).some((fault) => fault.host === host));
   const off = faults.filter(({ kind }) => kind === "powered-off").map(({ host }) => host);
   /** Only what no earlier problem has named. */
-  const addDown = (name: ComponentName, effect = ""): void => {
+  const addDown = (name: ComponentName): void => {
     const down = hosts(name, false).filter((host) => !off.includes(host));
-    if (down.length > 0 && (name === "kubelet" || hosts(name, true).length > 0))
-      add("warn", [t.down(name, down), effect]);
+    if (down.length > 0 && (name === "kubelet" || hosts(name, true).length > 0)) add("warn", [t.down(name, down)]);
   };
 
   for (const name of NEEDED) {
@@ -118,23 +118,19 @@ export function controlPlaneProblems(state: LabState, etcd: WorkingEtcd, now: nu
       const fault = faultsOf(name).at(-1);
       add("bad", [fault === undefined ? t.noneRuns(name) : t.fault(fault.text), t.without[name]]);
     }
-    if (name === "kube-apiserver" && etcd.isFull) add("bad", t.noSpace);
   }
   const withoutEtcd = working("kube-apiserver").filter((host) => lacksEtcd(state, host, etcd));
   const answering = working("kube-apiserver").filter((host) => !withoutEtcd.includes(host));
-  if (withoutEtcd.length > 0 && answering.length === 0)
-    add("bad", [t.lacksEtcd(withoutEtcd), t.without["kube-apiserver"]]);
+  if (withoutEtcd.length > 0 && answering.length === 0) add("bad", [t.lacksEtcd(withoutEtcd)]);
   const cutOff = sidesOf(
     members.map(({ host }) => host),
     faults,
   ).flatMap((side) => (side.includes(etcd.leader) ? [] : side));
   if (cutOff.length > 0) add("warn", t.partition(cutOff));
   if (off.length > 0) add("warn", t.poweredOff(off));
-  const clientsOf = (failing: readonly string[]): string =>
-    t.clientsOf(failing, parts.some(({ name }) => name === "haproxy") ? answering : []);
-  addDown("kube-apiserver", clientsOf(hosts("kube-apiserver", false)));
-  for (const { host, text } of faultsOf("kube-apiserver")) add("warn", [t.fault(text), clientsOf([host])]);
-  if (withoutEtcd.length > 0) add("warn", [t.lacksEtcd(withoutEtcd), clientsOf(withoutEtcd)]);
+  addDown("kube-apiserver");
+  for (const { text } of faultsOf("kube-apiserver")) add("warn", [t.fault(text)]);
+  if (withoutEtcd.length > 0) add("warn", [t.lacksEtcd(withoutEtcd)]);
   const silent = silentNodes(state, now);
   if (silent.length > 0) add("warn", t.leaseExpired(silent));
   for (const { text } of hindering.toReversed()) add("warn", [t.fault(text)]);

@@ -6,6 +6,7 @@
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";
   import { useApp } from "../state/app.svelte.ts";
+  import { givesAdvice, offersUndo } from "../state/guidance.ts";
   import { text } from "../text/index.ts";
 
   const app = useApp();
@@ -37,7 +38,7 @@
     </button>
   </div>
   {#if lab.faultCount === 0}
-    <p class="muted small">{text.faults.none}</p>
+    <p class="muted small">{text.faults.none} {givesAdvice(app) ? text.faults.noneHint : ""}</p>
   {:else}
     <ul class="scroll">
       {#each lab.faultRows as row (row.fault.id)}
@@ -47,14 +48,14 @@
           <span class="badge {isSevere(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
           <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
-          <button
-            class="btn quiet"
-            aria-label={text.faults.undoOf(words)}
-            disabled={!lab.connected}
-            onclick={() => row.faults.forEach((fault) => undoFault(app, fault))}
-          >
-            {text.faults.undo}
-          </button>
+          {#if offersUndo(app, fault)}<button
+              class="btn quiet"
+              aria-label={text.faults.undoOf(words)}
+              disabled={!lab.connected}
+              onclick={() => row.faults.forEach((fault) => undoFault(app, fault))}
+            >
+              {text.faults.undo}
+            </button>{/if}
         </li>
       {/each}
       {#each lab.downMembers as member (member.host)}

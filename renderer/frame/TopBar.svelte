@@ -6,6 +6,7 @@
   import Icon from "../parts/Icon.svelte";
   import SelfTestButton from "../parts/SelfTestButton.svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { givesAdvice, offersHeal } from "../state/guidance.ts";
   import { text } from "../text/index.ts";
   import Term from "../glossary/Term.svelte";
   import PaletteButton from "./PaletteButton.svelte";
@@ -51,8 +52,8 @@
       </p>
     {/if}
   </div>
-  {#if hasLibrary(app) && lab.past === null && hasFailedToStart(lab.members)}<SelfTestButton />{/if}
-  {#if lab.faultCount > 0 && screen.shows("heal")}
+  {#if hasLibrary(app) && givesAdvice(app) && lab.past === null && hasFailedToStart(lab.members)}<SelfTestButton />{/if}
+  {#if lab.faultCount > 0 && screen.shows("heal") && offersHeal(app)}
     <button
       class="btn"
       class:heal={!lab.isOnlyStepping}

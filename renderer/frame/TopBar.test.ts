@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { LabState } from "../../core/contract/state.ts";
 import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import type { ServiceView } from "../../core/contract/members/state.ts";
-import { statusMessageOf } from "../derive/cluster-status.ts";
+import { statusMessageOf } from "../derive/headline.ts";
 import { controlPlaneState } from "../testing/control-plane-state.ts";
 import { etcdLab, etcdLabWithout, NOW } from "../testing/lab-states.ts";
 import { StoredLab } from "../testing/stored-lab.ts";
@@ -38,25 +38,25 @@ describe("the headline", () => {
 
   test("puts a stopped API server before a paused scheduler", () => {
     expect(headline(labWith({ "m1 kube-apiserver": stopped }, paused))).toBe(
-      "warn: [The API server is down on m1.] Its clients fail, because there is no load balancer. The scheduler on m1 is paused. etcd: 3 of 3 members serving.",
+      "warn: [The API server is down on m1.] The scheduler on m1 is paused. etcd: 3 of 3 members serving.",
     );
   });
 
-  test("says what a lost quorum stops, and what it does not", async () => {
+  test("says nothing about kubectl and pods that were not observed", async () => {
     expect(headline(controlPlaneState(HOSTS, NOW, await etcdLabWithout(["m2", "m3"])))).toBe(
-      "bad: [Quorum lost: 1 of 3 etcd members running.] kubectl fails, and no pod is created or scheduled. Running pods keep running.",
+      "bad: [Quorum lost: 1 of 3 etcd members running.] ",
     );
   });
 
   test("names the API server of a member that is down", async () => {
     expect(headline(controlPlaneState(HOSTS, NOW, await etcdLabWithout(["m2"])))).toBe(
-      "warn: [The API server on m2 cannot use etcd.] Its clients fail, because there is no load balancer. etcd: 2 of 3 members serving.",
+      "warn: [The API server on m2 cannot use etcd.] etcd: 2 of 3 members serving.",
     );
   });
 
   test("names the hosts that a partition cuts off, and a host that is off instead of its components", () => {
     expect(headline(labWith({}, ...cuts("m3", "m1"), ...cuts("m3", "m2")))).toContain(
-      "[Network partition: m3 is cut off from etcd's leader.] Running pods keep running.",
+      "[Network partition: m3 is cut off from etcd's leader.] etcd:",
     );
     const off = labWith({ "m2 kube-apiserver": { active: "inactive" } }, fault("powered-off", { host: "m2" }));
     expect(headline(off)).toContain("[Host m2 is down.] etcd:");
@@ -110,10 +110,10 @@ describe("the Heal button", () => {
   });
 
   test.each([{ concealed: true }, { id: "drill~restore" }] as const)(
-    "starts no component in a drill: %o",
+    "counts no component in a drill: %o",
     async (lab) => {
       const ui = await Ui.open("cluster", new StoredLab({ ...broken, lab: { ...broken.lab, ...lab } }));
-      expect(ui.text("heal")).toContain("Heal 1 fault");
+      expect(ui.app.lab.faultCount).toBe(1);
     },
   );
 

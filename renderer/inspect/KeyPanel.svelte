@@ -100,8 +100,7 @@
   });
 
   function edit(): void {
-    const words = found === null ? "" : textOf(found.value);
-    screen.dialog = { kind: "put", key: name, value: words ?? "", editing: true, binary: words === null };
+    screen.dialog = { kind: "put", key: name, found };
   }
 </script>
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from "svelte";
   import Icon from "../parts/Icon.svelte";
+  import { asksForHeal } from "./visible-parts.ts";
   import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
@@ -45,6 +46,7 @@
   onMount(() => lesson.follow());
   $effect(() => {
     screen.parts = lesson.showsEverything ? null : lesson.parts;
+    screen.lessonAsksForHeal = asksForHeal(page);
   });
 
   /** Commands go to the backend only while the window shows the present. */

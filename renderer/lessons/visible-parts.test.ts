@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { LESSON_PARTS } from "../../core/contract/lessons/parts.ts";
 import type { LessonDisplay, LessonPage, LessonStepView } from "../../core/contract/lessons/state.ts";
-import { visibleParts } from "./visible-parts.ts";
+import { asksForHeal, visibleParts } from "./visible-parts.ts";
 
 const step = (display: LessonDisplay, phase: LessonStepView["phase"] = "act"): LessonPage =>
   ({ kind: "step", phase, display }) as LessonStepView;
@@ -40,6 +40,17 @@ test("the screen stays as it is until the next step appears", () => {
 
 test("a difference brings the controls that repair it", () => {
   expect(added([step({ show: [] })], true)).toEqual(["component-buttons", "heal", "member-buttons", "toolbar"]);
+});
+
+test.each<[Partial<LessonStepView>, boolean]>([
+  [{ text: "All members are healthy." }, false],
+  [{ display: { show: ["heal"] } }, true],
+  [{ display: { highlight: ["heal"] } }, true],
+  [{ instruction: "Click **Heal**." }, true],
+  [{ pending: "Press **H**." }, true],
+  [{ difference: "m2 is down." }, true],
+])("a step gets Heal only if it asks for it: %j", (page, asks) => {
+  expect(asksForHeal({ ...step({}), difference: "", ...page } as LessonPage)).toBe(asks);
 });
 
 test("every part is documented", () => {

@@ -80,3 +80,11 @@ export function visibleParts(pages: readonly LessonPage[], differs: boolean): Re
   if (step !== undefined && step.display.show === undefined) return null;
   return new Set([...partsOf(step?.display ?? {}), ...(differs ? REPAIR_PARTS : [])]);
 }
+
+/** A step that shows every part still gets Heal only if it names the part or uses the word, or reports a difference. */
+export function asksForHeal(page: LessonPage | undefined): boolean {
+  if (page?.kind !== "step") return false;
+  const { display, difference, text, instruction, pending, why } = page;
+  const words = [text, instruction, pending, why].join(" ");
+  return difference !== "" || partsOf(display).has("heal") || /\bheal\b|\bpress \W*H\b/i.test(words);
+}

@@ -6,6 +6,7 @@
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { offersHeal } from "../state/guidance.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
 
@@ -49,7 +50,7 @@
       {/each}
     </ul>
   {/if}
-  <p class="muted small">{t.hint}</p>
+  <p class="muted small">{t.hint} {offersHeal(app) ? t.healHint : ""}</p>
 </Dialog>
 
 <style>

@@ -22,8 +22,12 @@
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
+    if (!path.trim().startsWith("/")) {
+      attempt.failure = t.notAbsolute;
+      return;
+    }
     await attempt.run(async () => {
-      const saved = await lab.call("snapshots.save", { host, path });
+      const saved = await lab.call("snapshots.save", { host, path: path.trim() });
       preferences.set("view", "snapshots");
       screen.selection = { kind: "snapshot", host, path: saved.path };
       onclose();

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { givesAdvice } from "../state/guidance.ts";
 
   interface Props {
     readonly title: string;
@@ -10,14 +11,14 @@
     readonly children?: Snippet;
   }
   const { title, hint = "", command = "", children }: Props = $props();
-  const { screen } = useApp();
+  const app = useApp();
 </script>
 
 <div class="empty">
   <p class="strong">{title}</p>
-  {#if hint !== "" && (command === "" || screen.shows("toolbar"))}<p class="muted">{hint}</p>{/if}
-  <!-- A suggestion would compete with the command of a lesson's step. -->
-  {#if command !== "" && screen.shows("toolbar")}<code>{command}</code>{/if}
+  {#if hint !== "" && (command === "" || givesAdvice(app))}<p class="muted">{hint}</p>{/if}
+  <!-- A suggestion would compete with a lesson's step or a drill's task. -->
+  {#if command !== "" && givesAdvice(app)}<code>{command}</code>{/if}
   {@render children?.()}
 </div>
 

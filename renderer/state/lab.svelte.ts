@@ -16,7 +16,8 @@ import { downMembersOf, faultOnsetsOf, listedFaultsOf, stoppedComponentsOf } fro
 import { directFaultsOf, hostGroupsOf, latenciesOf } from "../derive/zones.ts";
 import type { Zone } from "../../core/contract/zones/state.ts";
 import { faultRows } from "../derive/fault-rows.ts";
-import { statusMessageOf, clusterStatusOf } from "../derive/cluster-status.ts";
+import { clusterStatusOf } from "../derive/cluster-status.ts";
+import { statusMessageOf } from "../derive/headline.ts";
 import { CommandChannel } from "../link/commands.ts";
 import { spansOfTimeline, withFaults, withObservation } from "./history.ts";
 import type { FaultSpan, TermSpan } from "./history.ts";

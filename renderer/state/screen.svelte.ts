@@ -2,6 +2,7 @@
 import type { DiskFaultKind } from "../../core/contract/faults/host/index.ts";
 import type { LinkFaultKind } from "../../core/contract/faults/link/index.ts";
 import { createSubscriber } from "svelte/reactivity";
+import type { KeyDetail } from "../../core/contract/keys/state.ts";
 import type { LabTemplate } from "../../core/contract/labs/state.ts";
 import type { LessonPart } from "../../core/contract/lessons/parts.ts";
 import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots/state.ts";
@@ -32,11 +33,10 @@ export type LabsPage =
 export type DialogRequest =
   | {
       readonly kind: "put";
-      /** base64, like every key in a selection or dialog request */
+      /** base64, like every key in a selection or dialog request; "" if the user enters the key */
       readonly key: string;
-      readonly value: string;
-      readonly editing: boolean;
-      readonly binary: boolean;
+      /** the key as it was displayed; null if it did not exist */
+      readonly found: KeyDetail | null;
     }
   | { readonly kind: "delete"; readonly key: string }
   | { readonly kind: "jump" }
@@ -106,6 +106,8 @@ export class Screen {
   jump = $state.raw<{ readonly index: number; readonly at: number } | null>(null);
   /** The optional parts of the screen that a lesson's step or a replay leaves visible; null for all. */
   parts = $state.raw<ReadonlySet<LessonPart> | null>(null);
+  /** The displayed step of a lesson tells the learner to heal, or reports a difference to repair. */
+  lessonAsksForHeal = $state(false);
   #noticeId = 0;
   #lastMenu: OpenMenu | undefined;
 

@@ -16,7 +16,8 @@ export const dialogsText = {
   breaking: {
     title: "Inject a fault",
     member: "Member",
-    hint: "To inject a network fault, use a member's panel or click a link in etcd's ring. Press H to heal all faults.",
+    hint: "To inject a network fault, use a member's panel or click a link in etcd's ring.",
+    healHint: "Press H to heal all faults.",
   },
   skew: {
     title: (host: string) => `Skew the clock of ${host}`,

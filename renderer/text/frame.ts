@@ -54,16 +54,17 @@ export const frameText = {
     bareKubeadm: "No cluster yet.",
     bareKubeadmRest: (hosts: number) =>
       `${plural(hosts, "host")} ${hosts === 1 ? "has" : "have"} kubeadm and a kubelet. Run kubeadm init in the terminal.`,
-    etcdLeads: (leader: string, term: number) => `${leader} is the etcd leader in term ${term}.`,
     expired: (certificates: number, hosts: readonly string[]) =>
       `${certificates === 1 ? "A certificate has" : `${count(certificates)} certificates have`} expired on ${list(hosts)}.`,
     starting: "The cluster is starting.",
     startingRest: (running: number, all: number) =>
       `${running} of ${all} members running; waiting for the first leader election.`,
     serve: (serving: number, all: number) => `${serving} of ${plural(all, "member")} serving.`,
-    leads: (leader: string, term: number) => `${leader} is leader in term ${term}; reads and writes work.`,
-    readOnly: (leader: string, term: number, host: string) =>
-      `${leader} is leader in term ${term}; NOSPACE alarm on ${host}: writes are rejected until it is cleared.`,
+    leads: (leader: string, term: number) => `${leader} is leader in term ${term}.`,
+    alarm: (name: "NOSPACE" | "CORRUPT" | undefined) =>
+      name === undefined
+        ? "etcd rejects writes."
+        : `${name} alarm: etcd rejects ${name === "CORRUPT" ? "reads and writes" : "writes"}.`,
     spare: (losses: number) =>
       losses === 0
         ? "One more failure loses quorum."
@@ -73,22 +74,18 @@ export const frameText = {
       `${leader} is leader in term ${term}; reads and writes wait until you deliver their Raft messages.`,
     noLeader: "No leader.",
     noLeaderRest: (names: readonly string[], term: number) =>
-      `${list(names)} can elect one (now in term ${term}); writes are blocked until then.`,
-    noLeaderExpired: (expired: string) => `${expired} Writes are blocked until a majority can connect.`,
+      `${list(names)} ${names.length === 1 ? "is" : "are"} running in term ${term}; writes are blocked until a leader is elected.`,
     fewFollow: (host: string, term: number, followers: number, majority: number) =>
       `${host} was elected in term ${term} but has only ${followers} of the ${majority} members needed for quorum; writes are blocked.`,
-    cutOff: "No leader.",
     cutOffRest: (names: readonly string[], majority: number) =>
       `${list(names)} are running, but no ${majority} of them can reach each other; writes are blocked.`,
     quorumLost: (running: number, voters: number, hasLearners: boolean) =>
       `Quorum lost: ${running} of ${plural(voters, hasLearners ? "voting member" : "member")} running.`,
     quorumLostRest: (wanted: number, hasLearners: boolean) =>
-      `Writes and linearizable reads need ${plural(wanted, hasLearners ? "voting member" : "member")}; serializable reads still work.`,
+      `Writes and linearizable reads need ${plural(wanted, hasLearners ? "voting member" : "member")}.`,
     allDown: "All members are down.",
-    allDownRest: "The data is still on disk. Start the members to restore service.",
     noneResponds: "No member is responding.",
-    pausedRest: (paused: readonly string[], needsOthers: boolean) =>
-      `${list(paused)} ${paused.length === 1 ? "is paused. Resume it" : "are paused. Resume them"}${needsOthers ? " and start the others" : ""} to restore service.`,
+    paused: (hosts: readonly string[]) => `${list(hosts)} ${hosts.length === 1 ? "is" : "are"} paused.`,
   },
   strip: {
     name: "Time",
@@ -167,7 +164,8 @@ export const frameText = {
   },
   faults: {
     title: "Active faults",
-    none: "None. Kill, pause or isolate a member to see how the others react.",
+    none: "None.",
+    noneHint: "Kill, pause or isolate a member to see how the others react.",
     more: "Inject...",
     undo: "Undo",
     undoOf: (what: string) => `Undo: ${what}`,
@@ -380,7 +378,7 @@ export const frameText = {
     unread: "Not loaded yet",
     unreadHint: "The lab is not responding. Loading resumes when it is back.",
     missing: "Could not load this part of the UI",
-    missingHint: "The lab has stopped or was replaced by another version. Your cluster is not affected.",
+    missingHint: "The lab has stopped or was replaced by another version.",
     reload: "Reload",
   },
   windows: {

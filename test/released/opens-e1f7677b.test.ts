@@ -9,7 +9,8 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { RECORDING_START } from "../../core/contract/replay-file/template.ts";
 import { Replay } from "../../core/contract/recording/replay.ts";
 import { openRecordingFile } from "../../core/lab/index.ts";
-import { clusterStatusOf, statusMessageOf } from "../../renderer/derive/cluster-status.ts";
+import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
+import { statusMessageOf } from "../../renderer/derive/headline.ts";
 import { storyText } from "../../renderer/text/story.ts";
 import { podsOf } from "../../renderer/views/control-plane/pods.ts";
 import {
@@ -120,7 +121,10 @@ describe.skipIf(!canUseSets)("data stored by e1f7677b (Linux; npm run build)", {
     const { state } = replay;
     const { leases, stored, running, story } = state.controlPlane!;
 
-    expect(statusMessageOf(state, true, "", to, to).first).toBe("Host m5 is down.");
+    expect(statusMessageOf(state, true, "", to, to)).toMatchObject({
+      first: "2 pods on m5 are gone. 2 of 4 pods running.",
+      rest: expect.stringMatching(/^Host m5 is down\./) as string,
+    });
     expect(clusterStatusOf(state)).toMatchObject({ serving: 3, members: 3, leader: { host: "m1", raft: { term: 2 } } });
     for (const name of ["kube-controller-manager", "kube-scheduler"])
       expect(leases).toEqual(containing({ name, holderAt: { host: "m2", name } }));

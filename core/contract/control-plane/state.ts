@@ -92,6 +92,10 @@ const controllerStepView = v.object({
 });
 export type ControllerStepView = Infer<typeof controllerStepView>;
 
+/** Whether a read with root's kubeconfig succeeds on the first host that is on and has that file. */
+const kubectlView = v.object({ host: v.string(), works: v.boolean() });
+export type KubectlView = Infer<typeof kubectlView>;
+
 const keyOf = ({ host, name }: Endpoint): string => `${host} ${name}`;
 
 export const controlPlaneView = v.object({
@@ -100,6 +104,8 @@ export const controlPlaneView = v.object({
   /** components that run inside their host's API server process, and so are no service and have no connection */
   embedded: keyedList(endpoint, MANY, keyOf),
   step: controllerStepView,
+  /** null or absent while it is not known */
+  kubectl: v.exactOptional(v.nullable(kubectlView)),
   /** These four are absent in recordings of release 0.5.0. `stored` is null in a rehearsal's lab, and while no window is open. */
   stored: v.exactOptional(v.nullable(storedView)),
   running: v.exactOptional(listUpTo(runningPod, MANY)),

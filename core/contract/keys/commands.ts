@@ -49,9 +49,10 @@ export const keyCommands = {
     args: v.object({ key: etcdKey, limit: integer(1, 1000) }),
     reply: replyOf<{ revisions: readonly KeyRevision[]; compactRevision: number; unsearched?: boolean }>(),
   },
+  /** With `modRevision`, it replaces only that revision of the key, and keeps the key's lease. */
   "keys.put": {
     ...CHANGES_LAB,
-    args: v.object({ key: etcdKey, value: base64UpTo(VALUE_CHARS_MAX) }),
+    args: v.object({ key: etcdKey, value: base64UpTo(VALUE_CHARS_MAX), modRevision: v.optional(wholeNumber) }),
     reply: replyOf<{ revision: number }>(),
   },
   "keys.delete": {

@@ -8,6 +8,7 @@ import {
   type User,
 } from "../../etcd/client/index.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { Compare, Compare_CompareTarget, PutRequest, RequestOp } from "../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { KeyDetail } from "../../contract/keys/state.ts";
@@ -95,11 +96,20 @@ export class Keys {
     return { found, revision: response.header?.revision ?? 0 };
   }
 
-  async put(args: Args<"keys.put">): Promise<Reply<"keys.put">> {
-    const response = await this.answer(
-      this.client.put({ key: bytes(args.key), value: bytes(args.value) }, { timeoutMs: CALL_MS }),
-    );
-    return { revision: response.header?.revision ?? 0 };
+  /** @throws CommandError, also if the key is no longer at `modRevision` */
+  async put({ modRevision, ...args }: Args<"keys.put">): Promise<Reply<"keys.put">> {
+    const [key, value] = [bytes(args.key), bytes(args.value)];
+    if (modRevision === undefined) {
+      const { header } = await this.answer(this.client.put({ key, value }, { timeoutMs: CALL_MS }));
+      return { revision: header?.revision ?? 0 };
+    }
+    const compare = [Compare.create({ key, target: Compare_CompareTarget.MOD, modRevision })];
+    // etcd refuses to keep the lease of a key that does not exist.
+    const success = [RequestOp.create({ requestPut: PutRequest.create({ key, value, ignoreLease: modRevision > 0 }) })];
+    const { header, succeeded } = await this.answer(this.client.txn({ compare, success }, { timeoutMs: CALL_MS }));
+    if (!succeeded)
+      throw new CommandError("failed", "another client has just changed this key, so nothing was written");
+    return { revision: header?.revision ?? 0 };
   }
 
   async delete(args: Args<"keys.delete">): Promise<Reply<"keys.delete">> {

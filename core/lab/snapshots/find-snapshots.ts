@@ -30,6 +30,17 @@ const SAYS_SNAPSHOT = /\.db$|^snapshot/i;
 const SAYS_OTHER_FORMAT = /\.(ya?ml|json|sh|txt|md|log|conf|service|tar|gz|tgz|zip)$/i;
 const MEMBERS_OWN = /(?:^|[\\/])member[\\/]snap[\\/]([^\\/]+)$/;
 
+/** Whether the search would list a snapshot at this path as an ordinary file. @param path as the host names it */
+export function isSearched(path: string): boolean {
+  const directories = path.split("/").slice(1, -1);
+  return (
+    directories.length <= DEPTH_MAX &&
+    !directories.includes("wal") &&
+    !path.endsWith(".part") &&
+    !MEMBERS_OWN.test(path)
+  );
+}
+
 export class SnapshotFinder {
   private readonly heads = new Map<string, boolean>();
 

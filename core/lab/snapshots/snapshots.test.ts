@@ -43,8 +43,12 @@ it("saving replaces no file, and lists the snapshot whatever its name", async ()
   expect(await lab.snapshots.save({ host: "m1", path: "/opt/../root/backup.txt" })).toMatchObject({
     path: "/root/backup.txt",
   });
+  for (const path of ["/root/backup.part", "/var/lib/etcd/member/wal/backup.db", "/data/member/snap/backup.db"])
+    await expect(lab.snapshots.save({ host: "m1", path })).rejects.toThrow("would not be listed");
+  const twice = await Promise.allSettled([1, 2].map(() => lab.snapshots.save({ host: "m1", path: "/root/twice.db" })));
+  expect(twice.map(({ status }) => status)).toEqual(["fulfilled", "rejected"]);
   const listed = (await lab.snapshots.list()).snapshots.map(({ path }) => path);
-  expect(listed.sort()).toEqual(["/root/backup.db", "/root/backup.txt"]);
+  expect(listed.sort()).toEqual(["/root/backup.db", "/root/backup.txt", "/root/twice.db"]);
 });
 
 it("a file that is still being read when the hosts are rescanned is still verified", async () => {

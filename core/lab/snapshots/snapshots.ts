@@ -24,7 +24,7 @@ import { UnstableReadError } from "../disk/stable-read.ts";
 import { accessFlags } from "../../hosts/host-access.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { type Comparison, compare, type Difference, rowOf } from "./comparison.ts";
-import { type FoundFile, SnapshotFinder } from "./find-snapshots.ts";
+import { type FoundFile, isSearched, SnapshotFinder } from "./find-snapshots.ts";
 import { fileKeys, fileValue, type KeyAt, type KeyState, liveKeys, TooManyKeys } from "./key-state.ts";
 import { readDatabase, readRaftSnapshot, readSnapshot, type SnapshotReading } from "./read-snapshot.ts";
 import { type ProgramResult, runProgram } from "./run-program.ts";
@@ -72,6 +72,8 @@ export class Snapshots {
   private readonly closing = new AbortController();
   private readonly diffs = new Map<string, KeptDiff>();
   private nextDiff = 1;
+  /** the real paths of the snapshots that are being saved */
+  private readonly saving = new Set<string>();
 
   constructor(private readonly options: SnapshotsOptions) {}
 
@@ -112,11 +114,27 @@ export class Snapshots {
 
   /** Unlike etcdctl, it replaces no file. @throws CommandError, usually with etcdctl's error message */
   async save({ host, path }: SnapshotSide): Promise<Reply<"snapshots.save">> {
-    const { etcdctl } = this.options;
     const machine = this.machine(host);
-    if (etcdctl === undefined) throw new CommandError("failed", "this lab has no etcdctl");
     const real = machine.files.real(path);
-    if (existsSync(real)) throw new CommandError("failed", `${path} already exists on ${host}. Choose another name.`);
+    const shown = shownPath(machine, real);
+    if (existsSync(real) || this.saving.has(real))
+      throw new CommandError("failed", `${path} already exists on ${host}. Choose another name.`);
+    if (!isSearched(shown))
+      throw new CommandError(
+        "failed",
+        `${path} would not be listed: the search skips etcd's own directories, .part files and very deep directories. Choose another path.`,
+      );
+    this.saving.add(real);
+    const output = await this.runSave(machine, path).finally(() => this.saving.delete(real));
+    this.options.onSaved(host, path);
+    await this.searching;
+    await this.search();
+    return { output, path: shown };
+  }
+
+  private async runSave(machine: SimulatedHost, path: string): Promise<string> {
+    const { etcdctl } = this.options;
+    if (etcdctl === undefined) throw new CommandError("failed", "this lab has no etcdctl");
     const user = this.options.user();
     const credentials = user === undefined ? [] : ["--user", `${user.name}:${user.password}`];
     const run = (...words: string[]): Promise<ProgramResult> =>
@@ -131,10 +149,7 @@ export class Snapshots {
     if (status.code !== 0) throw new CommandError("failed", lastWords(status.stderr));
     const { code, stdout, stderr } = await run("snapshot", "save", path);
     if (code !== 0) throw new CommandError("failed", lastWords(stderr));
-    this.options.onSaved(host, path);
-    await this.searching;
-    await this.search();
-    return { output: stdout.trim(), path: shownPath(machine, real) };
+    return stdout.trim();
   }
 
   /** @throws CommandError */

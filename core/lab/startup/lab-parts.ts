@@ -15,6 +15,7 @@ import { FileFaults, type ReplacedFile } from "../faults/file-faults.ts";
 import { ControllerSteps } from "../faults/controller-steps.ts";
 import { ComputerDisk } from "../observation/computer-disk.ts";
 import { ControlPlane, type ControlPlaneOptions } from "../observation/control-plane/control-plane.ts";
+import { tryKubectl } from "../observation/control-plane/kubectl-probe.ts";
 import { LabFaults } from "../faults/lab-faults.ts";
 import { StepMode } from "../faults/step-mode.ts";
 import { Keys } from "../keys/keys.ts";
@@ -205,6 +206,7 @@ function watch(
     hosts: hosts.all,
     hostOfMember: (member) => hosts.ofMember(member),
     client,
+    tryKubectl: () => tryKubectl(hosts.all),
     isRehearsal: shape.rehearsal === true,
     state: () => seen.feed.state,
   });

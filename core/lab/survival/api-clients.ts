@@ -28,7 +28,7 @@ export interface ClientAnswer {
   readonly events: Effect | undefined;
 }
 
-function accessIn({ files }: SimulatedHost, file: string): Access[] {
+export function accessIn({ files }: SimulatedHost, file: string): Access[] {
   try {
     return [readAccess(file, (path) => decodeYaml(readFileSync(files.real(path))))];
   } catch (error) {

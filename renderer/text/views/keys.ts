@@ -79,7 +79,20 @@ export const keysViewText = {
   deleteBody: (key: string) => `${key} will be deleted. Its earlier revisions stay readable until compaction.`,
   deleteGo: "Delete",
   notText: "binary",
-  binaryEdit: "This value is binary. Putting text here replaces it.",
+  keepsLease: (id: string) => `The key keeps its lease ${id}.`,
+  encodings: {
+    lf: "",
+    crlf: "The value keeps its CRLF line endings.",
+    escaped: "This value is not plain text, so \\xNN stands for a byte and \\\\ for a backslash.",
+  },
+  badEscape: "A backslash must begin \\xNN, with two hex digits, or \\\\.",
+  exists: "This key already exists, so nothing was written. Its value is:",
+  changed: (revision: number) =>
+    `This key was changed at revision ${count(revision)}, so nothing was written. Its value is now:`,
+  deletedMeanwhile: "This key was deleted or its lease expired, so nothing was written.",
+  currentValue: "Value in etcd",
+  replace: "Replace this value",
+  createAgain: "Create the key without a lease",
   missingKey: "Enter a key.",
   recorded:
     "From the recording: all keys are shown. For values over 16 KiB (in a large store, also smaller ones), only the size is kept.",

@@ -48,7 +48,7 @@ export const membersText = {
   source: "source",
   noneGiven: "Nothing is set: etcd's defaults apply.",
   neverStarted: "The member has not started since the journal began.",
-  stale: "The unit or config file changed after the member started. Restart the member to apply the change.",
+  stale: "The unit or config file changed after the member started. The member still uses the earlier settings.",
   log: {
     label: "Member log",
     filter: "Filter lines",

@@ -65,6 +65,7 @@ export const snapshotsText = {
   restore: "Restore...",
   restoreHint: "Inserts the etcdutl command into the host's terminal. Review it, then press Enter.",
   compareWith: "Compare with live",
+  notAbsolute: "Enter a path that begins with /, such as /opt/backup.db.",
   saveTitle: "Save a snapshot",
   saveHost: "Member",
   savePath: "Path on the host",

@@ -5,12 +5,12 @@
   import { count } from "../../derive/format.ts";
   import LongName from "../../parts/LongName.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { givesAdvice } from "../../state/guidance.ts";
   import { apiWatchersText as t } from "../../text/api-watchers.ts";
   import { apiWatchers, type WatcherRow } from "./api-watchers.ts";
   import { KubernetesStore } from "./store.svelte.ts";
 
   const app = useApp();
-  const { screen } = app;
   const kubernetes = app.feature(KubernetesStore);
   const { own, components } = $derived(apiWatchers(kubernetes.servers, kubernetes.requests));
   /** Only the components that are unfolded render their rows. */
@@ -65,7 +65,7 @@
 <section data-testid="own-watches">
   <h2>{t.own}</h2>
   {#if own.length === 0}
-    <p class="faint small">{t.noOwn} {screen.shows("toolbar") ? t.noOwnHint : ""}</p>
+    <p class="faint small">{t.noOwn} {givesAdvice(app) ? t.noOwnHint : ""}</p>
   {:else}{@render table(own, t.own, true)}{/if}
 </section>
 <section data-testid="component-watches">

@@ -12,6 +12,8 @@
   const kubernetes = app.feature(KubernetesStore);
   const revision = $derived(storeRevision(lab.members));
   const assessed = $derived(kubernetes.servers.map((server) => ({ server, ...apiserverHealth(server, revision) })));
+  /** The explanations name causes and remedies, so a drill that hides its cause gets only the chips. */
+  const explains = $derived(screen.shows("server-banner") && lab.state?.lab.concealed !== true);
   /** A problem that several API servers share is shown once. */
   const troubles = $derived.by(() => {
     const all = new Map<string, { hosts: string[]; tone: ApiserverHealth["tone"]; words: string }>();
@@ -58,7 +60,7 @@
     {#each assessed as { server, condition, tone, seen } (server.host)}
       <span
         class="chip small {tone}"
-        title={screen.shows("server-banner") ? wordsOf(server, { condition, tone, seen }) : undefined}
+        title={explains ? wordsOf(server, { condition, tone, seen }) : undefined}
         data-testid="apiserver-{server.host}"
       >
         <i class="dot" aria-hidden="true"></i><b class="strong">{server.host}</b>
@@ -66,7 +68,7 @@
       </span>
     {/each}
   </div>
-  {#if screen.shows("server-banner")}
+  {#if explains}
     {#each troubles as { hosts, tone, words } (hosts.join() + tone)}
       <p class="trouble small {tone}" role="status" data-testid="kubernetes-trouble">
         <b class="strong">{hosts.join(", ")}:</b> <span>{words}</span>

@@ -4,6 +4,7 @@
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import { useApp } from "../../state/app.svelte.ts";
+  import { givesAdvice } from "../../state/guidance.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import ApiWatchers from "./ApiWatchers.svelte";
   import Experiments from "./Experiments.svelte";
@@ -86,7 +87,7 @@
       </table>
     {/if}
 
-    {#if screen.shows("server-notes")}
+    {#if givesAdvice(app) || screen.isAskedFor("server-notes")}
       <h2>{t.experiments.title}</h2>
       <p class="muted small">{t.experiments.hint}</p>
       <Experiments />

@@ -65,6 +65,12 @@ export class Authentication {
 
   constructor(private readonly options: AuthenticationOptions) {}
 
+  /** The same authentication, for a request that must not appear in the log or the metrics. */
+  unreported(): Authentication {
+    const { onRefusal: _, onCertificate: __, ...options } = this.options;
+    return new Authentication(options);
+  }
+
   /** @param report receives the method, and the user or the reason for the rejection @throws ApiError 401 */
   async user(request: IncomingMessage, report?: (identity: Identity) => void): Promise<User> {
     const { options } = this;

@@ -6,6 +6,7 @@ import { type IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Clock } from "../../../base/platform/clock.ts";
 import type { Grant } from "../../../base/probe/request-stages.ts";
+import { isStatusRequest } from "../../../base/probe/status-request.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { ApiError, internal, methodNotAllowed, noSuchResource, type Status } from "../api-error.ts";
 import type { Api, Resource } from "../api.ts";
@@ -88,6 +89,7 @@ export class Handler {
 
   /** Sends the response; never rejects. */
   handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    if (this.options.api.trace.on && isStatusRequest(request)) return this.serveUnreported(request, response);
     return this.serve(request, response, async (call) => {
       const { path, isResource } = call.info;
       if (
@@ -116,6 +118,20 @@ export class Handler {
         throw error;
       }
     });
+  }
+
+  private async serveUnreported(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const { authentication, clock } = this.options;
+    const query = new URLSearchParams();
+    const info = requestInfo("GET", request.url!, query);
+    try {
+      const user = await authentication.unreported().user(request);
+      const call: Call = { request, response, query, info, user, warnings: [], act: undefined };
+      await this.authorizeCall(call);
+      await withTimeout(info, clock, () => this.resource(call));
+    } catch (error) {
+      await this.fail(request, response, apiErrorOf(error), []);
+    }
   }
 
   private async serve(
@@ -163,10 +179,7 @@ export class Handler {
       await api.trace.within(act, () => withTimeout(info, clock, () => work(authorized)));
     } catch (error) {
       act?.failed(error);
-      failure =
-        error instanceof ApiError
-          ? error
-          : internal(error instanceof Error ? error.message : String(error), { cause: error });
+      failure = apiErrorOf(error);
       await this.fail(request, response, failure, warnings);
     }
     ended();
@@ -461,6 +474,11 @@ export class Handler {
     call.act?.listed(list.resourceVersion, list.items.length);
     await this.answers.list(call, resource.type, list.items, { resourceVersion: list.resourceVersion });
   }
+}
+
+function apiErrorOf(error: unknown): ApiError {
+  if (error instanceof ApiError) return error;
+  return internal(error instanceof Error ? error.message : String(error), { cause: error });
 }
 
 function isStatus(value: KubeObject | Status): value is Status {

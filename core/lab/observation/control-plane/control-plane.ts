@@ -7,11 +7,12 @@ import type { ApiserverMessage, ApiserverOrder } from "../../../base/probe/apise
 import type { TrafficFact, WatchesFact } from "../../../base/probe/traffic-facts.ts";
 import type { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { ComponentName } from "../../../contract/control-plane/components.ts";
-import type { ControlPlaneView } from "../../../contract/control-plane/state.ts";
+import type { ControlPlaneView, KubectlView } from "../../../contract/control-plane/state.ts";
 import type { Endpoint } from "../../../contract/control-plane/endpoint.ts";
 import type { UnansweredRequest } from "../../../hosts/control-plane/socket-owners.ts";
 import type { ChangeFeed } from "../change-feed.ts";
 import { Connections, endpointKey } from "./connections.ts";
+import { KubectlProbe } from "./kubectl-probe.ts";
 import { Leases } from "./leases.ts";
 import { Senders, type SendingHost } from "./senders.ts";
 import { WorkReporter, type WorkOptions } from "./work-reporter.ts";
@@ -29,6 +30,7 @@ export interface ControlPlaneOptions extends WorkOptions {
     WorkOptions["hosts"][number] & { readonly links: { send(order: ApiserverOrder): void } })[];
   /** the host whose member has this ID */
   readonly hostOfMember: (id: string) => string | undefined;
+  readonly tryKubectl: () => Promise<KubectlView | null>;
   /** The lab holds a copy of a backup. Its Leases name the user's own hosts, and nothing renews them. */
   readonly isRehearsal: boolean;
 }
@@ -37,6 +39,7 @@ export class ControlPlane {
   private readonly senders: Senders;
   private readonly leases: Leases;
   private readonly work: WorkReporter;
+  private readonly kubectl: KubectlProbe;
   private readonly marks = new TrafficMarks();
   private connections = new Connections();
   private embedded: readonly Endpoint[] = [];
@@ -53,6 +56,11 @@ export class ControlPlane {
       options,
       (node) => this.leases.hostOfNode(node),
       (parts) => this.report(parts),
+    );
+    this.kubectl = new KubectlProbe(
+      options.clock,
+      async () => (this.mayProbe ? options.tryKubectl() : null),
+      (kubectl) => this.report({ kubectl }),
     );
   }
 
@@ -80,16 +88,18 @@ export class ControlPlane {
     if (on === this.isLooking) return;
     this.isLooking = on;
     for (const { links } of this.options.hosts) links.send({ type: "traffic", on });
+    if (on) this.kubectl.begin();
     if (on) return this.work.begin();
     this.close();
     this.connections = new Connections();
-    this.report({ connections: [], leases: [], stored: null, running: [], story: null });
+    this.report({ connections: [], leases: [], stored: null, running: [], story: null, kubectl: null });
   }
 
   close(): void {
     this.isLooking = false;
     this.leases.stored.forget();
     this.work.end();
+    this.kubectl.end();
     this.markTimer?.cancel();
     this.sweepTimer?.cancel();
     this.markTimer = this.sweepTimer = undefined;
@@ -138,6 +148,12 @@ export class ControlPlane {
     if (!this.isLooking) return;
     for (const endpoint of endpoints) this.connections.closed(endpoint);
     this.reportConnections();
+  }
+
+  /** In step mode and slow motion, a read would add its own Raft messages to those that the user follows. */
+  private get mayProbe(): boolean {
+    const { mail, faults } = this.options.state();
+    return this.exists && !mail.stepping && !faults.some(({ kind }) => kind === "slow-motion");
   }
 
   private found(root: string): void {
