@@ -32,7 +32,7 @@ const SYSTEM_TESTS = {
   "core/lab": ["guards/full-disk", "shell/", "member/", "window/", "peers/real-etcd/lab", "platforms/", "released/"],
   "core/lab/backups": ["backup/open", "rehearsal/lab"],
   "core/lab/export": ["peers/export/"],
-  "core/lab/observation/control-plane": ["kube/picture-truth", "window/picture", "released/"],
+  "core/lab/observation/control-plane": ["kube/picture-truth", "kube/headline-truth", "window/picture", "released/"],
   "core/lab/survival": ["kube/survival", "kube/zones"],
   "core/lessons": ["lessons/", "window/lesson", "window/learn", "released/"],
   "core/programs": ["member/", "peers/", "kube/", "guards/", "fuzz/"],

@@ -32,10 +32,11 @@ function newDirectory(): string {
 /** Concurrent tests take the lowest free address block, even one that was just released, so these use the last. */
 const OTHER_BLOCKS = new Set(Array.from({ length: 39 }, (_, at) => at + 1));
 
-async function make(directory = newDirectory(), autoReady = true, clock: Clock = nodeClock) {
+async function make(directory = newDirectory(), autoReady = true, clock: Clock = nodeClock, id?: string) {
   const members = fakeMembers(autoReady);
   const lab = await createLab({
     directory,
+    ...(id !== undefined && { id }),
     name: "test",
     members: 3,
     version: "0",
@@ -346,6 +347,18 @@ describe("a lab", () => {
 });
 
 describe("terminals", () => {
+  it.each([
+    ["own", true],
+    ["drill~1", false],
+    ["lesson~1", false],
+  ])("suggest commands only outside drills and lessons: %s", async (labId, suggests) => {
+    const { lab } = await make(newDirectory(), true, nodeClock, labId);
+    const size = { columns: 80, rows: 24 };
+    const { id } = (await lab.execute("terminal.open", { host: "m1", ...size })) as { id: string };
+    const { replay } = (await lab.execute("terminal.attach", { id, ...size })) as { replay: string };
+    expect(replay.includes("etcdctl put")).toBe(suggests);
+  });
+
   it("open, run commands, and keep their output when detached and reattached", async () => {
     const { lab } = await make();
     const output: string[] = [];

@@ -64,7 +64,7 @@ export function stepAction(app: App): Action {
 
 function undoActions(app: App, faults: readonly ActiveFault[]): Action[] {
   return faults
-    .filter((fault) => offersUndo(app, fault))
+    .filter((fault) => offersUndo(app, fault.since))
     .map((fault) => ({
       id: `undo-${fault.id}`,
       label: text.faults.undoOf(fault.text),
@@ -96,7 +96,7 @@ export function faultOn({ lab }: App, from: string, to: string, kind: ActiveFaul
 export function linkActions(app: App, from: string, to: string): Action[] {
   const { lab, screen } = app;
   const isOnLink = (fault: ActiveFault): boolean => fault.host === from && fault.to === to;
-  const injected = lab.directFaults.filter((fault) => isOnLink(fault) && offersUndo(app, fault));
+  const injected = lab.directFaults.filter((fault) => isOnLink(fault) && offersUndo(app, fault.since));
   const actions = linkFaultKinds.map((fault): Action => {
     const { amount, window } = linkFaults[fault];
     const common = { id: `${fault}-${from}-${to}`, short: window.menu, icon: window.icon };

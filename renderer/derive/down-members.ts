@@ -10,12 +10,9 @@ import { clusterMembersOf } from "./cluster-status.ts";
 import { shapeOf } from "./member-display.ts";
 import { directFaultsOf } from "./zones.ts";
 
-/** In a drill, a stopped program is a part of the scenario or of the learner's solution. */
-const isDrill = ({ lab }: LabState): boolean => lab.concealed === true || lab.id?.startsWith("drill~") === true;
-
-/** A powered-off host is not included, because it is an injected fault. */
+/** None while a drill conceals its cause. A powered-off host is not included, because it is an injected fault. */
 export function downMembersOf(state: LabState): MemberView[] {
-  if (isDrill(state)) return [];
+  if (state.lab.concealed === true) return [];
   return clusterMembersOf(state).filter(
     (member) =>
       shapeOf(member) === "down" &&
@@ -23,9 +20,10 @@ export function downMembersOf(state: LabState): MemberView[] {
   );
 }
 
-export function stoppedComponentsOf(state: LabState): (ComponentView & { readonly stoppedAt: number })[] {
-  if (isDrill(state)) return [];
-  return state.services
+/** None in a drill, where stopping a component is a part of the learner's solution. */
+export function stoppedComponentsOf({ lab, services }: LabState): (ComponentView & { readonly stoppedAt: number })[] {
+  if (lab.concealed === true || lab.id?.startsWith("drill~") === true) return [];
+  return services
     .filter(isComponent)
     .flatMap(({ stoppedAt, ...part }) => (stoppedAt === undefined ? [] : { ...part, stoppedAt }));
 }

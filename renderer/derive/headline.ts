@@ -6,7 +6,7 @@ import type { LabState } from "../../core/contract/state.ts";
 import { headlineText } from "../text/headline.ts";
 import { text } from "../text/index.ts";
 import { clusterMembersOf, follows } from "./cluster-status.ts";
-import { type ControlPlaneProblem, controlPlaneProblems } from "./control-plane.ts";
+import { type ControlPlaneProblem, controlPlaneProblems, runsKubernetes } from "./control-plane.ts";
 import { clock } from "./format.ts";
 import { isLive } from "./member-display.ts";
 import { factsOf, type ObservedFacts } from "./observed-facts.ts";
@@ -167,5 +167,7 @@ export function statusMessageOf(
   const { leader, members } = facts.etcd;
   if (members === 0) return withoutEtcd(state);
   const etcd = leader === null ? withoutLeader(state, facts) : withLeader(state, facts, leader);
-  return facts.kubectl === null ? etcd : withKubernetes(state, facts, etcd, now);
+  // An API server that has never reported has no facts, so etcd's own problems come first.
+  const isKubernetes = facts.kubectl !== null || (runsKubernetes(state) && etcd.tone === "good");
+  return isKubernetes ? withKubernetes(state, facts, etcd, now) : etcd;
 }

@@ -2,7 +2,7 @@
 import { isFailing } from "../../core/contract/control-plane/workloads.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { type ClusterStatus, clusterStatusOf } from "./cluster-status.ts";
-import { runsKubernetes } from "./control-plane.ts";
+import { hasControlPlane, runsKubernetes } from "./control-plane.ts";
 import { isLive } from "./member-display.ts";
 
 /** The user's pods: system namespaces and static pods are left out. A count is null if etcd's objects are not known. */
@@ -73,7 +73,7 @@ function quorumOf({ members, mail }: LabState, etcd: ClusterStatus): ObservedFac
 export function factsOf(state: LabState): ObservedFacts {
   const etcd = clusterStatusOf(state);
   const quorum = quorumOf(state, etcd);
-  const hasKubernetes = runsKubernetes(state);
+  const hasKubernetes = hasControlPlane(state) && runsKubernetes(state);
   const probed = state.controlPlane?.kubectl ?? null;
   // The members report at once, but the last request may be a few seconds old.
   const isOutdated =

@@ -18,9 +18,14 @@
     <span class="badge bad">{badge}</span>
     <span class="grow words" title={words}>{words}</span>
     <span class="mono faint age">{span(screen.now - since)}</span>
-    <button class="btn quiet" aria-label={text.faults.startOf(words)} disabled={!lab.connected} onclick={start}>
-      {text.actions.start}
-    </button>
+    {#if offersUndo(app, since)}<button
+        class="btn quiet"
+        aria-label={text.faults.startOf(words)}
+        disabled={!lab.connected}
+        onclick={start}
+      >
+        {text.actions.start}
+      </button>{/if}
   </li>
 {/snippet}
 
@@ -48,7 +53,7 @@
           <span class="badge {isSevere(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
           <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
-          {#if offersUndo(app, fault)}<button
+          {#if offersUndo(app, fault.since)}<button
               class="btn quiet"
               aria-label={text.faults.undoOf(words)}
               disabled={!lab.connected}

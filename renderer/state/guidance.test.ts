@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import type { DrillView } from "../../core/contract/drills/state.ts";
 import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import { allActions } from "../actions/index.ts";
+import ActiveFaults from "../frame/ActiveFaults.svelte";
 import { handleShortcut } from "../shortcuts.ts";
 import { etcdLab, NOW } from "../testing/lab-states.ts";
 import { StoredLab } from "../testing/stored-lab.ts";
@@ -14,7 +15,11 @@ const off = (host: string, since: number): ActiveFault => ({
 });
 
 /** The lab has a fault of the drill's setup on m1, and a fault of the learner on m2. */
-async function open(id: string, task = ""): Promise<{ ui: Ui; heals: () => Promise<boolean[]> }> {
+async function open(
+  id: string,
+  task = "",
+  mount = (lab: StoredLab) => Ui.open("timeline", lab),
+): Promise<{ ui: Ui; heals: () => Promise<boolean[]> }> {
   const { state } = etcdLab();
   const drill = { id, task, phase: "open", startedAt: NOW } as DrillView;
   let healed = false;
@@ -25,7 +30,7 @@ async function open(id: string, task = ""): Promise<{ ui: Ui; heals: () => Promi
       "drill.now": ({ after }) => (after < 0 ? { version: 0, drill, exam: null } : new Promise<never>(() => undefined)),
     },
   );
-  const ui = await Ui.open("timeline", lab);
+  const ui = await mount(lab);
   /** by the button, the palette and the shortcut */
   const heals = async (): Promise<boolean[]> => {
     handleShortcut(ui.app, new KeyboardEvent("keydown", { key: "h" }));
@@ -48,8 +53,12 @@ test("a drill has no Heal and no suggestion, and only the learner's fault can be
   const { ui, heals } = await open("drill~1", "m1 is lost. Do not heal the lab's faults.");
   expect(await heals()).toEqual([false, false, false]);
   expect(undos(ui)).toEqual(["undo-m2"]);
-  expect(ui.names("[data-testid=faults] li button")).toEqual(["Undo: m2 is off"]);
   expect(ui.text()).not.toContain("systemctl");
+});
+
+test("in a drill, the list of faults has no Undo for the scenario", async () => {
+  const { ui } = await open("drill~1", "", (lab) => Ui.mount(ActiveFaults, lab));
+  expect(ui.text()).toMatch(/m1 is off (?!.*Undo.*m2).*m2 is off .*Undo/);
 });
 
 test.each(["Then click **Heal**.", "Run `fault heal`."])("a drill has Heal if its task says: %s", async (task) => {

@@ -1,5 +1,4 @@
 /** In a drill, an exam or a lesson, only the task tells the learner what to do. This decides what the frame may offer. */
-import type { ActiveFault } from "../../core/contract/faults/state.ts";
 import { isTemporaryLab, LESSON_LAB } from "../../core/contract/labs/state.ts";
 import type { App } from "./app.svelte.ts";
 
@@ -9,7 +8,7 @@ export const givesAdvice = ({ lab }: Pick<App, "lab">): boolean => !isTemporaryL
 const isLesson = ({ lab }: App): boolean => lab.present?.lab.id?.startsWith(LESSON_LAB) === true;
 
 /** A task asks for Heal by the button's name or by its command. "Do not heal" in plain words does not. */
-export const taskAsksForHeal = (task: string): boolean => /\bHeal\b|\bfault heal\b/.test(task);
+const taskAsksForHeal = (task: string): boolean => /\bHeal\b|\bfault heal\b/.test(task);
 
 /** Whether Heal exists: its button, its shortcut and its entry in the palette. */
 export function offersHeal(app: App): boolean {
@@ -18,8 +17,11 @@ export function offersHeal(app: App): boolean {
   return isLesson(app) ? screen.lessonAsksForHeal : drills.shown && taskAsksForHeal(drills.drill?.task ?? "");
 }
 
-/** The faults of a drill's setup are its scenario, so undoing them one by one is healing too. */
-export function offersUndo(app: App, { since }: ActiveFault): boolean {
+/**
+ * The faults of a drill's setup are its scenario, so undoing them one by one is healing too.
+ * @param since when the fault began, in wall ms
+ */
+export function offersUndo(app: App, since: number): boolean {
   const { drills } = app;
   return offersHeal(app) || isLesson(app) || (drills.shown && since >= (drills.drill?.startedAt ?? Infinity));
 }

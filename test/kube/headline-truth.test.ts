@@ -1,5 +1,5 @@
 /** Compares the facts of the status bar with kubectl and crictl in a lab with workers, after each kind of fault. */
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { STATUS_REQUEST } from "../../core/base/probe/status-request.ts";
 import { WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
 import { statusMessageOf } from "../../renderer/derive/headline.ts";
@@ -43,23 +43,24 @@ describe.skipIf(!isBuilt)("the headline of a Kubernetes lab (npm run build)", { 
     // The lab observes only while a window is subscribed.
     hosts.lab.subscribe(() => undefined);
     expect(await hosts.lab.whenFounded(240_000)).toBe(true);
-    await expect.poll(() => typed("kubectl get nodes | grep -c ' Ready'"), WAIT).toBe("5\n");
+    await vi.waitUntil(async () => (await typed("kubectl get nodes | grep -c ' Ready'")) === "5\n", WAIT);
     await must("kubectl create deployment web --image=nginx --replicas=4");
   }, 400_000);
   afterAll(() => hosts.close(), 60_000);
 
-  it.each<[fault: string, words: RegExp, repair?: string]>([
+  it.each<[fault: string, words: RegExp]>([
     ["fault power-off m4", /^kubectl fails on m1\. \d pods? on m4 (is|are) gone\. \d of 4 pods running\./],
     ["fault isolate m4", /^kubectl fails on m1\. .*4 of 4 pods running/],
     ["fault pause m4 haproxy", /^kubectl fails on m1\. The load balancer on m4 is paused/],
     ["fault pause m2; fault pause m3", /^kubectl fails on m1\. Quorum lost: .* 4 of 4 pods running/],
     ["fault isolate m1", /^kubectl fails on m1\./],
     ["fault power-off m1", /^Host m1 is down\. .*kubectl works on m2\./],
-    ["date -s '+2 years'", /^kubectl fails on m1\./, "fault heal"],
-  ])("agrees with kubectl and crictl after %s", async (fault, words, repair = "fault heal") => {
+    ["fault expire-apiserver m1 m2 m3", /^kubectl fails on m1\. 3 certificates have expired/],
+    ["fault skew-clock m1 63000000", /^kubectl fails on m1\./],
+  ])("agrees with kubectl and crictl after %s", async (fault, words) => {
     await expectHealthy();
     await must(fault);
-    await expectTruth(words).finally(() => must(repair));
+    await expectTruth(words).finally(() => must("fault heal"));
   });
 
   it("leaves its requests out of the traces, the picture and the audit log", async () => {

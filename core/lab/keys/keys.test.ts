@@ -1,6 +1,6 @@
 import { once } from "node:events";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { Client, connectWaitForReady } from "../../etcd/client/index.ts";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { Client, connect, connectWaitForReady } from "../../etcd/client/index.ts";
 import { type ClientService, serveClients } from "../../etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../etcd/rpc/testing/memory-server.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
@@ -10,6 +10,7 @@ import { liveKeys } from "../snapshots/key-state.ts";
 import { keyHistory } from "./key-history.ts";
 import { listKeys } from "./key-list.ts";
 import { searchKeys } from "./key-search.ts";
+import { Keys } from "./keys.ts";
 import { justAfter, rangeAt } from "./range-pages.ts";
 
 let server: MemoryServer;
@@ -39,6 +40,18 @@ afterEach(async () => {
 const put = async (key: string, value: string): Promise<number> =>
   (await client.put({ key: Buffer.from(key), value: Buffer.from(value) })).header!.revision;
 const ALL = { prefix: "", after: "", limit: 1000, revision: 0 };
+
+it("an edit keeps the key's lease, and replaces only the revision that it names", async () => {
+  const keys = new Keys([(options) => connect(service.addresses[0]!, options)], () => false);
+  onTestFinished(() => keys.close());
+  const key = Buffer.from("leased");
+  const { ID: lease } = await client.leaseGrant({ TTL: 600 });
+  const modRevision = (await client.put({ key, value: Buffer.from("1"), lease })).header!.revision;
+  const edit = (value: string) => keys.put({ key: key.toString("base64"), value: btoa(value), modRevision });
+  await edit("2");
+  await expect(edit("3")).rejects.toThrow("another client has just changed this key");
+  expect((await client.range({ key })).kvs).toMatchObject([{ value: Buffer.from("2"), lease }]);
+});
 
 describe("large values after small ones", () => {
   const LONG = 40_000;
