@@ -62,6 +62,13 @@ describe("the facts", () => {
     expect(factsOf(labOf({ pods: [...PODS, ...job] })).pods).toMatchObject({ running: 5, wanted: 5, gone: 0 });
   });
 
+  test("do not call a pod gone that a working kubelet is just starting", () => {
+    const { controlPlane, ...state } = labOf({});
+    const late = { ...state, controlPlane: { ...controlPlane!, running: controlPlane!.running!.slice(1) } };
+    expect(factsOf(late).pods).toMatchObject({ running: 3, gone: 0 });
+    expect(factsOf({ ...late, faults: m4Off.faults }).pods).toMatchObject({ running: 3, gone: 1 });
+  });
+
   test("do not know the quorum in step mode", () => {
     expect(factsOf({ ...base, mail: { stepping: true, letters: [] } }).quorum).toBe("unknown");
   });

@@ -33,18 +33,29 @@ export interface ObservedFacts {
   readonly etcd: ClusterStatus;
 }
 
-function podFactsOf({ controlPlane }: LabState): PodFacts | null {
-  const { stored, running } = controlPlane ?? {};
+const isOff = ({ faults }: LabState, host: string): boolean =>
+  faults.some((fault) => fault.kind === "powered-off" && fault.host === host);
+
+function hasWatchingKubelet(state: LabState, host: string): boolean {
+  const { connections = [], embedded = [] } = state.controlPlane ?? {};
+  const watching = connections.flatMap(({ from, watches }) => (watches > 0 ? from : []));
+  return !isOff(state, host) && [...watching, ...embedded].some((one) => one.host === host && one.name === "kubelet");
+}
+
+function podFactsOf(state: LabState): PodFacts | null {
+  const { stored, running } = state.controlPlane ?? {};
   if (running === undefined || stored === undefined || stored === null) return null;
   // Without nodes, the lab has not been able to read etcd yet.
   if (stored.nodes.length === 0 || stored.isPartial === true)
     return { running: running.length, gone: null, goneFrom: [], stuck: null, wanted: null };
   const uids = new Set(running.map(({ uid }) => uid));
-  const ready = new Set(stored.nodes.flatMap(({ name, ready }) => (ready ? name : [])));
+  const synced = new Set(
+    stored.nodes.flatMap(({ name, host, ready }) => (ready && hasWatchingKubelet(state, host) ? name : [])),
+  );
   const unfinished = stored.pods.filter(({ phase }) => phase !== "Succeeded" && phase !== "Failed");
   const absent = unfinished.filter(({ uid }) => !uids.has(uid));
-  // A working kubelet stops a deleted pod just before it removes the object.
-  const gone = absent.filter(({ runs, terminating, node }) => runs && !(terminating === true && ready.has(node)));
+  // On a node that works, the host and etcd differ only for the moment in which a pod starts or stops.
+  const gone = absent.filter(({ runs, node }) => runs && !synced.has(node));
   const stuck = absent.filter((pod) => !pod.runs && (pod.node === "" ? pod.reason !== "" : isFailing(pod)));
   // A Job's count is of completions, so its pods are counted instead.
   const scaled = stored.workloads.filter(({ kind }) => kind !== "Job");
@@ -76,9 +87,7 @@ export function factsOf(state: LabState): ObservedFacts {
   const hasKubernetes = hasControlPlane(state) && runsKubernetes(state);
   const probed = state.controlPlane?.kubectl ?? null;
   // The members report at once, but the last request may be a few seconds old.
-  const isOutdated =
-    probed?.works === true &&
-    (quorum === "no" || state.faults.some(({ kind, host }) => kind === "powered-off" && host === probed.host));
+  const isOutdated = probed?.works === true && (quorum === "no" || isOff(state, probed.host));
   const kubectl = !hasKubernetes || isOutdated ? null : probed;
   return {
     kubectl: !hasKubernetes ? null : kubectl === null ? "unknown" : kubectl.works ? "works" : "fails",

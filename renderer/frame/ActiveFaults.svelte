@@ -116,4 +116,7 @@
   .age {
     font-size: 11px;
   }
+  .age:last-child {
+    margin-right: var(--s3);
+  }
 </style>

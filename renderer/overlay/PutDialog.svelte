@@ -81,7 +81,8 @@
         <button
           type="button"
           class="btn danger"
-          disabled={attempt.busy || !lab.connected}
+          aria-disabled={attempt.busy}
+          disabled={!lab.connected}
           onclick={() => void put(other ?? null)}
         >
           {other === null ? t.createAgain : t.replace}
@@ -89,7 +90,10 @@
       </div>
     {/if}
     <DialogFooter oncancel={onclose}>
-      <button class="btn main" disabled={attempt.busy || !lab.connected} data-testid="put-go">{t.putGo}</button>
+      <!-- A disabled button would lose the focus. -->
+      <button class="btn main" aria-disabled={attempt.busy} disabled={!lab.connected} data-testid="put-go">
+        {t.putGo}
+      </button>
     </DialogFooter>
   </form>
 </Dialog>

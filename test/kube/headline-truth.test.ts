@@ -6,7 +6,7 @@ import { statusMessageOf } from "../../renderer/derive/headline.ts";
 import { factsOf } from "../../renderer/derive/observed-facts.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
-const WAIT = { timeout: 120_000, interval: 500 };
+const WAIT = { timeout: 45_000, interval: 500 };
 const HOSTS = ["m1", "m2", "m3", "m4", "m5"];
 const MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
@@ -30,13 +30,13 @@ describe.skipIf(!isBuilt)("the headline of a Kubernetes lab (npm run build)", { 
         const agrees =
           kubectl === (answer.includes("(status") ? "fails" : "works") &&
           pods?.running === listed.join("").split(" web-").length - 1;
-        return agrees ? headline() : `differs: ${answer}`;
+        return agrees ? headline() : `differs: ${headline()} ${answer}`;
       }, WAIT)
       .toMatch(words);
     console.log(new Date().toISOString(), headline()); // TEMP
   }
 
-  const expectHealthy = (): Promise<void> => expectTruth(/kubectl works on m1\. 4 of 4 pods running/);
+  const expectHealthy = (): Promise<void> => expectTruth(/^3 of 3 .*kubectl works on m1\. 4 of 4 pods running/);
 
   beforeAll(async () => {
     await hosts.start(WORKERS_SHAPE);
@@ -48,19 +48,25 @@ describe.skipIf(!isBuilt)("the headline of a Kubernetes lab (npm run build)", { 
   }, 400_000);
   afterAll(() => hosts.close(), 60_000);
 
-  it.each<[fault: string, words: RegExp]>([
+  it.each<[fault: string, words: RegExp, repair?: string]>([
     ["fault power-off m4", /^kubectl fails on m1\. \d pods? on m4 (is|are) gone\. \d of 4 pods running\./],
     ["fault isolate m4", /^kubectl fails on m1\. .*4 of 4 pods running/],
     ["fault pause m4 haproxy", /^kubectl fails on m1\. The load balancer on m4 is paused/],
     ["fault pause m2; fault pause m3", /^kubectl fails on m1\. Quorum lost: .* 4 of 4 pods running/],
-    ["fault isolate m1", /^kubectl fails on m1\./],
+    // A terminal is never partitioned.
+    ["fault isolate m1", /^Network partition: m1 .*kubectl works on m1\./],
     ["fault power-off m1", /^Host m1 is down\. .*kubectl works on m2\./],
     ["fault expire-apiserver m1 m2 m3", /^kubectl fails on m1\. 3 certificates have expired/],
+    [
+      `for host in m1 m2 m3; do ssh $host mv ${MANIFEST} /root; done`,
+      /^kubectl fails on m1\. No API server is running\. 4 of 4 pods running/,
+      `for host in m1 m2 m3; do ssh $host mv /root/kube-apiserver.yaml ${MANIFEST}; done`,
+    ],
     ["fault skew-clock m1 63000000", /^kubectl fails on m1\./],
-  ])("agrees with kubectl and crictl after %s", async (fault, words) => {
+  ])("agrees with kubectl and crictl after %s", async (fault, words, repair = "fault heal") => {
     await expectHealthy();
     await must(fault);
-    await expectTruth(words).finally(() => must("fault heal"));
+    await expectTruth(words).finally(() => must(repair));
   });
 
   it("leaves its requests out of the traces, the picture and the audit log", async () => {

@@ -65,6 +65,7 @@ const controlPlane = {
   },
   running: [{ host, uid: id, name: "web" }],
   restarts: [{ program: server, at }],
+  kubectl: { host, works: true },
   story: { id: 1, command: "", steps: [storyStep] },
 };
 

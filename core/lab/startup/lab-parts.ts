@@ -247,7 +247,10 @@ function makeBreakable(
     feed: seen.feed,
     concealment: seen.concealment,
     note: (what) => seen.note(what),
-    faultsChanged,
+    faultsChanged() {
+      controlPlane.faultsChanged();
+      faultsChanged();
+    },
     filesChanged() {
       disk.forget();
       countExpired();

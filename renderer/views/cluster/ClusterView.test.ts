@@ -9,9 +9,7 @@ const members = (ui: Ui): string[] => ui.names("[data-testid^=node-]");
 
 test("a healthy cluster has one leader, and no broken link", async () => {
   const ui = await Ui.open("cluster", etcdLab());
-  expect(ui.text("sentence")).toBe(
-    "3 of 3 members serving. m1 is leader in term 2; reads and writes work. Tolerates 1 more failure.",
-  );
+  expect(ui.text("sentence")).toBe("3 of 3 members serving. m1 is leader in term 2. Tolerates 1 more failure.");
   expect(members(ui)).toEqual(["m1, leader, term 2", "m2, follower, term 2", "m3, follower, term 2"]);
   expect(ui.text("member-m2")).toContain("role follower commit 1,180 applied 1,180");
   expect(ui.names(".link.led")).toEqual(["m1, m2", "m1, m3"]);
@@ -47,10 +45,10 @@ test("a member that is killed with its button is down, and falls behind", async 
   expect(ui.names(".link.down")).toEqual(["m1, m3", "m2, m3"]);
 });
 
-test("without quorum there is no leader, and the status bar says what still works", async () => {
+test("without quorum there is no leader, and the status bar says what stops", async () => {
   const ui = await Ui.open("cluster", await etcdLabWithout(["m2", "m3"]));
   expect(ui.text("sentence")).toBe(
-    "Quorum lost: 1 of 3 members running. Writes and linearizable reads need 2 members; serializable reads still work.",
+    "Quorum lost: 1 of 3 members running. Writes and linearizable reads need 2 members.",
   );
   expect(members(ui)).toEqual(["m1, pre-candidate, term 2, no leader", "m2, killed", "m3, killed"]);
 });

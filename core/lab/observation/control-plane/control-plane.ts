@@ -69,6 +69,11 @@ export class ControlPlane {
     this.work.reportSoon();
   }
 
+  /** Whether kubectl worked before a fault says nothing about now. */
+  faultsChanged(): void {
+    this.kubectl.restart();
+  }
+
   /** The story of a drill's setup would give its cause away. */
   conceal(): void {
     this.report({ story: null });

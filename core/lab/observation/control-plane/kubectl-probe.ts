@@ -21,9 +21,10 @@ export async function tryKubectl(hosts: readonly SimulatedHost[]): Promise<Kubec
   // kubectl knows more kinds of credentials than `Access`, and nothing is sent to an address outside the lab.
   if (host === undefined || (access?.cert ?? access?.token) === undefined) return null;
   if (targetOf(hosts, host, access!.server) === null) return null;
-  // This address book applies the host's partitions, but reports nothing to the picture.
+  // Partitions never apply to a terminal's kubectl. This address book also reports nothing to the picture.
+  const { dialled: _, observer: __, ...book } = host.addressBook;
   const options = { timeoutMs: CALL_MS, now: host.clock.now };
-  const client = new KubeClient(access!, host.links.book, STATUS_REQUEST.agent, options);
+  const client = new KubeClient(access!, book, STATUS_REQUEST.agent, options);
   try {
     await client.find("GET", STATUS_REQUEST.path);
     return { host: host.name, works: true };
@@ -55,6 +56,14 @@ export class KubectlProbe {
     this.timer?.cancel();
     this.timer = undefined;
     this.last = null;
+  }
+
+  /** Withdraws the result, and tries again at once. */
+  restart(): void {
+    if (this.timer === undefined) return;
+    this.end();
+    this.report(null);
+    this.next(0);
   }
 
   private next(waitMs: number): void {
