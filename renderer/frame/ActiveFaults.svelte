@@ -6,6 +6,7 @@
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";
   import { useApp } from "../state/app.svelte.ts";
+  import { givesAdvice, offersUndo } from "../state/guidance.ts";
   import { text } from "../text/index.ts";
 
   const app = useApp();
@@ -17,9 +18,14 @@
     <span class="badge bad">{badge}</span>
     <span class="grow words" title={words}>{words}</span>
     <span class="mono faint age">{span(screen.now - since)}</span>
-    <button class="btn quiet" aria-label={text.faults.startOf(words)} disabled={!lab.connected} onclick={start}>
-      {text.actions.start}
-    </button>
+    {#if offersUndo(app, since)}<button
+        class="btn quiet"
+        aria-label={text.faults.startOf(words)}
+        disabled={!lab.connected}
+        onclick={start}
+      >
+        {text.actions.start}
+      </button>{/if}
   </li>
 {/snippet}
 
@@ -37,7 +43,7 @@
     </button>
   </div>
   {#if lab.faultCount === 0}
-    <p class="muted small">{text.faults.none}</p>
+    <p class="muted small">{text.faults.none} {givesAdvice(app) ? text.faults.noneHint : ""}</p>
   {:else}
     <ul class="scroll">
       {#each lab.faultRows as row (row.fault.id)}
@@ -47,14 +53,14 @@
           <span class="badge {isSevere(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
           <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
-          <button
-            class="btn quiet"
-            aria-label={text.faults.undoOf(words)}
-            disabled={!lab.connected}
-            onclick={() => row.faults.forEach((fault) => undoFault(app, fault))}
-          >
-            {text.faults.undo}
-          </button>
+          {#if offersUndo(app, fault.since)}<button
+              class="btn quiet"
+              aria-label={text.faults.undoOf(words)}
+              disabled={!lab.connected}
+              onclick={() => row.faults.forEach((fault) => undoFault(app, fault))}
+            >
+              {text.faults.undo}
+            </button>{/if}
         </li>
       {/each}
       {#each lab.downMembers as member (member.host)}
@@ -109,5 +115,8 @@
   }
   .age {
     font-size: 11px;
+  }
+  .age:last-child {
+    margin-right: var(--s3);
   }
 </style>
