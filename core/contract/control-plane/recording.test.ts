@@ -9,8 +9,15 @@ const server = { host: "m1", name: "kube-apiserver" } as const;
 const object = { kind: "Pod", namespace: "private", name: "private-pod" };
 const event: HeldWatchEvent = { id: "1", at: 1, to: server, type: "ADDED", object, revision: 7 };
 const writes = [{ verb: "update", object, subresource: "", error: 'pods "private-pod" is forbidden' }];
+const pod = {
+  ...({ uid: "1", namespace: "private", name: "private-pod", owner: "", created: 7, node: "" } as const),
+  ...({ phase: "Pending", runs: false, reason: 'persistentvolumeclaim "private" not found' } as const),
+};
+const step = { path: [server], controller: "", action: "create", kind: "Pod", count: 1, outcome: "done" } as const;
 const view: ControlPlaneView = {
   ...NO_CONTROL_PLANE,
+  stored: { workloads: [], pods: [], nodes: [], isPartial: true, unlisted: [{ pod, count: 2, host: "" }] },
+  story: { id: 1, command: "", steps: [{ ...step, names: ["private-pod"], namespace: "private" }] },
   leases: [
     { namespace: "private", name: "private", holder: "", holderAt: null, renewedAt: 0, durationMs: 0, transitions: 0 },
   ],

@@ -8,8 +8,10 @@ import { endpoint } from "./endpoint.ts";
 
 export const WORKLOAD_KINDS = ["Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job"] as const;
 export const POD_PHASES = ["Pending", "Running", "Succeeded", "Failed", "Unknown"] as const;
-/** Further objects of a resource are left out. */
+/** Further objects of a resource are not listed. */
 export const STORED_MAX = 400;
+/** Further pods are not even counted. */
+export const COUNTED_MAX = 5000;
 
 const storedObject = v.object({
   uid: v.string(),
@@ -63,6 +65,16 @@ const storedNode = v.object({
 });
 export type StoredNode = Infer<typeof storedNode>;
 
+/** Pods for which the list has no room, and which differ only in their names. */
+const unlistedPods = v.object({
+  /** the newest of them */
+  pod: storedPod,
+  count: finite,
+  /** the host on which they run; "" if they do not run */
+  host: v.string(),
+});
+export type UnlistedPods = Infer<typeof unlistedPods>;
+
 /** As the lab last read it from an etcd member. System namespaces and mirror pods are left out. */
 export const storedView = v.object({
   workloads: keyedList(storedWorkload, STORED_MAX * WORKLOAD_KINDS.length, ({ uid }) => uid),
@@ -70,6 +82,10 @@ export const storedView = v.object({
   nodes: listUpTo(storedNode, STORED_MAX),
   /** There are more than `STORED_MAX` pods. */
   isPartial: absentOrTrue,
+  /** The pods that `pods` lacks. Recordings of release 0.6.0 do not have it. */
+  unlisted: v.exactOptional(listUpTo(unlistedPods, COUNTED_MAX)),
+  /** There are more than `COUNTED_MAX` pods. */
+  hasUncounted: absentOrTrue,
 });
 export type StoredView = Infer<typeof storedView>;
 
@@ -78,6 +94,8 @@ export const runningPod = v.object({
   host: v.string(),
   uid: v.string(),
   name: v.string(),
+  /** etcd has it, and it is counted in `unlisted` */
+  isUnlisted: absentOrTrue,
 });
 export type RunningPod = Infer<typeof runningPod>;
 
@@ -116,8 +134,14 @@ const storyStep = v.object({
   controller: v.string(),
   /** leave: a pod stays without a node. remove: a kubelet deletes a pod that it has stopped. lose: a node becomes NotReady. */
   action: v.picklist(STORY_ACTIONS),
-  /** such as Deployment; the plural of the resource if its kind is not known */
+  /** such as Deployment; the plural of the resource if its kind is not known; "" if kubectl could not even discover it */
   kind: v.string(),
+  /** Recordings of release 0.6.0 have none of these three. */
+  namespace: v.exactOptional(v.string()),
+  /** for a client's request: like the story's `command` */
+  command: v.exactOptional(v.string()),
+  /** No earlier step has caused it. The steps up to the next such step are its effects. */
+  beginsChain: absentOrTrue,
   names: listUpTo(v.string(), NAMES_MAX),
   /** of the objects; it can exceed the number of names */
   count: finite,
@@ -137,7 +161,7 @@ const storyStep = v.object({
 });
 export type StoryStep = Infer<typeof storyStep>;
 
-/** What the last command did and caused, without bookkeeping. */
+/** What the last command did and caused, and what else has happened since, without bookkeeping. */
 export const story = v.object({
   /** ascending while the lab is open */
   id: finite,

@@ -117,7 +117,11 @@ export class Redactor {
       name: this.number(one.name),
       ...("namespace" in one && { namespace: this.number(String(one.namespace)) }),
     });
-    const steps = story?.steps.map((one) => ({ ...one, names: one.names.map((name) => this.number(name)) }));
+    const steps = story?.steps.map((one) => ({
+      ...one,
+      names: one.names.map((name) => this.number(name)),
+      ...(one.namespace !== undefined && { namespace: this.number(one.namespace) }),
+    }));
     const label = ({ kind, namespace, name }: ObjectLabel): ObjectLabel => ({
       kind,
       namespace: this.number(namespace),
@@ -141,6 +145,9 @@ export class Redactor {
           ...stored,
           workloads: stored.workloads.map(named),
           pods: stored.pods.map((pod) => ({ ...named(pod), reason: "" })),
+          ...(stored.unlisted && {
+            unlisted: stored.unlisted.map((group) => ({ ...group, pod: { ...named(group.pod), reason: "" } })),
+          }),
         },
       }),
       ...(running && { running: running.map(named) }),

@@ -61,6 +61,9 @@ const controlPlane = {
   stored: {
     workloads: [{ ...storedObject, kind: "Job" as const, desired: 1, actual: 1 }],
     pods: [{ ...storedObject, node: host, phase: "Running" as const, runs: true, reason: "" }],
+    unlisted: [
+      { pod: { ...storedObject, node: host, phase: "Running" as const, runs: true, reason: "" }, count: 2, host },
+    ],
     nodes: [{ name: host, host, ready: true, cordoned: false, cpu: 0, memory: 0, systemPods: 0 }],
   },
   running: [{ host, uid: id, name: "web" }],
