@@ -5,7 +5,7 @@
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
 import { sameJson } from "../server/objects/kube-object.ts";
 import { typeName } from "../server/served-type.ts";
-import { CACHED_RESOURCES, type Cluster } from "./cluster.ts";
+import { BURST, CACHED_RESOURCES, type Cluster } from "./cluster.ts";
 import type { Kind } from "./api-access.ts";
 import { withOwners } from "./workloads/ownership.ts";
 
@@ -96,6 +96,11 @@ export async function collectGarbage(cluster: Cluster): Promise<readonly Found[]
     const others = ownerReferences.filter((owner) => !waitsForDependents(seen(owner, namespace)));
     return (await Promise.all(others.map((owner) => exists(owner, namespace)))).includes(true);
   };
+  /** by the owner's UID */
+  const deleted = new Map<string | undefined, number>();
+  /** Counts a deletion. Only a watched dependent can wait, because its deletion starts the next pass at once. */
+  const fitsBurst = (owner: string | undefined, { plural }: Kind): boolean =>
+    !WATCHED.has(plural) || deleted.set(owner, (deleted.get(owner) ?? 0) + 1).get(owner)! <= BURST;
   for (const { type, object } of everything.values()) {
     const { ownerReferences = [], namespace = "", deletionTimestamp, finalizers = [], uid } = object.metadata;
     if (waitsForDependents(object)) {
@@ -105,6 +110,7 @@ export async function collectGarbage(cluster: Cluster): Promise<readonly Found[]
       );
       for (const { type: of, object: dependent } of dependents) {
         if (dependent.metadata.deletionTimestamp !== undefined || (await hasLiveOwner(dependent))) continue;
+        if (!fitsBurst(uid, of)) continue;
         await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", {
           propagation: dependentsOf(dependent.metadata.uid).length > 0 ? "Foreground" : "Background",
         });
@@ -130,7 +136,7 @@ export async function collectGarbage(cluster: Cluster): Promise<readonly Found[]
         { type, object },
         lost.map(({ uid: gone }) => gone),
       );
-    else if (!there.some(Boolean)) {
+    else if (!there.some(Boolean) && fitsBurst(ownerReferences[0]!.uid, type)) {
       pending.push({ type, object });
       await removeIfStillOwned(cluster, { type, object });
     }

@@ -84,7 +84,6 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
     cronjob: () => syncCronJobs(cluster, leftOut),
     job: syncJobs,
     nodelifecycle: () => nodes.sync(),
-    namespace: async () => ((await emptyNamespaces(cluster)) ? AGAIN_MS : IDLE_MS),
     garbagecollector: async () => {
       const now = cluster.clock.monotonic();
       const isQuiet = cluster.deletions === garbage.deletions && !(await hasProgressed(cluster, polled));
@@ -120,5 +119,10 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
   cluster.repeat(async () => {
     if (leads() && isOn("serviceaccount")) await ensureNamespaceDefaults(cluster, rootCa);
     return IDLE_MS;
+  });
+  // runs in its own loop, because a namespace can have thousands of objects
+  cluster.repeat(async () => {
+    if (!leads() || !isOn("namespace")) return IDLE_MS;
+    return (await cluster.reconcile("namespace", undefined, () => emptyNamespaces(cluster))) ? AGAIN_MS : IDLE_MS;
   });
 }

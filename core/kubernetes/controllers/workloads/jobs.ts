@@ -14,7 +14,7 @@ import {
   textAt,
   timeText,
 } from "../../server/objects/kube-object.ts";
-import type { Cluster } from "../cluster.ts";
+import { BURST, type Cluster } from "../cluster.ts";
 import { isReady } from "../../server/objects/conditions.ts";
 import { isPodTerminal, podFrom } from "../pods.ts";
 import { type Verdict, verdictOn } from "./failure-policy.ts";
@@ -224,12 +224,9 @@ function backOff(pods: readonly KubeObject[], now: number): number {
 /** @returns ms until the next sync */
 export async function syncJobs(cluster: Cluster): Promise<number> {
   const uids = new Set(cluster.all("jobs").map(({ metadata }) => metadata.uid));
-  for (const pod of cluster.all("pods"))
-    if (
-      isTracked(pod) &&
-      !pod.metadata.ownerReferences?.some(({ uid, controller }) => controller === true && uids.has(uid))
-    )
-      await release(cluster, pod);
+  const isOrphan = ({ metadata }: KubeObject): boolean =>
+    !metadata.ownerReferences?.some(({ uid, controller }) => controller === true && uids.has(uid));
+  for (const pod of cluster.all("pods").filter(isTracked).filter(isOrphan).slice(0, BURST)) await release(cluster, pod);
   return cluster.reconcileAll(NAME, "jobs", (job) => syncOne(cluster, job));
 }
 
@@ -251,13 +248,13 @@ async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
       undefined
   )
     return 0;
-  for (const pod of plan.release) await release(cluster, pod);
-  for (const pod of plan.remove) {
+  for (const pod of plan.release.slice(0, BURST)) await release(cluster, pod);
+  for (const pod of plan.remove.slice(0, BURST)) {
     if (!plan.removedCount) await release(cluster, pod);
     await cluster.remove("", "pods", pod, NAME);
     await cluster.report(job, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, NAME);
   }
-  for (const index of plan.create) {
+  for (const index of plan.create.slice(0, BURST)) {
     const pod = await cluster.create("", "pods", podOf(job, index), NAME);
     if (pod !== undefined)
       await cluster.report(job, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);

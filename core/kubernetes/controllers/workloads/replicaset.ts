@@ -5,7 +5,7 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf, isReady } from "../../server/objects/conditions.ts";
 import { at, numberAt, sameJson } from "../../server/objects/kube-object.ts";
-import type { Cluster } from "../cluster.ts";
+import { BURST, type Cluster } from "../cluster.ts";
 import type { Labels } from "../object-cache.ts";
 import { podsToDelete, isActive, podFrom } from "../pods.ts";
 import { isAvailable, msUntilNext } from "./availability.ts";
@@ -37,12 +37,12 @@ async function syncOne(
     "ready pods": [wanted, pods.filter(isReady).length],
   }));
   let refusal: string | undefined;
-  for (let count = pods.length; count < wanted; count++) {
+  for (let count = pods.length; count < Math.min(wanted, pods.length + BURST); count++) {
     const pod = await cluster.create("", "pods", podFrom(set), name, (message) => (refusal = message));
     if (pod === undefined) break;
     await cluster.report(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, name);
   }
-  for (const pod of podsToDelete(pods, pods.length - wanted)) {
+  for (const pod of podsToDelete(pods, Math.min(pods.length - wanted, BURST))) {
     await cluster.remove("", "pods", pod, name);
     await cluster.report(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, name);
   }

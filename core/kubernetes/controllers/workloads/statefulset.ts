@@ -12,7 +12,7 @@ import {
   sameJson,
   textAt,
 } from "../../server/objects/kube-object.ts";
-import type { Cluster } from "../cluster.ts";
+import { BURST, type Cluster } from "../cluster.ts";
 import { isReady } from "../../server/objects/conditions.ts";
 import { isActive, ownerOf, podFrom } from "../pods.ts";
 import { isAvailable, msUntilNext } from "./availability.ts";
@@ -93,7 +93,7 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
       `${verb.toLowerCase()} Pod ${name} in StatefulSet ${set.metadata.name!} successful`,
       NAME,
     );
-  for (const step of nextSteps(set, revision, pods, now)) {
+  for (const step of nextSteps(set, revision, pods, now).slice(0, BURST)) {
     if ("remove" in step) {
       await cluster.remove("", "pods", step.remove, NAME);
       await reported("Delete", step.remove.metadata.name!);
