@@ -15,6 +15,7 @@ const REFUSED = "error: the lab does not pass this to your computer's kubectl: "
 describe.skipIf(process.platform === "win32")("the installed kubectl on a host", () => {
   let world: SmallWorld;
   const env: Record<string, string> = {};
+  const observer = { opened: vi.fn(), delegated: () => vi.fn(), unanswered: vi.fn() };
   const install = (minor: number, then = ""): void => {
     mkdirSync(env["PATH"]!);
     const script = `#!/bin/sh\n[ "$1" = version ] && exec /bin/echo "Client Version: v1.${minor}.0"\necho "given: $*"; ${then}\n`;
@@ -28,12 +29,24 @@ describe.skipIf(process.platform === "win32")("the installed kubectl on a host",
   beforeEach(() => {
     const { kubectl } = withInstalledPrograms({ env, platform: "linux" });
     // the built-in kubectl would connect, and must not reach a server on the local computer
-    const nowhere = { resolve: () => ({ host: "127.0.0.1", port: 0 }) };
+    const nowhere = { resolve: () => ({ host: "127.0.0.1", port: 0 }), observer };
     world = smallWorld({ kubectl: (io) => kubectl!({ ...io, addressBook: { ...io.addressBook, ...nowhere } }) });
     env["PATH"] = join(world.directory, "bin");
     env["QUORUM_LAB_KUBECTL"] = "";
   });
   afterEach(() => world.remove());
+
+  it.each([
+    ["The connection to the server m4:6443 was refused - did you specify the right host or port?", "", 1],
+    ["Unable to connect to the server: EOF", "", 1],
+    ["Unable to connect to the server: EOF", "KUBECTL_COMMAND_HEADERS=0", 0],
+    ["Error from server (NotFound): pods a not found", "", 0],
+  ])("tells the lab whether it could not connect: %s %s", async (error, variable, reports) => {
+    install(32, `echo '${error}' >&2; exit 1`);
+    observer.unanswered.mockClear();
+    expect(await typed(`${variable} kubectl --server https://m1:6443 get po a`)).toContain(error);
+    expect(observer.unanswered).toHaveBeenCalledTimes(reports);
+  });
 
   it.each([
     ["-n x apply -f /etc/a.yaml,b.yaml", "apply --namespace=x --filename=COPY/etc/a.yaml,COPY/root/b.yaml"],

@@ -25,6 +25,8 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
   const { typed } = hosts;
   const state = () => hosts.lab.seen.feed.snapshot().state;
   const pods = () => podsOf({ stored: state().controlPlane!.stored!, running: state().controlPlane!.running! });
+  const calledInSetup = new Set<string>();
+  let setupCalls: readonly string[];
   const isOn = (host: string): boolean => !hosts.lab.machine(host).off;
   const must = async (script: string): Promise<void> =>
     expect(await typed(script, HOSTS.find(isOn))).not.toContain("(status");
@@ -138,10 +140,27 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
   beforeAll(async () => {
     await hosts.start(WORKERS_SHAPE);
     // The lab observes only while a window is subscribed.
-    hosts.lab.subscribe(() => undefined);
+    hosts.lab.subscribe(() => {
+      for (const { from, to } of state().controlPlane?.connections ?? [])
+        if (from.name === "client") calledInSetup.add(to.name);
+    });
     expect(await hosts.lab.whenFounded(240_000)).toBe(true);
+    await expect.poll(() => state().controlPlane?.stored?.nodes.length, WAIT).toBe(HOSTS.length);
+    setupCalls = [...calledInSetup];
   }, 400_000);
   afterAll(() => hosts.close(), 60_000);
+
+  it("draws no client's line for the lab's own setup", () => {
+    expect(setupCalls).toEqual([]);
+  });
+
+  it("tells that kubectl cannot connect", async () => {
+    await heal();
+    await typed("kubectl --server https://m5:6443 get nodes");
+    await expect
+      .poll(() => state().controlPlane!.story?.steps, WAIT)
+      .toMatchObject([{ path: [{ name: "client" }, { host: "m5" }], outcome: "failed" }]);
+  });
 
   it("tells who creates, places and starts the pods of a Deployment", async () => {
     await heal();
@@ -160,6 +179,11 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
         "kubelet start 1 Pod",
         "kubelet start 1 Pod",
       ]);
+    const causes = () => steps()?.filter((_, at) => state().controlPlane!.story!.steps[at]!.beginsChain);
+    expect(causes()).toEqual(["client create 1 Deployment"]);
+    await change(`kubectl delete pod ${pods()[0]!.name} --wait=false`);
+    await expect.poll(steps, WAIT).toEqual(expect.arrayContaining(["kubelet remove 1 Pod", "kubelet start 1 Pod"]));
+    expect(causes()).toEqual(["client delete 1 Pod"]);
     await change("kubectl run bad --image=ngnix:nope");
     await expect.poll(steps, WAIT).toContain("kubelet fail 1 Pod");
     await change("kubectl delete pod bad --wait=false");

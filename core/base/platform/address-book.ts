@@ -53,7 +53,13 @@ export interface ConnectionObserver {
   /** A child process connects to this real address. @returns a function to call when it has exited */
   delegated(address: Address): () => void;
   /** A request to this real address got no response. @param uri path and query */
-  unanswered(address: Address, method: string, uri: string): void;
+  unanswered(address: Address, method: string, uri: string, kubectl?: KubectlRun): void;
+}
+
+/** What kubectl sends in its headers Kubectl-Command and Kubectl-Session. */
+export interface KubectlRun {
+  readonly command: string;
+  readonly session: string;
 }
 
 export interface Connection {

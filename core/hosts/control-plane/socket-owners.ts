@@ -1,6 +1,6 @@
 /** Which program of a host has opened each connection, so that the lab can tell who sent a request to an API server. */
 import type { Socket } from "node:net";
-import type { Address, ConnectionObserver } from "../../base/platform/address-book.ts";
+import type { Address, ConnectionObserver, KubectlRun } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { serverOf, socketKey, type SocketPeer } from "../../base/probe/traffic-facts.ts";
 import type { Endpoint } from "../../contract/control-plane/endpoint.ts";
@@ -25,6 +25,7 @@ export interface UnansweredRequest extends RequestSummary {
   readonly from: Endpoint["name"];
   /** on the local computer */
   readonly to: Address;
+  readonly kubectl: KubectlRun | undefined;
 }
 
 export class SocketOwners {
@@ -51,9 +52,10 @@ export class SocketOwners {
         ];
         return () => void (child.to = this.clock.now());
       },
-      unanswered: (to, method, uri) => {
-        const request = requestSummary(method, uri);
-        if (request !== undefined) this.onUnanswered({ ...request, from: name, to });
+      unanswered: (to, method, uri, kubectl) => {
+        // A kubectl that cannot connect fails in its discovery, before it has asked for any resource.
+        const request = requestSummary(method, uri) ?? (kubectl && { verb: "get", resource: "", name: "" });
+        if (request !== undefined) this.onUnanswered({ ...request, from: name, to, kubectl });
       },
     };
   }

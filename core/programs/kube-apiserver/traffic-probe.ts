@@ -72,6 +72,9 @@ function isCheck({ method, headers }: IncomingMessage): boolean {
   return method === "GET" && headers["user-agent"]?.startsWith("kubectl/") === true && !("kubectl-command" in headers);
 }
 
+/** kubeadm sets up every new lab, and bypasses the load balancer. Its requests would pass for those of the user's kubectl. */
+const isKubeadm = ({ headers }: IncomingMessage): boolean => headers["user-agent"]?.startsWith("kubeadm/") === true;
+
 function remember<T>(revisions: Map<number, T>, revision: number, value: T): void {
   revisions.set(revision, value);
   if (revisions.size > REVISIONS_MAX) revisions.delete(revisions.keys().next().value!);
@@ -111,17 +114,9 @@ export class TrafficProbe implements EtcdObserver {
       ...{ peer: this.peerOf(socket), at: this.clock.now(), member: "", revision: 0 },
       ...{ number: ++this.requests, detail: detailOf(request) },
     };
-    if (isCheck(request)) return this.calls.run(call, handle);
-    // Its dozens of requests would be the first story of every new lab.
-    const isKubeadm = request.headers["user-agent"]?.startsWith("kubeadm/") === true;
+    if (isCheck(request) || isKubeadm(request)) return this.calls.run(call, handle);
     const report = (refused: boolean, delay?: "waiting" | "timed-out"): void =>
-      this.passed({
-        ...call,
-        detail: isKubeadm ? undefined : call.detail,
-        type: "request",
-        refused,
-        ...(delay && { delay }),
-      });
+      this.passed({ ...call, type: "request", refused, ...(delay && { delay }) });
     let hasGivenUp = false;
     const giveUp = (): void => {
       hasGivenUp = !response.writableEnded;

@@ -123,14 +123,16 @@ export class ControlPlane {
     }
   }
 
-  unanswered(host: string, { from: name, to: address, ...request }: UnansweredRequest): void {
+  unanswered(host: string, { from: name, to: address, kubectl, ...request }: UnansweredRequest): void {
+    if (!this.isLooking) return;
     const [from, to] = [{ host, name }, this.senders.listenerAt(address)];
-    if (!this.isLooking || to === undefined) return;
+    const path = to === undefined ? [from] : [from, to];
+    const failure = { ...request, at: this.options.clock.now(), path, outcome: "failed", revision: 0 } as const;
+    if (kubectl !== undefined)
+      this.work.heard({ ...failure, ...kubectl, id: "", namespace: "", controller: "", code: 0 });
+    if (to === undefined) return;
     if (this.connections.failed({ from, to })) this.reportConnections();
-    const at = this.options.clock.now();
-    this.mark({ ...request, kind: "request", at, path: [from, to], outcome: "failed", revision: 0 });
-    const detail = { namespace: "", command: "", session: "", controller: "", code: 0 };
-    this.work.heard({ ...request, ...detail, id: "", at, path: [from, to], outcome: "failed", revision: 0 });
+    this.mark({ ...failure, kind: "request" });
   }
 
   /** These programs do not run, so they have no connections. */

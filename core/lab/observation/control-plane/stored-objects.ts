@@ -21,8 +21,8 @@ export interface StoredObjectsOptions<View> {
   /** It may throw, because anybody can put anything at a key. */
   readonly viewOf: (object: KubeObject, kv: KeyValue) => View;
   readonly onChange: () => void;
-  /** Called for each write of an object that was known before. */
-  readonly onUpdate?: (before: View, after: View, revision: number) => void;
+  /** Called for each write that the watch sees. `before` is undefined for a creation, and `after` for a deletion. */
+  readonly onWrite?: (before: View | undefined, after: View | undefined, revision: number) => void;
 }
 
 export class StoredObjects<View> {
@@ -78,18 +78,21 @@ export class StoredObjects<View> {
       ({ kv }) => prefix !== undefined && kv?.key.toString("utf8", 0, prefix.length) === prefix,
     );
     this.sinceRead?.push(...own);
-    for (const { type, kv } of own)
-      if (type === Event_EventType.DELETE) this.stored.delete(kv!.key.toString("utf8"));
+    for (const { type, kv } of own) {
+      const key = kv!.key.toString("utf8");
+      const before = this.stored.get(key);
+      if (type === Event_EventType.DELETE) this.stored.delete(key);
       else this.put(kv!);
+      this.options.onWrite?.(before, this.stored.get(key), kv!.modRevision);
+    }
     if (own.length > 0) this.options.onChange();
   }
 
   private put(kv: KeyValue): void {
     const key = kv.key.toString("utf8");
-    const [before, view] = [this.stored.get(key), this.decode(key, kv)];
-    if (view === undefined) return void this.stored.delete(key);
-    if (before !== undefined || !this.isFull) this.stored.set(key, view);
-    if (before !== undefined) this.options.onUpdate?.(before, view, kv.modRevision);
+    const view = this.decode(key, kv);
+    if (view === undefined) this.stored.delete(key);
+    else if (this.stored.has(key) || !this.isFull) this.stored.set(key, view);
   }
 
   /** @returns undefined if the value is encrypted, or is not that object */

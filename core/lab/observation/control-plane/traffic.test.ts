@@ -118,3 +118,12 @@ it("keeps a load balancer's connection to a server that it has used, until the l
   connections.closed(balancer);
   expect(connections.list(60_000)).toEqual([]);
 });
+
+it("reports a failed discovery only for kubectl", () => {
+  const reported: unknown[] = [];
+  const observer = new SocketOwners(new ManualClock(), (request) => reported.push(request)).observerFor("client");
+  const kubectl = { command: "kubectl get", session: "1" };
+  observer.unanswered(SERVER, "GET", "/api");
+  observer.unanswered(SERVER, "GET", "/api", kubectl);
+  expect(reported).toEqual([{ from: "client", to: SERVER, verb: "get", resource: "", name: "", kubectl }]);
+});

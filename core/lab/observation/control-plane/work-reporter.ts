@@ -7,7 +7,8 @@ import type { Restart, StoryStep } from "../../../contract/control-plane/workloa
 import type { Client } from "../../../etcd/client/index.ts";
 import type { SimulatedHost } from "../../../hosts/simulated-host.ts";
 import { upstreamResources } from "../../../kubernetes/upstream/index.ts";
-import { Stories, type StoryRequest } from "./story.ts";
+import type { StoryRequest } from "./story-steps.ts";
+import { Stories } from "./story.ts";
 import { Workloads } from "./workloads.ts";
 
 /** Longer than the batches of the API servers, so that a write arrives with its request. */
@@ -51,7 +52,7 @@ export class WorkReporter {
     this.workloads = new Workloads(options.client, () => this.reportSoon());
     this.stored = this.workloads.stored;
     this.stories = new Stories({
-      effectAt: (revision) => this.workloads.effects.get(revision),
+      writeAt: (revision) => this.workloads.writes.get(revision),
       kindOf: (plural) => upstreamResources().find((resource) => resource.plural === plural)?.kind ?? plural,
       replicationOf: (revision) => this.replicationOf(revision),
       isStepping: () => options.state().controlPlane?.step.stepping === true,
@@ -88,14 +89,10 @@ export class WorkReporter {
     // A kubelet that has not run since the lab was opened has reported no identity.
     const hostOf = (node: string): string =>
       this.hostOfNode(node) ?? hosts.find(({ name }) => name === node)?.name ?? "";
-    this.report({
-      stored: this.workloads.view(hostOf),
-      running: hosts.flatMap(({ name: host, applicationPods }) =>
-        applicationPods.all.map(({ uid, name }) => ({ host, uid, name })),
-      ),
-      restarts: hosts.flatMap(restartsOn),
-      story,
-    });
+    const running = hosts.flatMap(({ name: host, applicationPods }) =>
+      applicationPods.all.map(({ uid, name }) => ({ host, uid, name })),
+    );
+    this.report({ ...this.workloads.view(hostOf, running), restarts: hosts.flatMap(restartsOn), story });
     if (!isSettled) this.reportSoon();
   }
 

@@ -8,6 +8,7 @@ import { randomUUID } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
+import type { KubectlRun } from "../../../base/platform/address-book.ts";
 import { destination } from "../../../base/platform/confinement/sockets.ts";
 import { PlainAgent, request } from "../../../base/platform/confinement/http.ts";
 import type { ProgramIo } from "../../program.ts";
@@ -38,12 +39,16 @@ export interface Streamed {
 /** The maximum response size, far above any list in a lab. */
 const BODY_BYTES_MAX = 256 * 1024 * 1024;
 
+/** The checks of lessons and drills turn these headers off, and the picture then leaves them out. */
+export const sendsCommandHeaders = ({ env }: ProgramIo): boolean =>
+  !["0", "false"].includes(env["KUBECTL_COMMAND_HEADERS"] ?? "");
+
 export class ApiClient {
   private readonly agent: PlainAgent;
   private readonly url: URL;
   readonly warned = new Set<string>();
-  /** headers with the command name and one session ID for all its requests, unless the user disabled them */
-  private readonly introduction: Readonly<Record<string, string>>;
+  /** the command's name, and one session ID for all its requests; undefined if the user disabled these headers */
+  private readonly run: KubectlRun | undefined;
 
   /** @param command such as "kubectl scale" */
   constructor(
@@ -52,9 +57,7 @@ export class ApiClient {
     private readonly verbosity: number,
     command: string,
   ) {
-    this.introduction = ["0", "false"].includes(io.env["KUBECTL_COMMAND_HEADERS"] ?? "")
-      ? {}
-      : { "Kubectl-Command": command, "Kubectl-Session": randomUUID() };
+    this.run = sendsCommandHeaders(io) ? { command, session: randomUUID() } : undefined;
     try {
       this.url = new URL(target.server);
     } catch (error) {
@@ -169,7 +172,7 @@ export class ApiClient {
       Accept: asked.accept ?? "application/json",
       "User-Agent": userAgentOf("kubectl", releaseIn(this.io.env)),
       Host: asURL.host,
-      ...this.introduction,
+      ...(this.run && { "Kubectl-Command": this.run.command, "Kubectl-Session": this.run.session }),
     };
     if (body !== undefined) {
       headers["Content-Type"] = asked.contentType ?? "application/json";
@@ -235,8 +238,10 @@ export class ApiClient {
         // The server closed an idle connection. As Go's client does, retry a GET on a new one, but not a write, which
         // may already have been applied.
         if (!answered && method === "GET" && sent.reusedSocket && error.code === "ECONNRESET" && !io.signal.aborted)
-          this.open(method, path, asked).then(resolve, reject);
-        else reject(this.lost(method, path, asked, error));
+          return void this.open(method, path, asked).then(resolve, reject);
+        if (!answered && !io.signal.aborted && this.run !== undefined)
+          io.addressBook.observer?.unanswered(place, method, asURL.pathname + asURL.search, this.run);
+        reject(this.lost(method, path, asked, error));
       });
       sent.end(body);
     });

@@ -1,5 +1,6 @@
 /** Runs the installed kubectl once, in a private directory with copies of its files, and with the host's streams. */
 import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
@@ -8,10 +9,15 @@ import { dirname, join } from "node:path";
 import type { Address } from "../../../base/platform/address-book.ts";
 import { feed, pass } from "../../child-streams.ts";
 import type { ProgramIo } from "../../program.ts";
+import { sendsCommandHeaders } from "../connection/api-client.ts";
 import type { Target } from "../connection/target.ts";
 import { type DelegatedCommand, serverPlace } from "./command-line.ts";
 import { COPIES, type CopiedFiles } from "./files.ts";
 import { ReportedListeners } from "./listening.ts";
+
+/** The lab cannot see the sockets of this process, so it learns of a failed connection from the error message. */
+const NO_CONNECTION =
+  /^(The connection to the server .* was refused|Unable to connect to the server)|: connection refused/m;
 
 /** None of the user's variables: they lead to the user's clusters and programs, and --from-env-file can read them. */
 function environmentIn(directory: string): NodeJS.ProcessEnv {
@@ -69,12 +75,15 @@ export async function runInstalled(
     ];
     const shown = (data: Buffer): string =>
       names.reduce((text, [real, name]) => text.replaceAll(real, () => name), data.toString("utf8"));
+    let isUnanswered = false;
     try {
       const [[code]] = await Promise.all([
         once(child, "close"),
         pass(child.stdout, io.stdout, (data) => (listeners.read(data), data)),
-        pass(child.stderr, io.stderr, shown),
+        pass(child.stderr, io.stderr, (data) => ((isUnanswered ||= NO_CONNECTION.test(String(data))), shown(data))),
       ]);
+      if (code !== 0 && isUnanswered && server !== undefined && sendsCommandHeaders(io))
+        io.addressBook.observer?.unanswered(server.place, "GET", "/api", { command: "kubectl", session: randomUUID() });
       return (code as number | null) ?? 1;
     } catch (error) {
       io.stderr.write(
