@@ -26,7 +26,7 @@ export const viewParts = Object.fromEntries(
 
 /** The Overview of a Kubernetes lab. */
 export const picturePart: Load = part(() => import("./views/control-plane/Picture.svelte"));
-export const storyPart: Load = part(() => import("./views/control-plane/Story.svelte"));
+export const storyPart: Load = part(() => import("./views/control-plane/SidePane.svelte"));
 export const survivalPart: Load = part(() => import("./views/survival/Survival.svelte"));
 /** Shown beside any view while a drill is open. */
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));

@@ -1,8 +1,9 @@
 /** A member's health, which is all that green, amber and red say about it. */
 import type { MemberView } from "../../core/contract/members/state.ts";
+import type { LabState } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 import { type ClusterStatus, follows } from "./cluster-status.ts";
-import { roleOf, shapeOf } from "./member-display.ts";
+import { hasNoEtcd, memberLabel, roleOf, shapeOf } from "./member-display.ts";
 
 export interface MemberHealth {
   /** Also the CSS class of its color. */
@@ -23,4 +24,18 @@ export function healthOf(member: MemberView, cluster: ClusterStatus | null): Mem
     return { tone: "warn", problem: roleOf(member) === "leader" ? t.noMajority : t.noLeader };
   const alarms = member.raft?.alarms ?? [];
   return alarms.length > 0 ? { tone: "warn", problem: t.alarm(alarms) } : { tone: "good", problem: "" };
+}
+
+/** Like `healthOf`, but also for a host without etcd, such as a worker. */
+export function hostHealthOf(
+  member: MemberView,
+  { faults, services }: Pick<LabState, "faults" | "services">,
+  cluster: ClusterStatus | null,
+): { readonly tone: MemberHealth["tone"]; readonly label: string } {
+  const isOwn = ({ host }: { readonly host: string }): boolean => host === member.host;
+  if (faults.some((fault) => isOwn(fault) && fault.kind === "powered-off"))
+    return { tone: "bad", label: text.cluster.poweredOff };
+  if (hasNoEtcd(member) && services.some((one) => isOwn(one) && one.name === "kubelet" && one.active === "active"))
+    return { tone: "good", label: text.cluster.kubeletRuns };
+  return { tone: healthOf(member, cluster).tone, label: memberLabel(member) };
 }

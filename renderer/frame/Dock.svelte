@@ -3,8 +3,7 @@
   import { untrack } from "svelte";
   import Icon from "../parts/Icon.svelte";
   import Splitter from "../parts/Splitter.svelte";
-  import { memberLabel } from "../derive/member-display.ts";
-  import { healthOf } from "../derive/member-health.ts";
+  import { hostHealthOf } from "../derive/member-health.ts";
   import { useApp } from "../state/app.svelte.ts";
   import { DOCK_MIN } from "./arrangement.ts";
   import PastPane from "../terminal/PastPane.svelte";
@@ -90,17 +89,18 @@
   <div class="head">
     <div class="tabs" class:stale role="tablist" tabindex="-1" aria-label={t.label} bind:this={tabs} {onkeydown}>
       {#each lab.members as member (member.host)}
+        {@const { tone, label } = hostHealthOf(member, lab.state!, lab.clusterStatus)}
         <button
           role="tab"
           id="tab-{member.host}"
           aria-selected={member.host === front}
           aria-controls={open && member.host === front ? "terminal-pane" : undefined}
-          aria-label={t.tab(member.host, memberLabel(member))}
+          aria-label={t.tab(member.host, label)}
           tabindex={member.host === front ? 0 : -1}
           data-testid="terminal-tab-{member.host}"
           onclick={() => choose(member.host)}
         >
-          <span class="dot {healthOf(member, lab.clusterStatus).tone}"></span>{member.host}
+          <span class="dot {tone}"></span>{member.host}
         </button>
       {/each}
     </div>

@@ -35,6 +35,8 @@
       screen.shows("story") &&
       !selectionOnly,
   );
+  /** The queue of step mode needs the space of the recent events. */
+  const hasQueue = $derived(hasStory && lab.state?.controlPlane?.step.stepping === true && screen.shows("watch-queue"));
   const member = $derived(selection?.kind === "member" ? lab.member(selection.host) : undefined);
 </script>
 
@@ -56,7 +58,7 @@
   {:else if besideTimeline && !selectionOnly}
     <CauseHint />
   {/if}
-  {#if !tall && !selectionOnly && screen.shows("events")}<Boundary><RecentEvents /></Boundary>{/if}
+  {#if !tall && !hasQueue && !selectionOnly && screen.shows("events")}<Boundary><RecentEvents /></Boundary>{/if}
   <!-- While a drill hides its faults, the list has only the learner's own. -->
   {#if !selectionOnly && screen.shows("faults") && (!concealed || lab.faults.length > 0)}<Boundary>
       <ActiveFaults />

@@ -12,6 +12,18 @@ import { savingText as t } from "../text/saving.ts";
 const PICTURE = "[data-picture]";
 const nextFrame = (): Promise<unknown> => new Promise(requestAnimationFrame);
 
+/** A diagram that scrolls in a small window must be whole in the file. */
+async function enlarge(picture: HTMLElement): Promise<void> {
+  const room = picture.querySelector(".scroll:has(> .diagram)");
+  if (room === null) return;
+  const [wider, higher] = [room.scrollWidth - room.clientWidth, room.scrollHeight - room.clientHeight];
+  if (wider <= 0 && higher <= 0) return;
+  picture.style.minWidth = `${picture.offsetWidth + wider}px`;
+  picture.style.minHeight = `${picture.offsetHeight + higher}px`;
+  // The picture measures its room, and then the diagram does. Each is drawn in the next frame.
+  for (let frame = 0; frame < 4; frame++) await nextFrame();
+}
+
 async function save({ lab, screen }: App, picture: HTMLElement, format: "svg" | "png"): Promise<void> {
   // The menu has just closed, and may have left the pointer on something that it would highlight.
   picture.style.pointerEvents = "none";
@@ -19,6 +31,7 @@ async function save({ lab, screen }: App, picture: HTMLElement, format: "svg" | 
     const { pictureFile } = await import("./picture-file.ts");
     // A picture that has just appeared is laid out in the next frame.
     await nextFrame();
+    await enlarge(picture);
     const file = await pictureFile(picture, format, `${lab.sentence.first} ${lab.sentence.rest}`);
     const name = fileName(lab.state?.lab.name ?? "", screen.now, format);
     download(file, name);
@@ -26,7 +39,7 @@ async function save({ lab, screen }: App, picture: HTMLElement, format: "svg" | 
   } catch (error) {
     screen.notice(text.notices.failed(t.pictureFailed, error instanceof Error ? error.message : String(error)));
   } finally {
-    picture.style.pointerEvents = "";
+    Object.assign(picture.style, { pointerEvents: "", minWidth: "", minHeight: "" });
   }
 }
 

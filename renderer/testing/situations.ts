@@ -11,6 +11,7 @@ const NO_CPU = "0/5 nodes are available: 2 Insufficient cpu, 3 node(s) had untol
 
 interface Application {
   readonly name: string;
+  readonly namespace?: string;
   /** of each pod; "" leaves it pending */
   readonly nodes: readonly string[];
 }
@@ -22,25 +23,25 @@ function withApplications(
   dead: readonly string[] = [],
 ): LabState {
   const [workloads, pods]: [StoredWorkload[], StoredPod[]] = [[], []];
-  for (const { name, nodes } of applications) {
+  for (const { name, namespace = "default", nodes } of applications) {
     const set = `${name}-6d4f9c7b8d`;
     const common = {
-      namespace: "default",
+      namespace,
       created: 100 + pods.length,
       desired: nodes.length,
       actual: nodes.filter((node) => node !== "").length,
     };
     workloads.push(
-      { ...common, kind: "Deployment", uid: name, name, owner: "" },
-      { ...common, kind: "ReplicaSet", uid: set, name: set, owner: name },
+      { ...common, kind: "Deployment", uid: namespace + name, name, owner: "" },
+      { ...common, kind: "ReplicaSet", uid: namespace + set, name: set, owner: namespace + name },
     );
-    for (const [n, node] of nodes.entries()) {
-      const uid = `${set}-${(40_000_000 + 7919 * n).toString(36)}`;
+    for (const node of nodes) {
+      const uid = `${set}-${(40_000_000 + 7919 * pods.length).toString(36)}`;
       const status =
         node === ""
           ? ({ phase: "Pending", runs: false, reason: NO_CPU } as const)
           : ({ phase: "Running", runs: true, reason: "" } as const);
-      pods.push({ uid, name: uid, namespace: "default", owner: set, created: 100 + pods.length, node, ...status });
+      pods.push({ uid, name: uid, namespace, owner: namespace + set, created: 100 + pods.length, node, ...status });
     }
   }
   const nodes = state.services
@@ -127,7 +128,44 @@ export async function situations(now: number): Promise<Record<string, LabState>>
   const zoned = withApplications(await lab("cskae cskae cskae", now), [
     { name: "web", nodes: ["m1", "m2", "m3", "m3"] },
   ]);
+  const large = withApplications(healthy, [{ name: "web", nodes: many(400, "m4", "") }]);
+  const [placed, pending] = large.controlPlane!.stored!.pods;
+  const mixed = withApplications(healthy, [
+    { name: "job", nodes: ["m4"] },
+    ...Array.from({ length: 7 }, (_, n) => ({ name: `app${n}`, nodes: ["m4"] })),
+  ]).controlPlane!;
   return {
+    "more pods than the state lists": withView(large, {
+      stored: {
+        ...large.controlPlane!.stored!,
+        isPartial: true,
+        unlisted: [
+          { pod: placed!, count: 18, host: "m4" },
+          { pod: pending!, count: 82, host: "" },
+        ],
+      },
+      running: [
+        ...large.controlPlane!.running!,
+        ...many(18, "m4").map((host, n) => ({ host, uid: `${n}`, name: `web-${n}`, isUnlisted: true as const })),
+      ],
+    }),
+    "a completed pod among running pods": withView(healthy, {
+      ...mixed,
+      stored: {
+        ...mixed.stored!,
+        pods: mixed.stored!.pods.map((pod, n) => (n === 0 ? { ...pod, phase: "Succeeded", runs: false } : pod)),
+      },
+      running: mixed.running!.slice(1),
+    }),
+    "one name in two namespaces": withApplications(
+      healthy,
+      ["shop", "bank"].map((namespace) => ({ name: "web", namespace, nodes: [...many(6, "m4"), "m5"] })),
+    ),
+    "a worker that is off": {
+      ...withApplications(healthy, [web]),
+      faults: [{ ...fault("powered-off", "m5"), text: "m5 is powered off" }],
+    },
+    "step mode": withView(running, { step: { stepping: true, held: [], delivered: [] } }),
     "an empty cluster": withApplications(healthy, []),
     "a Deployment and its story": told(
       running,

@@ -56,6 +56,7 @@ export const storyText = {
   speed: (speed: number) => (speed === 1 ? "1×" : speed === 0.5 ? "½×" : "¼×"),
   speedName: (speed: number) => `Speed ${speed === 1 ? "1×" : speed === 0.5 ? "½×" : "¼×"}`,
   speedHint: "Change the speed of the steps",
+  apart: "Not caused by the steps above:",
   stages: "Show the stages",
   /** @returns the actor, and the rest of the sentence */
   step: (step: StoryStep, command: string): readonly [string, string] => {
@@ -69,6 +70,7 @@ export const storyText = {
         : actor.name === "kubelet" || actor.name === "etcd"
           ? capitalized(program(actor))
           : `The ${COMPONENT_LABELS[actor.name]}`;
+    if (step.kind === "") return [subject, "cannot connect."];
     return [subject, `${step.outcome === "done" ? done : `asks to ${tried}`} ${objects(step)}${result(step)}.`];
   },
   hint: ({ controller, path }: StoryStep) =>
@@ -77,7 +79,8 @@ export const storyText = {
     const last = path.at(-1)!;
     if (outcome === "waiting") return `Waiting in ${program(last)}.`;
     if (outcome === "timed-out") return "Timed out.";
-    if (outcome === "failed") return `${capitalized(program(last))} did not answer.`;
+    if (outcome === "failed")
+      return path.length === 1 ? "No server answered." : `${capitalized(program(last))} did not answer.`;
     const reasons = [
       code === 0 ? "" : String(code),
       stage === undefined ? "" : (stagesText.names[stage] ?? "").toLowerCase(),

@@ -16,6 +16,7 @@ const HINTS_MAX = 12;
 
 interface Pod {
   readonly name: string;
+  readonly prefix: string;
   readonly host: string;
   readonly state: keyof typeof STATES;
   readonly stored: StoredPod | undefined;
@@ -40,16 +41,16 @@ export const workloadText = {
   signs: Object.fromEntries(Object.entries(STATES).map(([state, [sign]]) => [state, sign])),
   times: (count: number) => ` ×${count}`,
   more: (count: number) => `${count} more`,
-  podHint: (pods: readonly Pod[]) =>
-    [
-      ...pods
-        .slice(0, HINTS_MAX)
-        .map(
-          ({ name, host, state, stored }) =>
-            `Pod ${name}${host === "" ? "" : ` on ${host}`} ${STATES[state][1]}${stored?.reason ? `: ${stored.reason}` : "."}`,
-        ),
-      ...(pods.length > HINTS_MAX ? [`And ${pods.length - HINTS_MAX} more.`] : []),
-    ].join("\n"),
+  count: (count: number) => plural(count, "pod"),
+  podHint: (pods: readonly Pod[]) => {
+    const named = pods.filter(({ name }) => name !== "").slice(0, HINTS_MAX);
+    const lines = named.map(
+      ({ name, prefix, host, state, stored }) =>
+        `Pod ${prefix}${name}${host === "" ? "" : ` on ${host}`} ${STATES[state][1]}${stored?.reason ? `: ${stored.reason}` : "."}`,
+    );
+    if (named.length === 0) return `${plural(pods.length, "pod")}. The picture has too many pods to name each.`;
+    return [...lines, ...(pods.length > named.length ? [`And ${pods.length - named.length} more.`] : [])].join("\n");
+  },
   tray: "Pending pods",
   reason: (message: string) =>
     message === ""
@@ -71,6 +72,7 @@ export const workloadText = {
     frozen: "no writes",
     staleTitle: "Last seen in etcd",
     stale: "etcd is down",
+    partial: "Too many pods to count",
     empty: "No Deployment or pod yet, apart from the system's.",
     more: (count: number) => `and ${count} more`,
     counts: (actual: number, desired: number) => `${actual} of ${desired}`,

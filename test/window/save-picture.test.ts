@@ -68,6 +68,15 @@ describe.skipIf(chromiumPath === undefined)("Save picture (apt-get install chrom
     await expectAsOnScreen("SVG");
   });
 
+  test.each([720, 560])("the picture of step mode is whole in a window that is %i pixels high", async (height) => {
+    await open(Object.fromEntries(SITUATIONS)["step mode"]);
+    await page.setViewportSize({ width: 1280, height });
+    await page.getByTestId("watch-queue").waitFor();
+    const svg = String(await saved("svg"));
+    expect(svg.match(/>etcd<\/text>/g)).toHaveLength(3);
+    expect(svg.match(/>Running, m\d<\/text>|>3 pods<\/text>/g)).not.toBeNull();
+  });
+
   test("the comparison notices a missing word", async () => {
     await open();
     const svg = String(await saved("svg")).replace(">API server</text>", "/>");

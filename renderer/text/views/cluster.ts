@@ -42,6 +42,8 @@ export const clusterText = {
   down: "down",
   unknown: "no status yet",
   bare: "no etcd yet",
+  poweredOff: "powered off",
+  kubeletRuns: "kubelet running",
   none: "none",
   entries: (n: number) => plural(n, "entry", "entries"),
   since: (host: string, state: string, ago: string) => `${host} ${state} ${ago} ago`,

@@ -81,7 +81,7 @@
           {/each}
         </ul>
         {#if work !== undefined && layout.tray !== undefined && layout.stored !== undefined}
-          <Pods {layout} tray={layout.tray} nodes={work.stored.nodes} {pods} {isStale} />
+          <Pods {layout} tray={layout.tray} nodes={work.stored.nodes} {pods} {isStale} {off} />
           <Stored
             area={layout.stored}
             stored={work.stored}

@@ -35,7 +35,11 @@
   const hasPods = $derived(controlPlane?.stored !== undefined && lab.state?.lab.rehearsal !== true);
   const story = $derived(controlPlane?.story ?? null);
   const elections = $derived(controlPlane?.leases.filter(isElection) ?? []);
-  const step = $derived(controlPlane?.step.stepping && screen.shows("watch-queue") ? controlPlane.step : undefined);
+  const step = $derived(
+    controlPlane?.step.stepping && screen.shows("watch-queue") && !storyPlayer.isInSidePane
+      ? controlPlane.step
+      : undefined,
+  );
   const hasStory = $derived(hasPods && screen.shows("story") && !storyPlayer.isInSidePane);
   const hasSide = $derived(hasStory || step !== undefined);
   const needed = $derived(SHRINK * leastWidth(columns, hasPods) + SIDE_WIDTH);

@@ -169,7 +169,7 @@ test("two hundred pods are drawn as groups, whose counts add up", async () => {
   const labels = [...document.querySelectorAll("[data-testid=pod] [aria-hidden]")].map(
     ({ textContent }) => textContent,
   );
-  const counts = labels.map((label) => Number(/×(\d+)|(\d+) more/.exec(label)?.slice(1).join("") ?? 1));
+  const counts = labels.map((label) => Number(/×(\d+)|(\d+) (?:more|pods)/.exec(label)?.slice(1).join("") ?? 1));
   expect([counts.reduce((a, b) => a + b), counts.length < 20]).toEqual([200, true]);
 });
 
@@ -181,4 +181,60 @@ test("the dialog of faults offers no action on the etcd of a worker, and names e
   await ui.click("m5");
   expect(ui.text()).toContain("Power off m5");
   expect(ui.text()).not.toMatch(/Start m5|etcd on m5|Restart m5/);
+});
+
+const chipsOn = (host: string): string[] =>
+  [...document.querySelectorAll(`[data-testid=pod][data-host="${host}"] [aria-hidden]`)].map(
+    ({ textContent }) => textContent,
+  );
+
+test("the pods that the state does not list are in every count", async () => {
+  const ui = await open("more pods than the state lists");
+  expect([chipsOn("m4"), chipsOn("")]).toEqual([["● web ×218"], ["○ web ×282"]]);
+  expect(ui.text("stored")).toMatch(/218 pods Running 282 pods Pending$/);
+  expect(ui.text("stored")).not.toContain("Too many");
+});
+
+test("a recording that has no count of the further pods says so", async () => {
+  const state = SITUATIONS["more pods than the state lists"]!;
+  const { unlisted: _, ...stored } = state.controlPlane!.stored!;
+  const ui = await Ui.open("cluster", new StoredLab({ ...state, controlPlane: { ...state.controlPlane!, stored } }));
+  expect(ui.text("stored")).toContain("Too many pods to count");
+});
+
+test("a completed pod does not hide the running pods", async () => {
+  await open("a completed pod among running pods");
+  const chips = chipsOn("m4");
+  expect(chips.map((chip) => chip[0]).join("")).toMatch(/^●+✓$/);
+  expect(chips.at(-2)).toBe(`● ${9 - chips.length} pods`);
+});
+
+test("workloads with the same name are told apart by their namespaces", async () => {
+  const ui = await open("one name in two namespaces");
+  expect(chipsOn("m4")).toEqual([expect.stringMatching(/^● sho.* ×6$/), expect.stringMatching(/^● ban.* ×6$/)]);
+  expect(ui.text("stored")).toMatch(/Deployment bank\/web .*Deployment shop\/web /);
+});
+
+test("a host that is off shows no system pods and no requests, and its terminal's tab says so", async () => {
+  const ui = await Ui.openMainWindow(new StoredLab(SITUATIONS["a worker that is off"]!));
+  expect([ui.text("pods-m4"), ui.text("pods-m5")]).toEqual([expect.stringMatching(/2 system.*CPU/), ""]);
+  expect(ui.names("[data-testid^=terminal-tab-]").slice(3)).toEqual(["m4, kubelet running", "m5, powered off"]);
+});
+
+test("the queue of step mode is in the side pane, and takes no room from the picture", async () => {
+  const ui = await Ui.openMainWindow(new StoredLab(SITUATIONS["step mode"]!));
+  expect(ui.element("watch-queue").closest("aside")).not.toBeNull();
+  expect(ui.text("control-plane")).toContain("Click a component");
+});
+
+test("the story marks a step that has another cause, and a kubectl that cannot connect", async () => {
+  const state = SITUATIONS["a Deployment and its story"]!;
+  const story = state.controlPlane!.story!;
+  const { replication: _, ...first } = story.steps[0]!;
+  const failure = { ...first, path: [at("m1-"), at("m4l")], kind: "", outcome: "failed", beginsChain: true } as const;
+  const controlPlane = { ...state.controlPlane!, story: { ...story, steps: [first, failure] } };
+  const ui = await Ui.open("cluster", new StoredLab({ ...state, controlPlane }));
+  expect(ui.text("story")).toContain(
+    "Not caused by the steps above: 2 kubectl cannot connect. The load balancer on m4 did not answer.",
+  );
 });

@@ -13,8 +13,10 @@
     readonly pods: readonly DrawnPod[];
     /** No etcd member runs, so the state and the requests of the nodes are unknown. */
     readonly isStale: boolean;
+    /** The hosts that are powered off. etcd may still have their pods, but those use nothing. */
+    readonly off: readonly string[];
   }
-  const { layout, tray, nodes, pods, isStale }: Props = $props();
+  const { layout, tray, nodes, pods, isStale, off }: Props = $props();
   /** The tray has its title above its pods, and the reason below them. */
   const [TITLE, REASON, PADDING] = [21, 26, 5];
   /** A chip's padding and its sign. */
@@ -42,9 +44,10 @@
 
   function labelOf({ kind, pods: own, width }: Chip): string {
     if (kind === "rest") return t.more(own.length);
+    if (kind === "state") return t.count(own.length);
     if (kind === "pod") return podName(own[0]!, width - CHIP_EXTRA);
     const count = t.times(own.length);
-    return fitted(own[0]!.group, width - CHIP_EXTRA - widthOf(count)) + count;
+    return fitted(own[0]!.prefix + own[0]!.group, width - CHIP_EXTRA - widthOf(count)) + count;
   }
 </script>
 
@@ -61,10 +64,12 @@
       style:width="{width}px"
       style:height="{podArea.y + podArea.height - y}px"
     >
-      {#if !isStale}
+      {#if !isStale && !(node.ready && off.includes(host))}
         <span class="state" class:bad={!node.ready} class:warn={node.ready && node.cordoned} title={t.nodeHint(node)}>
           {t.nodeState(node, width > 150)}
         </span>
+      {/if}
+      {#if !isStale && !off.includes(host)}
         <div class="requests" title={t.requestsHint}>
           {#each [["cpu", node.cpu], ["memory", node.memory]] as const as [resource, percent] (resource)}
             <span class="bar" data-testid="requested-{resource}-{host}">

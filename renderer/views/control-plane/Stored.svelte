@@ -4,7 +4,7 @@
   import { workloadText } from "../../text/workloads.ts";
   import type { Rectangle } from "./layout.ts";
   import { fitted, widthOf } from "./pod-chips.ts";
-  import type { DrawnPod } from "./pods.ts";
+  import { type DrawnPod, prefixes } from "./pods.ts";
   import { type StoredRow, storedRows } from "./stored-rows.ts";
 
   interface Props {
@@ -21,7 +21,9 @@
   const [TITLE, ROW, PADDING, INDENT] = [24, 16, 8, 8];
 
   const title = $derived(isStale ? t.staleTitle : t.title);
-  const rows = $derived(storedRows(stored, pods, Math.max(2, Math.floor((area.height - TITLE - 4) / ROW))));
+  const lines = $derived(Math.floor((area.height - TITLE - 4) / ROW) - Number(stored.isPartial === true));
+  const rows = $derived(storedRows(stored, pods, Math.max(2, lines)));
+  const prefixOf = $derived(prefixes(stored.workloads));
 
   function cellsOf(row: StoredRow): { kind: string; name: string; value: string; tone: string; hint: string } {
     if (row.kind === "more") return { kind: t.more(row.count), name: "", value: "", tone: "", hint: "" };
@@ -29,7 +31,7 @@
       const { kind, name, desired, actual } = row.workload;
       return {
         kind,
-        name,
+        name: (row.depth === 0 ? prefixOf(row.workload) : "") + name,
         value: t.counts(actual, desired),
         tone: actual === desired ? "" : "warn",
         hint: t.workloadHint(row.workload),
@@ -42,7 +44,7 @@
         : ["running", "completed"].includes(first!.state)
           ? ""
           : "warn";
-    const name = row.pods.length === 1 ? first!.name : "";
+    const name = row.pods.length === 1 ? (row.depth === 0 ? first!.prefix : "") + first!.name : "";
     return {
       kind: t.pods(row.pods.length),
       name,
@@ -65,6 +67,7 @@
   <h2>
     {title}{#if isFrozen}<span class="bad">{isStale ? t.stale : t.frozen}</span>{/if}
   </h2>
+  {#if stored.isPartial === true}<p class="warn nowrap">{t.partial}</p>{/if}
   {#if rows.length === 0}<p class="muted">{t.empty}</p>{:else}
     <ul>
       {#each rows as row (row.key)}

@@ -75,8 +75,10 @@
   {:else}
     <ol class="scroll" bind:this={list}>
       {#each story.steps as step, at (at)}
-        {@const [actor, deed] = t.step(step, story.command)}
-        <li class:ahead={at > (player.current ?? Infinity)}>
+        {@const [actor, deed] = t.step(step, step.command ?? story.command)}
+        {@const isApart = step.beginsChain === true && at > 0}
+        <li class:ahead={at > (player.current ?? Infinity)} class:apart={isApart}>
+          {#if isApart}<span class="unseen">{t.apart}</span>{/if}
           <button
             class="step"
             aria-current={at === player.current ? "step" : undefined}
@@ -177,6 +179,15 @@
   }
   b {
     font-weight: 600;
+  }
+  .apart {
+    margin-top: 3px;
+    padding-top: 3px;
+    border-top: 1px dashed var(--line-strong);
+  }
+  .strip .apart {
+    margin-top: 0;
+    padding-top: 0;
   }
   .ahead {
     color: var(--ink-3);

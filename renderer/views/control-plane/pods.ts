@@ -1,5 +1,6 @@
 /** Joins what etcd stores about each pod with what runs on the hosts, and goes back to a step of the story. Pure. */
 import {
+  COUNTED_MAX,
   isFailing,
   type RunningPod,
   type StoredPod,
@@ -23,9 +24,12 @@ export type PodState =
 
 export interface DrawnPod {
   readonly uid: string;
+  /** "" if the lab has only counted it */
   readonly name: string;
   /** the name of its Deployment or other workload; its own name if it has none */
   readonly group: string;
+  /** such as "shop/", if another namespace has a group of that name; otherwise "" */
+  readonly prefix: string;
   /** "" if it has no node, or its node is no host of the lab */
   readonly host: string;
   readonly state: PodState;
@@ -48,48 +52,98 @@ function stateOf(pod: StoredPod, isRunning: boolean): PodState {
   return isFailing(pod) ? "failed" : "starting";
 }
 
-/** The oldest first, so that a new pod does not move the others. */
-export function podsOf({ stored, running }: Work): DrawnPod[] {
+/** Lists the pods that the lab has only counted, without their names, so that every count includes them. */
+function withUnlisted({ stored, running }: Work): Work {
+  if (stored.unlisted === undefined) return { stored, running };
+  const [pods, runs] = [[...stored.pods], running.filter(({ isUnlisted }) => isUnlisted !== true)];
+  for (const { pod, count, host } of stored.unlisted)
+    for (let n = 0; n < count && pods.length < COUNTED_MAX; n++) {
+      const uid = `${pod.uid} ${n}`;
+      pods.push({ ...pod, uid, name: "" });
+      if (host !== "") runs.push({ host, uid, name: "" });
+    }
+  const { unlisted: _, isPartial: __, ...whole } = stored;
+  return { stored: { ...whole, pods, ...(stored.hasUncounted && { isPartial: true }) }, running: runs };
+}
+
+/** @returns for each object, its namespace and a slash if another namespace has an object of that name; otherwise "" */
+export function prefixes(
+  objects: readonly Pick<StoredPod, "namespace" | "name">[],
+): (object: Pick<StoredPod, "namespace" | "name">) => string {
+  const namespaces = new Map<string, Set<string>>();
+  for (const { namespace, name } of objects)
+    namespaces.set(name, (namespaces.get(name) ?? new Set<string>()).add(namespace));
+  return ({ namespace, name }) => ((namespaces.get(name)?.size ?? 0) > 1 ? `${namespace}/` : "");
+}
+
+export function groupBy(pods: readonly DrawnPod[], keyOf: (pod: DrawnPod) => string): DrawnPod[][] {
+  const groups = new Map<string, DrawnPod[]>();
+  for (const pod of pods) {
+    const key = keyOf(pod);
+    if (groups.get(key)?.push(pod) === undefined) groups.set(key, [pod]);
+  }
+  return [...groups.values()];
+}
+
+/** Every pod, also above the limit of listed pods. The oldest first, so that a new pod does not move the others. */
+export function podsOf(work: Work): DrawnPod[] {
+  const { stored, running } = withUnlisted(work);
   const workloads = new Map(stored.workloads.map((workload) => [workload.uid, workload]));
   const hosts = new Map(stored.nodes.map(({ name, host }) => [name, host]));
   const others = new Map(running.map((pod) => [pod.uid, pod]));
+  const rootOf = (pod: StoredPod): StoredPod | StoredWorkload => {
+    const owner = workloads.get(pod.owner);
+    return workloads.get(owner?.owner ?? "") ?? owner ?? pod;
+  };
+  const prefixOf = prefixes([...stored.workloads, ...stored.pods.map(rootOf)]);
   const pods = stored.pods
     .toSorted((a, b) => a.created - b.created)
     .map((pod): DrawnPod => {
-      const owner = workloads.get(pod.owner);
-      const group = (workloads.get(owner?.owner ?? "") ?? owner ?? pod).name;
+      const [group, prefix] = [rootOf(pod).name, prefixOf(rootOf(pod))];
       // A restore can bring back a pod from before it had a node.
       const runsOn = others.get(pod.uid)?.host;
       others.delete(pod.uid);
       const state = pod.node === "" && runsOn !== undefined ? "unstored" : stateOf(pod, runsOn !== undefined);
-      return { uid: pod.uid, name: pod.name, group, host: runsOn ?? hosts.get(pod.node) ?? "", state, stored: pod };
+      return {
+        uid: pod.uid,
+        name: pod.name,
+        group,
+        prefix,
+        host: runsOn ?? hosts.get(pod.node) ?? "",
+        state,
+        stored: pod,
+      };
     });
   // Without nodes, the lab has not been able to read etcd yet.
   const isComplete = stored.isPartial !== true && stored.nodes.length > 0;
   const unstored = [...others.values()].map(({ uid, name, host }): DrawnPod => {
     const group = name.replace(/(-\w{8,10})?-\w{5}$/, "");
-    return { uid, name, group, host, state: isComplete ? "unstored" : "running", stored: undefined };
+    return { uid, name, group, prefix: "", host, state: isComplete ? "unstored" : "running", stored: undefined };
   });
   return [...pods, ...unstored];
 }
 
 /** The state before these steps happened. An object that they deleted stays deleted, because nothing remembers it. */
-export function before({ stored, running }: Work, steps: readonly StoryStep[]): Work {
+export function before(work: Work, steps: readonly StoryStep[]): Work {
+  const { stored, running } = withUnlisted(work);
   const done = steps.filter(({ outcome }) => outcome === "done");
   if (done.length === 0) return { stored, running };
   // A step with too many names to list did the same to all new pods.
-  const firstPod = (step: StoryStep): number =>
-    stored.pods.find(({ name }) => name === step.names[0])?.created ?? Infinity;
+  const firstPods = new Map(
+    done.map((step) => [step, stored.pods.find(({ name }) => name === step.names[0])?.created ?? Infinity]),
+  );
   const stepOf = (
     action: StoryStep["action"],
     kind: string,
-    { name, created }: StoredPod | StoredWorkload,
+    { namespace, name, created }: StoredPod | StoredWorkload,
   ): StoryStep | undefined =>
     done.find(
       (step) =>
         step.action === action &&
         step.kind === kind &&
-        (step.names.includes(name) || (step.count > step.names.length && kind === "Pod" && created >= firstPod(step))),
+        (step.namespace ?? namespace) === namespace &&
+        (step.names.includes(name) ||
+          (step.count > step.names.length && kind === "Pod" && created >= firstPods.get(step)!)),
     );
   const stopped = new Set<string>();
   const pods = stored.pods.flatMap((pod): StoredPod[] => {

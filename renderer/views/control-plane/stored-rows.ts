@@ -1,6 +1,6 @@
 /** The rows of the panel beside etcd: each workload with its ReplicaSets and pods, in as much detail as fits. Pure. */
 import type { StoredView, StoredWorkload } from "../../../core/contract/control-plane/workloads.ts";
-import type { DrawnPod } from "./pods.ts";
+import { type DrawnPod, groupBy } from "./pods.ts";
 
 export type StoredRow = { readonly key: string; readonly depth: number } & (
   | { readonly kind: "workload"; readonly workload: StoredWorkload }
@@ -15,17 +15,16 @@ type Choices = readonly (readonly StoredRow[])[];
 const differs = ({ state }: DrawnPod): boolean => state === "missing" || state === "unstored";
 
 function podRows(pods: readonly DrawnPod[], depth: number, isEach: boolean): StoredRow[] {
-  const groups = new Map<string, DrawnPod[]>();
-  for (const pod of pods) {
-    const key = isEach ? pod.uid : `${pod.stored?.owner ?? ""} ${pod.state} ${pod.stored?.phase ?? ""}`;
-    groups.set(key, [...(groups.get(key) ?? []), pod]);
-  }
-  return [...groups].map(([key, own]) => ({ key, depth, kind: "pods", pods: own }));
+  const keyOf = ({ uid, name, state, stored }: DrawnPod): string =>
+    isEach && name !== "" ? uid : `${stored?.owner ?? ""} ${state} ${stored?.phase ?? ""}`;
+  return groupBy(pods, keyOf).map((own) => ({ key: keyOf(own[0]!), depth, kind: "pods", pods: own }));
 }
 
 export function storedRows({ workloads }: StoredView, pods: readonly DrawnPod[], most: number): StoredRow[] {
   const uids = new Set(workloads.map(({ uid }) => uid));
-  const podsOf = (uid: string): DrawnPod[] => pods.filter(({ stored }) => stored?.owner === uid);
+  const ownerOf = ({ stored }: DrawnPod): string => stored?.owner ?? "";
+  const owned = new Map(groupBy(pods, ownerOf).map((own) => [ownerOf(own[0]!), own]));
+  const podsOf = (uid: string): DrawnPod[] => owned.get(uid) ?? [];
   const row = (workload: StoredWorkload, depth: number): StoredRow => ({
     key: workload.uid,
     depth,

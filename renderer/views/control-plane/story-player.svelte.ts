@@ -1,5 +1,5 @@
 /** Plays a story step by step. The picture and the list of steps are in different panes, and share this state. */
-import type { Story } from "../../../core/contract/control-plane/workloads.ts";
+import type { Story, StoryStep } from "../../../core/contract/control-plane/workloads.ts";
 
 export const SPEEDS = [1, 0.5, 0.25] as const;
 /** A long story hurries, so that the picture is soon live again. */
@@ -7,6 +7,9 @@ const STEP_MS = { least: 700, most: 1800 } as const;
 const STORY_MS = 9000;
 /** The share of a step's time after which its write has arrived in etcd. */
 export const ARRIVAL = 0.75;
+
+const isSameStep = (a: StoryStep, b: StoryStep | undefined): boolean =>
+  a.action === b?.action && a.kind === b.kind && a.path[0]?.name === b.path[0]?.name;
 
 export class StoryPlayer {
   story = $state.raw<Story | null>(null);
@@ -18,7 +21,7 @@ export class StoryPlayer {
   speed = $state<number>(1);
   /** Counts the starts of steps, because the same step can start again. */
   starts = $state(0);
-  /** The side pane shows the story, so the picture need not. */
+  /** The side pane shows the story and the queue of step mode, so the picture need not. */
   isInSidePane = $state(false);
   /** The steps whose results the picture does not show yet. */
   readonly ahead = $derived(
@@ -34,7 +37,11 @@ export class StoryPlayer {
   /** @param plays false shows the end of a new story at once, as after a jump in a recording */
   follow(story: Story | null, plays: boolean): void {
     const isNew = story?.id !== this.story?.id || (this.current ?? -1) >= (story?.steps.length ?? 0);
+    const known = this.story?.steps ?? [];
     this.story = story;
+    // An earlier chain has grown, so its new steps stand where the played steps of a later chain stood.
+    const moved = known.findIndex((step, at) => !isSameStep(step, story?.steps[at]));
+    if (moved >= 0) this.#played = Math.min(this.#played, moved);
     if (isNew) {
       this.finish();
       this.#played = 0;
