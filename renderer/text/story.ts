@@ -36,6 +36,13 @@ function objects({ kind, names, count, action }: StoryStep): string {
   return action === "create" ? `a new ${word}` : many;
 }
 
+/** The effects of a step are usually in its namespace. */
+function place({ beginsChain, kind, namespace = "" }: StoryStep): string {
+  return beginsChain && kind !== "Namespace" && !["", "default"].includes(namespace)
+    ? ` in namespace ${namespace}`
+    : "";
+}
+
 function result({ action, nodes = [], replicas, reason }: StoryStep): string {
   if (reason !== undefined) return `: ${reason}`;
   if (action === "lose") return " NotReady";
@@ -56,7 +63,7 @@ export const storyText = {
   speed: (speed: number) => (speed === 1 ? "1×" : speed === 0.5 ? "½×" : "¼×"),
   speedName: (speed: number) => `Speed ${speed === 1 ? "1×" : speed === 0.5 ? "½×" : "¼×"}`,
   speedHint: "Change the speed of the steps",
-  apart: "Not caused by the steps above:",
+  apart: "Separately:",
   stages: "Show the stages",
   /** @returns the actor, and the rest of the sentence */
   step: (step: StoryStep, command: string): readonly [string, string] => {
@@ -71,7 +78,10 @@ export const storyText = {
           ? capitalized(program(actor))
           : `The ${COMPONENT_LABELS[actor.name]}`;
     if (step.kind === "") return [subject, "cannot connect."];
-    return [subject, `${step.outcome === "done" ? done : `asks to ${tried}`} ${objects(step)}${result(step)}.`];
+    return [
+      subject,
+      `${step.outcome === "done" ? done : `asks to ${tried}`} ${objects(step)}${place(step)}${result(step)}.`,
+    ];
   },
   hint: ({ controller, path }: StoryStep) =>
     [controller, path.map(program).join(" → ")].filter((part) => part !== "").join(": "),

@@ -1,10 +1,11 @@
 /** Step mode for controllers, from the shell command to the embedded components, in one process on a manual clock. */
 import { setImmediate } from "node:timers/promises";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { ManualClock } from "../../core/base/platform/testing/manual-clock.ts";
 import { componentChannels } from "../../core/base/probe/component-channel.ts";
 import { isChange } from "../../core/contract/control-plane/step-changes.ts";
+import { InProcessApiAccess } from "../../core/kubernetes/controllers/in-process-access.ts";
 import { Controllers } from "../../core/kubernetes/controllers/index.ts";
 import { HELD_MAX } from "../../core/kubernetes/controllers/stepping/stepper.ts";
 import type { Api } from "../../core/kubernetes/server/api.ts";
@@ -21,6 +22,8 @@ let clock: ManualClock;
 let api: Api;
 let controllers: Controllers;
 let steps: ControllerSteps;
+/** as the kubelet last reported them */
+let running: readonly string[];
 
 async function pass(ms: number, tickMs = 50): Promise<void> {
   for (let passed = 0; passed < ms; passed += tickMs) {
@@ -58,7 +61,10 @@ const phases = async (): Promise<string[]> =>
 beforeEach(async () => {
   clock = new ManualClock();
   api = memoryApi(clock, kinds, { draw: seededRandom(1).float });
-  const channels = componentChannels((name, fact) => void (fact.kind === "step" && steps.accept("m1", name, fact)));
+  const channels = componentChannels((name, fact) => {
+    if (fact.kind === "step") steps.accept("m1", name, fact);
+    if (fact.kind === "pods") running = fact.pods.map((pod) => pod.name);
+  });
   steps = new ControllerSteps({
     clock,
     send: (order) => Object.values(channels).forEach((channel) => channel.send(order)),
@@ -315,4 +321,24 @@ it("refuses an unknown event, and a delivery while step mode is off", async () =
   await expect(step("go 99")).rejects.toThrow("no event 99 is held");
   await step("off");
   await expect(step("go next")).rejects.toThrow("step mode for controllers is off");
+});
+
+it("reports a pod that runs while the kubelet is still starting the next pod", async () => {
+  await step("off");
+  let release: (() => void) | undefined;
+  const change = Reflect.get(InProcessApiAccess.prototype, "change");
+  const spy = vi.spyOn(InProcessApiAccess.prototype, "change");
+  onTestFinished(() => spy.mockRestore());
+  spy.mockImplementation(async function (this: InProcessApiAccess, ...request) {
+    if (request[2].metadata.name === "second" && release === undefined)
+      await new Promise<void>((resolve) => (release = resolve));
+    return change.apply(this, request);
+  });
+  for (const name of ["first", "second"])
+    await create("", "pods", { nodeName: "m1", containers: [{ name: "c", image: "nginx" }] }, name);
+  await pass(2000);
+  const meanwhile = running;
+  release!();
+  await pass(500);
+  expect([meanwhile, running]).toEqual([["first"], ["first", "second"]]);
 });

@@ -136,8 +136,10 @@ const storyStep = v.object({
   action: v.picklist(STORY_ACTIONS),
   /** such as Deployment; the plural of the resource if its kind is not known; "" if kubectl could not even discover it */
   kind: v.string(),
-  /** Recordings of release 0.6.0 have none of these three. */
+  /** Recordings of release 0.6.0 have none of these four. */
   namespace: v.exactOptional(v.string()),
+  /** of its first write; 0 if it wrote nothing */
+  revision: v.exactOptional(finite),
   /** for a client's request: like the story's `command` */
   command: v.exactOptional(v.string()),
   /** No earlier step has caused it. The steps up to the next such step are its effects. */

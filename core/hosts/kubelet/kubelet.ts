@@ -258,6 +258,7 @@ export class Kubelet implements RunningService {
     this.cluster.observe({ kind: "identity", identity: node });
     this.cluster.start();
     this.cluster.repeat(() => pods.sync());
+    this.cluster.repeat(() => pods.report());
     this.cluster.repeat(() => this.tokens.sync(client, this.cluster!.all("pods"), clock.monotonic()));
   }
 

@@ -67,7 +67,7 @@ export interface ClusterOptions {
  * How many dependents of one owner a sync creates or deletes. The events of those writes start the next sync, and the
  * other controllers get their turn in between. Kubernetes' burstReplicas is 500, but its controllers run in parallel.
  */
-export const BURST = 20;
+export const BURST = 10;
 
 const AGAIN_MS = 1000;
 const SETTLE_MS = 3000;

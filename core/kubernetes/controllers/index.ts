@@ -96,6 +96,7 @@ export class Controllers {
       new SimulatedPods(kubelet, { name, address }),
     ];
     kubelet.repeat(async () => Math.min(await node.sync(), await pods.sync()));
+    kubelet.repeat(() => pods.report());
     const manager = this.elect("kube-controller-manager", CACHED_RESOURCES, concernsManager);
     manage(manager.cluster, { rootCa, accountKey, isOn: () => true }, manager.leads);
     const { cluster, leads } = this.elect("kube-scheduler", SCHEDULED, concernsScheduler);

@@ -230,11 +230,24 @@ test("the queue of step mode is in the side pane, and takes no room from the pic
 test("the story marks a step that has another cause, and a kubectl that cannot connect", async () => {
   const state = SITUATIONS["a Deployment and its story"]!;
   const story = state.controlPlane!.story!;
-  const { replication: _, ...first } = story.steps[0]!;
+  const { replication: _, ...first } = { ...story.steps[0]!, namespace: "shop", beginsChain: true } as const;
   const failure = { ...first, path: [at("m1-"), at("m4l")], kind: "", outcome: "failed", beginsChain: true } as const;
   const controlPlane = { ...state.controlPlane!, story: { ...story, steps: [first, failure] } };
   const ui = await Ui.open("cluster", new StoredLab({ ...state, controlPlane }));
   expect(ui.text("story")).toContain(
-    "Not caused by the steps above: 2 kubectl cannot connect. The load balancer on m4 did not answer.",
+    "kubectl creates Deployment web in namespace shop. Separately: 2 kubectl cannot connect. The load balancer on m4 did not answer.",
   );
+});
+
+test("a chain that appears again in the next story is not played again", async () => {
+  const { controlPlane } = SITUATIONS["a Deployment and its story"]!;
+  const steps = controlPlane!.story!.steps.map((step, n) => ({ ...step, revision: 100 + n }));
+  const lab = new StoredLab(SITUATIONS["an empty cluster"]!);
+  const ui = await Ui.open("cluster", lab);
+  lab.send({ type: "control-plane", changed: { ...controlPlane, story: { id: 1, command: "", steps } } });
+  await ui.advance(20_000);
+  const next = { ...steps[0]!, kind: "ConfigMap", revision: 200, beginsChain: true } as const;
+  lab.send({ type: "control-plane", changed: { story: { id: 2, command: "", steps: [...steps, next] } } });
+  await ui.advance(600);
+  expect([ui.text("story-mark"), pods()]).toEqual(["7", ["m4 running", "m4 running", "m5 running"]]);
 });

@@ -66,14 +66,15 @@ function withUnlisted({ stored, running }: Work): Work {
   return { stored: { ...whole, pods, ...(stored.hasUncounted && { isPartial: true }) }, running: runs };
 }
 
-/** @returns for each object, its namespace and a slash if another namespace has an object of that name; otherwise "" */
+/** @returns for each object, a prefix such as "shop/" if another namespace has that name too. The default namespace needs none. */
 export function prefixes(
   objects: readonly Pick<StoredPod, "namespace" | "name">[],
 ): (object: Pick<StoredPod, "namespace" | "name">) => string {
   const namespaces = new Map<string, Set<string>>();
   for (const { namespace, name } of objects)
     namespaces.set(name, (namespaces.get(name) ?? new Set<string>()).add(namespace));
-  return ({ namespace, name }) => ((namespaces.get(name)?.size ?? 0) > 1 ? `${namespace}/` : "");
+  return ({ namespace, name }) =>
+    (namespaces.get(name)?.size ?? 0) > 1 && namespace !== "default" ? `${namespace}/` : "";
 }
 
 export function groupBy(pods: readonly DrawnPod[], keyOf: (pod: DrawnPod) => string): DrawnPod[][] {

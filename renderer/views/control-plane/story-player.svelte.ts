@@ -1,5 +1,5 @@
 /** Plays a story step by step. The picture and the list of steps are in different panes, and share this state. */
-import type { Story, StoryStep } from "../../../core/contract/control-plane/workloads.ts";
+import type { Story } from "../../../core/contract/control-plane/workloads.ts";
 
 export const SPEEDS = [1, 0.5, 0.25] as const;
 /** A long story hurries, so that the picture is soon live again. */
@@ -8,8 +8,12 @@ const STORY_MS = 9000;
 /** The share of a step's time after which its write has arrived in etcd. */
 export const ARRIVAL = 0.75;
 
-const isSameStep = (a: StoryStep, b: StoryStep | undefined): boolean =>
-  a.action === b?.action && a.kind === b.kind && a.path[0]?.name === b.path[0]?.name;
+const PLAYED_MAX = 200;
+
+/** A chain that goes on appears again in the next story, and its steps can move. A write identifies a step anyway. */
+const keysOf = (story: Story | null): string[] =>
+  story?.steps.map(({ revision = 0, names }, at) => (revision > 0 ? `${revision} ${names[0]}` : `${story.id}/${at}`)) ??
+  [];
 
 export class StoryPlayer {
   story = $state.raw<Story | null>(null);
@@ -27,7 +31,8 @@ export class StoryPlayer {
   readonly ahead = $derived(
     this.current === undefined ? [] : (this.story?.steps.slice(this.current + Number(this.hasArrived)) ?? []),
   );
-  #played = 0;
+  /** the keys of the latest steps that were played or skipped */
+  #played: readonly string[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   get stepMs(): number {
@@ -37,18 +42,12 @@ export class StoryPlayer {
   /** @param plays false shows the end of a new story at once, as after a jump in a recording */
   follow(story: Story | null, plays: boolean): void {
     const isNew = story?.id !== this.story?.id || (this.current ?? -1) >= (story?.steps.length ?? 0);
-    const known = this.story?.steps ?? [];
+    if (isNew) this.finish();
     this.story = story;
-    // An earlier chain has grown, so its new steps stand where the played steps of a later chain stood.
-    const moved = known.findIndex((step, at) => !isSameStep(step, story?.steps[at]));
-    if (moved >= 0) this.#played = Math.min(this.#played, moved);
-    if (isNew) {
-      this.finish();
-      this.#played = 0;
-    }
-    if (this.current !== undefined || story === null) return;
-    if (plays && this.#played < story.steps.length) this.#start(this.#played);
-    else this.#played = story.steps.length;
+    if (this.current !== undefined) return;
+    if (!plays) this.#played = keysOf(story);
+    const next = keysOf(story).findIndex((key) => !this.#played.includes(key));
+    if (next >= 0) this.#start(next);
   }
 
   replay(): void {
@@ -72,7 +71,7 @@ export class StoryPlayer {
     this.#after(undefined);
     this.current = undefined;
     this.isPaused = false;
-    this.#played = this.story?.steps.length ?? 0;
+    this.#played = [...new Set([...this.#played, ...keysOf(this.story)])].slice(-PLAYED_MAX);
   }
 
   #start(step: number): void {

@@ -53,8 +53,18 @@ export class SimulatedPods {
     for (const pod of this.cluster.all("pods"))
       if (textAt(pod, "spec.nodeName") === this.machine.name && !isMirror(pod))
         next = Math.min(next, (await this.cluster.reconcile(NAME, pod, () => this.syncPod(pod, node))) ?? next);
-    this.cluster.observe({ kind: "pods", pods: this.cluster.all("pods").flatMap((pod) => this.running(pod) ?? []) });
     return Math.max(50, next);
+  }
+
+  /**
+   * Tells the lab which pods run. It needs a loop of its own: during a long sync, the pods that have started would seem
+   * to be gone. @returns ms until the next report
+   */
+  async report(): Promise<number> {
+    const node = this.cluster.get("nodes", "", this.machine.name);
+    if (node !== undefined && !isNodeUnreachable(node))
+      this.cluster.observe({ kind: "pods", pods: this.cluster.all("pods").flatMap((pod) => this.running(pod) ?? []) });
+    return IDLE_MS;
   }
 
   /** @returns undefined unless it is an application's pod with a running container on this node */

@@ -37,7 +37,7 @@ export function stepsOf(chain: readonly Link[]): StoryStep[] {
   const open = new Map<string, { readonly at: number; readonly counted: Set<string> }>();
   for (const link of chain) {
     const { request, kind, effect, replication } = link;
-    const { path, controller, namespace, name, outcome, code, stage, command } = request;
+    const { path, controller, namespace, name, outcome, code, stage, command, revision } = request;
     // In a rollout, each round of scaling has pods of its own.
     if (effect.action === "scale") open.clear();
     const known = open.get(stepKey(link));
@@ -45,7 +45,7 @@ export function stepsOf(chain: readonly Link[]): StoryStep[] {
       const names = name === "" ? [] : [name];
       open.set(stepKey(link), { at: steps.length, counted: new Set(names) });
       steps.push({
-        ...{ path, controller, ...effect, kind, namespace, names, count: 1, outcome },
+        ...{ path, controller, ...effect, kind, namespace, revision, names, count: 1, outcome },
         ...(outcome === "refused" && { code, ...(stage && { stage }) }),
         ...(replication && { replication }),
         ...(path[0]!.name === "client" && { command }),
