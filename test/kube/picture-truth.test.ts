@@ -3,7 +3,7 @@
  * connection between its ends, and each pod with crictl and the API. PICTURE_SEEDS and PICTURE_FROM choose other seeds.
  */
 import { connect } from "node:net";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import type { ComponentName } from "../../core/contract/control-plane/components.ts";
 import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
@@ -145,7 +145,7 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
         if (from.name === "client") calledInSetup.add(to.name);
     });
     expect(await hosts.lab.whenFounded(240_000)).toBe(true);
-    await expect.poll(() => state().controlPlane?.stored?.nodes.length, WAIT).toBe(HOSTS.length);
+    await vi.waitUntil(() => state().controlPlane?.stored?.nodes.length === HOSTS.length, WAIT);
     setupCalls = [...calledInSetup];
   }, 400_000);
   afterAll(() => hosts.close(), 60_000);
