@@ -36,6 +36,13 @@ function objects({ kind, names, count, action }: StoryStep): string {
   return action === "create" ? `a new ${word}` : many;
 }
 
+/** The effects of a step are usually in its namespace. */
+function place({ beginsChain, kind, namespace = "" }: StoryStep): string {
+  return beginsChain && kind !== "Namespace" && !["", "default"].includes(namespace)
+    ? ` in namespace ${namespace}`
+    : "";
+}
+
 function result({ action, nodes = [], replicas, reason }: StoryStep): string {
   if (reason !== undefined) return `: ${reason}`;
   if (action === "lose") return " NotReady";
@@ -56,6 +63,7 @@ export const storyText = {
   speed: (speed: number) => (speed === 1 ? "1×" : speed === 0.5 ? "½×" : "¼×"),
   speedName: (speed: number) => `Speed ${speed === 1 ? "1×" : speed === 0.5 ? "½×" : "¼×"}`,
   speedHint: "Change the speed of the steps",
+  apart: "Separately:",
   stages: "Show the stages",
   /** @returns the actor, and the rest of the sentence */
   step: (step: StoryStep, command: string): readonly [string, string] => {
@@ -69,7 +77,11 @@ export const storyText = {
         : actor.name === "kubelet" || actor.name === "etcd"
           ? capitalized(program(actor))
           : `The ${COMPONENT_LABELS[actor.name]}`;
-    return [subject, `${step.outcome === "done" ? done : `asks to ${tried}`} ${objects(step)}${result(step)}.`];
+    if (step.kind === "") return [subject, "cannot connect."];
+    return [
+      subject,
+      `${step.outcome === "done" ? done : `asks to ${tried}`} ${objects(step)}${place(step)}${result(step)}.`,
+    ];
   },
   hint: ({ controller, path }: StoryStep) =>
     [controller, path.map(program).join(" → ")].filter((part) => part !== "").join(": "),
@@ -77,7 +89,8 @@ export const storyText = {
     const last = path.at(-1)!;
     if (outcome === "waiting") return `Waiting in ${program(last)}.`;
     if (outcome === "timed-out") return "Timed out.";
-    if (outcome === "failed") return `${capitalized(program(last))} did not answer.`;
+    if (outcome === "failed")
+      return path.length === 1 ? "No server answered." : `${capitalized(program(last))} did not answer.`;
     const reasons = [
       code === 0 ? "" : String(code),
       stage === undefined ? "" : (stagesText.names[stage] ?? "").toLowerCase(),

@@ -8,6 +8,13 @@ const STORY_MS = 9000;
 /** The share of a step's time after which its write has arrived in etcd. */
 export const ARRIVAL = 0.75;
 
+const PLAYED_MAX = 200;
+
+/** A chain that goes on appears again in the next story, and its steps can move. A write identifies a step anyway. */
+const keysOf = (story: Story | null): string[] =>
+  story?.steps.map(({ revision = 0, names }, at) => (revision > 0 ? `${revision} ${names[0]}` : `${story.id}/${at}`)) ??
+  [];
+
 export class StoryPlayer {
   story = $state.raw<Story | null>(null);
   /** The step that is shown; undefined while the picture is live. */
@@ -18,13 +25,14 @@ export class StoryPlayer {
   speed = $state<number>(1);
   /** Counts the starts of steps, because the same step can start again. */
   starts = $state(0);
-  /** The side pane shows the story, so the picture need not. */
+  /** The side pane shows the story and the queue of step mode, so the picture need not. */
   isInSidePane = $state(false);
   /** The steps whose results the picture does not show yet. */
   readonly ahead = $derived(
     this.current === undefined ? [] : (this.story?.steps.slice(this.current + Number(this.hasArrived)) ?? []),
   );
-  #played = 0;
+  /** the keys of the latest steps that were played or skipped */
+  #played: readonly string[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   get stepMs(): number {
@@ -34,14 +42,12 @@ export class StoryPlayer {
   /** @param plays false shows the end of a new story at once, as after a jump in a recording */
   follow(story: Story | null, plays: boolean): void {
     const isNew = story?.id !== this.story?.id || (this.current ?? -1) >= (story?.steps.length ?? 0);
+    if (isNew) this.finish();
     this.story = story;
-    if (isNew) {
-      this.finish();
-      this.#played = 0;
-    }
-    if (this.current !== undefined || story === null) return;
-    if (plays && this.#played < story.steps.length) this.#start(this.#played);
-    else this.#played = story.steps.length;
+    if (this.current !== undefined) return;
+    if (!plays) this.#played = keysOf(story);
+    const next = keysOf(story).findIndex((key) => !this.#played.includes(key));
+    if (next >= 0) this.#start(next);
   }
 
   replay(): void {
@@ -65,7 +71,7 @@ export class StoryPlayer {
     this.#after(undefined);
     this.current = undefined;
     this.isPaused = false;
-    this.#played = this.story?.steps.length ?? 0;
+    this.#played = [...new Set([...this.#played, ...keysOf(this.story)])].slice(-PLAYED_MAX);
   }
 
   #start(step: number): void {
