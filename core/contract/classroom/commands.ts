@@ -7,15 +7,18 @@ import { base64UpTo, noArguments, wholeNumber } from "../fields.ts";
 import {
   type AddedClass,
   CLASS_PART_BYTES,
+  type ClassOverview,
   type ClassView,
   MATERIAL_NAME,
-  type Overview,
   OVERVIEW_FORMATS,
   RESULTS_BYTES_MAX,
 } from "./state.ts";
 
 const CLASSROOM = servedBy("classroom");
 const bytesUpTo = (bytes: number): v.GenericSchema<string> => base64UpTo(Math.ceil(bytes / 3) * 4);
+
+/** The class whose results are wanted; "" for all results. Absent: the class in which most learners have results. */
+const shownClass = v.optional(v.union([v.literal(""), matching(MATERIAL_NAME, "a class name")], "a class name"));
 
 export const classCommands = {
   /** `learner` is "" until the learner has chosen a name. */
@@ -44,10 +47,11 @@ export const classCommands = {
   },
   "class.clear": { ...CLASSROOM, args: noArguments, reply: noReply },
   /** Of the collected results. */
-  "class.summary": { ...CLASSROOM, args: noArguments, reply: replyOf<Overview>() },
+  "class.summary": { ...CLASSROOM, args: v.object({ class: shownClass }), reply: replyOf<ClassOverview>() },
+  /** JSON has all results of all classes, because it is read again. */
   "class.overview": {
     ...CLASSROOM,
-    args: v.object({ format: v.picklist(OVERVIEW_FORMATS) }),
+    args: v.object({ format: v.picklist(OVERVIEW_FORMATS), class: shownClass }),
     reply: replyOf<DrillFile>(),
   },
 } satisfies CommandTable;

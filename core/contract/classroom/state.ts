@@ -55,7 +55,7 @@ export interface OverviewColumn {
 export interface OverviewCell {
   /** a lesson is passed when it is completed */
   readonly passed: boolean;
-  /** the best points; for a lesson, the correct first answers, such as "2 of 3" */
+  /** the points of the best attempt; for a lesson, the correct first answers, such as "2 of 3" */
   readonly score: string;
 }
 
@@ -80,4 +80,21 @@ export interface Overview {
   readonly failures: readonly CommonFailure[];
   /** sentences about records that were handed in under several names */
   readonly notes: readonly string[];
+}
+
+/** A class, as far as an overview needs it. A learner's exported results name the learner's classes in this form. */
+export interface ClassOutline {
+  readonly name: string;
+  readonly title: string;
+  /** an exam code; "" if the class has no exam */
+  readonly exam: string;
+  readonly lessons: readonly { readonly name: string; readonly title: string }[];
+  readonly drills: readonly { readonly name: string; readonly title: string }[];
+}
+
+export interface ClassOverview extends Overview {
+  /** the classes that can be shown */
+  readonly classes: readonly ClassOutline[];
+  /** the name of the class that the overview has; "" if it has all results */
+  readonly shown: string;
 }

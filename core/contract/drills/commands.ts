@@ -5,11 +5,13 @@ import { MATERIAL_NAME } from "../classroom/state.ts";
 import { type CommandTable, noReply, replyOf, servedBy } from "../command-entry.ts";
 import { noArguments, seenVersion } from "../fields.ts";
 import { examSettings, type ExamView, SEED_MAX } from "./exam.ts";
+import { RESULT_ID, type ResultSummary, type StoredResult } from "./results.ts";
 import { type DrillFile, type DrillSummary, type DrillView, type ExamDebrief, REPORT_FORMATS } from "./state.ts";
 
 const DRILLS = servedBy("drills");
 const drillName = matching(MATERIAL_NAME, "a drill name");
 const seed = integer(0, SEED_MAX);
+const resultId = matching(RESULT_ID, "the ID of a result");
 
 export const drillCommands = {
   "drills.list": {
@@ -51,13 +53,25 @@ export const drillCommands = {
     args: v.object({ seed, name: v.optional(drillName) }),
     reply: replyOf<{ id: string }>(),
   },
-  /** Creates an exam. During an exam, `drill.start` starts one of its tasks, without checks, hints or a debrief. */
-  "drill.exam": { ...DRILLS, args: examSettings, reply: noReply },
+  /**
+   * Creates an exam, and leaves a drill that is over. During an exam, `drill.start` starts one of its tasks, without
+   * checks, hints or a debrief.
+   */
+  "drill.exam": { ...DRILLS, timeout: "long", args: examSettings, reply: noReply },
   "drill.exam.flag": { ...DRILLS, args: v.object({ name: drillName, flagged: v.boolean() }), reply: noReply },
-  /** Submits the exam, or dismisses one that is already over. Started tasks are graded as they are. */
+  /** Submits the exam. Started tasks are graded as they are. Does nothing if the exam is already submitted. */
   "drill.exam.end": { ...DRILLS, timeout: "long", args: noArguments, reply: noReply },
+  /** Dismisses an exam that is over. Its result stays in `results.list`. */
+  "drill.exam.close": { ...DRILLS, timeout: "long", args: noArguments, reply: noReply },
   /** Available when the exam is over. */
   "drill.exam.debrief": { ...DRILLS, args: v.object({ name: drillName }), reply: replyOf<ExamDebrief>() },
-  /** Exports the debrief of the drill, or of the exam. */
-  "drill.export": { ...DRILLS, args: v.object({ format: v.picklist(REPORT_FORMATS) }), reply: replyOf<DrillFile>() },
+  /** Exports the debrief of the stored result `id`. Without `id`, exports that of the present drill or exam. */
+  "drill.export": {
+    ...DRILLS,
+    args: v.object({ format: v.picklist(REPORT_FORMATS), id: v.optional(resultId) }),
+    reply: replyOf<DrillFile>(),
+  },
+  /** The stored attempts and exams, newest first. An exam and its attempts are listed once the exam is over. */
+  "results.list": { ...DRILLS, args: noArguments, reply: replyOf<{ results: readonly ResultSummary[] }>() },
+  "results.open": { ...DRILLS, args: v.object({ id: resultId }), reply: replyOf<StoredResult>() },
 } satisfies CommandTable;

@@ -56,6 +56,8 @@ export interface ExamView {
   readonly passMark: number;
   /** percent; null until every started task is graded and no other can be started */
   readonly result: { readonly points: number; readonly passed: boolean } | null;
+  /** the app was closed or killed before the exam was over; only a stored exam can have it */
+  readonly interrupted?: true;
   /** why the result could not be written to the learner's record; absent if it was */
   readonly notKept?: string;
 }

@@ -9,7 +9,7 @@ export type DrillFlavour = "systemd" | "kubeadm";
  */
 export type DrillService = "etcd" | "kubernetes";
 
-/** The best attempt so far: most points, then least time. */
+/** The best attempt so far: a pass before any failure, then most points, then least time. */
 export interface DrillResult {
   readonly passed: boolean;
   /** 0 to 100 */
