@@ -1,18 +1,19 @@
 /** Serves the UI's classroom commands. */
 import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
-import type { OverviewFormat } from "../contract/classroom/state.ts";
+import type { ClassOutline, ClassOverview } from "../contract/classroom/state.ts";
 import type { Args, CommandsOf, Reply, ServedBy } from "../contract/commands.ts";
 import type { DrillFile } from "../contract/drills/state.ts";
 import { dispatch, type Handlers } from "../contract/handlers.ts";
-import type { Material } from "../drills/format/material.ts";
+import type { DrillLibrary } from "../drills/format/library.ts";
 import { type Progress, ProgressError, readProgress, RECORD_BYTES_MAX, type RecordFile } from "../drills/progress.ts";
 import type { LessonLibrary } from "../lessons/library.ts";
+import { classesOf, learnersIn, outlinesOf } from "./class-outlines.ts";
 import type { ClassStore, OwnMaterial } from "./class-store.ts";
 import { chosenName, exportResults } from "./learner.ts";
 import { courseOf } from "./lesson-numbers.ts";
 import { ClassError } from "./manifest.ts";
-import { overview } from "./overview.ts";
+import { materialOf, overview } from "./overview.ts";
 import { OverviewSize } from "./overview-size.ts";
 import { readResults } from "./results-file.ts";
 import { learnersOf } from "./roster.ts";
@@ -26,7 +27,7 @@ const RECORDS_MAX = 2000;
 export interface ClassServiceOptions {
   readonly store: ClassStore;
   readonly own: OwnMaterial;
-  readonly drills: Material;
+  readonly drills: DrillLibrary;
   readonly lessons: LessonLibrary;
   readonly record: RecordFile;
   readonly now: () => number;
@@ -39,7 +40,7 @@ export class ClassService {
 
   private readonly handlers: Handlers<CommandsOf<"classroom">> = {
     "class.learner": () => this.learner(),
-    "class.export": ({ learner }) => exportResults(this.options.record, learner, this.options.now()),
+    "class.export": ({ learner }) => exportResults(this.options.record, learner, this.options.now(), this.outlines()),
     "class.list": () => ({ classes: this.options.store.list(this.options.own) }),
     "class.upload": async ({ upload, data }) => ({
       upload: await this.uploads.append(upload, Buffer.from(data, "base64")),
@@ -54,11 +55,8 @@ export class ClassService {
       this.collected.clear();
       return null;
     },
-    "class.summary": () => {
-      const { drills, lessons } = this.options;
-      return summarize(learnersOf(this.records()), { drill: drills.names(), lesson: courseOf(lessons) });
-    },
-    "class.overview": ({ format }) => this.overview(format),
+    "class.summary": (args) => this.summary(args),
+    "class.overview": (args) => this.overview(args),
   };
 
   constructor(private readonly options: ClassServiceOptions) {
@@ -106,9 +104,30 @@ export class ClassService {
     return [...this.collected.values()].sort((a, b) => a.learner.localeCompare(b.learner));
   }
 
-  private overview(format: OverviewFormat): DrillFile {
+  private outlines(): ClassOutline[] {
+    const { store, own, drills, lessons } = this.options;
+    return outlinesOf(store.list(own), drills, lessons);
+  }
+
+  /** A wanted class may have no results any more, because the teacher has cleared them. */
+  private classes(wanted: string | undefined): { classes: ClassOutline[]; shown: ClassOutline | undefined } {
+    const classes = this.collected.size === 0 ? [] : classesOf(learnersOf(this.records()), this.outlines());
+    return { classes, shown: wanted === "" ? undefined : (classes.find(({ name }) => name === wanted) ?? classes[0]) };
+  }
+
+  private summary(args: Args<"class.summary">): ClassOverview {
+    const { classes, shown } = this.classes(args.class);
+    const [learners, course] = [learnersOf(this.records()), courseOf(this.options.lessons)];
+    const summary =
+      shown === undefined
+        ? summarize(learners, { drill: this.options.drills.names(), lesson: course })
+        : summarize(learnersIn(shown, learners), materialOf(shown, course));
+    return { ...summary, classes, shown: shown?.name ?? "" };
+  }
+
+  private overview({ format, class: wanted }: Args<"class.overview">): DrillFile {
     const { drills, lessons } = this.options;
-    const text = overview(this.records(), drills.names(), format, courseOf(lessons));
+    const text = overview(this.records(), drills.names(), format, courseOf(lessons), this.classes(wanted).shown);
     return { name: `class-overview.${EXTENSIONS[format]}`, type: TYPES[format], text };
   }
 }

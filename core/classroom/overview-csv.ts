@@ -1,8 +1,8 @@
-/** An overview as CSV: one line for each learner and drill, lesson or exam. */
+/** An overview as CSV: one line for each learner and drill, lesson or exam. A line describes one attempt. */
 import { plainLine } from "../base/text/plain-line.ts";
 import { best, type Progress } from "../drills/progress.ts";
 import type { Learner } from "./roster.ts";
-import { groupsOf, type Outcome, outcomesOf } from "./summary.ts";
+import { groupsOf, outcomesOf } from "./summary.ts";
 
 const HEAD =
   "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s,kind,name,correct answers,failed,learner ID";
@@ -25,7 +25,7 @@ export function toCsv(learners: readonly Learner[]): string {
           kind,
           name,
           kind === "lesson" ? outcome.score : "",
-          failed(outcome),
+          (outcome.reported.failed ?? []).map(({ text }) => text).join(" | "),
           record.id ?? "",
         ]),
     );
@@ -38,20 +38,14 @@ export function toCsv(learners: readonly Learner[]): string {
 
 /** @param record has only the attempts at this drill */
 function drillCells(record: Progress, drill: string): Cell[] {
-  const { seconds, hints, lost, outageMs } = best(record, drill)!;
-  const dangers = new Set(record.attempts.flatMap((one) => one.dangers));
+  const { seconds, hints, dangers, lost, outageMs } = best(record, drill)!;
   return [
     seconds,
     hints,
-    [...dangers].join(" "),
+    [...new Set(dangers)].join(" "),
     lost < 0 ? "" : lost,
     outageMs < 0 ? "" : (outageMs / 1000).toFixed(1),
   ];
-}
-
-/** What failed in any attempt. */
-function failed({ tries }: Outcome): string {
-  return [...new Map(tries.flatMap((one) => one.failed ?? []).map(({ id, text }) => [id, text])).values()].join(" | ");
 }
 
 /** Spreadsheets split at semicolons in many locales, whatever the quotes say, so a formula can also start behind one. */

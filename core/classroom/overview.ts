@@ -1,12 +1,13 @@
 /** A teacher's overview of many learners' records, as a file. Records are untrusted, so every format escapes them. */
 import { plain } from "../base/text/markdown.ts";
-import type { Overview, OverviewFormat, ResultKind } from "../contract/classroom/state.ts";
+import type { ClassOutline, Overview, OverviewFormat, ResultKind } from "../contract/classroom/state.ts";
 import type { Progress } from "../drills/progress.ts";
 import { escapeHtml, htmlPage } from "../drills/run/html.ts";
+import { learnersIn } from "./class-outlines.ts";
 import { numberedLesson } from "./lesson-numbers.ts";
 import { toCsv } from "./overview-csv.ts";
 import { learnersOf } from "./roster.ts";
-import { summarize } from "./summary.ts";
+import { type KnownMaterial, summarize } from "./summary.ts";
 
 const TITLE = "Drills: an overview";
 
@@ -22,22 +23,35 @@ interface Section {
 /**
  * @param drill the known drills, in column order; any others that a learner has attempted follow them
  * @param lesson the known lessons, in the order of the course
+ * @param shown the only class to show. JSON still has all results, because it is read again
  */
 export function overview(
   all: readonly Progress[],
   drill: readonly string[],
   format: OverviewFormat,
   lesson: readonly string[] = [],
+  shown?: ClassOutline,
 ): string {
   const learners = learnersOf(all);
-  if (format === "csv") return toCsv(learners);
   if (format === "json") {
     const records = learners.map(({ record }) => record);
     // JSON.stringify leaves DEL and the C1 controls as they are
     return `${JSON.stringify(records, null, 1).replace(/[\u007f-\u009f]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`)}\n`;
   }
-  const summary = summarize(learners, { drill, lesson });
+  const listed = shown === undefined ? learners : learnersIn(shown, learners);
+  if (format === "csv") return toCsv(listed);
+  const summary = summarize(listed, shown === undefined ? { drill, lesson } : materialOf(shown, lesson));
   return (format === "html" ? toHtml : toMarkdown)(sectionsOf(withLessonNumbers(summary, lesson)), summary.notes);
+}
+
+/** The columns of a class. @param course the known lessons, in their order */
+export function materialOf({ lessons, drills, exam }: ClassOutline, course: readonly string[]): KnownMaterial {
+  return {
+    lesson: lessons.map(({ name }) => name).sort((a, b) => course.indexOf(a) - course.indexOf(b)),
+    drill: drills.map(({ name }) => name),
+    exam: exam === "" ? [] : [exam],
+    isComplete: true,
+  };
 }
 
 function withLessonNumbers(summary: Overview, course: readonly string[]): Overview {
@@ -49,7 +63,8 @@ function withLessonNumbers(summary: Overview, course: readonly string[]): Overvi
 function sectionsOf(summary: Overview): Section[] {
   const has = (kind: ResultKind): boolean => summary.columns.some((column) => column.kind === kind);
   const failures = summary.failures.map(({ kind, name, text, failed, stillFailed, attempted }) => [
-    text,
+    // The cells are plain text, so the Markdown of a question would show.
+    text.replace(/`([^`]+)`/g, "$1"),
     `${kind} ${name}`,
     `${failed} of ${attempted}`,
     String(stillFailed),

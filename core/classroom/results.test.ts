@@ -216,7 +216,7 @@ describe("a class's results", () => {
   it("have lessons, exams and failures in further columns of the CSV", () => {
     expect(overview(all, [], "csv").split("\n")).toEqual([
       "\uFEFFlearner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s,kind,name,correct answers,failed,learner ID",
-      "Zoë,restore,3,yes,100,2,0,,,,drill,restore,,Check data (2) | Check quorum (1),aaaa",
+      "Zoë,restore,3,yes,100,2,0,,,,drill,restore,,,aaaa",
       "Zoë,,2,yes,,,,,,,lesson,terms,1 of 2,'=Who votes?,aaaa",
       "Zoë,,1,no,40,,,,,,exam,AB-CD,,restore,aaaa",
       "Bob,restore,1,no,70,2,0,,,,drill,restore,,Check data (7),bbbb",

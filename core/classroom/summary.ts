@@ -1,6 +1,7 @@
 /** Computes who passed what, and which checks and questions most learners failed. */
 import { plainLine } from "../base/text/plain-line.ts";
 import type { CommonFailure, Overview, OverviewCell, ResultKind } from "../contract/classroom/state.ts";
+import { byRank } from "../contract/drills/results.ts";
 import type { LessonResult, Progress } from "../drills/progress.ts";
 import type { Learner } from "./roster.ts";
 
@@ -9,12 +10,15 @@ export interface KnownMaterial {
   readonly drill: readonly string[];
   readonly lesson?: readonly string[];
   readonly exam?: readonly string[];
+  /** Each known name has a column, even if nobody has a result for it. */
+  readonly isComplete?: boolean;
 }
 
 /** One attempt at a drill, a lesson or an exam. */
 interface Try {
   readonly passed: boolean;
   readonly points: number;
+  readonly seconds?: number;
   /** undefined if the record does not say what failed */
   readonly failed: readonly { readonly id: string; readonly text: string }[] | undefined;
 }
@@ -22,6 +26,8 @@ interface Try {
 /** All of a learner's attempts at one drill, lesson or exam. */
 export interface Outcome extends OverviewCell {
   readonly tries: readonly Try[];
+  /** The one try that `passed` and `score` describe. */
+  readonly reported: Try;
 }
 
 const KINDS = ["lesson", "drill", "exam"] as const;
@@ -38,7 +44,10 @@ export function outcomesOf({ attempts, lessons = [], exams = [] }: Progress, kin
         scored(
           all.map((one) => ({
             ...one,
-            failed: one.tasks.filter(({ points }) => points < 100).map(({ drill }) => ({ id: drill, text: drill })),
+            failed: [
+              ...(one.interrupted === true ? ["the exam was interrupted"] : []),
+              ...one.tasks.filter(({ points }) => points < 100).map(({ drill }) => drill),
+            ].map((text) => ({ id: text, text })),
           })),
         ),
       );
@@ -65,8 +74,8 @@ export function groupsOf<Key extends string, T extends Readonly<Record<Key, stri
 }
 
 function scored(tries: readonly Try[]): Outcome {
-  const points = tries.reduce((most, one) => Math.max(most, one.points), -Infinity);
-  return { tries, passed: tries.some(({ passed }) => passed), score: String(points) };
+  const reported = tries.toSorted(byRank)[0]!;
+  return { tries, reported, passed: reported.passed, score: String(reported.points) };
 }
 
 /** The score is that of the first completion, because a lesson shows the answers. */
@@ -76,14 +85,17 @@ function lessonOutcome(all: readonly LessonResult[]): Outcome {
     return { passed: true, points: questions.length - failed.length, failed };
   });
   const asked = all[0]!.questions.length;
-  return { tries, passed: true, score: asked === 0 ? "done" : `${tries[0]!.points} of ${asked}` };
+  return { tries, reported: tries[0]!, passed: true, score: asked === 0 ? "done" : `${tries[0]!.points} of ${asked}` };
 }
 
 export function summarize(learners: readonly Learner[], known: KnownMaterial): Overview {
   const columns = KINDS.flatMap((kind) => {
     const byLearner = learners.map(({ record }) => outcomesOf(record, kind));
     const tried = new Set(byLearner.flatMap((outcomes) => [...outcomes.keys()]));
-    const names = new Set([...(known[kind] ?? []).filter((name) => tried.has(name)), ...[...tried].sort()]);
+    const names = new Set([
+      ...(known[kind] ?? []).filter((name) => known.isComplete === true || tried.has(name)),
+      ...[...tried].sort(),
+    ]);
     return [...names].map((name) => ({ kind, name: plainLine(name), outcomes: byLearner.map((one) => one.get(name)) }));
   });
   return {

@@ -46,12 +46,12 @@ export interface OpenArguments extends Omit<ServeArguments, "command"> {
   readonly file: string;
 }
 
-type DrillVerb = "list" | "show" | "run" | "new" | "lint" | "progress" | "overview";
+type DrillVerb = "list" | "show" | "run" | "new" | "lint" | "progress" | "results" | "overview";
 
 export interface DrillArguments {
   readonly command: "drill";
   readonly verb: DrillVerb;
-  /** drills for new, lint, show and run; files for overview */
+  /** drills for new, lint, show and run; files for overview; an ID for results */
   readonly names: readonly string[];
   /** A directory of drills. Undefined: the built-in drills. */
   readonly library: string | undefined;
@@ -61,6 +61,8 @@ export interface DrillArguments {
   readonly json: boolean;
   /** File for the debrief: .md, .html or .json by its extension. An overview can also be .csv. */
   readonly report: string | undefined;
+  /** The only class that an overview shows. */
+  readonly class?: string | undefined;
 }
 
 export interface DrillTestArguments extends Pick<DrillArguments, "names" | "library" | "json"> {
@@ -186,6 +188,7 @@ function drillArguments(input: CommandInput): DrillArguments {
     seed: input.integer("seed", 0, SEED_MAX),
     json: input.has("json"),
     report: input.text("report"),
+    class: input.text("class"),
   };
 }
 

@@ -18,11 +18,13 @@ export interface ExamTasksOptions extends Pick<DrillRunOptions, "library" | "ver
   readonly json: boolean;
   /** Also ends the grading. */
   readonly signal: AbortSignal;
-  readonly onGraded: (report: Report) => void;
+  /** A task was submitted or graded. */
+  readonly onProgress: (graded?: Report) => void;
 }
 
 const END_EXAM = "End the exam? Submitted tasks are graded and kept, and the others get no points.";
-const END_GRADING = "Stop the final checks? Graded tasks are kept, and the others get no points.";
+const END_GRADING =
+  "Stop the final checks? A task that is not graded yet gets points only for the checks that have passed.";
 
 export class ExamTasks {
   /** For each task that was run: resolves when it is graded and its lab is deleted. */
@@ -84,7 +86,7 @@ export class ExamTasks {
   }
 
   private async take(at: number, drill: DrillRun): Promise<void> {
-    const { exam, terminal, solution, signal, onGraded } = this.options;
+    const { exam, terminal, solution, signal, onProgress } = this.options;
     const { name } = exam.tasks[at]!;
     await terminal.answered();
     if (this.isInterrupted) return;
@@ -92,13 +94,19 @@ export class ExamTasks {
     // Not earlier: before the first task, Ctrl-C loses nothing.
     terminal.onInterrupt = () => this.askToEnd();
     await this.work(name, drill);
-    exam.submitTask(name);
-    this.onSubmitted();
-    const outcome = await finishUnlessAborted(drill, solution ?? "", signal).catch(
+    if (signal.aborted) return;
+    const graded = finishUnlessAborted(drill, solution ?? "", signal).catch(
       (error: unknown) => `could not be graded: ${error instanceof Error ? error.message : String(error)}`,
     );
-    exam.grade(name, outcome ?? "interrupted");
-    if (typeof outcome === "object") onGraded(outcome);
+    // The signal stops the lab's processes, so the checks say nothing after it.
+    const keepInterim = (): void => void (!signal.aborted && exam.submitTask(name, drill) && onProgress());
+    keepInterim();
+    const unsubscribe = drill.onChange(keepInterim);
+    this.onSubmitted();
+    const outcome = await graded.finally(unsubscribe);
+    if (outcome === undefined) return;
+    exam.grade(name, outcome);
+    onProgress(typeof outcome === "object" ? outcome : undefined);
   }
 
   /** Runs the exam's clock until the task is submitted or the time is up. */

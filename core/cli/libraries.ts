@@ -1,7 +1,9 @@
 /** The drills and lessons that the user has, and the record of their results. */
 import { userInfo } from "node:os";
 import { join } from "node:path";
+import { outlinesOf } from "../classroom/class-outlines.ts";
 import { ClassStore, type OwnMaterial } from "../classroom/class-store.ts";
+import type { ClassOutline } from "../contract/classroom/state.ts";
 import { DrillLibrary } from "../drills/index.ts";
 import type { RecordFile } from "../drills/progress.ts";
 import { LessonLibrary } from "../lessons/library.ts";
@@ -38,6 +40,10 @@ export function drillLibrary(drills: string | undefined, dist = distDirectory())
 export function lessonLibrary(lessons: string | undefined, dist = distDirectory()): LessonLibrary {
   const [first, ...others] = ownMaterial({ lessons }, dist).lesson;
   return new LessonLibrary(first!, () => [...others, ...classStore().directories("lesson")], join(dist, "lessons"));
+}
+
+export function addedClasses(): ClassOutline[] {
+  return outlinesOf(classStore().list(ownMaterial({})), drillLibrary(undefined), lessonLibrary(undefined));
 }
 
 export function learnerRecord(): RecordFile {

@@ -10,7 +10,14 @@ import { ClassError } from "../classroom/manifest.ts";
 import { CLASS_EXTENSION, type ClassView } from "../contract/classroom/state.ts";
 import { DrillFormatError, ProgressError } from "../drills/index.ts";
 import type { ClassArguments } from "./class-arguments.ts";
-import { classStore, type GivenMaterial, learnerRecord, lessonLibrary, ownMaterial } from "./libraries.ts";
+import {
+  addedClasses,
+  classStore,
+  type GivenMaterial,
+  learnerRecord,
+  lessonLibrary,
+  ownMaterial,
+} from "./libraries.ts";
 import { checkOutputFile, type OutputKind, reportKept, writeOutputFile } from "./output-file.ts";
 import { asPath, pathArgument } from "./suggested-commands.ts";
 import { RESULTS } from "./training-outputs.ts";
@@ -131,7 +138,8 @@ async function exportTo(given: string, learner: string | undefined, signal: Abor
   // Before the name is asked for and stored. In a directory, the path depends on that name.
   if (given !== "-" && !isDirectory(given)) checkOutputFile(given, RESULTS, refusal);
   const record = learnerRecord();
-  const { name, text } = exportResults(record, learner ?? (chosenName(record) || (await askName(signal))), Date.now());
+  const chosen = learner ?? (chosenName(record) || (await askName(signal)));
+  const { name, text } = exportResults(record, chosen, Date.now(), addedClasses());
   if (given === "-") return void process.stdout.write(text);
   const path = pathFor(given, name);
   if (path !== given) checkOutputFile(path, RESULTS, refusal);

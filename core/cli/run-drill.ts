@@ -3,36 +3,39 @@ import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
 import { SELF_TEST_ADVICE } from "../contract/self-test/report.ts";
 import {
-  allChecksOf,
   best,
+  debriefDocument,
   DrillFormatError,
   type DrillLibrary,
   type DrillRun,
   DrillSetupError,
-  saveAttempt,
+  listedChecksOf,
   ProgressError,
   readProgress,
-  type Report,
+  ResultStore,
   SOLUTION_NAME,
   solutionOf,
-  toHtml,
   toMarkdown,
 } from "../drills/index.ts";
-import { HEALTH_CHECK_NAME } from "../drills/format/health-spec.ts";
+import { plainLine } from "../base/text/plain-line.ts";
+import { classesOf } from "../classroom/class-outlines.ts";
 import { courseOf } from "../classroom/lesson-numbers.ts";
 import { overview } from "../classroom/overview.ts";
 import { readResultFiles } from "../classroom/results-file.ts";
-import { OVERVIEW_FORMATS } from "../contract/classroom/state.ts";
+import { learnersOf } from "../classroom/roster.ts";
+import { type ClassOutline, OVERVIEW_FORMATS } from "../contract/classroom/state.ts";
 import { SETUP_STEPS, type SetupStep } from "../contract/drills/state.ts";
+import type { Progress } from "../drills/progress.ts";
 import type { DebriefOptions } from "../drills/run/debrief.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import type { DrillArguments, DrillTestArguments } from "./arguments.ts";
 import { table } from "./backup/table.ts";
 import { progressFile } from "./directories.ts";
+import { showResults } from "./drill-results.ts";
 import { runInteractively } from "./drill-shell.ts";
 import { formatOf } from "./file-format.ts";
 import { Keyboard } from "./keyboard.ts";
-import { drillLibrary, lessonLibrary } from "./libraries.ts";
+import { addedClasses, drillLibrary, learnerRecord, lessonLibrary } from "./libraries.ts";
 import { nameAdvice } from "./name-advice.ts";
 import { checkOutputFile, writeOutputFile } from "./output-file.ts";
 import { lint, newDrill } from "./run-authoring.ts";
@@ -87,7 +90,7 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
       return lint("drill", library, args);
     case "show": {
       const drill = library.read(args.names[0]!, args.seed ?? 1);
-      const checks = [...allChecksOf(drill).map(({ name }) => name), ...(drill.health ? [HEALTH_CHECK_NAME] : [])];
+      const checks = listedChecksOf(drill).map(({ name }) => name);
       process.stdout.write(
         `${drill.title}\nlevel ${drill.level}, about ${drill.minutes} minutes, ${drill.hosts} ${drill.flavour} ${drill.hosts === 1 ? "host" : "hosts"}\n\n${drill.why}\n\n${drill.task}\n\n${checks.map((name) => `[ ] ${name}\n`).join("")}`,
       );
@@ -100,6 +103,8 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
           : overview([progress()], library.names(), "markdown", course()),
       );
       return 0;
+    case "results":
+      return showResults(library, args);
     case "overview":
       return writeOverview(library, args);
     case "run":
@@ -153,10 +158,25 @@ async function writeOverview(library: DrillLibrary, args: DrillArguments): Promi
   for (const problem of problems) process.stderr.write(`${problem}\n`);
   if (records.length === 0 && problems.length > 0) return 1;
   const format = formatOf(args.report ?? "", OVERVIEW_FORMATS) ?? (args.json ? "json" : "markdown");
-  const text = overview(records, library.names(), format, course());
+  const text = overview(
+    records,
+    library.names(),
+    format,
+    course(),
+    args.class === undefined ? undefined : findClass(args.class, records),
+  );
   if (args.report === undefined) process.stdout.write(text);
   else if (!tryWriting(args.report, (file) => writeOutputFile(file, text))) return 1;
   return problems.length === 0 ? 0 : 1;
+}
+
+/** @throws RangeError */
+function findClass(name: string, records: readonly Progress[]): ClassOutline {
+  const classes = classesOf(learnersOf(records), addedClasses());
+  const found = classes.find((one) => one.name === name);
+  if (found !== undefined) return found;
+  const others = classes.length === 0 ? "" : `; they have results of ${classes.map((one) => one.name).join(", ")}`;
+  throw new RangeError(`these files have no results of a class named ${plainLine(name)}${others}`);
 }
 
 async function run(library: DrillLibrary, args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
@@ -181,23 +201,14 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
     if (report === undefined) return 130;
     const isSaved =
       args.solution !== undefined ||
-      tryWriting(progressFile(), (file) => saveAttempt(file, userInfo().username, report));
+      tryWriting(progressFile(), () => new ResultStore(learnerRecord()).addAttempt(report));
     const isReported =
       args.report === undefined ||
-      tryWriting(args.report, (file) => writeOutputFile(file, page(report, file, options)));
+      tryWriting(args.report, (file) => writeOutputFile(file, debriefDocument(report, reportFormatOf(file), options)));
     process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report, options)}`);
     return report.passed && isSaved && isReported ? 0 : 1;
   });
   return code ?? 130;
-}
-
-function page(report: Report, file: string, options: DebriefOptions): string {
-  const format = reportFormatOf(file);
-  return format === "html"
-    ? toHtml(report, options)
-    : format === "json"
-      ? `${JSON.stringify(report, null, 1)}\n`
-      : toMarkdown(report, options);
 }
 
 /** Runs a solution, unless the signal interrupts it: one of the drill's own by name, a file, or standard input. */

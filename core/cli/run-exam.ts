@@ -1,8 +1,8 @@
 /** quorum-lab exam: draws an exam, runs it in this terminal, and prints its result. */
 import { randomInt } from "node:crypto";
 import { createExam, examSeedOf } from "../drills/exam/draw.ts";
-import { examReport, missedSolutions } from "../drills/exam/exam-report.ts";
-import type { Exam, Report } from "../drills/index.ts";
+import { examDocument, examReportOf, missedSolutions } from "../drills/exam/exam-report.ts";
+import { type Exam, type Report, ResultStore } from "../drills/index.ts";
 import type { ExamArguments } from "./exam-arguments.ts";
 import { ExamRecord } from "./exam-record.ts";
 import { ExamTasks } from "./exam-tasks.ts";
@@ -24,28 +24,31 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     const keyboard = solution === undefined ? new Keyboard() : undefined;
     const library = drillLibrary(args.library);
     if (args.report !== undefined) checkOutputFile(args.report, EXAM_REPORT, RangeError);
-    const record = solution === undefined ? new ExamRecord(learnerRecord()) : undefined;
     const exam = createExam(library, { ...args.wish, seed: args.wish.seed || examSeedOf(randomInt(1, SEEDS)) });
+    const record = solution === undefined ? new ExamRecord(new ResultStore(learnerRecord()), exam, library) : undefined;
     const terminal = new ExamTerminal(keyboard, json, signal);
     terminal.say(
       `Exam: ${exam.minutes} minutes (seed ${exam.settings.seed}, code ${exam.code}). The clock runs while a task is open. Scores are shown at the end.\n`,
     );
-    const onGraded = (report: Report): void => record?.addAttempt(report);
-    const tasks = new ExamTasks({ exam, library, version, terminal, solution, json, signal, onGraded });
+    const onProgress = (graded?: Report): void => record?.update(graded);
+    const tasks = new ExamTasks({ exam, library, version, terminal, solution, json, signal, onProgress });
     let isSaved = true;
+    let isInterrupted = true;
     try {
       await tasks.run();
+      isInterrupted = signal.aborted;
     } finally {
-      if (record !== undefined) isSaved = record.addExam(exam);
+      if (record !== undefined) isSaved = record.finish(isInterrupted);
     }
     if (signal.aborted) return 130;
-    terminal.say(`\n${missedSolutions(exam, library)}`.trimEnd());
+    const report = examReportOf(exam, library);
+    terminal.say(`\n${missedSolutions(report)}`.trimEnd());
     process.stdout.write(json ? `${JSON.stringify(exam.view)}\n` : `\n${sheet(exam)}`);
     const runArguments = (name: string): string => drillRunArguments(name, args.library);
     const isReported =
       args.report === undefined ||
       tryWriting(args.report, (file) =>
-        writeOutputFile(file, examReport(exam, library, reportFormatOf(file), { runArguments })),
+        writeOutputFile(file, examDocument(report, reportFormatOf(file), { runArguments })),
       );
     if (tasks.isInterrupted) return 130;
     return exam.view.result?.passed === true && isReported && isSaved ? 0 : 1;

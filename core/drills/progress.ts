@@ -1,15 +1,18 @@
 /** A learner's record of drills, lessons and exams, stored in one file in the user's data directory. */
 import { randomUUID } from "node:crypto";
-import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { goError } from "../base/platform/errno-text.ts";
 import { InputError, parseInputJson } from "../base/platform/input-text.ts";
 import { lockFileNow } from "../base/platform/node/file-lock.ts";
 import { MEBIBYTE, readInputText } from "../base/platform/node/input-file.ts";
-import { textUpTo } from "../base/schema/fields.ts";
+import { listUpTo, matching, textUpTo } from "../base/schema/fields.ts";
 import { type Infer, SchemaError, validate } from "../base/schema/validate.ts";
 import { laterFormat } from "../base/schema/later-format.ts";
+import { MATERIAL_NAME } from "../contract/classroom/state.ts";
+import { byRank, type Ranked } from "../contract/drills/results.ts";
+import { writeDurably } from "./results/write-durably.ts";
 import type { Report } from "./run/report.ts";
 
 /** Names and IDs are limited, because an overview repeats them in many rows. */
@@ -24,6 +27,7 @@ const attemptSchema = v.object({
   seconds: v.number(),
   passed: v.boolean(),
   points: v.number(),
+  /** A revealed cause counts too. */
   hints: v.number(),
   dangers: v.array(v.string()),
   /** Acknowledged writes lost; -1 if unknown or if there was no workload. */
@@ -44,10 +48,25 @@ const lessonSchema = v.object({
 const examSchema = v.object({
   /** The code identifies the exam: the same code gives the same tasks. */
   code: shortName,
+  /** When the exam began. 0.6.0 and earlier releases stored when it ended. */
   at: v.number(),
   passed: v.boolean(),
   points: v.number(),
   tasks: v.array(v.object({ drill: v.string(), points: v.number() })),
+  /** The app was closed or killed before the exam was over. */
+  interrupted: v.optional(v.boolean()),
+});
+
+/** The most classes that a file of results names. */
+export const OUTLINES_MAX = 100;
+const materialName = matching(MATERIAL_NAME, "a name of lowercase letters, digits and dashes");
+const outlineItems = listUpTo(v.object({ name: shortName, title: shortName }), 100);
+const outlineSchema = v.object({
+  name: materialName,
+  title: shortName,
+  exam: shortName,
+  lessons: outlineItems,
+  drills: outlineItems,
 });
 
 const progressSchema = v.object({
@@ -61,6 +80,8 @@ const progressSchema = v.object({
   attempts: v.array(attemptSchema),
   lessons: v.optional(v.lazy((list) => (list === null ? ignored : v.array(lessonSchema)))),
   exams: v.optional(v.lazy((list) => (list === null ? ignored : v.array(examSchema)))),
+  /** The learner's classes. Only an exported file has them. */
+  classes: v.optional(listUpTo(outlineSchema, OUTLINES_MAX)),
 });
 
 export type Attempt = Infer<typeof attemptSchema>;
@@ -76,8 +97,8 @@ export interface RecordFile {
 
 const VERSION = 2;
 const LOCK_MS = 1000;
-/** Beyond this number, the oldest attempts are dropped. */
-const ATTEMPTS_MAX = 1000;
+/** Beyond this number of attempts, lessons or exams, the oldest are dropped. */
+export const ATTEMPTS_MAX = 1000;
 /** For a file of records, after unpacking. */
 export const RECORD_BYTES_MAX = 32 * MEBIBYTE;
 
@@ -132,19 +153,31 @@ function progressOf(value: unknown, name: string): Progress {
   }
 }
 
-/** @throws ProgressError */
-export function saveAttempt(file: string, learner: string, report: Report): void {
-  update({ file, learner }, (before) => ({ ...before, attempts: appended(before.attempts, attemptOf(report)) }));
+/** @returns the attempts that were dropped to make room @throws ProgressError */
+export function saveAttempt(file: string, learner: string, report: Report): Attempt[] {
+  let dropped: Attempt[] = [];
+  update({ file, learner }, (before) => {
+    const attempts = [...before.attempts, attemptOf(report)];
+    dropped = surplusOf(attempts, ({ drill }) => drill);
+    return { ...before, attempts: attempts.filter((one) => !dropped.includes(one)) };
+  });
+  return dropped;
 }
 
 /** @throws ProgressError */
 export function saveLesson(record: RecordFile, result: LessonResult): void {
-  update(record, (before) => ({ ...before, lessons: appended(before.lessons, result) }));
+  update(record, (before) => ({ ...before, lessons: [...(before.lessons ?? []), result].slice(-ATTEMPTS_MAX) }));
 }
 
-/** @throws ProgressError */
-export function saveExam(record: RecordFile, result: ExamResult): void {
-  update(record, (before) => ({ ...before, exams: appended(before.exams, result) }));
+/** Replaces an earlier state of the same exam. @returns the exams that were dropped to make room @throws ProgressError */
+export function saveExam(record: RecordFile, result: ExamResult): ExamResult[] {
+  let dropped: ExamResult[] = [];
+  update(record, (before) => {
+    const exams = [...(before.exams ?? []).filter(({ at, code }) => at !== result.at || code !== result.code), result];
+    dropped = surplusOf(exams, ({ code }) => code);
+    return { ...before, exams: exams.filter((one) => !dropped.includes(one)) };
+  });
+  return dropped;
 }
 
 /** @throws ProgressError */
@@ -152,7 +185,18 @@ export function saveName(record: RecordFile, learner: string, namedAt: number): 
   update(record, (before) => ({ ...before, learner, namedAt }));
 }
 
-const appended = <T>(items: readonly T[] | undefined, item: T): T[] => [...(items ?? []), item].slice(-ATTEMPTS_MAX);
+/** The oldest results beyond the limit. The best result of a drill or an exam stays, so that a pass stays a pass. */
+function surplusOf<T extends Ranked>(results: readonly T[], nameOf: (result: T) => string): T[] {
+  if (results.length <= ATTEMPTS_MAX) return [];
+  const bests = new Map(
+    results
+      .toSorted(byRank)
+      .reverse()
+      .map((one) => [nameOf(one), one]),
+  );
+  const older = results.slice(0, -1).filter((one) => bests.get(nameOf(one)) !== one);
+  return older.slice(0, results.length - ATTEMPTS_MAX);
+}
 
 /** Holds a file lock, because two processes may finish a drill at once. */
 function update(record: RecordFile, change: (before: Progress) => Progress): void {
@@ -173,13 +217,7 @@ function update(record: RecordFile, change: (before: Progress) => Progress): voi
 }
 
 function replaceRecord(file: string, { version: _, id = randomUUID(), ...rest }: Progress): void {
-  const fresh = `${file}.${process.pid}.new`;
-  try {
-    writeFileSync(fresh, `${JSON.stringify({ version: VERSION, id, ...rest }, null, 1)}\n`);
-    renameSync(fresh, file);
-  } finally {
-    rmSync(fresh, { force: true });
-  }
+  writeDurably(file, `${JSON.stringify({ version: VERSION, id, ...rest }, null, 1)}\n`);
 }
 
 /** Gives up on the lock after a second: writing without it is better than losing the attempt. */
@@ -199,7 +237,7 @@ export function attemptOf(report: Report): Attempt {
     seconds: Math.round((report.submittedAt - report.startedAt) / 1000),
     passed: report.passed,
     points: report.points,
-    hints: report.hints.length,
+    hints: report.hints.length + (report.revealed ? 1 : 0),
     dangers: report.dangers.filter((danger) => danger.counts).map((danger) => danger.name),
     lost: report.rpo?.known === true ? report.rpo.lost : -1,
     outageMs: report.rto?.longestMs ?? -1,
@@ -207,9 +245,7 @@ export function attemptOf(report: Report): Attempt {
   };
 }
 
-/** The best attempt at a drill (most points, then shortest time); undefined if there is none. */
+/** The best attempt at a drill; undefined if there is none. */
 export function best(progress: Progress, drill: string): Attempt | undefined {
-  return progress.attempts
-    .filter((one) => one.drill === drill)
-    .sort((a, b) => b.points - a.points || a.seconds - b.seconds)[0];
+  return progress.attempts.filter((one) => one.drill === drill).sort(byRank)[0];
 }

@@ -83,7 +83,7 @@ export async function planAddresses(
   );
 }
 
-function hostsIn(block: number, hosts: readonly string[]): HostAddress[] {
+export function hostsIn(block: number, hosts: readonly string[]): HostAddress[] {
   return hosts.map((host, at) => ({
     host,
     address: `127.0.${block}.${at + 1}`,
@@ -165,7 +165,7 @@ async function apiserverPort(address: string, before: number = APISERVER_PORT): 
 }
 
 /** The L in 127.0.L.x, or undefined if the hosts share an address. */
-export function blockOf(hosts: readonly HostAddress[]): number | undefined {
+export function blockOf(hosts: readonly Pick<HostAddress, "address">[]): number | undefined {
   const block = /^127\.0\.(\d+)\.1$/.exec(hosts[0]?.address ?? "")?.[1];
   return block === undefined || block === "0" ? undefined : Number(block);
 }

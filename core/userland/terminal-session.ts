@@ -247,6 +247,8 @@ export class TerminalSession {
   }
 
   private raw(text: string): void {
-    if (text !== "") this.options.onOutput(text);
+    if (text === "") return;
+    this.options.world.onTerminalOutput?.(this, text);
+    this.options.onOutput(text);
   }
 }

@@ -22,6 +22,8 @@ export interface ShellWorld {
   readonly programs: Readonly<Record<string, Program>>;
   /** called after each command line given to a lab shell has finished; not called for lines that commands run */
   readonly onCommand?: (host: string, line: string, status: number, tookMs: number) => void;
+  /** called with the output of every interactive terminal; `terminal` tells the terminals apart */
+  readonly onTerminalOutput?: (terminal: object, data: string) => void;
   /** called when a command line begins in an interactive terminal */
   readonly observeCommand?: (host: string, line: string) => CommandObserver;
   readonly faults: FaultControl;

@@ -14,12 +14,21 @@ export function openExamDialog({ screen }: App, code = ""): void {
 }
 
 /** Shows a drill's description in the Practice view, or says why that view shows something else. */
-export function showDrill({ drills, preferences, screen }: App, name: string): void {
+export function showDrill(app: App, name: string): void {
+  const { drills, preferences, screen } = app;
   const { drill, exam } = drills;
-  if (exam !== null) screen.notice(drillFrameText.examOpen);
+  if (exam?.result === null) screen.notice(drillFrameText.examOpen);
+  else if (exam !== null) act(app, text.views.drills, "drill.exam.close", {});
   else if (drill !== null && drill !== undefined && drill.name !== name)
     screen.notice(drillFrameText.otherOpen(drill.title));
-  drills.chosen = name;
+  [drills.chosen, drills.resultId, drills.showsResults] = [name, "", false];
+  preferences.set("view", "drills");
+}
+
+/** Shows a stored attempt or exam in the Practice view, or says why that view shows something else. */
+export function showResult({ drills, preferences, screen }: App, id: string): void {
+  if (drills.isBusy) return screen.notice(drillFrameText.resultLater);
+  drills.resultId = id;
   preferences.set("view", "drills");
 }
 

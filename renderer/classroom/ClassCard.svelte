@@ -1,15 +1,19 @@
 <!-- One class, with its lessons, drills, labs and exam. -->
 <script lang="ts">
   import type { ClassView } from "../../core/contract/classroom/state.ts";
+  import { showResult } from "../actions/drills.ts";
   import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { classText } from "../text/classroom.ts";
+  import { resultsText } from "../text/results.ts";
+  import { ResultsStore } from "../views/drills/results.svelte.ts";
   import { type Item, itemsOf, kindOf } from "./items.ts";
 
   const { one, onremove }: { one: ClassView; onremove: () => void } = $props();
   const app = useApp();
   const { lab } = app;
   const t = classText.item;
+  const results = app.feature(ResultsStore).keepLoaded();
   const attempt = new Attempt();
   const keyOf = ({ kind, name }: Item): string => `${kind}-${name}`;
   let started = $state("");
@@ -40,6 +44,7 @@
   <ul>
     {#each itemsOf(app, one) as item (keyOf(item))}
       {@const isStarted = started === keyOf(item)}
+      {@const best = results.bestOf(item.kind, item.name)}
       {@const action =
         isStarted && attempt.busy ? t.starting : item.place ? t.resume(item.place) : t.actions[item.kind]}
       <li data-testid="class-{keyOf(item)}">
@@ -50,7 +55,13 @@
           {#if item.problem}<p class="warn small">{item.problem}</p>{/if}
           {#if isStarted && attempt.failure !== ""}<p class="bad small" role="alert">{attempt.failure}</p>{/if}
         </div>
-        {#if item.result}<span class="badge {item.result.passed ? 'good' : 'warn'}">{item.result.text}</span>{/if}
+        {#if item.completed}<span class="badge good">{t.completed}</span>{/if}
+        {#if best !== undefined}
+          <span class="badge {best.passed ? 'good' : 'warn'}">{resultsText.score(best)}</span>
+          <button class="btn quiet" aria-label="{t.debrief}: {item.title}" onclick={() => showResult(app, best.id)}>
+            {t.debrief}
+          </button>
+        {/if}
         {#if !item.problem}
           <button class="btn" aria-label="{action} {item.title}" disabled={!lab.online} onclick={() => start(item)}>
             {action}

@@ -55,6 +55,19 @@
   {#if overview === undefined || learners === 0}
     <p class="muted small">{t.none} <code class="nowrap">{t.command}</code></p>
   {:else}
+    {#if overview.classes.length > 0}
+      <label class="formats">
+        {t.class}
+        <select
+          class="field"
+          data-testid="class-choice"
+          bind:value={() => overview.shown, (name) => void classroom.choose(name)}
+        >
+          {#each overview.classes as { name, title } (name)}<option value={name}>{title}</option>{/each}
+          <option value="">{t.allResults}</option>
+        </select>
+      </label>
+    {/if}
     <div class="formats">
       <span class="muted small">{t.export}</span>
       {#each OVERVIEW_FORMATS as format (format)}
@@ -64,7 +77,7 @@
           aria-label={label}
           disabled={!lab.online}
           data-testid="overview-{format}"
-          onclick={() => save(app, label, lab.call("class.overview", { format }))}
+          onclick={() => save(app, label, lab.call("class.overview", { format, class: overview.shown }))}
         >
           {t.formats[format]}
         </button>
@@ -85,6 +98,9 @@
     padding: var(--s2) var(--s3);
     border-radius: var(--radius);
     background: var(--warn-soft);
+  }
+  select {
+    max-width: 100%;
   }
   .formats {
     display: flex;

@@ -1,6 +1,7 @@
 <!-- The checks and questions that most learners failed. -->
 <script lang="ts">
   import type { CommonFailure } from "../../core/contract/classroom/state.ts";
+  import WithCode from "../parts/WithCode.svelte";
   import { useApp } from "../state/app.svelte.ts";
   import { classText } from "../text/classroom.ts";
   import { kindOf, titleOf } from "./items.ts";
@@ -26,7 +27,7 @@
     {#each all ? failures : failures.slice(0, SHOWN) as { kind, name, text, failed, stillFailed, attempted }, at (at)}
       <tr>
         <th scope="row">
-          {text}
+          <WithCode {text} />
           <div class="muted small">{kindOf(app, kind, name)}: {titleOf(app, kind, name)}</div>
         </th>
         <td class="nowrap">

@@ -1,4 +1,4 @@
-/** The contents of a class as rows, each with its result and its action. */
+/** The contents of a class as rows, each with its action. */
 import type { ClassItem, ClassView, ResultKind } from "../../core/contract/classroom/state.ts";
 import { openExamDialog, showDrill } from "../actions/drills.ts";
 import { continueLesson } from "../actions/learn.ts";
@@ -20,7 +20,7 @@ export interface Item {
   readonly place?: string | undefined;
   /** why it cannot be started */
   readonly problem?: string | undefined;
-  readonly result?: { readonly text: string; readonly passed: boolean } | undefined;
+  readonly completed?: boolean;
   readonly run: () => unknown;
 }
 
@@ -43,21 +43,19 @@ function lessonItem(app: App, { name, conflict }: ClassItem): Item {
     minutes: lesson?.minutes,
     place: lesson && placeLabel(lesson),
     problem: conflict || lesson?.problem,
-    result: lesson?.completed === true ? { text: t.completed, passed: true } : undefined,
+    completed: lesson?.completed === true,
     run: () => continueLesson(app, name),
   };
 }
 
 function drillItem(app: App, { name, conflict }: ClassItem): Item {
   const drill = conflict === "" ? app.drills.all.find((one) => one.name === name) : undefined;
-  const best = drill?.best ?? undefined;
   return {
     kind: "drill",
     name,
     title: drill?.title ?? name,
     minutes: drill?.minutes,
     problem: conflict || drill?.problem,
-    result: best && { text: t.result(best.passed, best.points), passed: best.passed },
     run: () => {
       showDrill(app, name);
       focusView();
@@ -82,9 +80,11 @@ export function kindOf(app: App, kind: Item["kind"], name: string): string {
   return kind === "lesson" ? lessonLabel(lesson && numbered(app, lesson).number) : t.kinds[kind];
 }
 
-/** The name stands in for an exam, and for material that this computer does not have. */
+/** The name stands in for an exam, and for material that neither this computer nor a learner's file has a title of. */
 export function titleOf(app: App, kind: ResultKind, name: string): string {
-  const known: readonly { name: string; title: string }[] =
-    kind === "drill" ? app.drills.all : kind === "lesson" ? app.feature(ClassroomStore).lessons : [];
+  if (kind === "exam") return name;
+  const { lessons, overview } = app.feature(ClassroomStore);
+  const ofClasses = (overview?.classes ?? []).flatMap((one) => one[`${kind}s`]);
+  const known = [...(kind === "drill" ? app.drills.all : lessons), ...ofClasses];
   return known.find((one) => one.name === name)?.title ?? name;
 }

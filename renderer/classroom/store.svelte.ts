@@ -2,8 +2,8 @@
 import {
   CLASS_BYTES_MAX,
   CLASS_PART_BYTES,
+  type ClassOverview,
   type ClassView,
-  type Overview,
   RESULTS_BYTES_MAX,
 } from "../../core/contract/classroom/state.ts";
 import type { Reply } from "../../core/contract/commands.ts";
@@ -31,7 +31,7 @@ export class ClassroomStore {
   classes = $state.raw<readonly ClassView[] | undefined>(undefined);
   lessons = $state.raw<readonly LessonSummary[]>([]);
   learner = $state.raw<Reply<"class.learner"> | undefined>(undefined);
-  overview = $state.raw<Overview | undefined>(undefined);
+  overview = $state.raw<ClassOverview | undefined>(undefined);
   /** Why the tab could not be loaded completely. */
   failure = $state("");
   /** The progress of opening class files, or its outcome. */
@@ -44,6 +44,8 @@ export class ClassroomStore {
   collecting = $state(0);
   readonly #app: App;
   readonly #loading = new Query<void>();
+  /** The class that the teacher has chosen for the overview; "" for all results. */
+  #chosen: string | undefined;
   #opening: Promise<void> = Promise.resolve();
 
   constructor(app: App) {
@@ -60,7 +62,7 @@ export class ClassroomStore {
       this.#app.lab.call("class.list", {}),
       this.#app.lab.call("lessons.list", {}),
       this.#app.lab.call("class.learner", {}),
-      this.#app.lab.call("class.summary", {}),
+      this.#app.lab.call("class.summary", { class: this.#chosen }),
       this.#app.drills.load(),
     ]);
     signal.throwIfAborted();
@@ -105,9 +107,15 @@ export class ClassroomStore {
     this.collecting--;
   }
 
+  choose(name: string): Promise<void> {
+    this.#chosen = name;
+    return this.load();
+  }
+
   async clear(): Promise<void> {
     await this.#app.lab.call("class.clear", {});
     this.skipped = [];
+    this.#chosen = undefined;
     await this.load();
   }
 

@@ -3,7 +3,7 @@
  * requested until the user opens the Practice view or the window shows a drill's lab.
  */
 import type { DrillSummary, DrillView } from "../../core/contract/drills/state.ts";
-import type { ExamView } from "../../core/contract/drills/exam.ts";
+import type { ExamSettings, ExamView } from "../../core/contract/drills/exam.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
@@ -31,6 +31,10 @@ export class DrillsStore {
   exam = $state.raw<ExamView | null>(null);
   /** The drill that is selected in the catalog. */
   chosen = $state("");
+  /** The stored attempt or exam that the Practice view shows; otherwise "". */
+  resultId = $state("");
+  /** The Practice view lists the stored results instead of the drills. */
+  showsResults = $state(false);
   /** The user asked to leave the drill, and has yet to confirm. */
   leaving = $state(false);
   /** The Practice view shows the open drill's cluster instead of a full-height terminal. */
@@ -44,6 +48,8 @@ export class DrillsStore {
   );
   /** This window shows the lab of a drill that is not over. */
   readonly isOpen: boolean = $derived(this.shown && (this.drill?.phase === "open" || this.drill?.phase === "ending"));
+  /** A drill or an exam is in progress. */
+  readonly isBusy: boolean = $derived(this.exam?.result === null || (this.drill?.phase ?? "over") !== "over");
   /** The host on which the displayed drill begins. */
   readonly host: string | undefined = $derived(this.shown ? this.drill?.host : undefined);
   /** This is the main window, and its user is working on the drill. */
@@ -69,6 +75,10 @@ export class DrillsStore {
   }
 
   startEffects(): void {
+    // Otherwise the stored result would hide the debrief of the attempt that was started from it.
+    $effect(() => {
+      if (this.isBusy) [this.resultId, this.showsResults] = ["", false];
+    });
     // A link in a terminal may have chosen another view, but the exam's task list is in the Practice view.
     $effect(() => {
       if (this.inExamTask && this.#preferences.get("view") !== "drills") this.#preferences.set("view", "drills");
@@ -151,6 +161,16 @@ export class DrillsStore {
     });
   }
 
+  /** Creating an exam leaves a drill that is over. */
+  async createExam(settings: ExamSettings): Promise<void> {
+    await this.#move(async () => {
+      await this.#lab.call("drill.exam", settings);
+      this.follow();
+      this.#preferences.set("view", "drills");
+      await this.#preferences.saved();
+    });
+  }
+
   /** Submits the exam task, which is graded in the background. */
   submitTask(): Promise<void> {
     return this.#move(() => this.#lab.call("drill.finish", {}));
@@ -198,7 +218,8 @@ export class DrillsStore {
     for (;;) {
       try {
         const { version, drill, exam } = await this.#lab.call("drill.now", { after: this.#version });
-        const over = (drill?.phase === "over" && this.drill?.phase !== "over") || (exam === null && this.exam !== null);
+        const isExamOver = this.exam?.result === null && exam?.result !== null;
+        const over = (drill?.phase === "over" && this.drill?.phase !== "over") || isExamOver;
         this.#version = version;
         this.drill = drill;
         this.exam = exam;

@@ -25,7 +25,7 @@ export const classText = {
     minutes: (n: number) => `${n} min`,
     resume: (place: string) => `Resume at ${place}`,
     completed: "Completed",
-    result: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}: ${plural(points, "point")}`,
+    debrief: "Debrief",
     starting: "Starting...",
   },
   handIn: {
@@ -34,11 +34,11 @@ export const classText = {
     placeholder: "As your teacher knows it",
     export: "Export results",
     contents: (counts: { readonly lessons: number; readonly drills: number; readonly exams: number }) =>
-      `The file has your name and your results for ${list([
+      `The file has your name, the titles in your classes, and your results for ${list([
         plural(counts.lessons, "lesson"),
         plural(counts.drills, "drill"),
         plural(counts.exams, "exam"),
-      ])}. Nothing is sent: give it to your teacher.`,
+      ])}. It has none of your commands. Nothing is sent: give it to your teacher.`,
     saved: (file: string) => `Saved ${file}.`,
   },
   overview: {
@@ -53,11 +53,13 @@ export const classText = {
     tooLarge: (file: string) => `${file} is too large for a file of results`,
     unreadable: (file: string, reason: string) => `${file} could not be read: ${reason}`,
     skipped: (n: number) => `${plural(n, "file")} could not be read:`,
+    class: "Class",
+    allResults: "All results, in and outside classes",
     export: "Export as",
     exportAs: (format: string) => `Export as ${format}`,
     formats: { csv: "CSV", markdown: "Markdown", html: "HTML", json: "JSON" },
     table: "Who passed what",
-    legend: "Best points for drills and exams, and correct first answers for lessons.",
+    legend: "The best attempt at each drill and exam, and correct first answers for lessons.",
     learner: "Learner",
     passed: "Passed",
     notPassed: "Not passed",

@@ -44,6 +44,9 @@ export const examText = {
   result: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}: ${points}%`,
   summary: (pass: number, used: string, minutes: number, code: string) =>
     `Passing score: ${pass}%. ${used} of ${minutes} minutes used. Exam code: ${code}.`,
+  began: (date: string) => `Began ${date}.`,
+  interrupted: "This exam was interrupted: Quorum Lab stopped before the exam was over. The submitted tasks count.",
+  gradingInterrupted: "The grading of this task was interrupted, so the checks have their last results.",
   points: (points: number) => `${points} of 100`,
   failed: "Failed:",
   debrief: "Debrief",

@@ -213,8 +213,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await press("Enter");
       const debrief = page.getByTestId("debrief");
       await debrief.getByText("You gave up.").waitFor();
-      expect(await page.getByTestId("debrief-failed").innerText()).toMatch(/^Failed: \w/);
-      await debrief.getByText("1 hint: minus 5 points").waitFor();
+      expect(await page.getByTestId("debrief-failed").innerText()).toMatch(
+        /^Failed: .*color.*\s+Required: The key has its value$/,
+      );
+      await debrief.getByText("the cause was revealed: minus 5 points").waitFor();
       await page.getByTestId("debrief-solution").getByText("Write the key.").waitFor();
       expect(await violations()).toEqual([]);
       await page.getByTestId("drill-leave").click();

@@ -56,3 +56,9 @@ interface Opened<Details> {
 export type StoredResult =
   | (AttemptSummary & Opened<{ readonly task: string; readonly report: DrillReport }>)
   | (ExamSummary & Opened<{ readonly exam: ExamView; readonly debriefs: readonly ExamDebrief[] }>);
+
+export type Ranked = Pick<CommonSummary, "passed" | "points"> & { readonly seconds?: number };
+
+/** The best result first: a pass before any failure, then most points, then shortest time. */
+export const byRank = (a: Ranked, b: Ranked): number =>
+  Number(b.passed) - Number(a.passed) || b.points - a.points || (a.seconds ?? 0) - (b.seconds ?? 0);

@@ -11,7 +11,7 @@ import type { Report } from "../run/report.ts";
 import { score } from "../run/score.ts";
 import { check, files, report } from "../testing/samples.ts";
 import { createExam, drawTasks, examSeedOf } from "./draw.ts";
-import { examReport } from "./exam-report.ts";
+import { examDocument, examReportOf } from "./exam-report.ts";
 import { type Candidate, Exam } from "./exam.ts";
 
 const drill = (name: string, level: number, topic: "backup" | "security"): Candidate => ({
@@ -67,7 +67,7 @@ describe("an exam", () => {
     exam.grade("a", outcome([true, false], [true, false]));
     expect(exam.view).toMatchObject({
       result: { points: 38, passed: false },
-      tasks: [{ mark: { points: 0 } }, { mark: { points: 50, missed: ["c2: so"] } }],
+      tasks: [{ mark: { points: 0 } }, { mark: { points: 50, missed: ["so (required: c2)"] } }],
     });
   });
 
@@ -172,6 +172,10 @@ it("the times of the tasks in an exam's report add up to the time used", () => {
   exam.pause(31_000);
   for (const name of [first, second]) exam.grade(name, report);
   const library = { read: () => readDrill(files(), 1).drill!, needs: () => needsOf(files()) };
-  expect(examReport(exam, library, "markdown")).toMatch(/ 8\.0 s of 20 min used[^]*Time \| 3\.0 s[^]*Time \| 5\.0 s/);
-  expect(JSON.parse(examReport(exam, library, "json"))).toMatchObject({ tasks: [{ usedMs: 3000 }, { usedMs: 5000 }] });
+  expect(examDocument(examReportOf(exam, library), "markdown")).toMatch(
+    / 8\.0 s of 20 min used[^]*Time \| 3\.0 s[^]*Time \| 5\.0 s/,
+  );
+  expect(JSON.parse(examDocument(examReportOf(exam, library), "json"))).toMatchObject({
+    tasks: [{ usedMs: 3000 }, { usedMs: 5000 }],
+  });
 });

@@ -5,7 +5,8 @@
 import { examCode } from "../../contract/drills/exam-code.ts";
 import type { ExamSettings, ExamTaskView, ExamView } from "../../contract/drills/exam.ts";
 import type { Drill } from "../format/drill.ts";
-import type { ExamResult } from "../progress.ts";
+import { failureOf } from "../run/debrief.ts";
+import type { DrillRun } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
 
 /** As in the CKA. */
@@ -15,14 +16,14 @@ export type ExamTask = Pick<Drill, "name" | "title" | "level" | "minutes" | "see
 export type Candidate = Pick<Drill, "name" | "title" | "level" | "minutes" | "topic" | "chaos" | "kubernetes">;
 type Mark = NonNullable<ExamTaskView["mark"]>;
 
-const NOT_STARTED: Mark = { points: 0, missed: ["not started"] };
-
 export class Exam {
   readonly code: string;
   readonly minutes: number;
   private readonly states = new Map<string, ExamTaskView["state"]>();
   private readonly marks = new Map<string, Mark>();
   private readonly reports = new Map<string, Report>();
+  /** Which checks passed when the interim report of a task was made. */
+  private readonly interimChecks = new Map<string, string>();
   private readonly flags = new Set<string>();
   private readonly usedMs = new Map<string, number>();
   /** The task that was opened last. */
@@ -86,16 +87,31 @@ export class Exam {
     else this.flags.delete(name);
   }
 
-  /** The task's final checks have begun. */
-  submitTask(name: string): void {
+  /**
+   * The task's final checks have begun. Its interim report counts if they never finish. A check may begin to pass only
+   * now, so call this again whenever the attempt changes.
+   * @returns whether the interim report has changed
+   */
+  submitTask(name: string, attempt: Pick<DrillRun, "checks" | "visibleChecks" | "interimReport">): boolean {
+    const checks = [...attempt.checks, ...attempt.visibleChecks].map(({ passed }) => passed).join();
+    if (this.interimChecks.get(name) === checks) return false;
+    this.interimChecks.set(name, checks);
     this.states.set(name, "grading");
+    this.setOutcome(name, attempt.interimReport());
+    return true;
   }
 
   /** @param outcome the report of the attempt, or why there is none */
   grade(name: string, outcome: Report | string): void {
     this.states.set(name, "done");
-    this.marks.set(name, typeof outcome === "string" ? { points: 0, missed: [outcome] } : markOf(outcome));
-    if (typeof outcome !== "string") this.reports.set(name, outcome);
+    this.setOutcome(name, outcome);
+  }
+
+  /** The task's mark if the exam ends now. */
+  markOf(name: string): Mark {
+    return (
+      this.marks.get(name) ?? { points: 0, missed: [this.stateOf(name) === "new" ? "not started" : "not submitted"] }
+    );
   }
 
   submit(): void {
@@ -103,7 +119,7 @@ export class Exam {
   }
 
   get view(): ExamView {
-    const { isOver, points } = this;
+    const { isOver } = this;
     return {
       seed: this.settings.seed,
       code: this.code,
@@ -116,35 +132,40 @@ export class Exam {
         minutes,
         weight: Math.round((100 * level) / this.levels),
         state: this.stateOf(name),
-        done: this.marks.has(name),
+        done: this.stateOf(name) === "done",
         flagged: this.flags.has(name),
-        mark: isOver ? (this.marks.get(name) ?? NOT_STARTED) : null,
+        mark: isOver ? this.markOf(name) : null,
       })),
       closed: this.isClosed,
       passMark: PASS_MARK,
-      result: isOver ? { points, passed: points >= PASS_MARK } : null,
+      result: isOver ? this.result : null,
     };
   }
 
-  /** The entry for the learner's record. */
-  result(at: number): ExamResult {
-    const { code, points } = this;
-    const tasks = this.tasks.map(({ name }) => ({ drill: name, points: this.marks.get(name)?.points ?? 0 }));
-    return { code, at, passed: points >= PASS_MARK, points, tasks };
+  /** The result if the exam ends now. */
+  get result(): NonNullable<ExamView["result"]> {
+    const weighted = this.tasks.reduce((sum, { name, level }) => sum + this.markOf(name).points * level, 0);
+    const points = Math.round(weighted / this.levels);
+    return { points, passed: points >= PASS_MARK };
   }
 
   private get levels(): number {
     return this.tasks.reduce((sum, { level }) => sum + level, 0);
   }
 
-  private get points(): number {
-    const weighted = this.tasks.reduce((sum, { name, level }) => sum + (this.marks.get(name)?.points ?? 0) * level, 0);
-    return Math.round(weighted / this.levels);
+  private setOutcome(name: string, outcome: Report | string): void {
+    this.marks.set(name, typeof outcome === "string" ? { points: 0, missed: [outcome] } : markOfReport(outcome));
+    if (typeof outcome === "string") this.reports.delete(name);
+    else this.reports.set(name, outcome);
   }
 }
 
 /** A task's score is the score of its attempt. */
-function markOf({ points, checks, dangers }: Report): Mark {
-  const failed = checks.filter(({ passed }) => !passed).map(({ name, reason }) => `${name}: ${reason}`);
-  return { points, missed: [...failed, ...dangers.filter(({ counts }) => counts).map(({ text }) => text)] };
+function markOfReport({ points, checks, dangers, interrupted }: Report): Mark {
+  const missed = [
+    ...(interrupted ? ["the grading was interrupted, so the checks have their last results"] : []),
+    ...checks.filter(({ passed }) => !passed).map(failureOf),
+    ...dangers.filter(({ counts }) => counts).map(({ text }) => text),
+  ];
+  return { points, missed };
 }

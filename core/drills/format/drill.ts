@@ -4,7 +4,7 @@ import type { CheckSpec } from "../checks/evaluate.ts";
 import type { FinalCheckSpec } from "../checks/final-kind.ts";
 import type { DangerName } from "../records/dangers.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
-import type { HealthSpec } from "./health-spec.ts";
+import { HEALTH_CHECK, HEALTH_CHECK_NAME, type HealthSpec } from "./health-spec.ts";
 import type { DrillTopic } from "../../contract/drills/topics.ts";
 import type { LabKubernetes } from "../../contract/labs/state.ts";
 import type { HostZones } from "../../contract/zones/state.ts";
@@ -126,6 +126,12 @@ export const allChecksOf = ({ checks, finalChecks }: DrillChecks): readonly (Che
   ...checks,
   ...finalChecks,
 ];
+
+/** The checks that the learner sees, in their order. Every count of a drill's checks is the length of this list. */
+export function listedChecksOf(drill: DrillChecks & Pick<Drill, "health">): { id: string; name: string }[] {
+  const health = drill.health === undefined ? [] : [{ id: HEALTH_CHECK, name: HEALTH_CHECK_NAME }];
+  return [...drill.checks, ...health, ...drill.finalChecks].map(({ id, name }) => ({ id, name }));
+}
 
 /** A format error in a drill's directory. */
 export interface Problem {

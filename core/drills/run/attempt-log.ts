@@ -6,6 +6,7 @@ export class AttemptLog {
   readonly commands: CommandLine[] = [];
   readonly hints: { at: number; text: string }[] = [];
   readonly notes: TimelineLine[] = [];
+  isRevealed = false;
 
   /** @param at when the command started */
   addCommand(at: number, host: string, text: string, status: number): void {
@@ -16,6 +17,11 @@ export class AttemptLog {
   addHint(at: number, text: string): void {
     this.hints.push({ at, text });
     this.note(at, "hint", "", text);
+  }
+
+  addReveal(at: number): void {
+    this.isRevealed = true;
+    this.note(at, "drill", "", "you revealed the cause");
   }
 
   note(at: number, kind: TimelineLine["kind"], host: string, text: string): void {

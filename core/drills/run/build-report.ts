@@ -11,7 +11,10 @@ export const TIMELINE_MAX = 400;
 
 type Copied = "solution" | "gaveUp" | "startedAt" | "endedAt" | "atHandover" | "checks" | "faults" | "commands";
 
-export interface Observed extends Pick<Report, Copied | "submittedAt" | "hints" | "next"> {
+export interface Observed extends Pick<
+  Report,
+  Copied | "submittedAt" | "hints" | "next" | "revealed" | "addressBlock"
+> {
   readonly ledger: Ledger;
   readonly availability: Availability;
   /** The workload's keys at the end; undefined if no member responded. */
@@ -40,6 +43,7 @@ export function buildReport(drill: Drill, observed: Observed): Report {
     atHandover,
     checks,
     hints: hints.length,
+    revealed: copied.revealed === true,
     dangers,
     allow: drill.allow,
     wrongReports: faults?.wrongReports ?? 0,

@@ -33,3 +33,8 @@ export function concealChecks(
       : { id: check.id, name: check.name, passed: false, reason: "", greenAt: undefined, hidden: true },
   );
 }
+
+/** What a final check will do can name the broken host, as "rebooting m2" does. It may be shown once the check runs. */
+export function concealFinalCheck(check: VisibleCheck): VisibleCheck {
+  return check.deferred && !check.running ? { ...check, reason: "checked when you finish" } : check;
+}

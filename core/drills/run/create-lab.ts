@@ -5,7 +5,7 @@ import type { DrillRunOptions } from "./run-options.ts";
 
 export function createDrillLab(
   options: DrillRunOptions,
-  hooks: Required<Pick<LabOptions, "programs" | "onCommand">>,
+  hooks: Required<Pick<LabOptions, "programs" | "onCommand" | "onTerminalOutput">>,
 ): Promise<Lab> {
   const { hosts, members, tls, kubernetes, kubernetesVersion, flavour, zones } = options.library.needs(options.name);
   options.onStep?.("hosts");
@@ -13,6 +13,7 @@ export function createDrillLab(
     directory: options.directory,
     ...(options.labId !== undefined && { id: options.labId }),
     ...(options.otherBlocks !== undefined && { otherBlocks: options.otherBlocks }),
+    preferredBlock: options.preferredBlock,
     name: options.name,
     members: hosts,
     shape: {

@@ -1,5 +1,6 @@
 /** Renders a drill's debrief as Markdown or self-contained HTML. The JSON format is the report itself. Pure. */
 import { plural } from "../../base/text/numbers.ts";
+import type { ReportFormat } from "../../contract/drills/state.ts";
 import { SERVICE_NAMES } from "../records/availability.ts";
 import { type Block, documentToHtml, documentToMarkdown, section } from "./document.ts";
 import type { Report, TimelineLine } from "./report.ts";
@@ -23,6 +24,15 @@ export function duration(ms: number): string {
   return seconds >= 60 ? `${Math.floor(seconds / 60)} min ${seconds % 60} s` : `${(ms / 1000).toFixed(1)} s`;
 }
 
+/** "2027-01-05 20:34 UTC". A record can be edited, so it may have a number that is no time. */
+export function utcMinute(at: number): string {
+  const iso = new Date(at).toJSON() as string | null;
+  return iso === null ? "unknown date" : `${iso.slice(0, 16).replace("T", " ")} UTC`;
+}
+
+/** A check's name says what must be true, so a failure begins with the reason, which says what is wrong. */
+export const failureOf = ({ name, reason }: Report["checks"][number]): string => `${reason} (required: ${name})`;
+
 /** The event log and the downtime include the final checks, so a noticeable wait for them is stated. */
 function timeText({ startedAt, submittedAt, endedAt }: Report, usedMs = submittedAt - startedAt): string {
   const checksMs = endedAt - submittedAt;
@@ -42,6 +52,7 @@ function rows(report: Report, { usedMs }: DebriefOptions): readonly (readonly [s
         ];
   return [
     ["Result", `${report.passed ? "passed" : "not passed"}, ${report.points} of 100 points`],
+    ["Date", utcMinute(report.endedAt)],
     ["Time", timeText(report, usedMs)],
     [
       "Acknowledged writes lost (RPO)",
@@ -49,7 +60,7 @@ function rows(report: Report, { usedMs }: DebriefOptions): readonly (readonly [s
         ? "no workload"
         : rpo.known
           ? `${rpo.lost} of ${rpo.acknowledged}${rpo.expected ? " (expected in this drill)" : ""}`
-          : `unknown: no member responded, so the ${rpo.acknowledged} writes could not be verified`,
+          : `unknown: ${report.interrupted ? "the grading was interrupted" : "no member responded"}, so the ${rpo.acknowledged} writes could not be verified`,
     ],
     [
       "Downtime (RTO)",
@@ -60,7 +71,7 @@ function rows(report: Report, { usedMs }: DebriefOptions): readonly (readonly [s
     ...faults,
     ["Commands", String(report.commands.length)],
     ["Dangerous actions", String(report.dangers.filter((danger) => danger.counts).length)],
-    ["Hints", String(report.hints.length)],
+    ["Hints", `${report.hints.length}${report.revealed ? ", and the cause was revealed" : ""}`],
     ["Seed", String(report.seed)],
   ];
 }
@@ -138,8 +149,9 @@ export function debriefBlocks(report: Report, options: DebriefOptions = {}): Blo
   return [
     {
       kind: "markdown",
-      text: `Drill \`${report.drill}\`, ${report.passed ? "passed" : "not passed"}.${report.gaveUp === true ? " You gave up." : ""}`,
+      text: `Drill \`${report.drill}\`, ${report.passed ? "passed" : "not passed"}.${report.gaveUp === true ? " You gave up." : ""}${report.interrupted ? " The grading was interrupted, so the checks have their last results." : ""}`,
     },
+    { kind: "list", items: report.checks.filter(({ passed }) => !passed).map((one) => `Failed: ${failureOf(one)}`) },
     { kind: "table", rows: rows(report, options) },
     ...lessonBlocks(report),
     ...section("Your commands", { kind: "code", text: commands.join("\n") }),
@@ -169,3 +181,8 @@ export const toMarkdown = (report: Report, options?: DebriefOptions): string =>
 
 export const toHtml = (report: Report, options?: DebriefOptions): string =>
   documentToHtml({ title: report.title, blocks: debriefBlocks(report, options) });
+
+export function debriefDocument(report: Report, format: ReportFormat, options?: DebriefOptions): string {
+  if (format === "json") return `${JSON.stringify(report, null, 1)}\n`;
+  return (format === "html" ? toHtml : toMarkdown)(report, options);
+}

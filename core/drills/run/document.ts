@@ -19,20 +19,22 @@ function isEmpty(block: Block): boolean {
   return ("items" in block ? block.items : "rows" in block ? block.rows : block.text).length === 0;
 }
 
+const withContent = (blocks: readonly Block[]): Block[] => blocks.filter((block) => !isEmpty(block));
+
 /** A section without content is left out. */
 export function section(heading: string, ...content: readonly Block[]): Block[] {
-  const blocks = content
-    .filter((block) => !isEmpty(block))
-    .map((block) => (block.kind === "heading" ? { ...block, depth: block.depth + 1 } : block));
+  const blocks = withContent(content).map((block) =>
+    block.kind === "heading" ? { ...block, depth: block.depth + 1 } : block,
+  );
   return blocks.length === 0 ? [] : [{ kind: "heading", text: heading, depth: 1 }, ...blocks];
 }
 
 export function documentToMarkdown({ title, blocks }: Document): string {
-  return `${[`# ${title}`, ...blocks.map(markdownOf)].join("\n\n")}\n`;
+  return `${[`# ${title}`, ...withContent(blocks).map(markdownOf)].join("\n\n")}\n`;
 }
 
 export function documentToHtml({ title, blocks }: Document): string {
-  return htmlPage(title, blocks.map(htmlOf).join("\n"));
+  return htmlPage(title, withContent(blocks).map(htmlOf).join("\n"));
 }
 
 function markdownOf(block: Block): string {
@@ -62,6 +64,9 @@ function markdownOf(block: Block): string {
 
 const element = (name: string, text: string): string => `<${name}>${escapeHtml(text)}</${name}>`;
 
+/** Escapes a text, and marks what it has between backticks as code. */
+const withCode = (text: string): string => escapeHtml(text).replace(/`([^`]+)`/g, "<code>$1</code>");
+
 function htmlOf(block: Block): string {
   switch (block.kind) {
     case "heading":
@@ -73,7 +78,7 @@ function htmlOf(block: Block): string {
     case "code":
       return element("pre", block.text);
     case "list":
-      return `<ul>${block.items.map((item) => element("li", item)).join("")}</ul>`;
+      return `<ul>${block.items.map((item) => `<li>${withCode(item)}</li>`).join("")}</ul>`;
     case "checks":
       return htmlOf({
         kind: "table",
@@ -83,7 +88,9 @@ function htmlOf(block: Block): string {
       const { head, rows } = block;
       const lines = [
         ...(head === undefined ? [] : [head.map((cell) => element("th", cell))]),
-        ...rows.map((row) => row.map((cell, at) => element(head === undefined && at === 0 ? "th" : "td", cell))),
+        ...rows.map((row) =>
+          row.map((cell, at) => (head === undefined && at === 0 ? element("th", cell) : `<td>${withCode(cell)}</td>`)),
+        ),
       ];
       return `<table>${lines.map((cells) => `<tr>${cells.join("")}</tr>`).join("\n")}</table>`;
     }
@@ -93,8 +100,7 @@ function htmlOf(block: Block): string {
 /** Renders the Markdown subset that drills use: paragraphs, lists, bold text, code and bare links. */
 function prose(text: string): string {
   const inline = (line: string): string =>
-    escapeHtml(line)
-      .replace(/`([^`]+)`/g, "<code>$1</code>")
+    withCode(line)
       .replace(/\*\*([^*]+)\*\*/g, "<b>$1</b>")
       .replace(/https?:\/\/[^\s)&]+/g, '<a href="$&">$&</a>');
   return text

@@ -101,7 +101,7 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
           `${acknowledged} writes acknowledged; downtime ${(totalMs / 1000).toFixed(1)} s in total, longest outage ${(longestMs / 1000).toFixed(1)} s\n`,
         );
       io.stdout.write(
-        `${commands} commands, ${dangers === 0 ? "none dangerous" : `${dangers} dangerous`}; ${run.hints.length + Number(run.isRevealed)} hints\n`,
+        `${commands} commands, ${dangers === 0 ? "none dangerous" : `${dangers} dangerous`}; ${run.hints.length} hints${run.isRevealed ? ", and the cause was revealed" : ""}\n`,
       );
       return 0;
     }
@@ -138,7 +138,7 @@ function checksText({ visibleChecks, checks }: DrillRun): string {
   );
   if (visibleChecks.some(({ hidden }) => hidden))
     lines.push(
-      `${checks.filter(({ passed }) => passed).length} of ${checks.length} checks pass. Only those that you have fixed are shown; drill reveal shows all results.\n`,
+      `${checks.filter(({ passed }) => passed).length} of ${visibleChecks.length} checks pass. Only those that you have fixed are shown; drill reveal shows all results.\n`,
     );
   return lines.join("");
 }

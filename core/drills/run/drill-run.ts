@@ -3,6 +3,7 @@
  * result.
  */
 import type { Clock } from "../../base/platform/clock.ts";
+import { blockOf } from "../../hosts/addresses.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { SetupStep } from "../../contract/drills/state.ts";
 import { nextDrill } from "../../contract/drills/next-drill.ts";
@@ -18,7 +19,7 @@ import { ApiProbe } from "./api-probe.ts";
 import { type Availability, downtime } from "../records/availability.ts";
 import { buildReport, type Observed } from "./build-report.ts";
 import { CheckMonitor } from "./check-monitor.ts";
-import { concealChecks, faultSubcommands, hidesCause, type VisibleCheck } from "./concealing.ts";
+import { concealChecks, concealFinalCheck, faultSubcommands, hidesCause, type VisibleCheck } from "./concealing.ts";
 import { drillProgram } from "./drill-program.ts";
 import { EventHistory } from "./event-history.ts";
 import { FinalCheck } from "./final-check.ts";
@@ -33,6 +34,7 @@ import type { CheckOutcome } from "./score.ts";
 import { DrillMonitor } from "./drill-monitor.ts";
 import { Writer } from "./writer.ts";
 import { AttemptLog, learnerCommand } from "./attempt-log.ts";
+import { AttemptSecrets } from "./attempt-secrets.ts";
 import { createDrillLab } from "./create-lab.ts";
 import type { DrillRunOptions } from "./run-options.ts";
 import { requestMember } from "./member-request.ts";
@@ -45,7 +47,6 @@ export type Phase = "set-up" | "open" | "over";
 
 /** How long the final evaluation waits for each service that is still starting. */
 const SETTLE_MS = 15_000;
-const REVEALED = "The cause was revealed.";
 
 export class DrillRun {
   readonly lab: Lab;
@@ -69,6 +70,8 @@ export class DrillRun {
   private atHandover: readonly CheckOutcome[] = [];
   private readonly monitor: CheckMonitor;
   private readonly log = new AttemptLog();
+  private readonly secrets = new AttemptSecrets();
+  private submittedAt = 0;
   private isHurried = false;
   private ending: Promise<Report> | undefined;
   private readonly listeners = new Set<() => void>();
@@ -79,6 +82,7 @@ export class DrillRun {
     const lab = await createDrillLab(options, {
       programs: { ...options.programs, drill: drillProgram(() => run) },
       onCommand: (host, line, status, tookMs) => run?.onCommand(host, line, status, tookMs),
+      onTerminalOutput: (terminal, data) => run?.secrets.addOutput(terminal, data),
     });
     try {
       await options.ownLab?.beforeStart(lab);
@@ -171,7 +175,7 @@ export class DrillRun {
     return this.handover.at;
   }
   get hints(): readonly string[] {
-    return this.log.hints.map((hint) => hint.text).filter((text) => text !== REVEALED);
+    return this.log.hints.map((hint) => hint.text);
   }
   /** The cause is hidden now. */
   get isConcealed(): boolean {
@@ -179,14 +183,14 @@ export class DrillRun {
   }
   /** The learner has asked for the cause. */
   get isRevealed(): boolean {
-    return this.log.hints.some(({ text }) => text === REVEALED);
+    return this.log.isRevealed;
   }
   /** The checks as the learner may see them. */
   get visibleChecks(): readonly VisibleCheck[] {
     const checks = this.isConcealed ? concealChecks(this.drill, this.atHandover, this.checks) : this.checks;
     return checks.concat(
       this.health?.visible ?? [],
-      this.finalChecks.map(({ visible }) => visible),
+      this.finalChecks.map(({ visible }) => (this.isConcealed ? concealFinalCheck(visible) : visible)),
     );
   }
   /** The results of the latest evaluations, without the health check and the final checks. */
@@ -228,7 +232,9 @@ export class DrillRun {
   /** The next hint; undefined when there is none left. */
   hint(): string | undefined {
     const text = this.drill.hints[this.hints.length];
-    if (text !== undefined) this.countHint(text);
+    if (text === undefined) return undefined;
+    this.log.addHint(this.options.clock.now(), text);
+    this.notify();
     return text;
   }
 
@@ -236,7 +242,8 @@ export class DrillRun {
   reveal(): void {
     if (!this.isConcealed || this.isExam || this.isEnding) return;
     this.lab.seen.concealment.end();
-    this.countHint(REVEALED);
+    this.log.addReveal(this.options.clock.now());
+    this.notify();
   }
 
   /** Runs a script in a shell on the learner's host. @returns the last exit code */
@@ -253,6 +260,13 @@ export class DrillRun {
   /** Like `finish`, without the wait. */
   giveUp(): Promise<Report> {
     return this.endOnce("", true);
+  }
+
+  /** What remains of a submitted attempt if its grading stops now: its commands, and the last result of each check. */
+  interimReport(): Report {
+    const checks = this.checks.concat(this.finalChecks.map(({ interim }) => interim));
+    const observed = { ...this.observed("", this.submittedAt), checks, present: undefined, traps: [] };
+    return { ...this.reportOf(observed), passed: false, interrupted: true };
   }
 
   /** Makes `finish` stop waiting for checks to pass, because its result is no longer wanted. */
@@ -392,11 +406,6 @@ export class DrillRun {
     this.drillMonitor.observe();
   }
 
-  private countHint(text: string): void {
-    this.log.addHint(this.options.clock.now(), text);
-    this.notify();
-  }
-
   private endOnce(solution: string, gaveUp: boolean): Promise<Report> {
     if (this.ending === undefined) {
       this.ending = this.end(solution, gaveUp);
@@ -429,18 +438,23 @@ export class DrillRun {
     for (const check of this.finalChecks) checks.push(await check.run(observed.checks, gaveUp, observed.endedAt));
     this.phase = "over";
     this.lab.seen.concealment.end();
-    return buildReport(this.drill, {
+    return this.reportOf({
       ...observed,
       checks,
       traps: this.health?.traps ?? [],
       next: checks.every(({ passed }) => passed) ? this.next() : undefined,
-      events: this.lab.snapshot().state.timeline,
     });
   }
 
+  /** A solution script is its author's file, and its attempt is never stored, so its commands stay as they are. */
+  private reportOf(observed: Omit<Observed, "events">): Report {
+    const report = buildReport(this.drill, { ...observed, events: this.lab.snapshot().state.timeline });
+    return observed.solution === "" ? this.secrets.hideIn(report) : report;
+  }
+
   private async observeResult(solution: string, gaveUp: boolean): Promise<Omit<Observed, "next" | "events" | "traps">> {
-    const submittedAt = this.options.clock.now();
-    this.log.note(submittedAt, "drill", "", "the final checks started");
+    this.submittedAt = this.options.clock.now();
+    this.log.note(this.submittedAt, "drill", "", "the final checks started");
     this.monitor.pause();
     await this.day?.stop();
     await this.drillMonitor.refresh();
@@ -453,21 +467,24 @@ export class DrillRun {
     const endedAt = this.options.clock.now();
     this.log.note(endedAt, "drill", "", gaveUp ? "the drill was given up" : "the drill finished");
     const present = await this.presentKeys();
-    const { day } = this;
+    return { ...this.observed(solution, endedAt), ...(gaveUp && { gaveUp }), checks, present };
+  }
+
+  private observed(solution: string, endedAt: number): Omit<Observed, "checks" | "present" | "events" | "traps"> {
+    const { day, submittedAt } = this;
     return {
       solution,
-      ...(gaveUp && { gaveUp }),
+      ...(this.isRevealed && { revealed: true }),
+      addressBlock: blockOf(this.lab.hosts),
       startedAt: this.handover.at,
       submittedAt,
       endedAt,
       atHandover: this.atHandover.concat(this.finalChecks.flatMap((check) => check.atStart(this.atHandover) ?? [])),
-      checks,
       faults: day && { planned: day.state.planned, stories: day.stories, wrongReports: day.wrongReports },
       commands: this.log.commands,
       hints: this.log.hints,
       ledger: this.ledger,
       availability: this.availability,
-      present,
       dangers: this.drillMonitor.dangers,
       notes: this.log.notes,
     };

@@ -73,6 +73,14 @@ export class FinalCheck {
     return this.spec.kind.alwaysScores ? this.outcome(bad("not checked at the start")) : this.blockedBy(outcomes);
   }
 
+  /** The outcome if the grading stops now. */
+  get interim(): CheckOutcome {
+    const { shown } = this;
+    return shown === undefined || shown.deferred
+      ? this.outcome(bad("not checked, because the grading was interrupted"))
+      : shown;
+  }
+
   /** @param outcomes the final outcomes of the other checks */
   async run(outcomes: readonly CheckOutcome[], gaveUp: boolean, endedAt: number): Promise<CheckOutcome> {
     const skipped = gaveUp

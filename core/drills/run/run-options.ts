@@ -19,6 +19,8 @@ export interface DrillRunOptions {
   readonly labId?: string;
   /** Address blocks that other labs use. */
   readonly otherBlocks?: ReadonlySet<number>;
+  /** The block to use if it is free. */
+  readonly preferredBlock?: number | undefined;
   /** Called at the start of each setup step. */
   readonly onStep?: (step: SetupStep) => void;
   /** For a drill that is prepared in advance: its setup does not finish before the gate opens. */

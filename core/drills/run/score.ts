@@ -16,7 +16,7 @@ export interface CheckOutcome {
   readonly passed: boolean;
   readonly reason: string;
   /** When the check first passed, in wall-clock ms; undefined if it never did. */
-  readonly greenAt: number | undefined;
+  readonly greenAt?: number | undefined;
 }
 
 export interface Score {
@@ -33,6 +33,8 @@ export interface ScoreInput {
   readonly atHandover: readonly CheckOutcome[];
   readonly checks: readonly CheckOutcome[];
   readonly hints: number;
+  /** The learner revealed the cause, which costs as much as a hint. */
+  readonly revealed?: boolean;
   readonly dangers: readonly Danger[];
   readonly allow: readonly DangerName[];
   /** The number of reports that matched no active fault. */
@@ -40,7 +42,7 @@ export interface ScoreInput {
 }
 
 /** A check that already passed at the start earns nothing, and costs as much as any other if it fails at the end. */
-export function score({ atHandover, checks, hints, dangers, allow, wrongReports }: ScoreInput): Score {
+export function score({ atHandover, checks, hints, revealed, dangers, allow, wrongReports }: ScoreInput): Score {
   const goals = new Set(atHandover.filter((check) => !check.passed).map((check) => check.id));
   const failed = checks.filter((check) => !check.passed);
   const broken = failed.filter((check) => !goals.has(check.id)).length;
@@ -48,6 +50,7 @@ export function score({ atHandover, checks, hints, dangers, allow, wrongReports 
   const earned = checks.length === 0 ? 0 : pointsWith(failed.length - broken);
   const base = checks.length === 0 ? 0 : pointsWith(failed.length);
   const forHints = Math.min(HINTS_AT_MOST, hints * HINT_COSTS);
+  const forCause = revealed === true ? Math.min(HINTS_AT_MOST - forHints, HINT_COSTS) : 0;
   const counted = dangers.filter((danger) => !allow.includes(danger.name));
   const account = [
     `${goals.size - (failed.length - broken)} of ${plural(goals.size, "check")} that failed at the start now ${goals.size === 1 ? "passes" : "pass"}: ${earned} points`,
@@ -63,10 +66,11 @@ export function score({ atHandover, checks, hints, dangers, allow, wrongReports 
       `${plural(broken, "check")} that passed at the start now ${broken === 1 ? "fails" : "fail"}: minus ${earned - base} points`,
     );
   if (hints > 0) account.push(`${plural(hints, "hint")}: minus ${forHints} points`);
+  if (revealed === true) account.push(`the cause was revealed: minus ${forCause} points`);
   for (const danger of counted) account.push(`${danger.text}: minus ${DANGER_COSTS} points`);
   const forReports = Math.min(HINTS_AT_MOST, wrongReports * WRONG_REPORT_COSTS);
   if (wrongReports > 0) account.push(`${plural(wrongReports, "wrong report")}: minus ${forReports} points`);
-  const total = base - forHints - forReports - DANGER_COSTS * counted.length;
+  const total = base - forHints - forCause - forReports - DANGER_COSTS * counted.length;
   if (total < 0) account.push("The score cannot be less than 0 points");
   return {
     passed: checks.length > 0 && failed.length === 0,

@@ -64,6 +64,7 @@ const prepare: Prepare = async (options, signal) => {
     check: () => Promise.resolve([]),
     hint: () => undefined,
     reveal: () => undefined,
+    interimReport: () => ({ ...report, drill: name, seed, points: 20, interrupted: true }),
     finish,
     giveUp: finish,
     close: () => Promise.resolve(void running.delete(name)),
@@ -196,7 +197,7 @@ describe("an exam", () => {
     expect([untouched.report, untouched.lesson.steps.length > 0]).toEqual([null, true]);
     const { name, text } = await call("drill.export", { format: "markdown" });
     expect([name, text.match(/^### Worked solution$/gm)?.length]).toEqual([`exam-${code}.md`, 4]);
-    await call("drill.exam.end", {});
+    await call("drill.exam.close", {});
     expect(
       progress()
         .attempts.map(({ drill }) => drill)

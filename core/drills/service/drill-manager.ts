@@ -8,14 +8,14 @@ import type { DrillFile } from "../../contract/drills/state.ts";
 import type { Args, CommandsOf, Reply, ServedBy } from "../../contract/commands.ts";
 import type { LabManagerAccess, Lab } from "../../lab/index.ts";
 import type { DrillLibrary } from "../format/library.ts";
-import { type Progress, ProgressError, readProgress, type RecordFile } from "../progress.ts";
-import { toHtml, toMarkdown } from "../run/debrief.ts";
+import { ProgressError, readProgress, type RecordFile } from "../progress.ts";
+import { ResultStore } from "../results/result-store.ts";
 import { type DrillLabOptions, DrillSession, type DrillSessionOptions, type Prepare } from "./drill-session.ts";
 import { brokenSummary, summaryOf } from "./views.ts";
 import { ExamSession } from "./exam-session.ts";
 import { Standby, STANDBY_MS } from "./standby.ts";
 import { createExam, examSeedOf, ownDrillNames } from "../exam/draw.ts";
-import { examReport } from "../exam/exam-report.ts";
+import { attemptFile, examFile, StoredResults } from "./stored-results.ts";
 import { byDifficulty } from "../../contract/drills/next-drill.ts";
 import { dispatch, type Handlers } from "../../contract/handlers.ts";
 
@@ -36,14 +36,14 @@ export type GeneratedDrill = Pick<DrillSessionOptions, "name" | "library" | "pre
 
 /** How long a long poll waits for a change. The UI times out after 30 s. */
 const WAIT_MS = 10_000;
-const TYPES = { markdown: "text/markdown", html: "text/html", json: "application/json" } as const;
-const EXTENSIONS = { markdown: "md", html: "html", json: "json" } as const;
 
 export class DrillManager {
   private session: DrillSession | undefined;
   private generated: GeneratedDrill | undefined;
   private exam: ExamSession | undefined;
   private readonly standby: Standby<DrillSession>;
+  private readonly results: ResultStore;
+  private readonly stored: StoredResults;
   private count = 0;
   private version = 1;
   /** The serialized state of the current version, so that the version changes only when the state does. */
@@ -99,11 +99,19 @@ export class DrillManager {
     },
     "drill.exam.end": () =>
       this.inTurn(async () => {
-        await (this.exam?.isOver === true ? this.dismissExam() : this.exam?.submit());
+        await this.exam?.submit();
+        return null;
+      }),
+    "drill.exam.close": () =>
+      this.inTurn(async () => {
+        this.checkNoExam();
+        await this.dismissExam();
         return null;
       }),
     "drill.exam.debrief": ({ name }) => this.presentExam.debrief(name),
-    "drill.export": ({ format }) => this.export(format),
+    "drill.export": ({ format, id }) => (id === undefined ? this.export(format) : this.stored.export(id, format)),
+    "results.list": () => ({ results: this.stored.list() }),
+    "results.open": ({ id }) => this.stored.open(id),
   };
 
   constructor(
@@ -111,10 +119,17 @@ export class DrillManager {
     private readonly labs: LabManagerAccess,
   ) {
     this.standby = new Standby(options.lab.clock, STANDBY_MS);
+    this.results = new ResultStore(options.record);
+    this.stored = new StoredResults(this.results, options.library, () => this.exam?.hiddenIds ?? []);
   }
 
-  execute(name: ServedBy<"drills">, args: unknown): Promise<unknown> {
-    return dispatch(this.handlers, name, args);
+  /** @throws CommandError */
+  async execute(name: ServedBy<"drills">, args: unknown): Promise<unknown> {
+    try {
+      return await dispatch(this.handlers, name, args);
+    } catch (error) {
+      throw error instanceof ProgressError ? new CommandError("failed", error.message, { cause: error }) : error;
+    }
   }
 
   /** @throws CommandError */
@@ -165,22 +180,28 @@ export class DrillManager {
       throw new CommandError("drill-running", `the drill "${this.current.view.title}" is still open; leave it first`);
   }
 
+  private checkNoExam(): void {
+    if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is in progress; submit it first");
+  }
+
   private checkKnown(name: string): void {
     if (!this.options.library.names().includes(name))
       throw new CommandError("unknown-drill", `there is no drill named ${name}`);
   }
 
   private async drawExam(settings: Args<"drill.exam">): Promise<null> {
-    const { library, record, lab, drawSeed } = this.options;
-    this.checkIdle();
-    if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is in progress; submit it first");
+    const { library, lab, drawSeed } = this.options;
+    // Leaving a drill whose debrief is stored loses no result.
+    if (this.generated !== undefined || this.session?.result?.notKept !== "") this.checkIdle();
+    this.checkNoExam();
     try {
       const exam = createExam(library, { ...settings, seed: settings.seed || examSeedOf(drawSeed()) });
+      await this.leave();
       await this.dismissExam();
       this.standby.discard();
       this.exam = new ExamSession(exam, {
         library,
-        record,
+        results: this.results,
         clock: lab.clock,
         createSession: (name, seed, onChange) => this.createSession({ name, seed, kind: "exam", onChange }),
         vacate: (id) => this.labs.vacate(id),
@@ -211,12 +232,11 @@ export class DrillManager {
 
   private async begin(name: string, seed: number, generated: GeneratedDrill | undefined): Promise<{ id: string }> {
     if (generated === undefined) this.checkKnown(name);
-    if (this.exam?.isOver === false) {
-      if (generated !== undefined) throw new CommandError("drill-running", "an exam is in progress; submit it first");
-      return { id: this.exam.open(name) };
-    }
+    if (this.exam?.isOver === false && generated === undefined) return { id: this.exam.open(name) };
+    this.checkNoExam();
     await this.dismissExam();
-    if (seed !== 0 || generated !== undefined) this.standby.discard();
+    // The prepared lab may hold the addresses that this seed had before.
+    if (seed !== 0 || generated !== undefined) await this.standby.close();
     this.session = (this.standby.take(name) ?? this.createDrill(name, seed, generated)).start();
     this.generated = generated;
     this.changed();
@@ -228,7 +248,8 @@ export class DrillManager {
       name,
       seed: seed === 0 ? this.options.drawSeed() : seed,
       kind: "drill",
-      ...(generated !== undefined && { ...generated, kind: "generated", record: undefined }),
+      preferredBlock: seed === 0 ? undefined : this.results.addressBlockOf(name, seed),
+      ...(generated !== undefined && { ...generated, kind: "generated", results: undefined }),
       onChange: () => this.changed(),
     });
   }
@@ -236,9 +257,10 @@ export class DrillManager {
   private createSession(
     own: Pick<DrillSessionOptions, "name" | "seed" | "kind" | "onChange"> & Partial<DrillSessionOptions>,
   ): DrillSession {
-    const { library, lab, record, prepare } = this.options;
+    const { library, lab, prepare } = this.options;
+    const { results } = this;
     const otherBlocks = this.labs.takenBlocks();
-    return new DrillSession({ id: `drill~${++this.count}`, library, lab, otherBlocks, prepare, record, ...own });
+    return new DrillSession({ id: `drill~${++this.count}`, library, lab, otherBlocks, prepare, results, ...own });
   }
 
   private async leave(): Promise<void> {
@@ -251,8 +273,8 @@ export class DrillManager {
   }
 
   private list(): Reply<"drills.list"> {
-    const { library } = this.options;
-    const progress = this.progress();
+    const { library, record } = this.options;
+    const progress = readProgress(record.file, record.learner);
     const { drills: valid, invalid } = library.readAll();
     const own = ownDrillNames(library);
     const drills = [
@@ -263,32 +285,11 @@ export class DrillManager {
     return { drills, learner: progress.learner };
   }
 
-  private progress(): Progress {
-    const { file, learner } = this.options.record;
-    try {
-      return readProgress(file, learner);
-    } catch (error) {
-      if (error instanceof ProgressError) throw new CommandError("failed", error.message, { cause: error });
-      throw error;
-    }
-  }
-
   private export(format: Args<"drill.export">["format"]): DrillFile {
-    if (this.exam !== undefined) {
-      const { exam, isOver } = this.exam;
-      if (!isOver) throw new CommandError("no-drill", "the exam is not over yet");
-      const text = examReport(exam, this.options.library, format);
-      return { name: `exam-${exam.code}.${EXTENSIONS[format]}`, type: TYPES[format], text };
-    }
+    if (this.exam !== undefined) return examFile(this.exam.report, format);
     const report = this.present.result?.report;
     if (report === undefined) throw new CommandError("no-drill", "the drill is not over yet");
-    const text =
-      format === "html"
-        ? toHtml(report)
-        : format === "json"
-          ? `${JSON.stringify(report, null, 1)}\n`
-          : toMarkdown(report);
-    return { name: `${report.drill}-seed-${report.seed}.${EXTENSIONS[format]}`, type: TYPES[format], text };
+    return attemptFile(report, format);
   }
 
   private async now(after: number): Promise<Reply<"drill.now">> {

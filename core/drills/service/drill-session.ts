@@ -6,9 +6,9 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { DrillPhase, DrillView, SetupStep } from "../../contract/drills/state.ts";
-import { allChecksOf, type Drill } from "../format/drill.ts";
+import { type Drill, listedChecksOf } from "../format/drill.ts";
 import type { DrillSource } from "../format/library.ts";
-import { type RecordFile, saveAttempt } from "../progress.ts";
+import type { ResultStore } from "../results/result-store.ts";
 import type { DrillRun } from "../run/drill-run.ts";
 import type { DrillRunOptions } from "../run/run-options.ts";
 import type { Report } from "../run/report.ts";
@@ -36,6 +36,7 @@ export type ActiveRun = Pick<
   | "reveal"
   | "finish"
   | "giveUp"
+  | "interimReport"
   | "close"
 >;
 export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<ActiveRun>;
@@ -43,7 +44,17 @@ export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise
 /** The lab options that all drills share. */
 export type DrillLabOptions = Omit<
   DrillRunOptions,
-  "library" | "name" | "seed" | "directory" | "labId" | "otherBlocks" | "onStep" | "exam" | "conceal" | "gate"
+  | "library"
+  | "name"
+  | "seed"
+  | "directory"
+  | "labId"
+  | "otherBlocks"
+  | "preferredBlock"
+  | "onStep"
+  | "exam"
+  | "conceal"
+  | "gate"
 >;
 
 export interface DrillSessionOptions {
@@ -53,11 +64,12 @@ export interface DrillSessionOptions {
   readonly library: DrillSource;
   readonly lab: DrillLabOptions;
   readonly otherBlocks: ReadonlySet<number>;
+  readonly preferredBlock?: number | undefined;
   readonly prepare: Prepare;
   /** An exam task shows no check results, hints or debrief. A generated drill hides nothing. */
   readonly kind: "drill" | "exam" | "generated";
-  /** the learner's record; undefined if the attempt is not recorded */
-  readonly record: RecordFile | undefined;
+  /** undefined if the attempt is not stored */
+  readonly results: ResultStore | undefined;
   readonly onChange: () => void;
 }
 
@@ -128,7 +140,7 @@ export class DrillSession {
       service: serviceOf(drill),
       checks:
         run === undefined || secret
-          ? allChecksOf(drill).map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null }))
+          ? listedChecksOf(drill).map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null }))
           : run.visibleChecks.map(checkOf),
       passing:
         run === undefined || secret ? 0 : (this.result?.report ?? run).checks.filter(({ passed }) => passed).length,
@@ -157,7 +169,7 @@ export class DrillSession {
   }
 
   private async begin(): Promise<void> {
-    const { name, seed, library, lab, otherBlocks, prepare, onChange, id, kind } = this.options;
+    const { name, seed, library, lab, otherBlocks, preferredBlock, prepare, onChange, id, kind } = this.options;
     const onStep = (step: SetupStep): void => {
       this.steps.push({ step, at: lab.clock.now() });
       onChange();
@@ -172,6 +184,7 @@ export class DrillSession {
           directory: this.directory,
           labId: id,
           otherBlocks,
+          preferredBlock,
           onStep,
           gate: this.gate,
           exam: kind === "exam",
@@ -210,12 +223,12 @@ export class DrillSession {
     this.options.onChange();
   }
 
+  /** The attempt is stored before its result is shown. */
   private over(report: Report): void {
     if (this.stop.signal.aborted) return;
     let notKept = "";
     try {
-      const { record } = this.options;
-      if (record !== undefined) saveAttempt(record.file, record.learner, report);
+      this.options.results?.addAttempt(report);
     } catch (error) {
       notKept = error instanceof Error ? error.message : String(error);
     }

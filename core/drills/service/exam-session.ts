@@ -1,22 +1,24 @@
 /**
  * An exam in the UI. Each started task keeps its lab until it is graded, so the learner can leave it and return. The
- * clock runs while the learner is in a task. The next task is prepared meanwhile.
+ * clock runs while the learner is in a task. The next task is prepared meanwhile. The exam is stored whenever a task
+ * advances, so that it can be opened after the app was killed.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { ExamDebrief } from "../../contract/drills/state.ts";
 import { EXAM_LABS_MAX, type ExamView } from "../../contract/drills/exam.ts";
-import { taskDebrief } from "../exam/exam-report.ts";
+import { type ExamReport, examReportOf } from "../exam/exam-report.ts";
 import type { Exam, ExamTask } from "../exam/exam.ts";
 import type { DrillSource } from "../format/library.ts";
-import { type RecordFile, saveExam } from "../progress.ts";
+import { idOfReport, type ResultStore } from "../results/result-store.ts";
+import { idOf } from "../results/summaries.ts";
 import type { DrillSession } from "./drill-session.ts";
 import { Standby } from "./standby.ts";
-import { reportOf } from "./views.ts";
+import { examDebriefOf } from "./views.ts";
 
 export interface ExamSessionOptions {
   readonly library: DrillSource;
-  readonly record: RecordFile;
+  readonly results: ResultStore;
   readonly clock: Clock;
   readonly createSession: (name: string, seed: number, onChange: () => void) => DrillSession;
   /** Switches all windows away from a lab. */
@@ -36,14 +38,18 @@ export class ExamSession {
   /** Set while the clock runs. */
   private timer: Timer | undefined;
   private isDismissed = false;
-  private isRecorded = false;
-  private notKept = "";
+  private readonly beganAt: number;
+  /** What was stored last. */
+  private storedState = "";
+  private attemptNotKept = "";
+  private examNotKept = "";
 
   constructor(
     readonly exam: Exam,
     private readonly options: ExamSessionOptions,
   ) {
     this.standby = new Standby(options.clock);
+    this.beganAt = options.clock.now();
     this.prepareNext();
   }
 
@@ -56,7 +62,22 @@ export class ExamSession {
   }
 
   get view(): ExamView {
-    return { ...this.exam.view, ...(this.notKept !== "" && { notKept: this.notKept }) };
+    const notKept = this.examNotKept || this.attemptNotKept;
+    return { ...this.exam.view, ...(notKept !== "" && { notKept }) };
+  }
+
+  /** The IDs of the stored results that would show a score before the exam is over. */
+  get hiddenIds(): string[] {
+    const { exam } = this;
+    if (exam.isOver) return [];
+    const reports = exam.tasks.flatMap(({ name }) => exam.reportOf(name) ?? []);
+    return [idOf({ at: this.beganAt, code: exam.code }), ...reports.map(idOfReport)];
+  }
+
+  /** @throws CommandError */
+  get report(): ExamReport {
+    if (!this.isOver) throw new CommandError("no-drill", "the exam is not over yet");
+    return examReportOf(this.exam, this.options.library);
   }
 
   /** Starts a task, or returns to it. @returns the ID of its lab @throws CommandError */
@@ -101,15 +122,14 @@ export class ExamSession {
 
   /** @throws CommandError */
   debrief(name: string): ExamDebrief {
-    if (!this.isOver) throw new CommandError("no-drill", "the exam is not over yet");
-    const { report, ...rest } = taskDebrief(this.exam, this.options.library, this.find(name));
-    return { ...rest, report: report === undefined ? null : reportOf(report, "") };
+    return examDebriefOf(this.report.tasks[this.exam.tasks.indexOf(this.find(name))]!);
   }
 
-  /** Deletes all labs. An exam that is not over is not recorded. */
+  /** Deletes all labs. An exam that is not over stays stored as interrupted. */
   async close(): Promise<void> {
     this.isDismissed = true;
     this.stopWorking();
+    this.store();
     const discarded = [...this.sessions.keys()].map((name) => this.discard(name));
     await Promise.all([...discarded, ...this.closing, this.standby.close()]);
   }
@@ -150,15 +170,31 @@ export class ExamSession {
         this.timer ??= clock.after(this.exam.begin(name, clock.now()), () => void this.submit().catch(() => undefined));
     } else if (this.exam.stateOf(name) !== "new") {
       if (name === this.currentName) this.stopWorking();
-      if (phase === "ending") this.exam.submitTask(name);
+      if (phase === "ending") this.exam.submitTask(name, session.run!);
       else {
         this.exam.grade(name, session.result?.report ?? `could not be graded: ${problem}`);
-        this.notKept ||= session.result?.notKept ?? "";
+        this.attemptNotKept ||= session.result?.notKept ?? "";
         // `close` reports an error
         this.discard(name).catch(() => undefined);
       }
     }
     this.changed();
+  }
+
+  /** An exam is stored from its first task on, and only when its stored form would change. */
+  private store(): void {
+    const { exam } = this;
+    const { tasks, leftMs } = exam.view;
+    if (!exam.isOver && tasks.every(({ state }) => state === "new")) return;
+    const state = JSON.stringify([tasks, leftMs, tasks.map(({ name }) => exam.markOf(name))]);
+    if (state === this.storedState) return;
+    this.storedState = state;
+    try {
+      this.options.results.putExam(examReportOf(exam, this.options.library), this.beganAt);
+      this.examNotKept = "";
+    } catch (error) {
+      this.examNotKept = error instanceof Error ? error.message : String(error);
+    }
   }
 
   private stopWorking(): void {
@@ -179,14 +215,7 @@ export class ExamSession {
   private changed(): void {
     // `update` receives the result or the error
     if (this.exam.isClosed) for (const { run } of this.sessions.values()) run?.finish().catch(() => undefined);
-    if (this.isOver && !this.isRecorded) {
-      this.isRecorded = true;
-      try {
-        saveExam(this.options.record, this.exam.result(this.options.clock.now()));
-      } catch (error) {
-        this.notKept = error instanceof Error ? error.message : String(error);
-      }
-    }
+    this.store();
     this.prepareNext();
     this.options.onChange();
   }

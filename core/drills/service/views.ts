@@ -1,6 +1,14 @@
 /** Converts drills, runs and reports into the views that are sent to the UI. Pure. */
-import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../contract/drills/state.ts";
-import { allChecksOf, type Drill, hasKubernetesApi } from "../format/drill.ts";
+import type {
+  DrillCheck,
+  DrillFigures,
+  DrillReport,
+  DrillService,
+  DrillSummary,
+  ExamDebrief,
+} from "../../contract/drills/state.ts";
+import type { ExamReport } from "../exam/exam-report.ts";
+import { type Drill, hasKubernetesApi, listedChecksOf } from "../format/drill.ts";
 import { best, type Progress } from "../progress.ts";
 import type { VisibleCheck } from "../run/concealing.ts";
 import type { DrillRun } from "../run/drill-run.ts";
@@ -24,7 +32,7 @@ export function summaryOf(drill: Drill, progress: Progress, isDrawn = true): Dri
     hosts: drill.hosts,
     members: drill.members,
     writes: drill.writes > 0,
-    checks: allChecksOf(drill).length,
+    checks: listedChecksOf(drill).length,
     hints: drill.hints.length,
     why: drill.why,
     best: top === undefined ? null : { passed: top.passed, points: top.points, seconds: top.seconds, at: top.at },
@@ -90,7 +98,7 @@ export function reportOf(report: Report, notKept: string): DrillReport {
     submittedAt: report.submittedAt,
     endedAt: report.endedAt,
     checks: report.checks.map(checkOf),
-    rpo: rpo === undefined ? null : { ...rpo, names: rpo.names.slice(0, NAMES_MAX) },
+    rpo: rpo === undefined || report.interrupted ? null : { ...rpo, names: rpo.names.slice(0, NAMES_MAX) },
     rto:
       rto === undefined
         ? null
@@ -118,4 +126,8 @@ export function reportOf(report: Report, notKept: string): DrillReport {
     wrongWays: report.wrongWays,
     notKept,
   };
+}
+
+export function examDebriefOf({ task, lesson, report }: ExamReport["tasks"][number]): ExamDebrief {
+  return { task, lesson, report: report === undefined ? null : reportOf(report, "") };
 }

@@ -1,7 +1,14 @@
 /** Opens a lab's directory: locks it, reads lab.json and allocates an address for each host. */
 import { chmodSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts } from "../../hosts/addresses.ts";
+import {
+  type AddressPlan,
+  blockOf,
+  hostsIn,
+  type HostAddress,
+  planAddresses,
+  planPorts,
+} from "../../hosts/addresses.ts";
 import { countHosts, type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs/state.ts";
 import { AddressMove } from "../library/address-move.ts";
 import { repairLinks } from "../library/host-links.ts";
@@ -99,7 +106,8 @@ export class LabDirectory {
 }
 
 function planFor(names: readonly string[], opened: LabFile | undefined, options: LabOptions): Promise<AddressPlan> {
-  const preferred = opened === undefined || opened.copied === true ? [] : opened.addresses;
+  const wanted = options.preferredBlock === undefined ? [] : hostsIn(options.preferredBlock, names);
+  const preferred = opened === undefined ? wanted : opened.copied === true ? [] : opened.addresses;
   // members that have advertised ports on 127.0.0.1 can only be reached by port, on any operating system
   if (opened !== undefined && blockOf(opened.original) === undefined && blockOf(opened.addresses) === undefined)
     return planPorts(names, preferred);

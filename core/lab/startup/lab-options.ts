@@ -23,6 +23,8 @@ export interface LabOptions {
   readonly founders?: number;
   /** address blocks (127.0.L.x) that belong to other labs, running or not */
   readonly otherBlocks?: ReadonlySet<number>;
+  /** for a new lab: the address block to use if it is free */
+  readonly preferredBlock?: number | undefined;
   /** the lab's URLs must work literally, for programs that do not use an address book */
   readonly literalAddresses?: boolean;
   /** its programs may connect to any address; only for a lab that runs no script */
@@ -31,6 +33,7 @@ export interface LabOptions {
   readonly published?: readonly PublishedPort[];
   /** called for every command line in any of the lab's shells */
   readonly onCommand?: (host: string, line: string, status: number, tookMs: number) => void;
+  readonly onTerminalOutput?: NonNullable<ShellWorld["onTerminalOutput"]>;
   readonly observeCommand?: ShellWorld["observeCommand"];
   /** called when the computer's disk becomes full, and when it has space again */
   readonly onDiskNotice?: (text: string) => void;

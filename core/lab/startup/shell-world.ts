@@ -9,7 +9,7 @@ import type { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";
 
 export function shellWorld(
-  { programs, onCommand, observeCommand }: LabOptions,
+  { programs, onCommand, onTerminalOutput, observeCommand }: LabOptions,
   hosts: LabHosts,
   faults: LabFaults,
   mail: StepMode,
@@ -21,6 +21,7 @@ export function shellWorld(
     host: (name) => hosts.called(name),
     programs,
     ...(onCommand !== undefined && { onCommand }),
+    ...(onTerminalOutput !== undefined && { onTerminalOutput }),
     ...(observeCommand !== undefined && { observeCommand }),
     faults,
     steps: {

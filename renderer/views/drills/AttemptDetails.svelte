@@ -3,6 +3,7 @@
   import type { DrillReport } from "../../../core/contract/drills/state.ts";
   import { count, milliseconds, span } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
+  import WithCode from "../../parts/WithCode.svelte";
   import { drillsText } from "../../text/drills.ts";
   import Checks from "./Checks.svelte";
   import Link from "./Link.svelte";
@@ -24,7 +25,11 @@
   {#if dangers.length > 0}
     <h3>{counts ? t.dangers : t.expectedRisks}</h3>
     <ul class="dots">
-      {#each dangers as one, at (at)}<li><b>{one.text}.</b> {counts ? "" : t.belongs} {one.words}</li>{/each}
+      {#each dangers as one, at (at)}<li>
+          <b>{one.text}.</b>
+          {counts ? "" : t.belongs}
+          <WithCode text={one.words} />
+        </li>{/each}
     </ul>
   {/if}
 {/each}
@@ -84,7 +89,10 @@
 {#if report.wrongWays.length > 0}
   <h3>{t.ways}</h3>
   <ul class="dots">
-    {#each report.wrongWays as way, at (at)}<li><b>{t.misconception}</b> <q>{way.title}.</q> {way.costs}</li>{/each}
+    {#each report.wrongWays as way, at (at)}<li>
+        <b>{t.misconception}</b> <q><WithCode text={way.title} />.</q>
+        <WithCode text={way.costs} />
+      </li>{/each}
   </ul>
 {/if}
 {#if report.links.length > 0}
@@ -103,7 +111,7 @@
         >
           {line.host}
         </td><td class="what" class:mono={line.kind === "command"} class:small={line.kind !== "command"}>
-          {line.kind === "hint" ? line.text.replaceAll("`", "") : line.text}
+          {#if line.kind === "command"}{line.text}{:else}<WithCode text={line.text} />{/if}
         </td>
       </tr>{/each}
   </tbody>

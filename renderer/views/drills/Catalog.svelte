@@ -11,6 +11,7 @@
   import { useApp } from "../../state/app.svelte.ts";
   import Tick from "../../parts/Tick.svelte";
   import { catalogText as t, topicNames } from "../../text/catalog.ts";
+  import { resultsText } from "../../text/results.ts";
   import CatalogDetails from "./CatalogDetails.svelte";
 
   const app = useApp();
@@ -99,6 +100,9 @@
     onclick={() => openExamDialog(app)}
   >
     {t.exam}
+  </button>
+  <button class="btn" data-testid="results-show" onclick={() => (drills.showsResults = true)}>
+    {resultsText.show}
   </button>
 </div>
 {#if drills.failure !== ""}

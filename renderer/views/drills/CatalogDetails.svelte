@@ -6,10 +6,16 @@
   import { useApp } from "../../state/app.svelte.ts";
   import { catalogText as t } from "../../text/catalog.ts";
   import { text } from "../../text/index.ts";
+  import { resultsText } from "../../text/results.ts";
   import Markdown from "./Markdown.svelte";
+  import ResultList from "./ResultList.svelte";
+  import { ResultsStore } from "./results.svelte.ts";
 
   const { drill }: { drill: DrillSummary } = $props();
-  const { drills, lab, screen } = useApp();
+  const app = useApp();
+  const { drills, lab, screen } = app;
+  const results = app.feature(ResultsStore).keepLoaded();
+  const attempts = $derived(results.attempts.filter((one) => one.drill === drill.name));
   let seed = $state("");
   let starting = $state(false);
   const number = $derived(seed.trim() === "" ? 0 : Number(seed));
@@ -66,6 +72,10 @@
       </label>
       <p class="small muted" class:bad={seedWrong}>{seedWrong ? t.seedWrong : t.seedHint}</p>
     </details>
+  {/if}
+  {#if attempts.length > 0}
+    <h3>{resultsText.attempts}</h3>
+    <ResultList label={resultsText.attempts} results={attempts} unnamed />
   {/if}
 </div>
 

@@ -3,6 +3,7 @@
   import type { DrillCheck } from "../../../core/contract/drills/state.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
+  import WithCode from "../../parts/WithCode.svelte";
   import { drillsText } from "../../text/drills.ts";
 
   interface Props {
@@ -22,12 +23,12 @@
       <Icon name={check.passed ? "check" : failed ? "close" : check.hidden || check.deferred ? "more" : "circle"} />
       <div>
         <div class="name">
-          {check.name}<span class="unseen">
+          <WithCode text={check.name} /><span class="unseen">
             : {#if check.passed}{t.greenAt(check.greenAt === null ? "" : span(check.greenAt - from))}
             {:else}{failed ? t.failed : check.hidden ? t.hidden : check.deferred ? t.deferred : t.open}{/if}
           </span>
         </div>
-        {#if check.reason !== ""}<div class="small muted">{check.reason}</div>{/if}
+        {#if check.reason !== ""}<div class="small muted"><WithCode text={check.reason} /></div>{/if}
       </div>
     </li>
   {/each}

@@ -9,6 +9,10 @@
   const t = drillsText.pane;
   let busy = $state(false);
   const over = $derived(drills.drill?.phase !== "open");
+  /** A rehearsal is not in the list of drills, and is not stored. */
+  const isStored = $derived(
+    drills.drill?.report?.notKept === "" && drills.all.some(({ name }) => name === drills.drill?.name),
+  );
 
   async function go(leaves: boolean): Promise<void> {
     busy = true;
@@ -23,7 +27,9 @@
 </script>
 
 <div class="ask" role="group" aria-label={t.leave} data-testid="drill-leave-ask">
-  <p class="small" role="status">{over ? (busy ? t.leaving : t.leaveAsk) : t.giveUpAsk}</p>
+  <p class="small" role="status">
+    {over ? (busy ? t.leaving : isStored ? t.leaveAsk : t.leaveAskNotKept) : t.giveUpAsk}
+  </p>
   <button
     class="btn quiet"
     disabled={busy}

@@ -18,6 +18,8 @@
   const drill = $derived(drills.drill);
   const green = $derived(drill?.passing ?? 0);
   const all = $derived(drill?.checks.filter(({ deferred }) => !deferred).length ?? 0);
+  const listed = $derived(drill?.checks.length ?? 0);
+  const passing = $derived(t.green(green, listed, drill?.phase === "open" ? listed - all : 0));
   const step = $derived(drill?.checks.find(({ running }) => running)?.reason);
   const side = $derived(preferences.get("drillSide") === "right" ? "right" : "left");
   const inDrillsView = $derived(preferences.get("view") === "drills");
@@ -86,10 +88,10 @@
           {#each drill.checks as check (check.id)}<li>{check.name}</li>{/each}
         </ul>
       {:else}
-        <h3>{t.checks} <span class="faint small">{t.green(green, all)}</span></h3>
+        <h3>{t.checks} <span class="faint small">{passing}</span></h3>
         <Checks checks={drill.checks} from={drill.startedAt} final={drill.phase === "over"} />
         {#if drill.concealed}<p class="small muted" data-testid="drill-concealed">{t.concealed}</p>{/if}
-        <span class="unseen" role="status">{t.green(green, all)}</span>
+        <span class="unseen" role="status">{passing}</span>
       {/if}
       {#if drill.phase === "open" && green === all}<p class="good small">
           {all < drill.checks.length ? t.finalLeft : t.allGreen}

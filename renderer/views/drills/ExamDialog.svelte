@@ -49,9 +49,7 @@
     event.preventDefault();
     if (blocked) return;
     try {
-      await lab.call("drill.exam", settings);
-      drills.follow();
-      preferences.set("view", "drills");
+      await drills.createExam(settings);
       onclose();
     } catch (error) {
       failure = error instanceof Error ? error.message : String(error);

@@ -4,7 +4,8 @@
   import { drillsText } from "../../text/drills.ts";
   import { saveReport } from "./files.ts";
 
-  const { label }: { label: string } = $props();
+  /** `id` is that of a stored result. Without it, the present drill or exam is saved. */
+  const { label, id }: { label: string; id?: string | undefined } = $props();
   const app = useApp();
   const { lab } = app;
 </script>
@@ -15,7 +16,7 @@
     class="btn quiet"
     disabled={!lab.online}
     data-testid="export-{format}"
-    onclick={() => void saveReport(app, format)}
+    onclick={() => void saveReport(app, format, id)}
   >
     {drillsText.debrief.formats[format]}
   </button>

@@ -13,10 +13,12 @@
   interface Props {
     readonly name: string;
     readonly passed: boolean;
-    /** The seed of the drill whose lab is still open; absent for an exam task. */
+    /** Absent for an exam task. */
     readonly seed?: number;
+    /** The result is opened again, so its lab is gone, and its drill may be gone too. */
+    readonly isStored: boolean;
   }
-  const { name, passed, seed }: Props = $props();
+  const { name, passed, seed, isStored }: Props = $props();
   const app = useApp();
   const { drills, lab } = app;
   const t = drillsText.debrief;
@@ -30,7 +32,8 @@
   const next = $derived(passed && listed !== undefined ? nextDrill(candidates, listed) : undefined);
   const learn = $derived(!passed && lesson !== undefined && !lesson.completed);
   const disabled = $derived(busy || !lab.online);
-  const upcoming = $derived(seed === undefined ? undefined : next?.name);
+  const upcoming = $derived(seed === undefined || isStored ? undefined : next?.name);
+  const isGone = $derived(isStored && listed === undefined);
 
   $effect(() => (upcoming === undefined ? undefined : drills.prepare(upcoming)));
 
@@ -49,7 +52,9 @@
   }
 
   const start = (drill: string, chosen = 0): Promise<void> =>
-    seed === undefined ? drills.start(drill, chosen) : drills.again(chosen, drill === name ? undefined : drill);
+    drills.drill?.phase === "over"
+      ? drills.again(chosen, drill === name && !isStored ? undefined : drill)
+      : drills.start(drill, chosen);
 
   async function takeLesson(lessonName: string): Promise<void> {
     const reloads = drills.shown;
@@ -59,6 +64,7 @@
 </script>
 
 <h3>{t.next}</h3>
+{#if isGone}<p class="muted">{t.drillGone}</p>{/if}
 {#if listed !== undefined && (next !== undefined || !passed)}
   <p class="muted">{passed ? t.nextPassed : learn ? t.nextLearn : t.nextFailed}</p>
 {/if}
@@ -88,12 +94,12 @@
     >
       {t.toRunbook}
     </button>
-  {:else}
+  {:else if !isGone}
     <button class="btn" class:main={!passed && !learn} {disabled} onclick={() => go(t.newSeed, start(name))}>
       {t.newSeed}
     </button>
   {/if}
-  {#if seed !== undefined}
+  {#if seed !== undefined && !isGone}
     <button class="btn" {disabled} data-testid="drill-again" onclick={() => go(t.again, start(name, seed))}>
       {isRehearsal ? t.rehearseAgain : t.again}
     </button>

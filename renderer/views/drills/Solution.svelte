@@ -35,8 +35,9 @@
       <ol class="typed mono">
         {#each typed as { host, line, status }, at (at)}
           <li>
+            <!-- An exit code is no verdict: diagnose exits with 1 if it finds a cause, and diff if files differ. -->
             <span class="muted">{host}#</span>
-            {line}{#if status !== 0}<span class="bad exit">{t.exit(status)}</span>{/if}
+            {line}{#if status !== 0}<span class="muted exit">{t.exit(status)}</span>{/if}
           </li>
         {/each}
       </ol>

@@ -15,6 +15,6 @@ export async function save({ screen }: App, what: string, asked: Promise<DrillFi
   }
 }
 
-export function saveReport(app: App, format: ReportFormat): Promise<void> {
-  return save(app, drillsText.debrief.exports, app.lab.call("drill.export", { format }));
+export function saveReport(app: App, format: ReportFormat, id: string | undefined): Promise<void> {
+  return save(app, drillsText.debrief.exports, app.lab.call("drill.export", { format, id }));
 }

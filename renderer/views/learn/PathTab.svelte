@@ -5,6 +5,9 @@
   import Loading from "../../parts/Loading.svelte";
   import { useApp } from "../../state/app.svelte.ts";
   import { learnText as t } from "../../text/learn.ts";
+  import { resultsText } from "../../text/results.ts";
+  import ResultList from "../drills/ResultList.svelte";
+  import { ResultsStore } from "../drills/results.svelte.ts";
   import NextStep from "./NextStep.svelte";
   import { pathOf, stepsOf } from "./path.ts";
   import StepList from "./StepList.svelte";
@@ -15,6 +18,7 @@
   const app = useApp();
   const { drills, lab, preferences } = app;
   const learn = app.feature(LearnStore);
+  const results = app.feature(ResultsStore).keepLoaded();
   const installed = $derived(stepsOf(learn.lessons, drills.all));
   const track = $derived(TRACKS[preferences.get("track")]);
   const path = $derived(pathOf(track, installed));
@@ -56,6 +60,12 @@
           </button>
         </section>
       {/if}
+      {#if results.exams.length > 0}
+        <section class="results" data-testid="learn-exams">
+          <h2>{resultsText.exams}</h2>
+          <ResultList label={resultsText.exams} results={results.exams} />
+        </section>
+      {/if}
       {#if path.otherLessons.length > 0}<StepList title={t.otherLessons} steps={path.otherLessons} />{/if}
       {#if drills.all.length > 0}
         <div>
@@ -80,6 +90,9 @@
     max-width: 960px;
     margin: 0 auto;
     padding: var(--s1) var(--s4) var(--s6);
+  }
+  .results h2 {
+    margin-bottom: var(--s1);
   }
   .failures,
   .exam {

@@ -1,12 +1,16 @@
 /** The state of the Learn page that outlives it. */
 import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
 import type { App } from "../../state/app.svelte.ts";
+import { readTabStorage, writeTabStorage } from "../../state/tab-storage.ts";
 import { numbered } from "./numbered.ts";
 import { pathOf, type Step, stepsOf } from "./path.ts";
 import { TRACKS } from "./tracks.ts";
 
+/** Tab storage key: the chosen tab, which must survive the reloads before and after a lesson. */
+const TAB = "quorum-lab.learn-tab";
+
 export class LearnStore {
-  tab = $state<"path" | "class">("path");
+  #tab = $state<"path" | "class">(readTabStorage(TAB) === "class" ? "class" : "path");
   /** Incremented when lessons, drills or results change elsewhere in the UI, so that the page lists them again. */
   changes = $state(0);
   #lessons = $state.raw<readonly LessonSummary[]>([]);
@@ -22,6 +26,14 @@ export class LearnStore {
 
   constructor(app: App) {
     this.#app = app;
+  }
+
+  get tab(): "path" | "class" {
+    return this.#tab;
+  }
+  set tab(tab: "path" | "class") {
+    this.#tab = tab;
+    writeTabStorage(TAB, tab);
   }
 
   /** What the chosen track recommends. */

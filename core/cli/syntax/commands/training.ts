@@ -54,11 +54,24 @@ export const drill: CommandGroup = {
       examples: ["drill progress", "drill progress --json > ada.json"],
     },
     {
+      name: "drill results",
+      synopsis: "[ID]",
+      summary: "List your attempts and exams, or print the debrief of one",
+      operands: { min: 0, max: 1, expected: "the ID of one result" },
+      options: { json, drills },
+      examples: ["drill results"],
+    },
+    {
       name: "drill overview",
       synopsis: "FILE...",
       summary: "Summarize the results of several learners",
       operands: { min: 1, max: Infinity, expected: "the files that learners have exported", complete: ["files"] },
-      options: { report: file("save the overview as .md, .html, .csv or .json"), json, drills },
+      options: {
+        class: { value: "NAME", help: "show only the lessons, drills and exam of this class" },
+        report: file("save the overview as .md, .html, .csv or .json"),
+        json,
+        drills,
+      },
       examples: ["drill overview ada.json --report overview.csv"],
     },
     {
