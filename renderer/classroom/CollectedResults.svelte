@@ -61,7 +61,8 @@
         <select
           class="field"
           data-testid="class-choice"
-          bind:value={() => overview.shown, (name) => void classroom.choose(name)}
+          value={overview.shown}
+          onchange={({ currentTarget }) => void classroom.choose(currentTarget.value)}
         >
           {#each overview.classes as { name, title } (name)}<option value={name}>{title}</option>{/each}
           <option value="">{t.allResults}</option>

@@ -142,13 +142,38 @@ describe.skipIf(!existsSync(QUORUM_LAB) || !hasScript)("in a terminal (npm run b
 
     const releaseSecond = await submitAndHold(terminal);
     await terminal.sees(/Waiting for the final checks/);
+    // The second task is not graded, but its check has passed.
+    const interrupted = [{ interrupted: true, tasks: [{ points: 100 }, { points: 100 }] }];
+    await expect.poll(() => progress().exams).toMatchObject(interrupted);
     terminal.type(CTRL_C);
     await terminal.sees(/Stop the final checks\?[^]*?Type y or n: /);
     terminal.type("y\r");
     await terminal.sees(/y\r/);
     releaseSecond();
     expect(await terminal.exit()).toEqual({ status: 130, unread: "" });
-    expect(progress().exams).toMatchObject([{ tasks: [{ points: 100 }, { points: 0 }] }]);
+    expect(progress()).toMatchObject({ exams: interrupted, attempts: [{ points: 100 }] });
+  });
+
+  it("a submitted task and its commands are stored before the exam is over, without their secrets", async () => {
+    const { terminal, data, progress } = recordedExam();
+    await openShell(terminal);
+    terminal.type("etcdctl put done yes; etcdctl put db-password hunter22\r");
+    await terminal.sees(/OK[^]*OK/);
+    terminal.type("drill finish\r");
+    await terminal.sees(/Task 2 of 2/);
+    await expect.poll(() => progress().attempts).toHaveLength(1);
+    // This is all that a killed process leaves.
+    const results = async (...id: string[]): Promise<string> => {
+      const other = new PseudoTerminal(["drill", "results", ...id, "--drills", drills], { data });
+      expect((await other.exit()).status).toBe(0);
+      return other.output;
+    };
+    const [, id] = /([0-9a-f]{10}) .*50% +exam \S+ \(interrupted\)/.exec(await results())!;
+    expect(await results(id!)).toMatch(/The exam was interrupted[^]*put db-password \*{8}/);
+    await openShell(terminal);
+    terminal.type("drill finish\r");
+    await terminal.exit();
+    expect(await results()).not.toContain("interrupted");
   });
 
   it("Ctrl-C between tasks ends an exam if that is confirmed, and its results so far are kept", async () => {

@@ -1,10 +1,14 @@
 /** Tests what a drill hides, and what it must keep available. */
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { listedChecksOf } from "../format/drill.ts";
 import { DrillLibrary } from "../format/library.ts";
+import { summaryOf } from "../service/views.ts";
 import { check } from "../testing/samples.ts";
-import { concealChecks, faultSubcommands, hidesCause } from "./concealing.ts";
+import { concealChecks, concealFinalCheck, faultSubcommands, hidesCause } from "./concealing.ts";
 
-const { drills } = new DrillLibrary("resources/drills").readAll();
+const library = new DrillLibrary("resources/drills");
+const { drills } = library.readAll();
 
 describe("the built-in drills", () => {
   it("need no hidden subcommand of `fault`, except where a fault is part of the task", () => {
@@ -35,6 +39,30 @@ describe("the built-in drills", () => {
       "off-for-a-year",
     ]);
   });
+
+  it.each(drills.filter(hidesCause).map(({ name }) => name))(
+    "%s shows no variable that its task does not show",
+    (name) => {
+      const read = (file: string): string => readFileSync(`resources/drills/${name}/${file}`, "utf8");
+      const section = (title: string): string => read("drill.md").split(`## ${title}\n`)[1]!.split("\n## ")[0]!;
+      const variablesIn = (text: string): string[] =>
+        [...text.matchAll(/\{\{(?:if )?([\w-]+)/g)].map(([, one]) => one!);
+      // The title, the host of the learner's shell and the names of the checks are visible from the start.
+      const visible = [
+        section("Why"),
+        ...`${read("drill.md")}${read("checks.yaml")}`.match(/^(?:title|host|  name):.*/gm)!,
+      ];
+      const inTask = variablesIn(section("Task"));
+      expect(variablesIn(visible.join("\n")).filter((one) => !inTask.includes(one))).toEqual([]);
+      expect(inTask).not.toContain("cause");
+      const lists = [1, 2, 3, 4, 5, 6].map((seed) =>
+        listedChecksOf(library.read(name, seed))
+          .map(({ id }) => id)
+          .join(),
+      );
+      expect(new Set(lists).size).toBe(1);
+    },
+  );
 });
 
 describe("concealed checks", () => {
@@ -50,4 +78,19 @@ describe("concealed checks", () => {
     expect(visible(true, false)).toEqual(["true so", "hidden"]);
     expect(visible(true, true)).toEqual(["true so", "true so"]);
   });
+});
+
+it("a concealed final check names no host before it runs", () => {
+  const waiting = {
+    ...check("reboot", false),
+    reason: "checked when you finish, by rebooting m2",
+    deferred: true,
+  } as const;
+  expect(concealFinalCheck(waiting).reason).toBe("checked when you finish");
+  expect(concealFinalCheck({ ...waiting, reason: "rebooting m2", running: true }).reason).toBe("rebooting m2");
+});
+
+it("the catalog counts every check that a drill lists, including the health check", () => {
+  const drill = drills.find(({ name }) => name === "cluster-id-mismatch")!;
+  expect(summaryOf(drill, { version: 2, learner: "", attempts: [] }).checks).toBe(9);
 });

@@ -5,7 +5,7 @@ import type { DrillRunOptions } from "./run-options.ts";
 
 export function createDrillLab(
   options: DrillRunOptions,
-  hooks: Required<Pick<LabOptions, "programs" | "onCommand" | "onTerminalOutput">>,
+  hooks: Required<Pick<LabOptions, "programs" | "onCommand">> & Pick<LabOptions, "onTerminalOutput">,
 ): Promise<Lab> {
   const { hosts, members, tls, kubernetes, kubernetesVersion, flavour, zones } = options.library.needs(options.name);
   options.onStep?.("hosts");

@@ -31,6 +31,10 @@ describe("the debrief", () => {
       "<p>Find the <code>leader</code>.</p>\n<pre>etcdctl endpoint status &lt; /dev/null",
     );
   });
+  it("says what is wrong before the cause, and shows no raw backticks in HTML", () => {
+    expect(toMarkdown(report)).toMatch(/^# .*\n\n.*not passed\.\n\n- Failed: so \(required: two\)\n/);
+    expect(toHtml({ ...report, wrongWays: [{ title: "Run `rm`", costs: "" }] })).toContain("Run <code>rm</code>");
+  });
   it("recommends the same drill after a failure, and the next one after a pass", () => {
     const next = { name: "b", title: "Drill B" };
     expect(toMarkdown({ ...report, next })).toContain("Try again with another seed: `quorum-lab drill run a`");

@@ -70,3 +70,16 @@ describe("the score", () => {
     ]);
   });
 });
+
+it("a revealed cause costs as much as a hint, within the same limit, and is not called a hint", () => {
+  const solved = {
+    atHandover: [check("a", false)],
+    checks: [check("a", true)],
+    dangers: [],
+    allow: [],
+    wrongReports: 0,
+  };
+  const { points, account } = score({ ...solved, hints: 0, revealed: true });
+  expect([points, account.slice(1)]).toEqual([95, ["the cause was revealed: minus 5 points"]]);
+  expect(score({ ...solved, hints: 6, revealed: true }).points).toBe(70);
+});

@@ -1,11 +1,12 @@
 /** Tests exams, prepared drills and generated drills in the drill service, with a stand-in for the labs. */
-import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import type { Args, Reply, ServedBy } from "../../contract/commands.ts";
 import { EXAM_LABS_MAX } from "../../contract/drills/exam.ts";
+import type { ResultSummary } from "../../contract/drills/results.ts";
 import type { Lab } from "../../lab/index.ts";
 import { createExam } from "../exam/draw.ts";
 import { DrillLibrary } from "../format/library.ts";
@@ -41,7 +42,7 @@ const prepare: Prepare = async (options, signal) => {
   let ending: Promise<Report> | undefined;
   const finish = (): Promise<Report> => {
     if (ending === undefined) {
-      ending = grading.then(() => ({ ...report, drill: name, seed }));
+      ending = grading.then(() => ({ ...report, drill: name, seed, addressBlock: 5 }));
       listener();
     }
     return ending;
@@ -204,6 +205,120 @@ describe("an exam", () => {
         .sort(),
     ).toEqual(["a", "b"]);
     expect(progress().exams).toMatchObject([{ code, points: 20, passed: false }]);
+  });
+});
+
+describe("a stored result", () => {
+  const EXAM = { tasks: 4, level: 5, topic: "", seed: 1 } as const;
+  const listed = async () => (await call("results.list", {})).results;
+  const openExam = async () => call("results.open", { id: (await listed()).find(({ kind }) => kind === "exam")!.id });
+  const twice = (send: () => Promise<unknown>) => Promise.allSettled([send(), send()]);
+
+  async function finishDrill(): Promise<void> {
+    await open("a");
+    await call("drill.finish", {});
+    await reaches("over");
+  }
+
+  /** The next manager finds only what the previous manager had written by now. */
+  function kill(): void {
+    running.clear();
+    createManager(true);
+  }
+
+  it("has the debrief that was shown, after a kill and without a lab", async () => {
+    await finishDrill();
+    const shown = (await now()).drill!.report;
+    const exported = await call("drill.export", { format: "markdown" });
+    kill();
+    const [{ id }] = (await listed()) as [ResultSummary];
+    expect(await call("results.open", { id })).toMatchObject({ at: report.endedAt, details: { report: shown } });
+    expect(await call("drill.export", { format: "markdown", id })).toEqual(exported);
+    expect([...running]).toEqual([]);
+  });
+
+  it("is still listed and opened if its debrief is corrupt, and an unknown ID is refused", async () => {
+    await finishDrill();
+    const [{ id }] = (await listed()) as [ResultSummary];
+    writeFileSync(join(base, "debriefs", `${id}.json`), "{");
+    const opened = await call("results.open", { id });
+    expect([opened.points, opened.details]).toEqual([40, null]);
+    expect(opened.problem).toContain(`${id}.json cannot be read`);
+    await expect(call("drill.export", { format: "json", id })).rejects.toMatchObject({ code: "failed" });
+    await expect(call("results.open", { id: "0".repeat(10) })).rejects.toThrow("there is no result with the ID");
+  });
+
+  it.each(["drill.finish", "drill.giveUp"] as const)("is recorded once if %s is sent twice", async (name) => {
+    await open("a");
+    expect(await twice(() => call(name, {}))).toMatchObject([{ value: null }, { reason: { code: "no-drill" } }]);
+    await reaches("over");
+    expect(await listed()).toHaveLength(1);
+  });
+
+  it("of an exam stays on screen if the exam is submitted twice, and opens after a retry of a task", async () => {
+    await call("drill.exam", EXAM);
+    await open("a");
+    await expect(call("drill.exam.close", {})).rejects.toThrow("an exam is in progress");
+    await twice(() => call("drill.exam.end", {}));
+    await expect.poll(async () => (await now()).exam?.result).toEqual({ points: 10, passed: false });
+    await call("drill.exam.end", {});
+    const { exam } = await now();
+    const debriefs = await Promise.all(exam!.tasks.map(({ name }) => call("drill.exam.debrief", { name })));
+    await open("a");
+    expect(await openExam()).toMatchObject({ interrupted: false, details: { exam, debriefs } });
+    expect(progress().exams).toHaveLength(1);
+  });
+
+  it.each([
+    ["killed", () => Promise.resolve(kill())],
+    ["closed", () => manager.close().then(kill)],
+  ])("of an exam keeps the submitted tasks if the app is %s, also a task that is being graded", async (_, stop) => {
+    await call("drill.exam", EXAM);
+    await open("a");
+    await call("drill.finish", {});
+    await expect.poll(() => running.has("a")).toBe(false);
+    grading = new Promise(() => undefined);
+    await open("b");
+    await call("drill.finish", {});
+    await open("c");
+    // The scores are secret until the exam is over.
+    expect(await listed()).toEqual([]);
+    await stop();
+    const opened = await openExam();
+    expect(opened).toMatchObject({ interrupted: true, points: 15, details: { exam: { interrupted: true } } });
+    if (opened.kind !== "exam") throw new Error("not an exam");
+    const { exam, debriefs } = opened.details!;
+    const tasks = exam.tasks.map(({ name, mark }, at) => [
+      name,
+      mark!.points,
+      mark!.missed[0],
+      debriefs[at]!.report?.commands,
+    ]);
+    expect(tasks.sort(([a], [b]) => String(a).localeCompare(String(b)))).toEqual([
+      ["a", 40, "so (required: two)", 1],
+      ["b", 20, "the grading was interrupted, so the checks have their last results", 1],
+      ["c", 0, "not submitted", undefined],
+      ["d", 0, "not started", undefined],
+    ]);
+    const { text } = await call("drill.export", { format: "markdown", id: opened.id });
+    expect(text).toContain("The exam was interrupted.");
+  });
+
+  it("lets an exam replace its finished drill, but not a drill in progress", async () => {
+    await open("a");
+    await expect(call("drill.exam", EXAM)).rejects.toThrow("is still open; leave it first");
+    await call("drill.finish", {});
+    await reaches("over");
+    await call("drill.exam", EXAM);
+    expect(await now()).toMatchObject({ drill: null, exam: { result: null } });
+    expect(await listed()).toHaveLength(1);
+  });
+
+  it("gives its addresses to a retry with the same seed", async () => {
+    await finishDrill();
+    await call("drill.again", { seed: 5 });
+    await call("drill.again", { seed: 6 });
+    expect(prepared.map(({ preferredBlock }) => preferredBlock)).toEqual([undefined, 5, undefined]);
   });
 });
 

@@ -235,8 +235,8 @@ export class DrillManager {
     if (this.exam?.isOver === false && generated === undefined) return { id: this.exam.open(name) };
     this.checkNoExam();
     await this.dismissExam();
-    // The prepared lab may hold the addresses that this seed had before.
-    if (seed !== 0 || generated !== undefined) await this.standby.close();
+    // The prepared lab may hold the addresses that this seed had before. `close` reports an error.
+    if (seed !== 0 || generated !== undefined) await this.standby.close().catch(() => undefined);
     this.session = (this.standby.take(name) ?? this.createDrill(name, seed, generated)).start();
     this.generated = generated;
     this.changed();

@@ -1,0 +1,61 @@
+// @vitest-environment happy-dom
+/** The Class tab: a learner's results, and the teacher's overview. */
+import { afterEach, expect, test } from "vitest";
+import type { ClassOutline, ClassView } from "../../core/contract/classroom/state.ts";
+import { resultReplies } from "../testing/drill-results.ts";
+import { etcdLab } from "../testing/lab-states.ts";
+import { StoredLab } from "../testing/stored-lab.ts";
+import { Ui } from "../testing/ui.ts";
+import LearnView from "../views/learn/LearnView.svelte";
+import { LearnStore } from "../views/learn/store.svelte.ts";
+import ClassPanel from "./ClassPanel.svelte";
+
+const added: ClassView = {
+  ...{ name: "mine", title: "My class", description: "", packedAt: 0, exam: "AB-CD", problem: "" },
+  ...{ lessons: [], labs: [], drills: [{ name: "nospace", conflict: "" }] },
+};
+const packed: ClassOutline = {
+  ...{ name: "intro", title: "etcd 101", exam: "", lessons: [] },
+  drills: [{ name: "intro-drill", title: "Correct a setting" }],
+};
+
+const backend = (): StoredLab =>
+  new StoredLab(etcdLab().state, {
+    ...resultReplies(),
+    "class.list": () => ({ classes: [added] }),
+    "class.learner": () => ({ learner: "", lessons: 0, drills: 1, exams: 1 }),
+    "class.summary": ({ class: shown = "intro" }) => ({
+      ...{ shown, classes: [packed], notes: [] },
+      columns: [{ kind: "drill", name: shown === "" ? "nospace" : "intro-drill", passed: 0 }],
+      rows: [{ learner: "Ada", cells: [{ passed: false, score: "0" }] }],
+      failures: [{ kind: "drill", name: "intro-drill", text: "Run `ls`", failed: 1, stillFailed: 1, attempted: 1 }],
+    }),
+  });
+
+afterEach(() => sessionStorage.clear());
+
+test("a class shows the passed attempt and the exam's result, and opens that result", async () => {
+  const ui = await Ui.mount(ClassPanel, backend());
+  expect(ui.text("class-drill-nospace")).toContain("Passed: 85 points");
+  expect(ui.text("class-exam-AB-CD")).toContain("Passed: 87%");
+  await ui.click("Debrief: AB-CD");
+  expect([ui.app.preferences.get("view"), ui.app.drills.resultId]).toEqual(["drills", "00000000e1"]);
+});
+
+test("the overview has the titles of a class that the teacher has not added, and can show all results", async () => {
+  const ui = await Ui.mount(ClassPanel, backend());
+  expect(ui.text("class-results")).toContain("Correct a setting");
+  expect(ui.text("class-failures")).toContain("Run ls");
+  const choice = ui.element("class-choice") as HTMLSelectElement;
+  choice.value = "";
+  choice.dispatchEvent(new Event("change"));
+  await ui.advance();
+  expect(ui.text("class-results")).toContain("Clear an alarm");
+});
+
+test("the Learn page lists the exams, and returns to the Class tab after a reload", async () => {
+  const ui = await Ui.mount(LearnView, backend());
+  expect(ui.text("learn-exams")).toMatch(/Passed: 87% Exam AB-CD/);
+  await ui.click("Class");
+  expect(new LearnStore(ui.app).tab).toBe("class");
+});
