@@ -39,7 +39,7 @@ export function classesOf(learners: readonly Learner[], own: readonly ClassOutli
   const plainItems = (items: Items): Items => items.map(({ name, title }) => ({ name, title: plainLine(title) }));
   return [...named.values()]
     .slice(-OUTLINES_MAX)
-    .map((one) => ({ one, count: learners.filter(({ record }) => hasResults(resultsIn(record, one))).length }))
+    .map((one) => ({ one, count: learnersIn(one, learners).filter(({ record }) => hasResults(record)).length }))
     .filter(({ count }) => count > 0)
     .sort((a, b) => b.count - a.count || (a.one.name < b.one.name ? -1 : 1))
     .map(({ one }) => ({
@@ -52,19 +52,17 @@ export function classesOf(learners: readonly Learner[], own: readonly ClassOutli
 
 /** A learner without results stays in the class, unless their file names only other classes. */
 export function learnersIn(outline: ClassOutline, learners: readonly Learner[]): Learner[] {
-  return learners
-    .map((learner) => ({ ...learner, record: resultsIn(learner.record, outline) }))
-    .filter(({ record }) => hasResults(record) || (record.classes?.some(({ name }) => name === outline.name) ?? true));
-}
-
-function resultsIn(record: Progress, { lessons, drills, exam }: ClassOutline): Progress {
-  const has = (items: Items, wanted: string): boolean => items.some(({ name }) => name === wanted);
-  return {
+  const namesOf = (items: Items): Set<string> => new Set(items.map(({ name }) => name));
+  const [drills, lessons] = [namesOf(outline.drills), namesOf(outline.lessons)];
+  const inClass = (record: Progress): Progress => ({
     ...record,
-    attempts: record.attempts.filter(({ drill }) => has(drills, drill)),
-    lessons: (record.lessons ?? []).filter(({ lesson }) => has(lessons, lesson)),
-    exams: (record.exams ?? []).filter(({ code }) => code === exam),
-  };
+    attempts: record.attempts.filter(({ drill }) => drills.has(drill)),
+    lessons: (record.lessons ?? []).filter(({ lesson }) => lessons.has(lesson)),
+    exams: (record.exams ?? []).filter(({ code }) => code === outline.exam),
+  });
+  return learners
+    .map((learner) => ({ ...learner, record: inClass(learner.record) }))
+    .filter(({ record }) => hasResults(record) || (record.classes?.some(({ name }) => name === outline.name) ?? true));
 }
 
 const hasResults = ({ attempts, lessons = [], exams = [] }: Progress): boolean =>

@@ -6,10 +6,8 @@ const DATE = { year: "numeric", month: "short", day: "numeric", hour: "2-digit",
 
 export const resultsText = {
   title: "Your results",
-  show: "Your results",
   attempts: "Your attempts",
   exams: "Your exams",
-  drills: "Drills",
   none: "No results yet",
   noneHint: "Each drill and each exam that you finish is listed here, with its debrief.",
   loading: "Loading the result...",

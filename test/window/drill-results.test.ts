@@ -42,7 +42,9 @@ test.skipIf(chromiumPath === undefined || !programIsBuilt)(
     await part("drill-cluster-id-mismatch").click();
     await page.getByText("9 checks").waitFor();
     await part("drill-start").click();
-    await part("drill-pane").getByRole("heading", { name: /of 9 passing; 2 run when you finish/ }).waitFor();
+    await part("drill-pane")
+      .getByRole("heading", { name: /of 9 passing; 2 run when you finish/ })
+      .waitFor();
     expect(await part("check-reboot").innerText()).not.toMatch(/m\d/);
     await type("etcdctl put db-password hunter22; echo exit-$?", /exit-\d/);
     await part("drill-reveal").click();
@@ -62,20 +64,28 @@ test.skipIf(chromiumPath === undefined || !programIsBuilt)(
     await part("terminal-input-m1").focus();
     await page.keyboard.type("drill finish\n");
     const record = join(base, "data/quorum-lab/drills.json");
-    await part("exam").getByText(/^(grading\.\.\.|submitted)$/).waitFor();
+    await part("exam")
+      .getByText(/^(grading\.\.\.|submitted)$/)
+      .waitFor();
     await app.stop("SIGKILL");
     expect(readFileSync(record, "utf8")).not.toContain("etcdctl");
 
     await launch();
     await part("results-show").press("Enter");
-    await part("results").getByRole("button", { name: /cluster ID mismatch/ }).press("Enter");
+    await part("results")
+      .getByRole("button", { name: /cluster ID mismatch/ })
+      .press("Enter");
     expect(await part("debrief-failed").innerText()).toBe(failed);
     expect(await part("debrief-typed").innerText()).toContain("etcdctl put db-password ********;");
     await part("debrief").getByText("the cause was revealed: minus 5 points").waitFor();
     await part("result-back").press("Enter");
-    await part("results").getByRole("button", { name: /Exam .*interrupted/ }).waitFor();
+    await part("results")
+      .getByRole("button", { name: /Exam .*interrupted/ })
+      .waitFor();
     expect(await violationsInThemes(page)).toEqual([]);
-    await part("results").getByRole("button", { name: /Exam .*interrupted/ }).press("Enter");
+    await part("results")
+      .getByRole("button", { name: /Exam .*interrupted/ })
+      .press("Enter");
     await part("exam-interrupted").waitFor();
     await part("exam-debrief-first-key").press("Enter");
     await part("debrief-typed").getByText("etcdctl put mine 1").waitFor();

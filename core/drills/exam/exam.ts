@@ -161,9 +161,8 @@ export class Exam {
 }
 
 /** A task's score is the score of its attempt. */
-function markOfReport({ points, checks, dangers, interrupted }: Report): Mark {
+function markOfReport({ points, checks, dangers }: Report): Mark {
   const missed = [
-    ...(interrupted ? ["the grading was interrupted, so the checks have their last results"] : []),
     ...checks.filter(({ passed }) => !passed).map(failureOf),
     ...dangers.filter(({ counts }) => counts).map(({ text }) => text),
   ];

@@ -296,12 +296,12 @@ describe("a stored result", () => {
     ]);
     expect(tasks.sort(([a], [b]) => String(a).localeCompare(String(b)))).toEqual([
       ["a", 40, "so (required: two)", 1],
-      ["b", 20, "the grading was interrupted, so the checks have their last results", 1],
+      ["b", 20, "so (required: two)", 1],
       ["c", 0, "not submitted", undefined],
       ["d", 0, "not started", undefined],
     ]);
     const { text } = await call("drill.export", { format: "markdown", id: opened.id });
-    expect(text).toContain("The exam was interrupted.");
+    expect(text).toMatch(/The exam was interrupted\.[^]*The grading was interrupted/);
   });
 
   it("lets an exam replace its finished drill, but not a drill in progress", async () => {

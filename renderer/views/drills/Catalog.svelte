@@ -102,7 +102,7 @@
     {t.exam}
   </button>
   <button class="btn" data-testid="results-show" onclick={() => (drills.showsResults = true)}>
-    {resultsText.show}
+    {resultsText.title}
   </button>
 </div>
 {#if drills.failure !== ""}

@@ -16,7 +16,7 @@
   interface Props {
     readonly drill: Pick<DrillView, "name" | "title" | "seed" | "task">;
     readonly report: DrillReport;
-    /** The ID of an attempt that is opened again; absent while the attempt's lab and its task pane are open. */
+    /** The ID of an attempt that is opened again; absent while the attempt's lab is open. */
     readonly id?: string;
     readonly leave: Snippet;
   }

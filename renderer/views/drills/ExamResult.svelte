@@ -63,12 +63,14 @@
     <ol>
       {#each exam.tasks as task (task.name)}
         {@const missed = task.mark?.missed ?? []}
+        {@const isGraded = task.state !== "grading"}
         <li>
-          <span class="mark {missed.length === 0 ? 'good' : 'bad'}">
-            <Icon name={missed.length === 0 ? "check" : "close"} />
+          <span class="mark {missed.length > 0 ? 'bad' : isGraded ? 'good' : 'muted'}">
+            <Icon name={missed.length > 0 ? "close" : isGraded ? "check" : "more"} />
           </span>
           <span class="grow">
             {task.title} <span class="weight small muted nowrap">{t.weight(task.weight, task.minutes)}</span>
+            {#if !isGraded}<span class="missed small muted">{t.gradingInterrupted}</span>{/if}
             {#each missed as line, at (at)}<span class="missed small">
                 <b class="bad">{t.failed}</b>
                 <WithCode text={line} />
