@@ -100,6 +100,11 @@ describe.skipIf(!existsSync(QUORUM_LAB))(
       const { status, stdout, stderr } = drill("overview", "first.json", "intro/class.yaml", "second.json");
       expect([status, stderr]).toEqual([1, "intro/class.yaml is not a drill record: it is not JSON\n"]);
       expect(stdout.match(/Ada/g)).toHaveLength(1);
+      expect(drill("overview", "first.json", "--class", "intro")).toMatchObject({
+        status: 1,
+        stderr: "these files have no results of a class named intro\n",
+      });
+      expect(drill("results", "abc").stderr).toContain("there is no result with the ID abc");
       expect(run("class", "remove", "intro").status).toBe(0);
       expect(drill("show", "intro-drill").stderr).toContain("no such drill");
     });

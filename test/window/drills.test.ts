@@ -190,7 +190,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         expect(text.toLowerCase()).toContain(expected.toLowerCase());
       }
       await page.getByTestId("drill-leave").click();
-      await page.getByTestId("drill-leave-ask").getByText("Your score is kept.").waitFor();
+      await page.getByTestId("drill-leave-ask").getByText("The debrief stays under Your results.").waitFor();
       await window.reloading(() => page.getByTestId("drill-leave-go").click());
       await page.getByTestId("drill-one-key").getByText("95 points").waitFor();
     }
