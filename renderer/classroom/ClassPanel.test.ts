@@ -48,7 +48,7 @@ test("the overview has the titles of a class that the teacher has not added, and
   expect(ui.text("class-failures")).toContain("Run ls");
   const choice = ui.element("class-choice") as HTMLSelectElement;
   choice.value = "";
-  choice.dispatchEvent(new Event("change"));
+  choice.dispatchEvent(new Event("change", { bubbles: true }));
   await ui.advance();
   expect(ui.text("class-results")).toContain("Clear an alarm");
 });
