@@ -1,7 +1,7 @@
 /** Starts lessons and drills, from the Learn page and the command palette. */
 import { searchTextOf } from "../derive/drill-groups.ts";
 import { focusView } from "../frame/pane-focus.ts";
-import { startLesson } from "../lessons/start.ts";
+import { confirmStartOver, startLesson } from "../lessons/start.ts";
 import { LessonStore } from "../lessons/store.svelte.ts";
 import type { App } from "../state/app.svelte.ts";
 import { text } from "../text/index.ts";
@@ -57,11 +57,12 @@ export function lessonAction(app: App, step: Step): PaletteAction {
   return startAction(app, `lesson-${step.name}`, label, step.name, () => continueLesson(app, step.name));
 }
 
-/** Discards the learner's place. */
+/** Asks, and then discards the learner's place. */
 export function startOverAction(app: App, step: Step): PaletteAction {
-  return startAction(app, `start-over-${step.name}`, t.lessonOver(step), step.name, () =>
+  const start = startAction(app, `start-over-${step.name}`, t.lessonOver(step), step.name, () =>
     startLesson(app, step.name, { resume: false }),
   );
+  return { ...start, run: () => void confirmStartOver(app, step.title, step.place).then((yes) => yes && start.run()) };
 }
 
 /** Starts a drill with a random seed. If a drill or an exam is running, the Practice view shows that instead. */

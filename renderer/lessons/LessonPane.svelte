@@ -4,13 +4,14 @@
   import Icon from "../parts/Icon.svelte";
   import { useApp } from "../state/app.svelte.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
+  import { placeLabel } from "../text/lesson-names.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import { numbered } from "../views/learn/numbered.ts";
   import Choices from "./Choices.svelte";
   import EndPage from "./EndPage.svelte";
   import { reveal } from "./focus.ts";
   import Interruption from "./Interruption.svelte";
-  import { leaveLesson, resetStep, startLesson } from "./start.ts";
+  import { confirmStartOver, leaveLesson, resetStep, startLesson } from "./start.ts";
   import SetupProgress from "./SetupProgress.svelte";
   import StepPage from "./StepPage.svelte";
   import { LessonStore } from "./store.svelte.ts";
@@ -58,10 +59,17 @@
     await resetStep(app).finally(() => (resetting = false));
   }
 
+  async function restart(): Promise<void> {
+    if (view === null) return;
+    const place = placeLabel({ place: view.returningTo ?? view.pages.length - 1, steps });
+    const isOver = view.pages.at(-1)?.kind === "end";
+    if (place === "" || isOver || (await confirmStartOver(app, view.title, place))) await startLesson(app, view.name);
+  }
+
   /** Restarting discards the learner's place, so it is in a menu, away from Reset. */
   function openMenu({ currentTarget: button }: { currentTarget: HTMLElement }): void {
     const { left, bottom } = button.getBoundingClientRect();
-    const run = (): void => live(() => startLesson(app, view?.name ?? ""));
+    const run = (): void => live(restart);
     const actions = [{ id: "lesson-restart", label: t.restart, run }];
     screen.openMenu({ x: left, y: bottom + 2, label: t.more, actions, returnTo: button });
   }
@@ -151,7 +159,13 @@
       {t.next}
     </button>
     <span class="small muted" role="status">{position}</span>
-    <button class="btn quiet" disabled={index <= 0} data-testid="lesson-back" onclick={() => lesson.back()}>
+    <button
+      class="btn quiet"
+      disabled={index <= 0}
+      data-testid="lesson-back"
+      data-repeatable
+      onclick={() => lesson.back()}
+    >
       {t.back}
     </button>
   </div>

@@ -46,6 +46,11 @@ export async function startLesson(app: App, name: string, options: { readonly re
   });
 }
 
+/** Asks before the learner's place in a lesson is discarded. */
+export function confirmStartOver({ screen }: App, title: string, place: string): Promise<boolean> {
+  return screen.confirm({ title: t.startOver.title, text: t.startOver.text(title, place), action: t.startOver.action });
+}
+
 /** Replaces the lesson's lab by one at the start of the current step. */
 export function resetStep({ lab, labs, welcome }: App): Promise<void> {
   return labs.move(async () => {

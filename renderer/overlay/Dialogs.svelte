@@ -2,6 +2,7 @@
 <script lang="ts">
   import { useApp } from "../state/app.svelte.ts";
   import InjectFaultDialog from "./InjectFaultDialog.svelte";
+  import ConfirmDialog from "./ConfirmDialog.svelte";
   import DeleteDialog from "./DeleteDialog.svelte";
   import FaultDialog from "./FaultDialog.svelte";
   import FlipDialog from "./FlipDialog.svelte";
@@ -40,6 +41,7 @@
   {:else if dialog.kind === "glossary"}{#key dialog}<GlossaryDialog term={dialog.term} onclose={close} />{/key}
   {:else if dialog.kind === "exam"}<ExamDialog code={dialog.code} onclose={close} />
   {:else if dialog.kind === "settings"}<SettingsDialog onclose={close} />
+  {:else if dialog.kind === "confirm"}<ConfirmDialog request={dialog} onclose={close} />
   {:else if dialog.kind === "self-test"}<SelfTestDialog onclose={close} />
   {:else}<ShortcutsDialog onclose={close} />{/if}
 {/if}

@@ -109,7 +109,7 @@
     event.preventDefault();
     close();
   }}
-  onpointerdown={(event) => event.target === event.currentTarget && close()}
+  onmousedown={(event) => event.target === event.currentTarget && close()}
 >
   <div class="box">
     <div class="ask">

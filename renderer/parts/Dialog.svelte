@@ -40,7 +40,7 @@
     event.preventDefault();
     onclose();
   }}
-  onpointerdown={(event) => event.target === event.currentTarget && onclose()}
+  onmousedown={(event) => event.target === event.currentTarget && onclose()}
 >
   <div class="body">
     <header>

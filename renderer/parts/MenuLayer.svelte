@@ -54,7 +54,7 @@
 <div
   class="layer"
   role="presentation"
-  onpointerdown={(event) => event.target === event.currentTarget && close()}
+  onmousedown={(event) => event.target === event.currentTarget && close()}
   oncontextmenu={(event) => event.preventDefault()}
 >
   <div class="menu" role="menu" tabindex="-1" aria-label={menu.label} {@attach place} {onkeydown}>

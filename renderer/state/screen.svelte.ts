@@ -8,6 +8,7 @@ import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots/
 import type { LogEntryView, MessageMark } from "../../core/contract/raft/state.ts";
 import type { TimelineEvent } from "../../core/contract/timeline/state.ts";
 import type { GlossaryId } from "../../core/contract/glossary/terms.ts";
+import { ignoreRepeatedInput } from "./repeated-input.ts";
 
 export type Selection =
   | { readonly kind: "member"; readonly host: string }
@@ -29,7 +30,18 @@ export type LabsPage =
   | { readonly name: "create"; readonly template?: LabTemplate["id"] }
   | { readonly name: "open" | "clone" | "rename" | "save" | "delete"; readonly id: string };
 
+/** What the user is asked before an action that discards something. */
+interface Question {
+  readonly title: string;
+  readonly text: string;
+  /** A command line that the text refers to. */
+  readonly command?: string;
+  /** The label of the button that confirms. */
+  readonly action: string;
+}
+
 export type DialogRequest =
+  | (Question & { readonly kind: "confirm"; readonly answer: (confirmed: boolean) => void })
   | {
       readonly kind: "put";
       /** base64, like every key in a selection or dialog request */
@@ -117,6 +129,7 @@ export class Screen {
 
   startEffects(): void {
     $effect(() => void document.documentElement.toggleAttribute("data-presenting", this.presenting));
+    $effect(ignoreRepeatedInput);
   }
 
   /** The displayed wall time in ms, for computing ages. Updated once a second while live. */
@@ -144,6 +157,11 @@ export class Screen {
 
   dismiss(id: number): void {
     this.notices = this.notices.filter((notice) => notice.id !== id);
+  }
+
+  /** Resolves with whether the user has confirmed. */
+  confirm(question: Question): Promise<boolean> {
+    return new Promise((answer) => (this.dialog = { kind: "confirm", ...question, answer }));
   }
 
   openMenu(menu: OpenMenu): void {

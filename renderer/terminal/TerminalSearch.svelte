@@ -23,7 +23,7 @@
   }
 </script>
 
-<div class="search" role="search">
+<div class="search" role="search" data-repeatable>
   <input
     class="field"
     aria-label={t.searchLabel}

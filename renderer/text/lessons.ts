@@ -70,6 +70,11 @@ export const lessonText = {
     `Your place in ${number > 0 ? `lesson ${number}` : "the lesson"} is kept. You can resume it from Learn.`,
   more: "More lesson actions",
   restart: "Restart lesson from step 1",
+  startOver: {
+    title: "Start the lesson over?",
+    text: (title: string, place: string) => `You are at ${place} in "${title}". Starting over discards that place.`,
+    action: "Start over",
+  },
   score: (right: number, count: number) => `${right} of ${count} questions correct at the first attempt.`,
   notSaved: (why: string) => `Your result was not recorded: ${why}`,
   sources: "Sources",

@@ -132,7 +132,10 @@ describe.skipIf(chromiumPath === undefined)("the Learn page (apt-get install chr
     await page.getByRole("list", { name: "In progress" }).getByText("You are at question 2").waitFor();
     expect(await ui.violations()).toEqual([]);
     await starts(true, () => page.getByTestId("learn-start").press("Enter"));
-    await starts(false, () => press("Tab", "Enter"));
+    await starts(false, async () => {
+      await press("Tab", "Enter");
+      await page.getByRole("dialog").getByRole("button", { name: "Start over" }).press("Enter");
+    });
     await starts(true, () => ui.palette("start lesson elections"));
   });
 

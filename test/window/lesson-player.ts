@@ -98,7 +98,8 @@ export class LessonPlayer {
   async restart(): Promise<void> {
     await this.press("lesson-more");
     const item = this.page.getByRole("menuitem", { name: "Restart lesson from step 1" });
-    await Promise.all([this.page.waitForEvent("load"), item.press("Enter")]);
+    await item.press("Enter");
+    await Promise.all([this.page.waitForEvent("load"), this.page.getByTestId("confirm").press("Enter")]);
   }
 
   /** Moves the focus to a control with the Tab key, and presses `key`. */

@@ -53,6 +53,7 @@
       <button
         class="btn quiet"
         data-testid="story-speed"
+        data-repeatable
         title={t.speedHint}
         aria-label={t.speedName(player.speed)}
         onclick={() =>

@@ -44,7 +44,7 @@
   }
 </script>
 
-<section class:beside aria-label={t.title} data-testid="watch-queue">
+<section class:beside aria-label={t.title} data-testid="watch-queue" data-repeatable>
   <div class="buttons">
     <!-- Not `disabled`, so that the keyboard focus stays here until the next event is held. -->
     <button

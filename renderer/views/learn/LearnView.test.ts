@@ -22,3 +22,24 @@ test("counts the completed lessons of a track, and offers the next one", async (
   expect(ui.text()).toContain("Understand Raft and etcd, and run a cluster. 1 of 2 lessons");
   expect(ui.text("learn-next")).toContain("Elections");
 });
+
+test("Start over asks, and keeps the place unless it is confirmed", async () => {
+  const started: unknown[] = [];
+  const lab = new StoredLab(etcdLab().state, {
+    "lessons.list": () => ({ lessons: [{ ...lesson(1, "replication", "Replication", false), place: 3 }] }),
+    "drills.list": () => ({ drills: [], learner: "Ada" }),
+    "lessons.start": (args) => {
+      started.push(args);
+      throw new Error("no lab in this test");
+    },
+  });
+  const ui = await Ui.open("learn", lab);
+  await ui.click(/^Start over with/);
+  expect(ui.text()).toContain('You are at step 4 of 6 in "Replication". Starting over discards that place.');
+  await ui.click("Cancel");
+  expect(started).toEqual([]);
+
+  await ui.click(/^Start over with/);
+  await ui.click("Start over");
+  expect(started).toEqual([{ name: "replication", resume: false }]);
+});

@@ -68,7 +68,7 @@
   }
 </script>
 
-<section aria-label={t.title} data-testid="step-queue">
+<section aria-label={t.title} data-testid="step-queue" data-repeatable>
   <div class="pane-head">
     <h2>{t.title}</h2>
     <span class="count" data-testid="mail-count">{t.waiting(letters.length)}</span>
