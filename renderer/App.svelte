@@ -31,6 +31,7 @@
   import MenuLayer from "./parts/MenuLayer.svelte";
   import NotRecorded from "./rewind/NotRecorded.svelte";
   import { useApp } from "./state/app.svelte.ts";
+  import { PRESENTER_ZOOM } from "./styles/zoom.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";
   import Tooltip from "./glossary/Tooltip.svelte";
@@ -45,8 +46,10 @@
   const notRecorded = $derived(
     past && ((view === "keys" && rewind.facts !== null && rewind.facts.keys === undefined) || view === "kubernetes"),
   );
-  let width = $state(1280);
-  let height = $state(800);
+  let windowWidth = $state(1280);
+  let windowHeight = $state(800);
+  const width = $derived(windowWidth / preferences.zoom);
+  const height = $derived(windowHeight / preferences.zoom);
   const { alone } = preferences;
   const windowName = $derived(text.windowNames[alone === "terminal" ? alone : view]);
   /** One view without navigation: in a separate window, in presenter mode, or in an exam. */
@@ -87,19 +90,24 @@
   const presentsPicture = $derived(
     screen.presenting && view === "cluster" && lab.state !== null && hasControlPlane(lab.state),
   );
+  const presentsTask = $derived(screen.presenting && taskPane !== "hidden");
+  /** The pane grows with its text. */
+  const taskZoom = $derived(presentsTask ? PRESENTER_ZOOM : 1);
   /** The stored height was chosen for a desk, and not for a projector. 0 until the user drags the splitter. */
   let presenterDockHeight = $state(0);
+  const hasPresenterDock = $derived(presentsPicture || presentsTask);
   const panes = $derived(
     arrange(
       {
         inspector,
         drill: taskPane,
-        drillWidth: preferences.get(widthPreference),
+        drillWidth: Math.round(preferences.get(widthPreference) * taskZoom),
         dock,
         dockOpen: terminals.open,
         sideWidth: preferences.get("sideWidth"),
-        dockHeight: presentsPicture ? presenterDockHeight : preferences.get("dockHeight"),
+        dockHeight: hasPresenterDock ? presenterDockHeight : preferences.get("dockHeight"),
         presentsPicture,
+        presentsTask,
         dockWidth: preferences.get("dockWidth"),
       },
       width - (singleView ? 0 : 72),
@@ -113,8 +121,8 @@
 </svelte:head>
 <svelte:window
   onkeydown={(event) => keeping.current === null && handleShortcut(app, event)}
-  bind:innerWidth={width}
-  bind:innerHeight={height}
+  bind:innerWidth={windowWidth}
+  bind:innerHeight={windowHeight}
 />
 
 {#if keeping.current !== null}
@@ -156,9 +164,11 @@
             min={DRILL_MIN}
             max={panes.drillMax}
             edge={taskPane === "left" ? "end" : "start"}
-            onchange={(value) => preferences.set(widthPreference, value)}
+            onchange={(value) => preferences.set(widthPreference, Math.round(value / taskZoom))}
           />
-          <Boundary subject={paneText}><Lazy load={showsWelcome ? welcomePart : drillPart} /></Boundary>
+          <div class="content">
+            <Boundary subject={paneText}><Lazy load={showsWelcome ? welcomePart : drillPart} /></Boundary>
+          </div>
         </section>
       {/if}
       {#if inspector !== "hidden"}<Inspector
@@ -173,7 +183,8 @@
           at={panes.dockAt}
           size={panes.dock}
           max={panes.dockMax}
-          onheight={(value) => (presentsPicture ? (presenterDockHeight = value) : preferences.set("dockHeight", value))}
+          onheight={(value) =>
+            hasPresenterDock ? (presenterDockHeight = value) : preferences.set("dockHeight", value)}
         />{/if}
     </div>
   </div>
@@ -223,6 +234,9 @@
     min-width: 0;
     min-height: 0;
     background: var(--surface);
+  }
+  .content {
+    height: 100%;
   }
   .drill.at-left {
     border-right: 1px solid var(--line);

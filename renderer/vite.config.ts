@@ -3,13 +3,14 @@ import { fileURLToPath } from "node:url";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
 import { replayTemplate } from "./player/template.vite.ts";
+import { viewportUnits } from "./styles/viewport-units.vite.ts";
 
 const here = fileURLToPath(new URL("./", import.meta.url));
 
 export default defineConfig({
   root: here,
   base: "./",
-  plugins: [svelte({ configFile: false, compilerOptions: { runes: true } }), replayTemplate()],
+  plugins: [svelte({ configFile: false, compilerOptions: { runes: true } }), viewportUnits(), replayTemplate()],
   // PostCSS is not used, so skip the search for its configuration.
   css: { postcss: {} },
   build: {

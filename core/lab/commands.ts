@@ -149,6 +149,7 @@ const handlers: Handlers<CommandsOf<"lab" | "recording">, [lab: CommandContext]>
   }),
   "terminal.attach": ({ id, columns, rows }, lab) => ({ replay: lab.terminals.attach(id, columns, rows) }),
   "terminal.input": ({ id, data }, lab) => lab.terminals.input(id, data),
+  "terminal.type": (args, lab) => lab.terminals.type(args),
   "terminal.resize": ({ id, columns, rows }, lab) => lab.terminals.resize(id, columns, rows),
   "terminal.close": ({ id }, lab) => lab.terminals.close(id),
 };

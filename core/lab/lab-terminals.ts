@@ -1,4 +1,5 @@
 /** A lab's terminals: shell sessions by ID, each with its latest output for a window that reattaches. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { History } from "../userland/line-editor/history.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
 import type { SimulatedHost } from "../hosts/simulated-host.ts";
@@ -6,9 +7,13 @@ import type { ShellWorld } from "../userland/world.ts";
 import type { ChangeFeed } from "./observation/change-feed.ts";
 import { CommandError } from "../contract/backend.ts";
 import { LESSON_LAB } from "../contract/labs/state.ts";
-import { TERMINAL_REPLAY_BYTES } from "../contract/terminals/state.ts";
+import type { Args } from "../contract/commands.ts";
+import { TERMINAL_REPLAY_BYTES, type TypingResult } from "../contract/terminals/state.ts";
 
 const TERMINALS_MAX = 32;
+/** How long `type` waits for a command that is about to exit, for an interrupted command, and for its own command. */
+const WAIT_MS = { exiting: 1500, interrupted: 5000, own: 20_000 };
+const POLL_MS = 20;
 
 interface OpenTerminal {
   readonly host: string;
@@ -76,6 +81,27 @@ export class LabTerminals {
 
   input(id: string, data: string): void {
     this.find(id).session.write(data);
+  }
+
+  async type({ id, line, mode, interrupt }: Args<"terminal.type">): Promise<TypingResult> {
+    const { session } = this.find(id);
+    if (interrupt && session.use?.outcome === "running") session.write("\x03");
+    const limitMs = interrupt ? WAIT_MS.interrupted : WAIT_MS.exiting;
+    const before = session.exited;
+    // A command that begins meanwhile is not awaited: it may be this same line, from a second window.
+    for (let ms = 0; ms < limitMs && session.use?.outcome === "running" && session.exited === before; ms += POLL_MS)
+      await sleep(POLL_MS);
+    if (session.use !== undefined) return session.use;
+    const previous = session.exited;
+    await session.type(line, mode !== "propose");
+    if (mode !== "await" || session.exited === previous) return { outcome: "typed" };
+    const code = await Promise.race([session.exited, sleep(WAIT_MS.own, undefined, { ref: false })]);
+    return { outcome: "typed", ...(code !== undefined && { code }) };
+  }
+
+  /** Whether a shell of this host waits for the rest of a command. */
+  awaitsMoreLines(host: string): boolean {
+    return [...this.open.values()].some((terminal) => terminal.host === host && terminal.session.awaitsMoreLines);
   }
 
   resize(id: string, columns: number, rows: number): void {

@@ -109,6 +109,10 @@ export class Lab implements LabBackend {
     return this.parts.notices;
   }
 
+  get terminals(): LabParts["terminals"] {
+    return this.parts.terminals;
+  }
+
   get name(): string {
     return this.home.file.name;
   }

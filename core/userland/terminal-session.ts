@@ -1,6 +1,7 @@
 /** An interactive shell: `write` receives the user's input, and `onOutput` emits what the terminal displays. */
 import { StringDecoder } from "node:string_decoder";
 import { addAll } from "../base/platform/long-lists.ts";
+import type { TerminalUse } from "../contract/terminals/state.ts";
 import { TerminalFlowControl } from "./terminal-flow-control.ts";
 import { Completer } from "./completion.ts";
 import { History } from "./line-editor/history.ts";
@@ -42,6 +43,8 @@ export class TerminalSession {
   private readonly session: ShellSession;
   private readonly history: History;
   private running: AbortController | undefined;
+  /** the latest command line, and its exit code */
+  private command = { line: "", exited: Promise.resolve(0) };
   private observer: CommandObserver | undefined;
   private closed = false;
   /** whether the last character written was a newline */
@@ -105,6 +108,35 @@ export class TerminalSession {
       for (const key of keys) this.pressRunning(key);
       this.flushEcho();
     }
+  }
+
+  /** undefined at a prompt of the terminal's own host. Keys that the prompt has yet to handle may start a command. */
+  get use(): TerminalUse | undefined {
+    const { line } = this.command;
+    if (this.lent !== undefined) return { outcome: "full-screen", line };
+    if (this.running !== undefined || this.editing || this.closed) return { outcome: "running", line };
+    const { name: host } = this.session.host;
+    return host === this.options.host.name ? undefined : { outcome: "other-host", host };
+  }
+
+  /** Enter was pressed, but the shell waits for a closing quote or keyword. */
+  get awaitsMoreLines(): boolean {
+    return this.running === undefined && this.editor.text.endsWith("\n");
+  }
+
+  /** The exit code of the latest command. */
+  get exited(): Promise<number> {
+    return this.command.exited;
+  }
+
+  /** Types at a new prompt, so that an unfinished line stays readable above it. Only while there is no `use`. */
+  async type(line: string, pressesEnter: boolean): Promise<void> {
+    // This ends a search of the history.
+    this.queued.push({ type: "key", name: "cancel" });
+    if (this.editor.text !== "") this.queued.push({ type: "key", name: "interrupt" });
+    this.queued.push({ type: "text", text: line.replace(/\p{Cc}+/gu, " ") });
+    if (pressesEnter) this.queued.push({ type: "key", name: "enter" });
+    await this.edit();
   }
 
   resize(columns: number, rows: number): void {
@@ -191,13 +223,14 @@ export class TerminalSession {
     this.running = running;
     this.atLineStart = true;
     this.observer = this.options.world.observeCommand?.(this.session.host.name, line.trim());
-    void this.session.run(line, running.signal).then(
+    const done = this.session.run(line, running.signal).then(
       () => this.done(),
       (error: unknown) => {
         this.print(`bash: ${error instanceof Error ? error.message : String(error)}\n`);
         this.done();
       },
     );
+    this.command = { line: line.trim(), exited: done.then(() => this.session.status) };
     // The program may read keys that arrived with its line. They are not echoed: the prompt shows those that it leaves.
     for (const key of this.queued.splice(0)) {
       this.pressRunning(key);

@@ -3,7 +3,9 @@ import type { App } from "../state/app.svelte.ts";
 import { views } from "../views/index.ts";
 import type { SingleView } from "../state/preferences.svelte.ts";
 import type { Action } from "../state/screen.svelte.ts";
+import { TEXT_SIZES } from "../styles/zoom.ts";
 import { text } from "../text/index.ts";
+import type { PaletteAction } from "./palette-action.ts";
 
 const t = text.actions;
 
@@ -68,7 +70,7 @@ export function linksAction({ lab, screen, terminals }: App): Action {
   };
 }
 
-export function paneActions(app: App): Action[] {
+export function paneActions(app: App): PaletteAction[] {
   const { preferences } = app;
   return [
     presentAction(app),
@@ -84,6 +86,13 @@ export function paneActions(app: App): Action[] {
     },
     { id: "dock-below", label: t.dockBelow, icon: "panes", run: () => preferences.set("dockSide", "bottom") },
     { id: "dock-right", label: t.dockRight, icon: "panes", run: () => preferences.set("dockSide", "right") },
+    ...TEXT_SIZES.map((percent) => ({
+      id: `text-size-${percent}`,
+      label: t.textSize(percent),
+      keywords: t.keywords.textSize,
+      icon: "search",
+      run: () => preferences.set("textSize", percent),
+    })),
     { id: "contrast-more", label: t.moreContrast, icon: "sun", run: () => preferences.set("contrast", "more") },
     {
       id: "contrast-system",

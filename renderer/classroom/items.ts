@@ -6,7 +6,6 @@ import { focusView } from "../frame/pane-focus.ts";
 import type { App } from "../state/app.svelte.ts";
 import { classText } from "../text/classroom.ts";
 import { lessonLabel, placeLabel } from "../text/lesson-names.ts";
-import { numbered } from "../views/learn/numbered.ts";
 import { ClassroomStore } from "./store.svelte.ts";
 
 const t = classText.item;
@@ -79,7 +78,7 @@ async function importLab({ lab, labs, preferences }: App, path: string): Promise
 /** What an item is, with its number if it is a lesson. */
 export function kindOf(app: App, kind: Item["kind"], name: string): string {
   const lesson = app.feature(ClassroomStore).lessons.find((one) => one.name === name);
-  return kind === "lesson" ? lessonLabel(lesson && numbered(app, lesson).number) : t.kinds[kind];
+  return kind === "lesson" ? lessonLabel(lesson?.number) : t.kinds[kind];
 }
 
 /** The name stands in for an exam, and for material that this computer does not have. */

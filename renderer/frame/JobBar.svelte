@@ -3,7 +3,6 @@
   import { LessonStore } from "../lessons/store.svelte.ts";
   import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
-  import { numbered } from "../views/learn/numbered.ts";
   import { viewEntries } from "../views/index.ts";
   import PaletteButton from "./PaletteButton.svelte";
   import { focusView } from "./pane-focus.ts";
@@ -39,9 +38,7 @@
   <b class="strong nowrap">{text.product}</b>
   <span class="grow cut muted">{viewEntries[navigation.view].about}</span>
   {#if preferences.alone === null}
-    {#if lesson.view !== null}{@render back("back-to-lesson", t.lesson(numbered(app, lesson.view)), () =>
-        navigation.showLab(),
-      )}{/if}
+    {#if lesson.view !== null}{@render back("back-to-lesson", t.lesson(lesson.view), () => navigation.showLab())}{/if}
     {#if toPractice !== ""}{@render back("back-to-drill", toPractice, backToDrill)}{/if}
   {/if}
   <PaletteButton />

@@ -7,7 +7,7 @@
   import { text } from "../text/index.ts";
   import { keyPressLabel, TEXT_FIELDS } from "./key-label.ts";
 
-  const { screen } = useApp();
+  const { preferences, screen } = useApp();
   const SHOWN_MS = 1800;
   const KEYS_MAX = 6;
 
@@ -32,7 +32,8 @@
 
 <svelte:window
   onkeydowncapture={show}
-  onpointermovecapture={(event) => (pointer = { x: event.clientX, y: event.clientY })}
+  onpointermovecapture={(event) =>
+    (pointer = { x: event.clientX / preferences.zoom, y: event.clientY / preferences.zoom })}
 />
 <svelte:document onpointerleave={() => (pointer = null)} />
 

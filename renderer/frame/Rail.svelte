@@ -73,7 +73,7 @@
   >
     <Icon name="hint" size={18} />{text.rail.welcome}
   </button>
-  <button aria-haspopup="dialog" onclick={() => (screen.dialog = { kind: "settings" })}>
+  <button class="settings" aria-haspopup="dialog" onclick={() => (screen.dialog = { kind: "settings" })}>
     <Icon name="settings" size={18} />{text.rail.settings}
   </button>
 </nav>
@@ -89,6 +89,7 @@
     min-height: 0;
     overflow: hidden auto;
     scrollbar-width: none;
+    scroll-padding-bottom: 40px;
   }
   .mark {
     flex: none;
@@ -142,6 +143,12 @@
   .job {
     flex-basis: 56px;
     color: var(--ink);
+  }
+  /* At a large text size the rail scrolls, and the way back to a smaller size must stay in sight. */
+  .settings {
+    position: sticky;
+    bottom: calc(-1 * var(--s2));
+    background: var(--background);
   }
   button:hover {
     background: var(--hover);

@@ -14,6 +14,8 @@ export interface Panes {
   readonly dockWidth: number;
   /** The view is a picture on a projector, so the dock's default height is less. */
   readonly presentsPicture?: boolean;
+  /** A lesson or a task is on a projector, so the audience must see its commands and their output. */
+  readonly presentsTask?: boolean;
 }
 
 export interface Arrangement {
@@ -44,6 +46,8 @@ const DOCK_CLOSED = 33;
 const DOCK_USUAL = { share: 0.3, least: 150, most: 320 } as const;
 /** At least four lines in the large font of presenter mode. */
 const DOCK_BELOW_PICTURE = { share: 0.2, least: 153, most: 320 } as const;
+/** At least seven lines in that font. */
+const DOCK_BESIDE_TASK = { share: 0.35, least: 240, most: 400 } as const;
 
 /**
  * @param all the width of the workspace, without the rail
@@ -89,7 +93,8 @@ function arrangeRest(
   const dockMax = beside
     ? Math.max(DOCK_MIN.right, width - side - VIEW_WIDTH_BESIDE)
     : Math.max(DOCK_MIN.bottom, height - VIEW_HEIGHT);
-  const { share, least, most } = panes.presentsPicture === true ? DOCK_BELOW_PICTURE : DOCK_USUAL;
+  const { share, least, most } =
+    panes.presentsTask === true ? DOCK_BESIDE_TASK : panes.presentsPicture === true ? DOCK_BELOW_PICTURE : DOCK_USUAL;
   const dockHeight =
     panes.dockHeight > 0 ? panes.dockHeight : Math.max(least, Math.min(most, Math.round(height * share)));
   const dock =

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { GLOSSARY } from "../../core/contract/glossary/terms.ts";
   import { useApp } from "../state/app.svelte.ts";
+  import { inPixelsOf } from "../styles/zoom.ts";
   import { glossaryText } from "../text/glossary.ts";
   import Definition from "./Definition.svelte";
   import { TOOLTIP_ID } from "./tooltip.svelte.ts";
@@ -22,8 +23,8 @@
     const { width, height } = box.getBoundingClientRect();
     const fitsBelow = label.bottom + GAP + height <= innerHeight - MARGIN;
     const top = fitsBelow ? label.bottom + GAP : Math.min(label.top - GAP, innerHeight - MARGIN) - height;
-    box.style.left = `${Math.max(MARGIN, Math.min(label.left, innerWidth - width - MARGIN))}px`;
-    box.style.top = `${Math.max(MARGIN, top)}px`;
+    box.style.left = `${inPixelsOf(box, Math.max(MARGIN, Math.min(label.left, innerWidth - width - MARGIN)))}px`;
+    box.style.top = `${inPixelsOf(box, Math.max(MARGIN, top))}px`;
   }
 
   $effect(() => {

@@ -44,7 +44,9 @@
   }
 
   function restore(): void {
-    lab.call("snapshots.restore", side).then(({ command }) => terminals.propose(host, command), failed(t.restore));
+    lab
+      .call("snapshots.restore", side)
+      .then(({ command }) => terminals.type(host, command, "propose"), failed(t.restore));
   }
 
   function compareNow(): void {

@@ -6,7 +6,6 @@
   import type { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
-  import { numbered } from "../views/learn/numbered.ts";
   import { LearnStore } from "../views/learn/store.svelte.ts";
   import { lessonAfter, TRACKS } from "../views/learn/tracks.ts";
   import { keepLessonLab, leaveForDrill, leaveLesson, startLesson } from "./start.ts";
@@ -24,9 +23,7 @@
   const offersDrill = $derived(end.drill !== "" && !drills.absent && (!drills.loaded || drill !== undefined));
   const following = $derived(lessonAfter(TRACKS[preferences.get("track")], lesson.view?.name ?? "") ?? end.next?.name);
   /** Like the list of drills, the list of lessons may be slow, and is needed only for the title. */
-  const summary = $derived(
-    [end.next && numbered(app, end.next), ...learn.lessons].find((one) => one?.name === following),
-  );
+  const summary = $derived([end.next, ...learn.lessons].find((one) => one?.name === following));
   /** The way to what the Learn page marks as next. */
   const recommended = $derived.by(() => {
     if (!learn.loaded) return "";

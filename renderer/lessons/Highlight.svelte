@@ -1,6 +1,7 @@
 <!-- Outlines the element that a step refers to. It does not intercept clicks. -->
 <script lang="ts">
   import { onMount } from "svelte";
+  import { inPixelsOf } from "../styles/zoom.ts";
 
   const { name }: { name: string } = $props();
   /** Polled, because elements appear late and move with panes and members, and no single event covers that. */
@@ -25,6 +26,11 @@
     return right > left && bottom > top ? new DOMRect(left, top, right - left, bottom - top) : undefined;
   }
 
+  function place(outline: HTMLElement): void {
+    for (const side of ["left", "top", "width", "height"] as const)
+      outline.style[side] = `${inPixelsOf(outline, box?.[side] ?? 0)}px`;
+  }
+
   onMount(() => {
     const timer = setInterval(() => (box = measure()), LOOK_MS);
     return () => clearInterval(timer);
@@ -32,15 +38,7 @@
 </script>
 
 {#if box !== undefined}
-  <div
-    class="highlight"
-    aria-hidden="true"
-    data-highlight={name}
-    style:left="{box.x}px"
-    style:top="{box.y}px"
-    style:width="{box.width}px"
-    style:height="{box.height}px"
-  ></div>
+  <div class="highlight" aria-hidden="true" data-highlight={name} {@attach place}></div>
 {/if}
 
 <style>

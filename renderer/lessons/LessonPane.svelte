@@ -6,7 +6,6 @@
   import { Attempt } from "../state/attempt.svelte.ts";
   import { placeLabel } from "../text/lesson-names.ts";
   import { lessonText as t } from "../text/lessons.ts";
-  import { numbered } from "../views/learn/numbered.ts";
   import Choices from "./Choices.svelte";
   import EndPage from "./EndPage.svelte";
   import { reveal } from "./focus.ts";
@@ -95,7 +94,7 @@
   data-phase={page?.kind === "step" ? page.phase : page?.kind}
 >
   <div class="head">
-    <h2 class="grow">{view === null ? t.starting : t.title(numbered(app, view).number, view.title)}</h2>
+    <h2 class="grow">{view === null ? t.starting : t.title(view.number, view.title)}</h2>
     <button
       class="btn quiet icon"
       aria-label={t.more}

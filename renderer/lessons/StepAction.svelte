@@ -4,6 +4,7 @@
   import { act, offlineOr } from "../actions/act.ts";
   import CodeText from "../parts/CodeText.svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
   import { lessonText as t } from "../text/lessons.ts";
   import Markdown from "../views/drills/Markdown.svelte";
   import { LessonStore } from "./store.svelte.ts";
@@ -15,6 +16,7 @@
   const lesson = app.feature(LessonStore);
   /** After this long without a result, the help opens by itself. */
   const STUCK_MS = 30_000;
+  const typing = new Attempt();
   let stuck = $state(false);
   let ran = $state(false);
   const hasButton = $derived(step.command !== "" || step.button !== "");
@@ -26,11 +28,10 @@
     return () => clearTimeout(timer);
   });
 
-  function go(): void {
+  async function go(): Promise<void> {
     if (!lab.connected || step.acting) return;
-    ran = true;
-    if (step.command === "") act(app, step.button, "lessons.act", lesson.place);
-    else void terminals.run(step.host, step.command);
+    if (step.command === "") act(app, step.button, "lessons.act", lesson.place, (done) => (ran ||= done));
+    else if ((await terminals.type(step.host, step.command, "run", step.hangs)) !== undefined) ran = true;
   }
 </script>
 
@@ -45,12 +46,12 @@
   {#if interrupted ? step.command !== "" : hasButton}
     <button
       class="btn"
-      class:main={!interrupted}
+      class:main={!interrupted || step.hangs}
       aria-disabled={!lab.connected || step.acting}
       data-testid="lesson-act"
-      onclick={go}
+      onclick={() => void typing.run(go)}
     >
-      {step.button || (interrupted && ran ? t.runAgain : t.run)}
+      {step.hangs ? t.stopAndRun : step.button || (interrupted && ran ? t.runAgain : t.run)}
     </button>
   {/if}
   {#if step.slow && underWay && !interrupted}

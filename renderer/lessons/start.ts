@@ -6,7 +6,6 @@ import type { Keeping } from "../state/keeping.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
 import { lessonText as t } from "../text/lessons.ts";
 import { type View, views } from "../views/index.ts";
-import { numbered } from "../views/learn/numbered.ts";
 import { markRebuilt } from "./rebuilt.ts";
 import { LessonStore } from "./store.svelte.ts";
 
@@ -66,7 +65,7 @@ async function announceKeptPlace(app: App): Promise<void> {
   // The lesson has been left even if the list cannot be read.
   const list = await app.lab.call("lessons.list", {}).catch(() => undefined);
   const left = list?.lessons.find(({ name }) => name === app.feature(LessonStore).view?.name);
-  if (left !== undefined && left.place > 0) noticeAfterReload(t.placeKept(numbered(app, left).number));
+  if (left !== undefined && left.place > 0) noticeAfterReload(t.placeKept(left.number));
 }
 
 /** Deletes the lesson's lab. @param view the view to open; by default the one from before the lesson */

@@ -8,6 +8,7 @@
   import Segments from "../parts/Segments.svelte";
   import SelfTestButton from "../parts/SelfTestButton.svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { TEXT_SIZES } from "../styles/zoom.ts";
   import { text } from "../text/index.ts";
 
   const { onclose }: { onclose: () => void } = $props();
@@ -49,6 +50,13 @@
       ] as const}
       value={preferences.get("moving") ? "on" : "off"}
       onchange={(one) => preferences.set("moving", one === "on")}
+    />
+    <span class="muted">{t.textSize}</span>
+    <Segments
+      label={t.textSize}
+      choices={TEXT_SIZES.map((one) => [String(one), `${one}%`] as const)}
+      value={String(preferences.get("textSize"))}
+      onchange={(one) => preferences.set("textSize", Number(one))}
     />
     <span class="muted">{t.terminalSize}</span>
     <Segments

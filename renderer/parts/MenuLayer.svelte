@@ -2,6 +2,7 @@
 <script lang="ts">
   import { useApp } from "../state/app.svelte.ts";
   import type { Action, OpenMenu } from "../state/screen.svelte.ts";
+  import { inPixelsOf } from "../styles/zoom.ts";
   import Icon from "./Icon.svelte";
 
   const { menu }: { menu: OpenMenu } = $props();
@@ -25,10 +26,11 @@
   function place(element: HTMLElement): void {
     element.classList.remove("columns");
     element.style.left = "0";
-    element.classList.toggle("columns", element.scrollHeight > element.clientHeight && innerWidth >= COLUMNS_WIDTH);
+    const isWide = inPixelsOf(element, innerWidth) >= COLUMNS_WIDTH;
+    element.classList.toggle("columns", element.scrollHeight > element.clientHeight && isWide);
     const { width, height } = element.getBoundingClientRect();
-    element.style.left = `${Math.max(8, Math.min(menu.x, innerWidth - width - 8))}px`;
-    element.style.top = `${Math.max(8, Math.min(menu.y, innerHeight - height - 8))}px`;
+    element.style.left = `${inPixelsOf(element, Math.max(8, Math.min(menu.x, innerWidth - width - 8)))}px`;
+    element.style.top = `${inPixelsOf(element, Math.max(8, Math.min(menu.y, innerHeight - height - 8)))}px`;
     element.querySelector<HTMLElement>("[role=menuitem]")?.focus();
   }
 

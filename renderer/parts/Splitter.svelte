@@ -1,5 +1,7 @@
 <!-- The line between two panes: dragged, or moved with the arrow keys. -->
 <script lang="ts">
+  import { inPixelsOf } from "../styles/zoom.ts";
+
   interface Props {
     readonly label: string;
     /** The axis along which it moves. */
@@ -20,11 +22,12 @@
 
   function onpointerdown(event: PointerEvent): void {
     const handle = event.currentTarget as HTMLElement;
-    const from = axis === "x" ? event.clientX : event.clientY;
+    const positionOf = ({ clientX, clientY }: PointerEvent): number =>
+      inPixelsOf(handle, axis === "x" ? clientX : clientY);
+    const from = positionOf(event);
     const before = value;
     handle.setPointerCapture(event.pointerId);
-    const move = (moved: PointerEvent): void =>
-      set(before + (from - (axis === "x" ? moved.clientX : moved.clientY)) * (edge === "start" ? 1 : -1));
+    const move = (moved: PointerEvent): void => set(before + (from - positionOf(moved)) * (edge === "start" ? 1 : -1));
     const end = (): void => {
       handle.removeEventListener("pointermove", move);
       handle.removeEventListener("pointerup", end);

@@ -4,6 +4,7 @@
 -->
 <script lang="ts" generics="T">
   import { untrack } from "svelte";
+  import { inPixelsOf } from "../styles/zoom.ts";
   import type { Snippet } from "svelte";
 
   interface Props {
@@ -103,7 +104,8 @@
   /** If rows move between press and release, the click targets their container. Select the row at that position. */
   function clickBetweenRows(event: MouseEvent & { readonly currentTarget: HTMLElement }): void {
     if (event.target !== event.currentTarget) return;
-    const item = items[Math.floor((event.clientY - event.currentTarget.getBoundingClientRect().top) / rowHeight)];
+    const y = inPixelsOf(event.currentTarget, event.clientY - event.currentTarget.getBoundingClientRect().top);
+    const item = items[Math.floor(y / rowHeight)];
     if (item !== undefined) onchoose(item);
   }
 

@@ -3,6 +3,7 @@
  * them in every page, so they do not depend on the port. localStorage notifies the other windows, and is the fallback
  * if the backend does not store them.
  */
+import { TEXT_SIZES } from "../styles/zoom.ts";
 import { isJob, type View, views } from "../views/index.ts";
 import type { MemberTab } from "../views/members/member-tab.ts";
 import type { LabStore } from "./lab.svelte.ts";
@@ -29,6 +30,8 @@ interface Remembered {
   drillWidth: number;
   /** The width of the task beside a drill's full-height terminal. */
   taskWidth: number;
+  /** The size of the whole UI, in percent. */
+  textSize: number;
   terminalSize: number;
   /** The welcome page opens automatically, because it has never been closed. */
   welcome: boolean;
@@ -55,6 +58,7 @@ const defaults: Remembered = {
   drillSide: "left",
   drillWidth: 304,
   taskWidth: 420,
+  textSize: 100,
   terminalSize: 12,
   welcome: true,
   track: "new",
@@ -70,6 +74,7 @@ const CHOICES: { readonly [K in keyof Remembered]?: readonly Remembered[K][] } =
   dockSide: ["bottom", "right"],
   inspector: ["left", "right", "hidden"],
   drillSide: ["left", "right", "hidden"],
+  textSize: TEXT_SIZES,
   track: ["new", "internals", "ha", "cka", "recovery", "on-call"],
 };
 
@@ -109,7 +114,7 @@ function isReload(): boolean {
 }
 
 /** Preferences that apply to all windows immediately. The others are read only when a window opens. */
-const SHARED: readonly (keyof Remembered)[] = ["theme", "contrast", "moving", "terminalSize"];
+const SHARED: readonly (keyof Remembered)[] = ["theme", "contrast", "moving", "textSize", "terminalSize"];
 
 export class Preferences {
   /** The only view of a separate window. */
@@ -182,6 +187,11 @@ export class Preferences {
     return this.#saving;
   }
 
+  /** The text size, as a factor. */
+  get zoom(): number {
+    return this.#kept.textSize / 100;
+  }
+
   /** Whether the user or the system has turned off message animations. */
   get still(): boolean {
     return !this.#kept.moving || matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -209,6 +219,7 @@ export class Preferences {
 
   #show(): void {
     const root = document.documentElement;
+    root.style.setProperty("--text-zoom", String(this.zoom));
     if (this.#kept.theme === "system") delete root.dataset["theme"];
     else root.dataset["theme"] = this.#kept.theme;
     const more = this.#kept.contrast === "more" || matchMedia("(prefers-contrast: more)").matches;

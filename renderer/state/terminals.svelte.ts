@@ -1,14 +1,18 @@
 /** This window's terminals, one per host and created when first shown, and the active one. */
 import { untrack } from "svelte";
 import { on } from "svelte/events";
+import type { Args } from "../../core/contract/commands.ts";
 import type { LinkResolver } from "../terminal/link-resolver.ts";
 import type { TerminalLink } from "../terminal/links-in-line.ts";
 import type { TerminalSession } from "../terminal/terminal-session.ts";
+import { text } from "../text/index.ts";
 import type { DrillsStore } from "./drills.svelte.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Navigation } from "./navigation.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
 import type { Screen } from "./screen.svelte.ts";
+
+type TypingMode = Args<"terminal.type">["mode"];
 
 /** Shortcuts that the UI handles even while a terminal has the focus. */
 function isWindowKey(event: KeyboardEvent, inDrill: boolean): boolean {
@@ -81,7 +85,7 @@ export class Terminals {
       });
     });
     $effect(() => {
-      void [this.#preferences.get("theme"), this.#preferences.get("contrast"), this.#fontSize];
+      void [this.#preferences.get("theme"), this.#preferences.get("contrast"), this.fontSize];
       untrack(() => this.#restyle());
     });
     for (const query of ["(prefers-color-scheme: dark)", "(prefers-contrast: more)"])
@@ -134,7 +138,7 @@ export class Terminals {
       session = new this.#Session(
         this.#lab,
         host,
-        this.#fontSize,
+        this.fontSize,
         {
           claims: (event) => isWindowKey(event, this.#drills.isWorking),
           // A service that is started by hand during the final checks would seem to have survived the reboot.
@@ -153,18 +157,35 @@ export class Terminals {
     this.focusSoon();
   }
 
-  /** Types a command into a host's terminal without running it, so that the user can review it. */
-  propose(host: string, line: string): void {
-    this.show(host);
-    void this.load().then(() => this.ready && this.session(host).propose(line));
-  }
-
-  /** Runs a command in a host's terminal, as if the user had typed it. The focus stays where it is. */
-  async run(host: string, line: string): Promise<void> {
+  /**
+   * Types a command for a button. If another command is running, it asks whether to stop that command. A proposed
+   * command gets the focus, so that the user can review it. Never rejects.
+   * @param interrupt the button says itself that it stops the running command
+   * @returns undefined if nothing was typed. The user has then declined, or has been told why.
+   */
+  async type(host: string, line: string, mode: TypingMode, interrupt = false): Promise<{ code?: number } | undefined> {
+    const t = text.terminal;
     this.active = host;
     this.#setOpen(true);
-    await this.load();
-    if (this.ready) this.session(host).run(line);
+    try {
+      await this.load();
+      const id = await this.session(host).shellId();
+      const result = await this.#lab.call("terminal.type", { id, line, mode, interrupt });
+      if (result.outcome === "typed") {
+        if (mode === "propose") this.focusSoon();
+        return result;
+      }
+      if (result.outcome === "running" && !interrupt) {
+        const question = { title: t.busy.title(host), text: t.busy.text, command: result.line, action: t.busy.action };
+        return (await this.#screen.confirm(question)) ? await this.type(host, line, mode, true) : undefined;
+      }
+      const why =
+        result.outcome === "other-host" ? t.onOtherHost(host, result.host) : t.inUse[result.outcome](host, result.line);
+      this.#screen.notice(t.notTyped(why));
+    } catch (error) {
+      this.#screen.notice(text.notices.failed(t.typing, error instanceof Error ? error.message : String(error)));
+    }
+    return undefined;
   }
 
   toggle(): void {
@@ -200,12 +221,14 @@ export class Terminals {
     this.#links.follow(thing);
   }
 
-  get #fontSize(): number {
-    return this.#preferences.get("terminalSize") + (this.#screen.presenting ? LARGER : 0);
+  /** In the window's pixels, because a terminal is not zoomed with the page. */
+  get fontSize(): number {
+    const size = this.#preferences.get("terminalSize") + (this.#screen.presenting ? LARGER : 0);
+    return Math.round(size * this.#preferences.zoom);
   }
 
   /** xterm stores resolved colors, so it must be restyled when the theme changes. */
   #restyle(): void {
-    for (const session of this.#sessions.values()) session.restyle(this.#fontSize);
+    for (const session of this.#sessions.values()) session.restyle(this.fontSize);
   }
 }

@@ -6,7 +6,7 @@
   import type { PastTerminal } from "./past-terminal.ts";
 
   const { host }: { host: string } = $props();
-  const { lab, preferences, rewind } = useApp();
+  const { lab, preferences, rewind, terminals } = useApp();
   const t = text.rewind;
   const id = $derived(lab.state?.terminals.findLast((terminal) => terminal.host === host)?.id);
   const output = $derived(id === undefined ? undefined : rewind.terminals[id]);
@@ -21,7 +21,7 @@
     void import("./past-terminal.ts").then(
       (module) => {
         if (over) return;
-        made = untrack(() => new module.PastTerminal(pane, t.terminal(host), preferences.get("terminalSize")));
+        made = untrack(() => new module.PastTerminal(pane, t.terminal(host), terminals.fontSize));
         observer.observe(pane);
         terminal = made;
       },
@@ -39,7 +39,7 @@
   $effect(() => {
     void preferences.get("theme");
     void preferences.get("contrast");
-    const restyle = (): void => terminal?.restyle(preferences.get("terminalSize"));
+    const restyle = (): void => terminal?.restyle(terminals.fontSize);
     restyle();
     const dark = matchMedia("(prefers-color-scheme: dark)");
     dark.addEventListener("change", restyle);
@@ -52,7 +52,7 @@
     {rewind.facts?.leftOut.includes("terminals") === true ? t.terminalsLeftOut : t.noTerminal(host)}
   </p>
 {:else}
-  {#key host}<div class="home" data-testid="past-terminal" {@attach inPane}></div>{/key}
+  {#key host}<div class="home xterm-home" data-testid="past-terminal" {@attach inPane}></div>{/key}
 {/if}
 
 <style>

@@ -39,6 +39,7 @@ export class TerminalSession {
   #id = "";
   #state: "closed" | "opening" | "open" = "closed";
   #opened = false;
+  #connecting = Promise.resolve();
   /** Input that was typed before the shell was attached. */
   #typed = "";
   /** Output that arrived before the reply to open or attach, by terminal ID. */
@@ -103,23 +104,11 @@ export class TerminalSession {
     this.#xterm.focus();
   }
 
-  /** Types a line without pressing Enter. */
-  propose(line: string): void {
-    this.#type(line.replace(/[\r\n]+/g, " "));
-  }
-
-  /** Runs a line in place of whatever has been typed so far, which Ctrl-E and Ctrl-U clear. */
-  run(line: string): void {
-    this.#type(`\x05\x15${line.replace(/\p{Cc}+/gu, " ")}\r`);
-  }
-
-  #type(words: string): void {
-    if (this.#state === "open") this.#input(words);
-    else {
-      // Buffered until the shell is attached.
-      this.#typed += words;
-      if (this.#state === "closed") void this.connect();
-    }
+  /** The ID of the shell, which is attached first if need be. @throws Error if that fails */
+  async shellId(): Promise<string> {
+    if (this.#state !== "open") await this.connect();
+    if (this.#state !== "open") throw new Error(text.terminal.noShell(this.host));
+    return this.#id;
   }
 
   restyle(fontSize: number): void {
@@ -129,8 +118,12 @@ export class TerminalSession {
   }
 
   /** Attaches to this host's existing shell, or opens a new one. Called on first display and after every snapshot. */
-  async connect(): Promise<void> {
-    if (this.#state === "opening") return;
+  connect(): Promise<void> {
+    if (this.#state !== "opening") this.#connecting = this.#connect();
+    return this.#connecting;
+  }
+
+  async #connect(): Promise<void> {
     if (!this.#lab.online) {
       this.#note(text.terminal.offline);
       return;

@@ -362,6 +362,9 @@ export class RecordedLab implements LabBackend {
       case "terminal.input":
         this.#shell(a.id).input(a.data);
         return null;
+      case "terminal.type":
+        this.#shell(a.id).input(a.mode === "propose" ? a.line : `${a.line}\r`);
+        return { outcome: "typed" };
       case "terminal.resize":
         return null;
       case "terminal.close":

@@ -75,6 +75,7 @@ export const dialogsText = {
     motion: "Messages",
     motionOn: "Animated",
     motionOff: "Static",
+    textSize: "Text size",
     terminalSize: "Terminal font",
     labName: "Lab",
     directory: "Directory",

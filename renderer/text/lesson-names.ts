@@ -3,7 +3,7 @@ import type { LessonSummary } from "../../core/contract/lessons/state.ts";
 
 export type NumberedLesson = Pick<LessonSummary, "number" | "title">;
 
-/** A lesson that cannot be read, is not installed, or belongs to another track may have no number. */
+/** A lesson that cannot be read or is not installed has no number. */
 export const lessonLabel = (number = 0): string => (number > 0 ? `Lesson ${number}` : "Lesson");
 
 /** Within a sentence: "lesson 2: Terms and elections". */

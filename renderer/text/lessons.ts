@@ -48,6 +48,7 @@ export const lessonText = {
   typeIn: (host: string) => `In the terminal of ${host}:`,
   run: "Run it for me",
   runAgain: "Run it again",
+  stopAndRun: "Stop it and run this command",
   hurry: "Skip the wait",
   waiting: "Waiting for the result...",
   stuck: "Not getting anywhere?",

@@ -13,13 +13,13 @@ export const welcomeText = {
     },
     "kubectl-apply": {
       title: "Learn the control plane",
-      about: "Start its components one by one, and see what each does.",
-      takes: "First lesson, 8 minutes",
+      about: "Follow a Deployment from kubectl apply to a running pod.",
+      takes: "8 minutes, a lesson",
     },
     replication: {
       title: "Learn etcd",
-      about: "Write your first key, and follow it to all three members.",
-      takes: "First lesson, 7 minutes",
+      about: "Follow the life of a write, from a client to all three members.",
+      takes: "7 minutes, a lesson",
     },
     restore: {
       title: "Practice a restore",

@@ -16,14 +16,19 @@
   const isReady = $derived(lab.connected && lab.state !== null && areWorkersReady(lab.state));
   const isPlayed = $derived(welcome.deployment === "played");
   let isQueued = $state(false);
-  const status = $derived(isPlayed ? t.played : isReady ? t.ready : isQueued ? t.queued : t.starting);
+  let isSlow = $state(false);
+  const status = $derived.by(() => {
+    if (isPlayed) return t.played;
+    if (isSlow) return t.slow;
+    return isReady ? t.ready : isQueued ? t.queued : t.starting;
+  });
 
   $effect(() => {
     if (isQueued && isReady) untrack(() => void attempt.run(play));
   });
 
   async function play(): Promise<void> {
-    isQueued = false;
+    isQueued = isSlow = false;
     const query = { resource: "deployments", namespace: "default", after: "", limit: 1000, revision: 0 };
     const { objects } = await lab.call("kubernetes.objects", query);
     const name = freeName(
@@ -31,8 +36,12 @@
       objects.map((one) => one.name),
     );
     screen.overviewTab = "control-plane";
-    await terminals.run(lab.members[0]!.host, `kubectl create deployment ${name} --image=nginx --replicas=3`);
-    welcome.deployment = "played";
+    const line = `kubectl create deployment ${name} --image=nginx --replicas=3`;
+    const typed = await terminals.type(lab.members[0]!.host, line, "await");
+    if (typed === undefined) return;
+    isSlow = typed.code === undefined;
+    if (typed.code === 0) welcome.deployment = "played";
+    else if (typed.code !== undefined) throw new Error(t.exited(typed.code));
   }
 
   function proceed(): void {

@@ -29,7 +29,7 @@ export async function takeOffer(app: App, offer: Offer): Promise<void> {
   if (offer === "cluster") return openKubernetesLab(app);
   if (app.lab.past !== null) app.rewind.goLive();
   if (offer === "restore") return beginDrill(app);
-  // The track decides the lesson's number, and the lesson that follows.
+  // The track decides the lesson that follows.
   app.preferences.set("track", offer === "replication" ? "new" : "internals");
   await startLesson(app, offer, { resume: true });
 }

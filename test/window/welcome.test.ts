@@ -217,9 +217,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByRole("menuitem", { name: /^(Switch to )?lab$/ }).waitFor();
       await page.keyboard.press("Escape");
       await window.reloading(() => click("first-deployment-go"));
-      await shows("lesson", "Lesson 1: From kubectl apply to a running pod");
+      await shows("lesson", "Lesson 10: From kubectl apply to a running pod");
       await click("view-learn");
-      await shows("step-lesson-request-path", "Lesson 2");
+      await shows("step-lesson-request-path", "Lesson 14");
     });
 
     test("the welcome page leads to the Learn page", async () => {

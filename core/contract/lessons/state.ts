@@ -98,8 +98,10 @@ export interface LessonStepView {
   readonly pending: string;
   /** how the lab differs from what the step describes; otherwise "". The step does not go on until that ends. */
   readonly difference: string;
-  /** the difference is only that a mistyped command failed, so the learner needs no reset */
+  /** the difference is only that a mistyped command failed or hangs, so the learner needs no reset */
   readonly mistyped: boolean;
+  /** that command still occupies the terminal of `host` */
+  readonly hangs: boolean;
   /** the learner's command lines that completed the step */
   readonly ran: readonly string[];
   readonly why: string;

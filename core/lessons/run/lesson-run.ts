@@ -108,7 +108,8 @@ export class LessonRun {
     const current = page === pages.length - 1 ? pages[page] : undefined;
     if (current === undefined || current.kind === "end") return;
     if (current.kind === "step" ? current.phase !== "done" : !isSolved(current)) return;
-    if (current.kind === "step") this.earlier.push({ ...current, pending: "", difference: "", mistyped: false });
+    if (current.kind === "step")
+      this.earlier.push({ ...current, pending: "", difference: "", mistyped: false, hangs: false });
     this.step?.leave();
     this.step = undefined;
     const question = lesson.questions[this.questions.length];

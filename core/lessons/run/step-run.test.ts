@@ -83,3 +83,27 @@ test.each([
   await expect.poll(() => step.view.difference, { timeout: 50_000 }).not.toBe("");
   expect(step.view.mistyped).toBe(mistyped);
 });
+
+test("a mistyped command that hangs is reported with the way out", { timeout: 60_000 }, async () => {
+  const { step, lab } = await begin("{ output: OK }");
+  const command = lab.transcript.begin("m1", "etcdctl put hello");
+  await expect.poll(() => step.view.difference, { timeout: 50_000 }).toContain("is still running");
+  expect(step.view).toMatchObject({ mistyped: true, hangs: true });
+  expect(step.view.difference).toContain("Press Ctrl-C in the terminal of m1");
+  command.ended(130);
+  await expect.poll(() => step.view.hangs, { timeout: 50_000 }).toBe(false);
+});
+
+test("an open quote is noticed, although no command has begun", async () => {
+  const { step, lab } = await begin("{ output: OK }");
+  await lab.type("m1", "etcdctl put 'hello world\r");
+  await expect.poll(() => step.view.pending, { timeout: 20_000 }).toContain("The shell waits for more input");
+});
+
+test("neither the step's own command nor an unrelated command counts as a mistake while it runs", async () => {
+  const { step, lab } = await begin("[{ output: first }, { output: OK, else: Not yet. }]");
+  lab.transcript.begin("m2", "journalctl -f");
+  lab.transcript.begin("m1", COMMAND);
+  lab.transcript.addOutput("m1", "first\n");
+  await expect.poll(() => step.view.pending, { timeout: 20_000 }).toBe("Not yet.");
+});

@@ -2,6 +2,7 @@
  * One step of a running lesson: prepares it, waits for the prediction and for its conditions, and reveals the result.
  * It goes on only while the lab is as its text describes, and otherwise says what is different.
  */
+import { isDeepStrictEqual } from "node:util";
 import type { LessonStepView } from "../../contract/lessons/state.ts";
 import type { Step } from "../format/lesson.ts";
 import { isCommandKind } from "../format/read-conditions.ts";
@@ -21,15 +22,17 @@ const PAUSE_MS = { least: 50, most: 1000 };
  * result, and what is merely awaited may take as long as a lease or an election. That, or the start of a program, takes
  * longer on a busy computer, so its limit grows with the load.
  */
-const PATIENCE_MS = { certain: 1000, lagging: 3000, awaited: 25_000, unlimited: Infinity };
+const PATIENCE_MS = { certain: 1000, lagging: 3000, hanging: 8000, awaited: 25_000, unlimited: Infinity };
 const CTRL_C = "\x03";
 
 /** Why a step cannot go on now. */
 interface Obstacle {
   readonly text: string;
   readonly patience: keyof typeof PATIENCE_MS;
-  /** The cause is a command that failed and was not the step's own. */
+  /** The cause is a command that failed or hangs, and was not the step's own. */
   readonly mistyped?: boolean;
+  /** That command still occupies the terminal of the step's host. */
+  readonly hangs?: boolean;
 }
 
 const obstacle = (patience: Obstacle["patience"], text: string): Obstacle | undefined =>
@@ -65,7 +68,8 @@ export class StepRun {
       title: lab.substitute(source.title),
       phase: "preparing",
       ...{ text: "", prediction: null, instruction: "", command: "", host: "", button: "", waiting: "", why: "" },
-      ...{ acting: false, slow: false, pending: "", difference: "", mistyped: false, display: {}, ran: [] },
+      ...{ acting: false, slow: false, pending: "", difference: "", mistyped: false, hangs: false },
+      ...{ display: {}, ran: [] },
     };
   }
 
@@ -180,9 +184,11 @@ export class StepRun {
     const ended = guarded ? commandDifference(step.until, lab.transcript.commands, step.host) : "";
     const last = lab.transcript.commands.at(-1);
     const mistyped = last !== undefined && last.line !== step.run && (last.status ?? 0) !== 0;
-    if (ended !== "") return { patience: "certain", text: ended, mistyped };
+    const hanging = guarded ? this.hanging : undefined;
+    if (ended !== "") return hanging ?? { patience: "certain", text: ended, mistyped };
     const pending = await firstUnmet(step.until, lab, waitedMs);
     if (pending === "") return obstacle("lagging", await firstUnmet(step.expect, lab));
+    if (hanging !== undefined) return hanging;
     const slip = guarded ? this.slip : undefined;
     if (slip !== undefined) return { ...slip, mistyped };
     const mayFail = [...step.until, ...step.expect].some(({ kind }) => kind === "failed" || kind === "output");
@@ -245,6 +251,24 @@ export class StepRun {
       !mayWork ? "certain" : waiting === "" ? "lagging" : "awaited",
       "Your command differs slightly from the command of this step. Look for a typing mistake, and run it again.",
     );
+  }
+
+  /** After a mistake, a loop may wait forever for what the command should have caused, or the shell for a quote. */
+  private get hanging(): Obstacle | undefined {
+    const { lab, transcript, state } = this.lab;
+    const { run, host, slow } = this.step;
+    if (run === "") return undefined;
+    const found = (text: string, on: string): Obstacle => ({
+      ...{ patience: "hanging", mistyped: true, hangs: on === host },
+      text: `${text} Press Ctrl-C in the terminal of ${on}, look for a typing mistake, and run the command again.`,
+    });
+    if (lab.terminals.awaitsMoreLines(host))
+      return found("The shell waits for more input, because a quote, a bracket or a loop is not closed.", host);
+    const running = transcript.runningAttemptsAt(run);
+    // While messages are held or slowed down, any command takes long.
+    if (running.length === 0 || running.some(({ line }) => line === run) || slow > 1 || state.mail.stepping)
+      return undefined;
+    return found("Your command differs from the command of this step, and is still running.", running.at(-1)!.host);
   }
 
   /** What the learner ran to complete the step. It can differ from what the step asks for. */
@@ -328,8 +352,8 @@ export class StepRun {
         patience === "awaited" ? current.awaited.hasPassed() : now - current.since >= PATIENCE_MS[patience];
       const difference = hasLasted ? pending : "";
       const mistyped = hasLasted && found?.mistyped === true;
-      if (pending !== this.view.pending || difference !== this.view.difference || mistyped !== this.view.mistyped)
-        this.update({ pending, difference, mistyped });
+      const shown = { pending, difference, mistyped, hangs: hasLasted && found?.hangs === true };
+      if (!isDeepStrictEqual({ ...this.view, ...shown }, this.view)) this.update(shown);
       if (found === undefined) return;
       const pauseMs = PAUSE_FACTOR * (clock.monotonic() - now);
       await this.lab.pause(Math.min(PAUSE_MS.most, Math.max(PAUSE_MS.least, pauseMs)));

@@ -22,6 +22,8 @@ export interface TypedCommand {
 }
 
 const plain = (text: string): string => stripVTControlCharacters(text).replaceAll("\r", "");
+const isNear = (typed: string, line: string, edits: number): boolean =>
+  typed === line || (Math.abs(typed.length - line.length) <= edits && editDistance(typed, line) <= edits);
 
 export class Transcript {
   commands: readonly TypedCommand[] = [];
@@ -60,11 +62,12 @@ export class Transcript {
   attemptsAt(line: string): TypedCommand[] {
     // In a short line, a few characters make another command.
     const slips = Math.min(SLIPS_MAX, Math.floor(line.length / 8));
-    return this.commands.filter(
-      (one) =>
-        one.line === line ||
-        (Math.abs(one.line.length - line.length) <= slips && editDistance(one.line, line) <= slips),
-    );
+    return this.commands.filter((one) => isNear(one.line, line, slips));
+  }
+
+  /** The running commands that were meant to be this line, even if a whole argument is wrong or missing. */
+  runningAttemptsAt(line: string): TypedCommand[] {
+    return this.commands.filter((one) => one.status === undefined && isNear(one.line, line, line.length / 3));
   }
 
   addControl(name: CommandName): void {

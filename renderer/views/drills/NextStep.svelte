@@ -8,7 +8,6 @@
   import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
   import { attempt } from "./attempt.ts";
-  import { numbered } from "../learn/numbered.ts";
 
   interface Props {
     readonly name: string;
@@ -76,7 +75,7 @@
       data-testid="drill-lesson"
       onclick={() => go(t.next, takeLesson(lesson.name))}
     >
-      {t.nextLesson(numbered(app, lesson).number, lesson.title)}
+      {t.nextLesson(lesson.number, lesson.title)}
     </button>
   {/if}
   {#if isRehearsal}

@@ -28,7 +28,7 @@
           class="line mono cut"
           title="{t.propose}: {line}"
           aria-label="{t.propose}: {line}"
-          onclick={() => terminals.propose(terminals.front, line)}
+          onclick={() => terminals.type(terminals.front, line, "propose")}
         >
           {line}
         </button>

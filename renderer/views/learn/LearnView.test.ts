@@ -6,6 +6,7 @@ import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";
 import LearnView from "./LearnView.svelte";
+import { TRACK_IDS } from "./tracks.ts";
 
 const lesson = (number: number, name: string, title: string, completed: boolean): LessonSummary => ({
   ...{ number, name, title, completed },
@@ -42,4 +43,17 @@ test("Start over asks, and keeps the place unless it is confirmed", async () => 
   await ui.click(/^Start over with/);
   await ui.click("Start over");
   expect(started).toEqual([{ name: "replication", resume: false }]);
+});
+
+test("a lesson has its number of the course in every track", async () => {
+  const lab = new StoredLab(etcdLab().state, {
+    "lessons.list": () => ({ lessons: [lesson(21, "components", "What each component adds", false)] }),
+    "drills.list": () => ({ drills: [], learner: "Ada" }),
+  });
+  const ui = await Ui.mount(LearnView, lab);
+  for (const track of TRACK_IDS) {
+    ui.app.preferences.set("track", track);
+    await ui.advance();
+    expect(ui.text("step-lesson-components"), track).toContain("Lesson 21");
+  }
 });

@@ -1,7 +1,6 @@
 /** The state of the Learn page that outlives it. */
 import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
 import type { App } from "../../state/app.svelte.ts";
-import { numbered } from "./numbered.ts";
 import { pathOf, type Step, stepsOf } from "./path.ts";
 import { TRACKS } from "./tracks.ts";
 
@@ -9,8 +8,7 @@ export class LearnStore {
   tab = $state<"path" | "class">("path");
   /** Incremented when lessons, drills or results change elsewhere in the UI, so that the page lists them again. */
   changes = $state(0);
-  #lessons = $state.raw<readonly LessonSummary[]>([]);
-  readonly lessons = $derived.by(() => this.#lessons.map((lesson) => numbered(this.#app, lesson)));
+  lessons = $state.raw<readonly LessonSummary[]>([]);
   /** Both lists were requested, and each has arrived or failed. */
   loaded = $state(false);
   /** Why the lessons could not be listed; otherwise "". */
@@ -43,7 +41,7 @@ export class LearnStore {
 
   async #loadLessons(): Promise<void> {
     try {
-      this.#lessons = (await this.#app.lab.call("lessons.list", {})).lessons;
+      this.lessons = (await this.#app.lab.call("lessons.list", {})).lessons;
       this.failure = "";
     } catch (error) {
       this.failure = error instanceof Error ? error.message : String(error);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { matchesWords, wordsOf } from "../../derive/word-search.ts";
 import { keyOf, pathOf, type Step } from "./path.ts";
-import { lessonAfter, numberIn, type StepName, type Track, TRACKS } from "./tracks.ts";
+import { lessonAfter, type StepName, TRACKS } from "./tracks.ts";
 
 const builtIn = (kind: StepName["kind"]): string[] =>
   readdirSync(`resources/${kind}s`).filter((name) => existsSync(join(`resources/${kind}s`, name, `${kind}.md`)));
@@ -23,14 +23,6 @@ describe("the tracks", () => {
   test("have their own order of lessons", () => {
     const after = (name: string): string | undefined => lessonAfter(TRACKS.internals, name);
     expect(["kubectl-apply", "components", "reads"].map(after)).toEqual(["request-path", undefined, undefined]);
-  });
-
-  test("number their own lessons from 1, and give no other lesson one of those numbers", () => {
-    const course = { "kubectl-apply": 10, "request-path": 14, "control-plane": 11, replication: 1, placement: 20 };
-    const numbers = (track: Track): number[] =>
-      Object.entries(course).map(([name, number]) => numberIn(track, { name, number }));
-    expect(numbers(TRACKS.internals)).toEqual([1, 2, 8, 0, 20]);
-    expect(numbers(TRACKS.new)).toEqual(Object.values(course));
   });
 
   test("have no step twice", () => {

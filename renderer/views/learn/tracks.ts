@@ -212,16 +212,6 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
 const lessonsOf = ({ topics }: Track): StepName[] =>
   topics.flatMap(({ steps }) => steps.filter(({ kind }) => kind === "lesson"));
 
-/**
- * A lesson's position in the track, from 1. Any other lesson keeps its number in the course, unless the track uses that
- * number. 0 stands for no number.
- */
-export function numberIn(track: Track, { name, number }: { readonly name: string; readonly number: number }): number {
-  const own = lessonsOf(track);
-  const position = own.findIndex((lesson) => lesson.name === name) + 1;
-  return position > 0 || number <= own.length ? position : number;
-}
-
 /** The name of the track's lesson after this lesson; undefined if the track has none, or does not have this lesson. */
 export function lessonAfter(track: Track, name: string): string | undefined {
   const own = lessonsOf(track);

@@ -57,3 +57,21 @@ test("restore-kubernetes helps after a mistyped sed, and names a wrong bump", SL
   await learner.run("m1", (await learner.predict()).command.replace("1000000000", "100000000"));
   expect(await learner.difference()).toContain("another bump than 1000000000. Reset this step.");
 });
+
+test("components helps after a Deployment with one replica", SLOW, async () => {
+  const [learner, { command }] = await startAt("components", 3);
+  await learner.run("m1", command.replace(" --replicas=2", ""));
+  await learner.run("m1", /Run `(.*)`, and then the whole command/.exec(await learner.difference())![1]!);
+  expect(await learner.run("m1", command)).not.toContain("already exists");
+  await learner.until(({ phase }) => phase === "done");
+});
+
+test("beyond-the-snapshot notices a loop that never ends, and its button recovers", SLOW, async () => {
+  const [learner, { command }] = await startAt("beyond-the-snapshot", 4);
+  await learner.type("m1", command.replace("control-plane", "controlplane"));
+  expect((await learner.until(({ hangs }) => hangs)).difference).toContain("Press Ctrl-C");
+  const { id } = learner.state.terminals[0]!;
+  const typed = await learner.call("terminal.type", { id, line: command, mode: "run", interrupt: true });
+  expect(typed).toEqual({ outcome: "typed" });
+  await learner.until(({ phase }) => phase === "done");
+});

@@ -42,7 +42,15 @@ export const claims: Claims = {
     expect(await run("m1", "kubectl get secret database -o jsonpath='{.data.password}' | base64 -d")).toBe("swordfish");
     expect(await oldKeys(run)).toEqual(["encryption.yaml"]);
   },
-  "Start a pod on the worker": async ({ output, run }) => {
+  "Start a pod on the worker": async ({ output, run, state, why }) => {
+    // After Resume, or for a quick learner, the Leases have not expired yet.
+    expect(why).toContain("**no Lease** once the last renewal is 40 seconds old");
+    const newCaAt = 1000 * Number(await run("m1", "stat -c %Y /etc/kubernetes/pki/ca.crt"));
+    const leases = state.controlPlane!.leases.filter(({ namespace }) => namespace === "kube-node-lease");
+    expect(leases.map(({ name, durationMs, renewedAt }) => [name, durationMs, renewedAt < newCaAt + 1000])).toEqual([
+      ["m1", 40_000, true],
+      ["m2", 40_000, true],
+    ]);
     expect(output).toMatch(/Pending .* m2 [^]*x509: certificate signed by unknown authority/);
     expect(await podsOnWorker(run)).toBe(2);
   },
