@@ -362,9 +362,11 @@ export class RecordedLab implements LabBackend {
       case "terminal.input":
         this.#shell(a.id).input(a.data);
         return null;
-      case "terminal.type":
-        this.#shell(a.id).input(a.mode === "propose" ? a.line : `${a.line}\r`);
+      case "terminal.type": {
+        const { line, mode } = args as Args<"terminal.type">;
+        this.#shell(a.id).input(mode === "propose" ? line : `${line}\r`);
         return { outcome: "typed" };
+      }
       case "terminal.resize":
         return null;
       case "terminal.close":

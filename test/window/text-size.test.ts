@@ -61,11 +61,14 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect((await boxOf(settings)).width / usual.width).toBeCloseTo(1.5, 1);
       for (const part of [page.locator(".frame"), settings]) await expectInWindow(part);
 
-      const member = await boxOf(page.getByTestId("member-m1"));
+      const member = await boxOf(page.getByTestId("node-m1"));
       const pointer = { x: Math.round(member.x + member.width / 2), y: Math.round(member.y + member.height / 2) };
       await page.mouse.click(pointer.x, pointer.y, { button: "right" });
       await expectInWindow(page.getByRole("menu"));
-      expect((await boxOf(page.getByRole("menu"))).x).toBeCloseTo(pointer.x, 0);
+      const menu = await boxOf(page.getByRole("menu"));
+      // It begins at the pointer, unless it must move left to fit.
+      const rightmost = (await page.evaluate<number>("innerWidth")) - menu.width - 8;
+      expect(Math.abs(menu.x - Math.min(pointer.x, rightmost))).toBeLessThan(2);
       await page.keyboard.press("Escape");
 
       const splitter = page.getByRole("separator", { name: "Terminal height" });
