@@ -2,7 +2,6 @@
 import type { LessonSummary } from "../../../core/contract/lessons/state.ts";
 import type { App } from "../../state/app.svelte.ts";
 import { readTabStorage, writeTabStorage } from "../../state/tab-storage.ts";
-import { numbered } from "./numbered.ts";
 import { pathOf, type Step, stepsOf } from "./path.ts";
 import { TRACKS } from "./tracks.ts";
 
@@ -13,8 +12,7 @@ export class LearnStore {
   #tab = $state<"path" | "class">(readTabStorage(TAB) === "class" ? "class" : "path");
   /** Incremented when lessons, drills or results change elsewhere in the UI, so that the page lists them again. */
   changes = $state(0);
-  #lessons = $state.raw<readonly LessonSummary[]>([]);
-  readonly lessons = $derived.by(() => this.#lessons.map((lesson) => numbered(this.#app, lesson)));
+  lessons = $state.raw<readonly LessonSummary[]>([]);
   /** Both lists were requested, and each has arrived or failed. */
   loaded = $state(false);
   /** Why the lessons could not be listed; otherwise "". */
@@ -55,7 +53,7 @@ export class LearnStore {
 
   async #loadLessons(): Promise<void> {
     try {
-      this.#lessons = (await this.#app.lab.call("lessons.list", {})).lessons;
+      this.lessons = (await this.#app.lab.call("lessons.list", {})).lessons;
       this.failure = "";
     } catch (error) {
       this.failure = error instanceof Error ? error.message : String(error);
