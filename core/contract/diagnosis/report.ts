@@ -36,6 +36,8 @@ export interface Cause {
   readonly dataAtRisk: "yes" | "no" | "unknown";
   /** a sentence that explains `dataAtRisk` */
   readonly risk: string;
+  /** Present if the cause damages no data. `dataAtRisk` is then "unknown" only because the data was not confirmed. */
+  readonly harmless?: true;
   /** what not to do, and why */
   readonly avoid: readonly string[];
   readonly fix: readonly FixStep[];

@@ -17,7 +17,7 @@ const configFile = v.object({
   content: base64UpTo(4 * Math.ceil(CONFIG_FILE_BYTES_MAX / 3)),
 });
 
-const rehearsalSettings = v.object({
+export const rehearsalSettings = v.object({
   /** "": detected */
   distribution: v.picklist(["", ...DISTRIBUTIONS]),
   /** for deleted-namespace; "": one of typical size */
@@ -30,6 +30,19 @@ const rehearsalSettings = v.object({
 });
 export type RehearsalSettings = Infer<typeof rehearsalSettings>;
 
+export const DEFAULT_SETTINGS: RehearsalSettings = {
+  distribution: "",
+  namespace: "",
+  etcdDirectory: "",
+  configFiles: [],
+};
+
+/** After the backup was closed, a result has no reasons of checks and no output of steps, because those quote its data. */
+export interface ResultView extends ScenarioResult {
+  /** It was rehearsed with other settings or other steps, so it proves nothing about the present runbook. */
+  readonly outdated: boolean;
+}
+
 export interface ScenarioView {
   readonly scenario: Scenario;
   /** why it cannot be rehearsed with this backup; "" if it can */
@@ -40,11 +53,16 @@ export interface ScenarioView {
   readonly steps: readonly { readonly title: string; readonly result: StepResult | null }[];
   /** why the last unattended run has no result; otherwise "" */
   readonly problem: string;
-  readonly result: ScenarioResult | null;
+  /** The unattended results, then those by hand. Each mode has its newest result, and the last pass before a failure. */
+  readonly results: readonly ResultView[];
 }
 
 export interface RehearsalView {
   readonly settings: RehearsalSettings;
+  /** The settings were applied to another backup of the same cluster. */
+  readonly inherited: boolean;
+  /** why the settings and results cannot be read or saved; otherwise "" */
+  readonly storageProblem: string;
   readonly cluster: ClusterProfile;
   readonly labDifferences: readonly string[];
   /** the one that deleted-namespace deletes; "" if there is none */
@@ -52,17 +70,24 @@ export interface RehearsalView {
   readonly scenarios: readonly ScenarioView[];
 }
 
-const REHEARSAL = servedBy("rehearsal");
+/** A command reads the backup first, if that has not happened since it was opened or got new keys. */
+const REHEARSAL = { ...servedBy("rehearsal"), timeout: "long" } as const;
 
 export const rehearsalCommands = {
-  /** Reads the backup with these settings. This replaces its rehearsal, with the results. */
+  /** Reads the backup with these settings, and stores them. Without `settings`, it uses the stored settings. */
   "rehearsal.plan": {
     ...REHEARSAL,
-    timeout: "long",
-    args: v.object({ id: identifier, settings: rehearsalSettings }),
+    args: v.object({ id: identifier, settings: v.optional(rehearsalSettings) }),
     reply: replyOf<{ view: RehearsalView }>(),
   },
-  "rehearsal.now": { ...REHEARSAL, args: onId, reply: replyOf<{ view: RehearsalView | null }>() },
+  /** The stored settings, also if they give no plan. */
+  "rehearsal.settings": { ...REHEARSAL, args: onId, reply: replyOf<{ settings: RehearsalSettings }>() },
+  /** Reads nothing, so `view` is null until the next plan. `running`: closing the backup would cancel an unattended run. */
+  "rehearsal.now": {
+    ...servedBy("rehearsal"),
+    args: onId,
+    reply: replyOf<{ view: RehearsalView | null; running: boolean }>(),
+  },
   /** Begins to run the runbook's commands for each scenario in turn, in labs that no window shows. */
   "rehearsal.run": {
     ...REHEARSAL,
@@ -70,7 +95,7 @@ export const rehearsalCommands = {
     reply: noReply,
   },
   /** Replies when the lab of the unattended run has been deleted. */
-  "rehearsal.cancel": { ...REHEARSAL, timeout: "long", args: onId, reply: noReply },
+  "rehearsal.cancel": { ...REHEARSAL, args: onId, reply: noReply },
   /** Starts the scenario as a drill, and replies as `drill.start` does. */
   "rehearsal.start": {
     ...REHEARSAL,

@@ -173,6 +173,8 @@ export interface ScenarioResult {
   /** 0 to 100 */
   readonly points: number;
   readonly seconds: number;
+  /** RFC 3339 */
+  readonly finishedAt: string;
   /** empty for a manual rehearsal */
   readonly steps: readonly StepResult[];
   readonly checks: readonly {
