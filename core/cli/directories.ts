@@ -70,6 +70,11 @@ export function rememberedBackupsDirectory(): string {
   return join(userDataDirectory(), "remembered-backups");
 }
 
+/** The settings and results of the Rehearse tab. */
+export function rehearsalsDirectory(): string {
+  return join(userDataDirectory(), "rehearsals");
+}
+
 /** The learner's progress file. */
 export function progressFile(): string {
   return join(userDataDirectory(), "drills.json");

@@ -6,6 +6,7 @@ import { createDrillManager } from "../drills/service/index.ts";
 import type { LabCatalog, LabManagerAccess, TrainingBackend } from "../lab/index.ts";
 import { LessonService } from "../lessons/lesson-service.ts";
 import { RehearsalService, type RehearsalServiceOptions } from "../rehearsal/index.ts";
+import { rehearsalsDirectory } from "./directories.ts";
 import { classStore, drillLibrary, learnerRecord, lessonLibrary, ownMaterial } from "./libraries.ts";
 
 interface TrainingOptions {
@@ -36,7 +37,12 @@ export function createTrainingBackend(
     record,
     now: () => lab.clock.now(),
   });
-  const rehearsals = new RehearsalService({ backups, drills, lab: { ...lab, catalog } });
+  const rehearsals = new RehearsalService({
+    backups,
+    drills,
+    lab: { ...lab, catalog },
+    directory: rehearsalsDirectory(),
+  });
   return {
     execute(name, args) {
       if (isServedBy(name, "lessons")) return lessons.execute(name, args);

@@ -91,6 +91,7 @@ export class Rehearsal {
   constructor(
     readonly source: RehearsalSource,
     readonly realEtcd?: RealEtcdRelease,
+    private readonly onResult?: (result: ScenarioResult) => void,
   ) {
     const { profile, check, encryptionConfig } = source;
     this.plan = planLab({ profile, databaseBytes: check.backup.databaseBytes, realEtcd, encryptionConfig });
@@ -217,7 +218,10 @@ export class Rehearsal {
       signal,
     );
     let steps: readonly StepResult[] | undefined;
-    const record = (report: Report): void => void this.results.set(scenario, resultOf(scenario, report, steps));
+    const record = (report: Report): void => {
+      // The checks of a canceled attempt fail because its lab stops.
+      if (!signal.aborted) this.record(resultOf(scenario, report, steps, options.clock.now()));
+    };
     // The user can also finish with `drill finish`. Whoever called `finish` reports its error.
     const stopListening = run.onChange(() => {
       if (!run.isEnding) return;
@@ -233,18 +237,24 @@ export class Rehearsal {
     };
   }
 
-  runbook(version: string, now: number): string {
-    const results = [...this.results.values()];
-    if (results.length === 0) return runbookOf(this.source, version, now);
-    return runbookOf(this.source, version, now, { results, labDifferences: this.labDifferences });
+  record(result: ScenarioResult): void {
+    this.results.set(result.scenario, result);
+    this.onResult?.(result);
   }
 
-  /** Including the differences of the scenarios that have run. */
-  get labDifferences(): string[] {
+  /** @param results oldest first */
+  runbook(version: string, now: number, results: readonly ScenarioResult[] = [...this.results.values()]): string {
+    if (results.length === 0) return runbookOf(this.source, version, now);
+    return runbookOf(this.source, version, now, { results, labDifferences: this.labDifferences(results) });
+  }
+
+  /** Including the differences of the scenarios that have these results. */
+  labDifferences(results: readonly ScenarioResult[]): string[] {
+    const hasRun = (wanted: Scenario): boolean => results.some(({ scenario }) => scenario === wanted);
     return [
       ...this.plan.differences,
-      ...(this.results.has("nospace") ? ["For NOSPACE, the lab's quota was a little above the database's size."] : []),
-      ...(this.results.has("lost-hosts") ? [EMPTY_HOSTS_DIFFERENCE] : []),
+      ...(hasRun("nospace") ? ["For NOSPACE, the lab's quota was a little above the database's size."] : []),
+      ...(hasRun("lost-hosts") ? [EMPTY_HOSTS_DIFFERENCE] : []),
     ];
   }
 
@@ -268,13 +278,19 @@ export class Rehearsal {
   }
 }
 
-function resultOf(scenario: Scenario, report: Report, steps: readonly StepResult[] | undefined): ScenarioResult {
+function resultOf(
+  scenario: Scenario,
+  report: Report,
+  steps: readonly StepResult[] | undefined,
+  now: number,
+): ScenarioResult {
   return {
     scenario,
     mode: steps === undefined ? "manual" : "auto",
     passed: report.passed && (steps ?? []).every(({ problem }) => problem === ""),
     points: report.points,
     seconds: Math.round((report.endedAt - report.startedAt) / 100) / 10,
+    finishedAt: new Date(now).toISOString(),
     steps: steps ?? [],
     checks: report.checks.map(({ id, name, passed, reason }) => ({ id, name, passed, reason })),
   };

@@ -56,7 +56,8 @@ function fromFile(step: Step): Step {
 function hostsText(cluster: ClusterProfile, lab: ClusterProfile): string {
   const rows = lab.members.map(({ name, host, peerUrls }, at) => {
     const { host: own, peerUrls: ownUrls } = cluster.members[at]!;
-    return `- **${host}** stands for ${code(own)}. Its member is ${code(name)}, with the peer URL ${code(peerUrls[0]!)} in place of ${code(ownUrls[0]!)}.`;
+    const member = own === host ? `**${host}** runs the member` : `**${host}** stands for ${code(own)}. Its member is`;
+    return `- ${member} ${code(name)}, with the peer URL ${code(peerUrls[0]!)} in place of ${code(ownUrls[0]!)}.`;
   });
   const [{ dataDir, tls }] = lab.members as [ClusterProfile["members"][number]];
   const flags = tls === null ? "" : ` etcdctl needs ${code(`--cacert ${tls.ca} --cert ${tls.cert} --key ${tls.key}`)}.`;

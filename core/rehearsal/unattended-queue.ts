@@ -13,9 +13,14 @@ export class UnattendedQueue {
   private last: Promise<void> = Promise.resolve();
 
   constructor(
-    private readonly rehearsal: Rehearsal,
+    /** It is called when the scenario's turn comes, because the settings or the keys may change until then. */
+    private readonly rehearsalOf: (scenario: Scenario) => Promise<Rehearsal>,
     private readonly lab: LabSettings,
   ) {}
+
+  get isBusy(): boolean {
+    return [...this.progress.values()].some(({ state }) => state !== "idle");
+  }
 
   progressOf(scenario: Scenario): Progress {
     return this.progress.get(scenario) ?? IDLE;
@@ -48,7 +53,8 @@ export class UnattendedQueue {
     const update = (change: Partial<Progress>): void =>
       void this.progress.set(scenario, { ...this.progressOf(scenario), ...change });
     update({ state: "preparing" });
-    const { run, runUnattended } = await this.rehearsal.prepare(scenario, this.lab, signal);
+    const rehearsal = await this.rehearsalOf(scenario);
+    const { run, runUnattended } = await rehearsal.prepare(scenario, this.lab, signal);
     try {
       await runUnattended(({ title }, result) => {
         const done = this.progressOf(scenario).steps.filter((step) => step.result !== null);

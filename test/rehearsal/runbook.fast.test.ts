@@ -40,6 +40,7 @@ const passed: ScenarioResult = {
   passed: true,
   points: 100,
   seconds: 130,
+  finishedAt: "2026-03-01T12:00:00.000Z",
   steps: [{ id: "restore", title: "Restore every member", seconds: 12.4, problem: "" }],
   checks: [],
 };
@@ -121,6 +122,21 @@ describe("a rehearsal's result", () => {
     expect(totalLoss({ ...passed, mode: "manual", steps: [] })).toContain(
       "The commands below are not the ones that were run.",
     );
+  });
+
+  it.each([true, false])("keeps an unattended pass beside a try by hand (passed: %s), each with its date", (byHand) => {
+    const manual = { ...passed, mode: "manual", passed: byHand, finishedAt: "2026-03-02T08:00:00.000Z" } as const;
+    const results = [passed, manual];
+    const text = runbookText({ ...runbookInput(), results, writtenAt: Date.parse("2026-03-09") });
+    expect(text).toContain(
+      `Passed, 2 min 10 s in the lab (2026-03-01). A try by hand ${byHand ? "passed" : "failed"} (2026-03-02) |`,
+    );
+    expect(text).not.toContain("were not run");
+    expect(totalLoss(...results)).toContain("Rehearsed, and passed");
+  });
+
+  it("does not hide an unattended failure behind a pass by hand", () => {
+    expect(totalLoss({ ...passed, passed: false }, { ...passed, mode: "manual" })).toContain("The rehearsal failed");
   });
 
   it("names the step and the checks that failed, without their output", () => {

@@ -11,7 +11,16 @@ import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
 import { blocksIn, sectionText, stepOf } from "./vendor-host.ts";
 
 const results = (passed: boolean): ScenarioResult[] =>
-  COVERED.map((scenario) => ({ scenario, mode: "auto", passed, points: 100, seconds: 130, steps: [], checks: [] }));
+  COVERED.map((scenario) => ({
+    scenario,
+    mode: "auto",
+    passed,
+    points: 100,
+    seconds: 130,
+    finishedAt: "2026-03-01T12:00:00.000Z",
+    steps: [],
+    checks: [],
+  }));
 
 function wholeText(input: RunbookInput): string {
   const { triage, needs } = managedRunbook(input)!;

@@ -1,6 +1,6 @@
 /** From a backup file to a runbook in the Your cluster view, with the built program. */
-import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import type { Locator } from "playwright-core";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { TestBackups } from "../../core/recovery/backup/testing/backups.ts";
@@ -113,6 +113,25 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         .waitFor();
       await expect.poll(copies, { timeout: 120_000 }).toEqual([]);
       expect(webhook.connections).toBe(0);
+
+      await page.getByRole("button", { name: "Run Total loss unattended" }).press("Enter");
+      await part("rehearsal-all").getByText("Cancel").waitFor();
+      await page.getByRole("button", { name: `Close ${basename(snapshot)}` }).press("Enter");
+      await page.getByRole("button", { name: "Stop and close" }).press("Enter");
+      await page.getByText("Drop an etcd backup here").waitFor();
+      await window.drop(snapshot);
+      await part("backup-rehearse").press("Enter");
+      await part("scenario-deleted-namespace").getByText("deletes the namespace payments").waitFor();
+      expect(await part("scenario-deleted-namespace").locator("summary").allInnerTexts()).toEqual([
+        expect.stringMatching(/^Unattended, passed, /),
+        expect.stringMatching(/^By hand, passed, /),
+      ]);
+      expect(await part("scenario-total-loss").getByRole("status").innerText()).toBe("Passed");
+      const stored = readdirSync(window.base, { recursive: true, encoding: "utf8" })
+        .filter((path) => basename(dirname(path)) === "rehearsals")
+        .map((path) => readFileSync(join(window.base, path), "utf8"));
+      expect(stored).toEqual([expect.stringContaining("deleted-namespace")]);
+      expect(stored[0]).not.toMatch(/payments|cp-a|192\.0\.2|\/registry|\/mnt/);
     });
   },
 );

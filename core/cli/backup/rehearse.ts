@@ -140,7 +140,7 @@ export const rehearse: BackupCommand = {
       passed: scenarios.every(({ passed }) => passed),
       backup: source.check.backup,
       cluster: source.profile,
-      labDifferences: rehearsal.labDifferences,
+      labDifferences: rehearsal.labDifferences(scenarios),
       scenarios,
       skipped,
       keptLabs,

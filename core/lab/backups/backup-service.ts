@@ -8,7 +8,7 @@ import { cp, mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
 import { basename, join, sep } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import type { RehearsalSource } from "../../recovery/cluster-profile/index.ts";
+import type { RehearsalSource, RehearsalSubject } from "../../recovery/cluster-profile/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { RehearsalSettings } from "../../contract/rehearsal/commands.ts";
 import { type Args, type CommandsOf, type ServedBy, isServedBy } from "../../contract/commands.ts";
@@ -32,6 +32,12 @@ export interface Upload {
   readonly modifiedAt: number;
   /** fails if it ends before `bytes` */
   readonly content: Readable;
+}
+
+export interface RehearsalReading {
+  readonly source: RehearsalSource;
+  /** aborted when the backup is closed, fails, or gets other keys */
+  readonly outdated: AbortSignal;
 }
 
 export class BackupService {
@@ -114,10 +120,16 @@ export class BackupService {
   }
 
   /** @throws CommandError */
+  async rehearsalSubject(id: string): Promise<{ readonly subject: RehearsalSubject; readonly closed: AbortSignal }> {
+    const closed = this.find(id).closed.signal;
+    return { subject: await this.read([id], "backups.rehearsalSubject", { id }), closed };
+  }
+
+  /** @throws CommandError */
   rehearsalSource(
     id: string,
     { configFiles, distribution, overrides, namespace }: RehearsalSettings,
-  ): Promise<{ readonly source: RehearsalSource; readonly outdated: AbortSignal }> {
+  ): Promise<RehearsalReading> {
     return this.run([id], async (task) => {
       const session = this.find(id);
       const outdated = session.outdated.signal;
@@ -261,6 +273,7 @@ export class BackupService {
 
   /** Ends the work on a backup that has failed or was removed, and deletes its temporary files. */
   private release(session: BackupSession): Promise<void> {
+    session.closed.abort();
     session.outdated.abort();
     for (const one of this.sessions.values()) if (one.olderSnapshot === session.id) one.olderSnapshot = null;
     const { reader } = this;

@@ -20,6 +20,8 @@ export class BackupSession {
   olderSnapshot: string | null = null;
   /** aborted when what was read from it no longer holds: it is closed, has failed, or has other keys */
   outdated = new AbortController();
+  /** aborted when it is closed or has failed */
+  readonly closed = new AbortController();
   private error = "";
   private opened: Promise<unknown> = Promise.resolve();
   private removed: Promise<void> | undefined;

@@ -9,7 +9,7 @@ import {
   type ObjectStore,
 } from "../../recovery/backup/index.ts";
 import { diffChange, undoChanges } from "../../recovery/history/index.ts";
-import { readRehearsalSource } from "../../recovery/cluster-profile/index.ts";
+import { readRehearsalSource, readRehearsalSubject } from "../../recovery/cluster-profile/index.ts";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { DiffReport } from "../../contract/backups/report.ts";
@@ -100,8 +100,9 @@ export class ReaderBackups {
       diff: diffObject(this.unchanged(old), this.unchanged(next), key),
     }),
     "backups.restoreSource": ({ id }) => restoreSourceOf(this.unchanged(id)),
+    "backups.rehearsalSubject": ({ id }, task) => readRehearsalSubject(this.unchanged(id), task),
     "backups.rehearsalSource": ({ id, ...options }, task) =>
-      readRehearsalSource(this.unchanged(id), { ...options, ...task }),
+      readRehearsalSource(this.unchanged(id), { ...options, ...task, isNamespaceOptional: true }),
   };
 
   execute(name: ReaderCommand, args: unknown, task: Task): Promise<unknown> {

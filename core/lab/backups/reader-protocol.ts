@@ -1,5 +1,5 @@
 /** The messages between the lab process and the process that reads its backups. */
-import type { RehearsalSource, SourceOptions } from "../../recovery/cluster-profile/index.ts";
+import type { RehearsalSource, RehearsalSubject, SourceOptions } from "../../recovery/cluster-profile/index.ts";
 import type { BackupProgress } from "../../contract/backups/report.ts";
 import type { SalvageSummary } from "../../contract/diagnosis/commands.ts";
 import type { CommandsOf } from "../../contract/commands.ts";
@@ -42,6 +42,7 @@ type InLabProcess = "backups.list" | "backups.cancel" | "backups.createLab";
 export interface ReaderCommands extends Omit<CommandsOf<"backups">, InLabProcess>, JobCommands {
   "backups.open": { args: { id: string; path: string; name: string; temporaryDirectory: string }; reply: null };
   "backups.restoreSource": { args: { id: string }; reply: RestoreSource };
+  "backups.rehearsalSubject": { args: { id: string }; reply: RehearsalSubject };
   "backups.rehearsalSource": {
     args: { id: string } & Pick<SourceOptions, "configPaths" | "distribution" | "overrides" | "namespace">;
     reply: RehearsalSource;

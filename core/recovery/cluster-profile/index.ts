@@ -12,3 +12,4 @@ export {
   type RehearsalSource,
   type SourceOptions,
 } from "./rehearsal-source/index.ts";
+export { readRehearsalSubject, type RehearsalSubject } from "./rehearsal-source/subject.ts";

@@ -55,7 +55,8 @@ const nameOf = ({ kind, metadata }: KubeObject): string => `${kind} ${JSON.strin
 function objectsCheck({ name, key, yaml }: DeletedNamespace): CheckSpec {
   let expected: readonly KubeObject[] | undefined;
   let last: { readonly revision: number; readonly verdict: Verdict } | undefined;
-  return ownCheck("objects", `The objects of ${name} are back, as they were in the backup`, async (inspector) => {
+  // The name of a check is stored with its result, so it must not name the namespace.
+  return ownCheck("objects", "The namespace's objects are back, as they were in the backup", async (inspector) => {
     const { kvs, revision } = await inspector.range(key, false);
     if (kvs.length === 0) return bad(`the namespace ${name} does not exist`);
     if (last?.revision !== revision)

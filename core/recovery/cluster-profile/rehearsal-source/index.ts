@@ -4,6 +4,7 @@ import type { ClusterProfile } from "../../../contract/rehearsal/state.ts";
 import { isUnavailable, type Unavailable } from "../../findings/index.ts";
 import { BackupError, checkpoint, isEncrypted } from "../../etcd-files/index.ts";
 import { type Backup, checkBackup, readNodes } from "../../backup/index.ts";
+import { readConfigFiles } from "../../configuration/index.ts";
 import { detectProfile, type ProfileOptions } from "../detect-profile.ts";
 import { chooseNamespace, type DeletedNamespace } from "./namespace.ts";
 import { rebuildKeyTest } from "./rebuild.ts";
@@ -33,6 +34,8 @@ export interface RehearsalSource {
   readonly profile: ClusterProfile;
   /** the options of `backup rehearse` that led to this profile, such as ["--config", "etcd.service"] */
   readonly profileOptions: readonly string[];
+  /** the configuration files that anything was taken from */
+  readonly usedConfigPaths: readonly string[];
   readonly alarms: readonly string[];
   readonly authEnabled: boolean;
   readonly encrypted: boolean;
@@ -49,6 +52,8 @@ export interface RehearsalSource {
 
 export interface SourceOptions extends ProfileOptions {
   readonly namespace?: string | undefined;
+  /** If `namespace` exists but cannot be rehearsed, as without its keys, only its scenario is unavailable. */
+  readonly isNamespaceOptional?: boolean;
 }
 
 /** Whether the key is deleted with the namespace, or written when it is brought back. */
@@ -73,6 +78,9 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
     profile.controlPlane === null && options.namespace === undefined
       ? { unavailable: "the backup has no Kubernetes objects" }
       : await chooseNamespace(backup, options.namespace, options);
+  if (isUnavailable(namespace) && options.namespace !== undefined && options.isNamespaceOptional !== true)
+    throw new BackupError("invalid", namespace.unavailable);
+  const config = await readConfigFiles(options.configPaths ?? [], options);
   const isOfNamespace = isUnavailable(namespace) ? () => false : namespaceKeyTest(namespace);
   const nodes = profile.kubeadm === undefined ? [] : await readNodes(backup, options);
   const oldNodes = nodes.flatMap(({ name, isControlPlane }) => (isControlPlane ? name : []));
@@ -99,6 +107,7 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
       ...(options.distribution === undefined ? [] : ["--distribution", options.distribution]),
       ...(options.overrides ?? []).flatMap((one) => ["--set", one]),
     ],
+    usedConfigPaths: [...config.used, ...config.workloads.map(({ source }) => source)],
     alarms: [...new Set(database.metadata.alarms.map(({ alarm }) => alarm))],
     authEnabled: database.metadata.authEnabled,
     encrypted,

@@ -31,7 +31,7 @@ export interface DeletedNamespace {
 
 /**
  * @param wanted undefined: a typical one
- * @throws BackupError if the wanted one cannot be used
+ * @throws BackupError if the backup lacks the wanted namespace
  */
 export async function chooseNamespace(
   backup: Backup,
@@ -41,9 +41,7 @@ export async function chooseNamespace(
   const sizes = await namespaceSizes(backup, task);
   if (wanted !== undefined) {
     if (!sizes.has(wanted)) throw new BackupError("not-found", `the backup has no namespace ${wanted}`);
-    const found = await examine(backup, wanted, task);
-    if (isUnavailable(found)) throw new BackupError("invalid", found.unavailable);
-    return found;
+    return examine(backup, wanted, task);
   }
   const distance = (name: string): number => Math.abs(Math.log((1 + sizes.get(name)!) / USUAL_OBJECTS));
   const candidates = [...sizes.keys()].filter((name) => !SYSTEM.test(name)).sort((a, b) => distance(a) - distance(b));

@@ -5,6 +5,7 @@ import { RUNBOOK_HEADING, SCENARIO_TITLES } from "../../../contract/rehearsal/st
 import { whyNotApplicable } from "../procedure/index.ts";
 import { pauseFirst } from "./dependents.ts";
 import type { RunbookInput } from "./input.ts";
+import { outcomeNotes } from "./outcome.ts";
 import { preflightSection } from "./preflight.ts";
 import { haveReady, theCluster } from "./preparation.ts";
 import { scenarioSection } from "./scenarios.ts";
@@ -19,8 +20,8 @@ const HOW_TO_USE =
   "backup. **Go on only if a block prints `OK`.** To back out, undo the steps in reverse order; one that says nothing about that needs no undoing.";
 
 const NOT_REHEARSED =
-  "**This runbook was not rehearsed.** No lab has recovered this backup with it. To test that, write it again with " +
-  "`quorum-lab backup rehearse --auto`.";
+  "**This runbook was not rehearsed.** No lab has recovered this backup with it. To test that, run the scenarios " +
+  "on the Rehearse tab and save it again, or use `quorum-lab backup rehearse --auto`.";
 
 const anchorOf = (title: string): string => title.toLowerCase().replaceAll(" ", "-");
 
@@ -34,14 +35,15 @@ export function runbookText(input: RunbookInput): string {
       return [scenario, isGeneric ? scenarioSection(scenario, input) : managed.section(scenario)];
     }),
   );
+  const day = new Date(input.writtenAt).toISOString().slice(0, 10);
   const rows = (managed === undefined ? triageSymptoms(profile) : SYMPTOMS).map(([scenario, symptom]) => {
     const [title, section] = [SCENARIO_TITLES[scenario], sections.get(scenario)];
-    if (section !== undefined) return [symptom, `[${title}](#${anchorOf(title)})`, section.status];
+    if (section !== undefined)
+      return [symptom, `[${title}](#${anchorOf(title)})`, section.status + outcomeNotes(input.results, scenario, day)];
     const reason = whyNotApplicable(scenario, input);
     return [symptom, title, reason === "" ? "Not covered" : `Not covered: ${plain(reason)}`];
   });
   const pause = pauseFirst(profile.dependents);
-  const day = new Date(input.writtenAt).toISOString().slice(0, 10);
   const blocks = [
     RUNBOOK_HEADING,
     ...(check.restores ? [] : [`**This backup cannot be used.** ${plain(check.verdict)}`]),

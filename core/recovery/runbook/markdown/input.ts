@@ -4,7 +4,7 @@ import type { ProcedureInput } from "../procedure/step.ts";
 
 export interface RunbookInput extends ProcedureInput {
   readonly check: CheckReport;
-  /** the scenarios that were rehearsed, passed or not */
+  /** the scenarios that were rehearsed, passed or not, oldest first */
   readonly results: readonly ScenarioResult[];
   /** how the lab differed from the cluster, a sentence each */
   readonly labDifferences: readonly string[];

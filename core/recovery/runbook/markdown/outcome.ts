@@ -3,12 +3,32 @@
  * and kubectl's errors can quote a Secret.
  */
 import { plain } from "../../../base/text/markdown.ts";
-import type { ScenarioResult } from "../../../contract/rehearsal/state.ts";
+import type { Scenario, ScenarioResult } from "../../../contract/rehearsal/state.ts";
 
 function duration(seconds: number): string {
   if (seconds < 1) return "under 1 s";
   const whole = Math.round(seconds);
   return whole < 120 ? `${whole} s` : `${Math.floor(whole / 60)} min ${whole % 60} s`;
+}
+
+type Results = readonly ScenarioResult[];
+
+const newest = (results: Results, scenario: Scenario, mode: ScenarioResult["mode"]): ScenarioResult | undefined =>
+  results.findLast((one) => one.scenario === scenario && one.mode === mode);
+
+/** Only an unattended run tests the runbook's commands, so a try by hand does not take its place. */
+export function decidingResult(results: Results, scenario: Scenario): ScenarioResult | undefined {
+  return newest(results, scenario, "auto") ?? newest(results, scenario, "manual");
+}
+
+/** What follows the deciding result in the table: its date, and a try by hand. @param today "2027-01-05", in UTC */
+export function outcomeNotes(results: Results, scenario: Scenario, today: string): string {
+  const [deciding, byHand] = [decidingResult(results, scenario), newest(results, scenario, "manual")];
+  const dateOf = ({ finishedAt }: ScenarioResult): string =>
+    finishedAt.startsWith(today) ? "" : ` (${plain(finishedAt.slice(0, 10))})`;
+  if (deciding === undefined) return "";
+  if (byHand === undefined || byHand === deciding) return dateOf(deciding);
+  return `${dateOf(deciding)}. A try by hand ${byHand.passed ? "passed" : "failed"}${dateOf(byHand)}`;
 }
 
 export function shortOutcome(result: ScenarioResult | undefined): string {

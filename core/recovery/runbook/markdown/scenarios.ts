@@ -7,7 +7,7 @@ import { canRestoreWithEtcdctl } from "../procedure/lost-hosts/build.ts";
 import { complications } from "../procedure/lost-hosts/lost-identity.ts";
 import { PREFLIGHT_STEP } from "../procedure/shared-steps.ts";
 import type { RunbookInput } from "./input.ts";
-import { outcome, shortOutcome, stepOutcome } from "./outcome.ts";
+import { decidingResult, outcome, shortOutcome, stepOutcome } from "./outcome.ts";
 import { actionBlocks, stepBlocks } from "./steps.ts";
 import { downloadWarning } from "./tools.ts";
 
@@ -76,7 +76,7 @@ function introduction(scenario: Scenario, input: RunbookInput): string[] {
 }
 
 export function scenarioSection(scenario: Scenario, input: RunbookInput): ScenarioSection {
-  const result = input.results.findLast((one) => one.scenario === scenario);
+  const result = decidingResult(input.results, scenario);
   return {
     status: shortOutcome(result),
     blocks: [

@@ -4,7 +4,7 @@ import { isVendor, type Vendor } from "../../../../contract/diagnosis/distributi
 import { COPY_BY_HAND, notRunOn, ROLES } from "../../../procedures/index.ts";
 import type { Action } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";
-import { genericOutcome } from "../outcome.ts";
+import { decidingResult, genericOutcome } from "../outcome.ts";
 import { actionBlocks, stepBlocks } from "../steps.ts";
 import { k0s } from "./k0s.ts";
 import { k3s } from "./k3s.ts";
@@ -79,7 +79,7 @@ function sections(
   return (wanted) => {
     const scenario = COVERED.find((one) => one === wanted);
     if (scenario === undefined) return undefined;
-    const result = results.findLast((one) => one.scenario === scenario);
+    const result = decidingResult(results, scenario);
     const generic =
       result === undefined ? "" : `; a generic recovery of the data ${result.passed ? "worked" : "**failed**"}`;
     return { status: status + generic, blocks: [`## ${SCENARIO_TITLES[scenario]}`, ...blocksOf(scenario, result)] };

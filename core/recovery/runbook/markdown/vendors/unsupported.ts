@@ -3,7 +3,7 @@ import { plain } from "../../../../base/text/markdown.ts";
 import type { ScenarioResult } from "../../../../contract/rehearsal/state.ts";
 import { ETCD_GUIDE } from "../../../procedures/index.ts";
 import type { RunbookInput } from "../input.ts";
-import { genericOutcome } from "../outcome.ts";
+import { decidingResult, genericOutcome } from "../outcome.ts";
 import { type Covered, FREE_SPACE, READ_STATUS } from "./vendor.ts";
 
 export const GUIDANCE: Readonly<Record<Covered, string>> = {
@@ -24,7 +24,7 @@ const dataOutcome = (result: ScenarioResult | undefined): string =>
   genericOutcome(result) || "The data was not restored in the lab.";
 
 export function unsupportedTriage(input: RunbookInput): string[] {
-  const restore = input.results.findLast(({ scenario }) => scenario === "total-loss");
+  const restore = decidingResult(input.results, "total-loss");
   return [
     `${noCommandsFor(input)} Follow the documentation of the tool that runs it; the sections below are general guidance. ${dataOutcome(restore)}`,
     `To see etcd's state, run \`etcdctl endpoint status -w table\` for each member. ${READ_STATUS}`,
