@@ -63,7 +63,6 @@ export const diagnosisText = {
     events: "Events in the logs",
     none: "No known message of etcd was found.",
     marks: { evidence: "evidence", "other-cause": "other cause", symptom: "symptom", context: "context" },
-    lane: ({ member, file }: LogReport) => member || shortName(file),
     about: ({ file, etcdVersion, lines }: LogReport) =>
       facts(file, etcdVersion && `etcd ${etcdVersion}`, plural(lines, "line")),
     time: (at: number) => `${day.format(at)} ${time.format(at)}`,

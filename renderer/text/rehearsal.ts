@@ -10,12 +10,24 @@ import { DISTRIBUTION_NAMES } from "../../core/contract/diagnosis/distributions.
 import { capitalized } from "./wording.ts";
 
 const seconds = (value: number): string => `${value.toFixed(1)} s`;
+const verdict = ({ passed, points }: ScenarioResult): string =>
+  passed ? "passed" : `not passed, ${plural(points, "point")}`;
+const dateAndTime = (at: string): string =>
+  new Date(at).toLocaleString("en-US", {
+    year: "numeric",
+    month: "short",
+    day: "numeric",
+    hour: "2-digit",
+    minute: "2-digit",
+    hourCycle: "h23",
+    timeZoneName: "short",
+  });
 
 export const rehearsalText = {
   planning: "Reading your cluster from the backup",
   title: "Rehearse the recovery of this cluster",
   about:
-    "Each scenario runs in a private lab with your members' names and paths. The lab holds a full copy of your data, including Secrets, and is deleted afterward. It connects to no address in the data.",
+    "Each scenario runs in a private lab with your members' names and paths. The lab holds a full copy of your data, including Secrets, and is deleted afterward. It connects to no address in the data. Your settings and results are kept for when you open this backup again.",
   vendor: ({ distribution }: ClusterProfile) =>
     `The lab tests that the data restores. The runbook has ${DISTRIBUTION_NAMES[distribution]}'s own procedure, which is not rehearsed.`,
   unsupported: ({ unsupportedLayout }: ClusterProfile) => unsupportedLayoutNotice(unsupportedLayout),
@@ -37,9 +49,17 @@ export const rehearsalText = {
   } satisfies Record<Scenario, (namespace: string) => string>,
   whyNot: (reason: string) => `${capitalized(reason)}.`,
   states: { waiting: "Waiting", preparing: "Preparing the lab", running: "Running", checking: "Checking the result" },
-  verdict: ({ passed, points }: ScenarioResult) => (passed ? "Passed" : `Not passed, ${plural(points, "point")}`),
-  details: ({ mode, seconds: time }: ScenarioResult) =>
-    `${mode === "auto" ? "Unattended" : "By hand"}, ${seconds(time)} in the lab`,
+  badge: (result: ScenarioResult) =>
+    result.mode === "auto" ? capitalized(verdict(result)) : `By hand: ${verdict(result)}`,
+  details: (result: ScenarioResult) =>
+    `${result.mode === "auto" ? "Unattended" : "By hand"}, ${verdict(result)}, ${seconds(result.seconds)} in the lab · ${dateAndTime(result.finishedAt)}`,
+  outdated: "This result does not count, because the settings or the runbook's steps have changed since.",
+  notStored: (problem: string) => `The settings and results of this backup are not stored as usual: ${problem}`,
+  close: {
+    title: "Close the backup?",
+    about: "This cancels the scenarios that are running or waiting. The settings and the finished results are kept.",
+    go: "Stop and close",
+  },
   seconds,
   passed: "passed",
   failed: "failed",
@@ -61,6 +81,7 @@ export const rehearsalText = {
     assumptions: "Assumed",
     differences: (n: number) => `${plural(n, "difference")} in the lab`,
     sources: "Where this comes from",
+    inherited: "The settings are from another backup of this cluster. Check that they still apply.",
     change: "Change settings...",
   },
   settings: {
@@ -80,7 +101,7 @@ export const rehearsalText = {
     overrides: "Overrides of the backup and the files, one on each line",
     overridesExample: "data-dir=/mnt/etcd\nMEMBER:host=db1.example.com",
     overridesHint: "Each is [MEMBER:]KEY=VALUE. The runbook's preflight prints the ones that you need.",
-    discards: "Applying the settings discards the results so far.",
+    kept: "The settings are stored without the files' secrets. A result counts only for the settings that it was rehearsed with.",
     apply: "Apply",
   },
 } as const;

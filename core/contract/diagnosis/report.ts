@@ -36,7 +36,7 @@ export interface Cause {
   readonly dataAtRisk: "yes" | "no" | "unknown";
   /** a sentence that explains `dataAtRisk` */
   readonly risk: string;
-  /** Present if the cause damages no data. `dataAtRisk` is then "unknown" only because the data was not confirmed. */
+  /** Present if the cause damages no data. If `dataAtRisk` is "unknown", the data was only not confirmed. */
   readonly harmless?: true;
   /** what not to do, and why */
   readonly avoid: readonly string[];

@@ -52,6 +52,6 @@ export function concludeRisks(causes: readonly Cause[], { names, areAllGiven }: 
       };
     const isObserved = cause.members.length > 0 && cause.members.every((member) => names.includes(member));
     if (!isUnaffected) return cause;
-    return { ...cause, ...(isObserved ? INTACT : areAllGiven ? UNCONFIRMED : UNAFFECTED) };
+    return { ...cause, ...(isObserved ? INTACT : areAllGiven ? UNCONFIRMED : UNAFFECTED), harmless: true };
   });
 }

@@ -62,6 +62,13 @@ describe.each(INPUTS)("%s", (_, text) => {
     }
   });
 
+  it("marks a cause as harmless exactly if it says that it damages no data", async () => {
+    const { causes } = await reportOf(text);
+    expect(causes.map(({ harmless }) => harmless === true)).toEqual(
+      causes.map(({ risk }) => risk.includes("does not damage stored data")),
+    );
+  });
+
   it("gets a cause or a next step on every platform, without its own log or a command that the platform lacks", async () => {
     for (const platform of [undefined, ...PLATFORMS]) {
       const report = await diagnose([{ name: "log", text }], { platform });

@@ -8,6 +8,7 @@
   import { diagnosisText } from "../../text/diagnosis.ts";
   import { text } from "../../text/index.ts";
   import BackupTabs from "./BackupTabs.svelte";
+  import CloseBackupDialog from "./CloseBackupDialog.svelte";
   import Diagnosis from "./diagnosis/Diagnosis.svelte";
   import { DiagnosisStore } from "./diagnosis/store.svelte.ts";
   import { takePasted } from "./drop.ts";
@@ -25,7 +26,7 @@
 
   /** Other windows open and close backups too, and the backend sends no events about them. */
   const POLL_MS = 2000;
-  const { all, shown, upload, refused, diagnosing } = $derived(backups);
+  const { all, shown, upload, refused, diagnosing, closing } = $derived(backups);
   const unavailable = $derived(rewind.hostRecording !== null);
 
   $effect(() => backups.remember());
@@ -50,7 +51,7 @@
             current={!diagnosing && id === shown?.id}
             failed={state === "failed"}
             onshow={() => backups.show(id)}
-            onclose={() => backups.close(id)}
+            onclose={() => void backups.requestClose(id)}
           />
         {/each}
         {#if diagnosis.isOpen}
@@ -98,6 +99,10 @@
     <Opening backup={shown} />
   {/if}
 </section>
+{#if closing !== null}<CloseBackupDialog
+    onconfirm={() => backups.close(closing)}
+    onclose={() => (backups.closing = null)}
+  />{/if}
 
 <style>
   .view {

@@ -1,7 +1,6 @@
 /** The pure functions behind the Your cluster view: the treemap's layout, diffs, and the text of reports. */
 import { createPatch } from "diff";
 import { afterAll, describe, expect, test } from "vitest";
-import { inSettingsTerms } from "./rehearse/settings-terms.ts";
 import { measureSize } from "../../../core/recovery/backup/size/index.ts";
 import { TestBackups } from "../../../core/recovery/backup/testing/backups.ts";
 import { unifiedDiffLines } from "../../derive/diff.ts";
@@ -100,19 +99,4 @@ describe("the text of reports", () => {
     const other = `metadata:\n  name: x\nspec:\n${managed}`;
     expect(withoutManagedFields(other)).toBe(other);
   });
-});
-
-test.each([
-  [
-    "Pass the unit and its files with --config to replace this.",
-    "Add the unit and its files under Change settings to replace this.",
-  ],
-  ["--config has m1. --set m1:host=HOST gives it.", "An added file has m1. The override m1:host=HOST gives it."],
-  [
-    "--distribution says k3s, but --set implies kubeadm.",
-    "The Distribution setting says k3s, but an override implies kubeadm.",
-  ],
-  ["etcd runs with --config-file on a--set.", "etcd runs with --config-file on a--set."],
-])("the Rehearse tab names settings instead of options: %s", (sentence, shown) => {
-  expect(inSettingsTerms(sentence)).toBe(shown);
 });

@@ -41,6 +41,8 @@ export class BackupsStore {
   /** A file that never reached the backend, and why. */
   refused = $state.raw<{ readonly name: string; readonly error: string } | null>(null);
   comparison = $state.raw<Comparison | null>(null);
+  /** The ID of the backup whose closing awaits a confirmation. */
+  closing = $state<string | null>(null);
   #id = $state("");
   #otherId = $state("");
   /** The last list that arrived, which stays on screen while the backend is unreachable. */
@@ -195,7 +197,16 @@ export class BackupsStore {
     }
   }
 
+  /** Asks first if closing cancels a rehearsal. */
+  async requestClose(id: string): Promise<void> {
+    // If the backend does not answer, closing fails too, and reports why.
+    const now = await this.#app.lab.call("rehearsal.now", { id }).catch(() => undefined);
+    if (now?.running === true) this.closing = id;
+    else this.close(id);
+  }
+
   close(id: string): void {
+    this.closing = null;
     focusView();
     this.files.delete(id);
     act(this.#app, t.close, "backups.close", { id }, () => void this.refresh());

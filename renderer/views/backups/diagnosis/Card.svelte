@@ -1,6 +1,7 @@
 <!-- A titled part of a report: a list of sentences, or other content. Without either, it is not shown. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
+  import { inDiagnosisTerms } from "../control-terms.ts";
   import Prose from "../Prose.svelte";
 
   interface Props {
@@ -17,7 +18,7 @@
     <h3 class={tone}>{title}</h3>
     {@render children?.()}
     {#if sentences.length > 0}<ul>
-        {#each sentences as sentence, at (at)}<li><Prose text={sentence} /></li>{/each}
+        {#each sentences as sentence, at (at)}<li><Prose text={inDiagnosisTerms(sentence)} /></li>{/each}
       </ul>{/if}
   </div>
 {/if}

@@ -6,6 +6,7 @@
   import Icon from "../../../parts/Icon.svelte";
   import { useApp } from "../../../state/app.svelte.ts";
   import { diagnosisText as t } from "../../../text/diagnosis.ts";
+  import Prose from "../Prose.svelte";
   import Verdict from "../Verdict.svelte";
   import Card from "./Card.svelte";
   import EvidenceList from "./EvidenceList.svelte";
@@ -22,7 +23,10 @@
 </script>
 
 <Verdict title={cause.summary} tone={cause.dataAtRisk === "yes" ? "bad" : "warn"} testid="diagnosis-verdict">
-  <p><b class="strong">{t.risks[cause.dataAtRisk]}</b> {cause.risk}</p>
+  <p>
+    {#if cause.harmless !== true || cause.dataAtRisk === "no"}<b class="strong">{t.risks[cause.dataAtRisk]}</b>{/if}
+    <Prose text={cause.risk} />
+  </p>
   <div class="buttons">
     {@render children?.()}
     {#if drill !== undefined}

@@ -3,11 +3,12 @@
   import type { Cause, LogReport } from "../../../../core/contract/diagnosis/report.ts";
   import { diagnosisText } from "../../../text/diagnosis.ts";
   import Card from "./Card.svelte";
-  import { timelineOf } from "./timeline.ts";
+  import { laneLabels, timelineOf } from "./timeline.ts";
 
   const { logs, causes }: { logs: readonly LogReport[]; causes: readonly Cause[] } = $props();
   const t = diagnosisText.timeline;
   const { rows, span } = $derived(timelineOf(logs, causes));
+  const labels = $derived(laneLabels(logs));
   const lacksTimes = $derived(
     logs.some(({ events }) => events.length > 0 && events.every(({ time }) => time === undefined)),
   );
@@ -28,7 +29,7 @@
   <!-- The list has the same events for the keyboard and for screen readers. -->
   <div class="lanes micro muted" aria-hidden="true">
     {#each logs as log, lane (lane)}
-      <span class="cut small plain" title={t.about(log)}>{t.lane(log)}</span>
+      <span class="label small plain" title={t.about(log)}>{labels[lane]}</span>
       <div class="lane">
         {#each rows as row, at (at)}
           {#if row.lane === lane}
@@ -52,7 +53,7 @@
       {#each rows as { event, lane, mark }, at (at)}
         <li data-mark={mark}>
           <p class="micro muted">
-            <b class="strong plain cut">{t.lane(logs[lane]!)}</b>
+            <b class="label strong plain">{labels[lane]}</b>
             {#if event.time !== undefined}<span class="nowrap">{t.time(event.time)}</span>{/if}
             <span class="nowrap" title={logs[lane]!.file}>{t.line(event.line)}</span>
             <span class="nowrap">{diagnosisText.times(event.count)}</span>
@@ -70,9 +71,14 @@
 <style>
   .lanes {
     display: grid;
-    grid-template-columns: fit-content(30%) minmax(0, 1fr);
+    grid-template-columns: fit-content(40%) minmax(0, 1fr);
     align-items: center;
     gap: var(--s1) var(--s3);
+  }
+  /* Not cut, because the names of logs often differ only at the end. */
+  .label {
+    min-width: 0;
+    overflow-wrap: anywhere;
   }
   .lanes p {
     grid-column: 2;

@@ -3,6 +3,7 @@
   import type { FixStep } from "../../../../core/contract/diagnosis/report.ts";
   import { fixBranches } from "../../../../core/contract/diagnosis/fix-branches.ts";
   import Command from "../Command.svelte";
+  import { inDiagnosisTerms } from "../control-terms.ts";
   import Prose from "../Prose.svelte";
   import Card from "./Card.svelte";
 
@@ -14,7 +15,7 @@
     <ol start={branch.start}>
       {#each branch.steps as { text, command }, at (at)}
         <li>
-          <p><Prose {text} /></p>
+          <p><Prose text={inDiagnosisTerms(text)} /></p>
           {#if command !== ""}<Command {command} />{/if}
         </li>
       {/each}

@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import type { LogReport } from "../../../../core/contract/diagnosis/report.ts";
 import { isLogText, isMemberPath } from "./recognize.ts";
-import { timelineOf } from "./timeline.ts";
+import { laneLabels, timelineOf } from "./timeline.ts";
 
 function log(file: string, ...times: (number | undefined)[]): LogReport {
   const events = times.map((time, at) => ({
@@ -29,6 +29,17 @@ test("the timeline merges logs by time, keeps a panic after its line, and marks 
   );
   expect(rows.filter(({ mark }) => mark === "evidence")).toMatchObject([{ lane: 1, event: { line: 2 } }]);
   expect(timelineOf([log("a", 5)], []).rows[0]!.position).toBe(0.5);
+});
+
+test("no two lanes have the same label", () => {
+  const labels = (...logs: [member: string, file: string][]): string[] =>
+    laneLabels(logs.map(([member, file]) => ({ member, file })));
+  expect(labels(["m1", "a.log"], ["", "logs/no-quorum-survivor-1.log"], ["", "logs/no-quorum-survivor-2.log"])).toEqual(
+    ["m1", "no-quorum-survivor-1.log", "no-quorum-survivor-2.log"],
+  );
+  expect(labels(["m1", "/logs/0.log"], ["m1", "/logs/1.log"])).toEqual(["m1, 0.log", "m1, 1.log"]);
+  expect(labels(["", "/a/etcd/0.log"], ["", "/b/etcd/0.log"])).toEqual(["a/etcd/0.log", "b/etcd/0.log"]);
+  expect(labels(["", "all.log"], ["", "all.log"])).toEqual(["all.log (1)", "all.log (2)"]);
 });
 
 test("text is taken for a log, unless opening it as a backup explains it", () => {

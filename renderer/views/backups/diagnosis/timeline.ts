@@ -33,6 +33,20 @@ export function timelineOf(logs: readonly LogReport[], causes: Causes): Timeline
   return { rows, span };
 }
 
+/** Each lane gets the shortest label that no other lane has: its member, or else the end of its file's path. */
+export function laneLabels(logs: readonly Pick<LogReport, "member" | "file">[]): string[] {
+  const labelAt = ({ member, file }: (typeof logs)[number], depth: number): string => {
+    const parts = member === "" ? depth + 1 : depth;
+    return [member, parts === 0 ? "" : file.split(/[/\\]/).slice(-parts).join("/")].filter(Boolean).join(", ");
+  };
+  return logs.map((log, lane) => {
+    for (let depth = 0; depth <= log.file.split(/[/\\]/).length; depth++)
+      if (logs.every((other) => other === log || labelAt(other, depth) !== labelAt(log, depth)))
+        return labelAt(log, depth);
+    return `${labelAt(log, 0)} (${lane + 1})`;
+  });
+}
+
 function markOf({ id, line, role }: LogEvent, { file }: LogReport, causes: Causes): TimelineRow["mark"] {
   const citing = causes.find(({ evidence }) => evidence.some((one) => one.file === file && one.line === line));
   if (citing === undefined && role !== "cause") return role;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { RehearsalView } from "../../../../core/contract/rehearsal/commands.ts";
   import { rehearsalText } from "../../../text/rehearsal.ts";
-  import { inSettingsTerms } from "./settings-terms.ts";
+  import { inSettingsTerms } from "../control-terms.ts";
 
   const { view }: { view: RehearsalView } = $props();
   const t = rehearsalText.cluster;

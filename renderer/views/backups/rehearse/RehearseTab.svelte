@@ -1,6 +1,7 @@
 <!-- Rehearses the recovery of the backup's cluster, and saves the runbook. -->
 <script lang="ts">
   import { untrack } from "svelte";
+  import type { RehearsalSettings } from "../../../../core/contract/rehearsal/commands.ts";
   import type { Scenario } from "../../../../core/contract/rehearsal/state.ts";
   import { isVendor } from "../../../../core/contract/diagnosis/distributions.ts";
   import Icon from "../../../parts/Icon.svelte";
@@ -8,6 +9,7 @@
   import { text } from "../../../text/index.ts";
   import { rehearsalText as t } from "../../../text/rehearsal.ts";
   import { save } from "../../drills/files.ts";
+  import { inSettingsTerms } from "../control-terms.ts";
   import Pending from "../Pending.svelte";
   import ClusterFacts from "./ClusterFacts.svelte";
   import { RehearsalState } from "./rehearsal.svelte.ts";
@@ -26,8 +28,9 @@
   const view = $derived(rehearsal.query.value);
   const isRunning = $derived(rehearsal.isRunning);
   const possible = $derived(view?.scenarios.flatMap(({ scenario, whyNot }) => (whyNot === "" ? scenario : [])) ?? []);
-  let dialog = $state<"settings" | "runbook" | null>(null);
-  const close = (): void => void (dialog = null);
+  /** what the settings dialog begins with, while it is open */
+  let edited = $state.raw<RehearsalSettings | null>(null);
+  let showsRunbook = $state(false);
   const saveRunbook = (): void => void save(app, t.runbook.save, lab.call("rehearsal.runbook", { id }));
 
   $effect(() => {
@@ -43,7 +46,7 @@
 
   function attempt(what: string, action: Promise<unknown>): void {
     action.catch((error: unknown) =>
-      screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error))),
+      screen.notice(text.notices.failed(what, inSettingsTerms(error instanceof Error ? error.message : String(error)))),
     );
   }
 
@@ -59,7 +62,11 @@
     aria-haspopup="dialog"
     data-testid="rehearsal-settings"
     disabled={!lab.online}
-    onclick={() => (dialog = "settings")}
+    onclick={() =>
+      attempt(
+        t.settings.title,
+        rehearsal.settings().then((settings) => (edited = settings)),
+      )}
   >
     {t.cluster.change}
   </button>
@@ -87,6 +94,7 @@
             <Icon name={isRunning ? "stop" : "play"} size={14} />{isRunning ? t.cancel : t.runAll}
           </button>
           <p class="small muted">{t.about}</p>
+          {#if view.storageProblem !== ""}<p class="small bad" role="alert">{t.notStored(view.storageProblem)}</p>{/if}
           {#if view.cluster.unsupportedLayout !== ""}
             <p class="small warn" data-testid="rehearsal-unsupported">{t.unsupported(view.cluster)}</p>
           {:else if isVendor(view.cluster.distribution)}
@@ -115,7 +123,7 @@
               aria-haspopup="dialog"
               data-testid="runbook-preview"
               disabled={!lab.online}
-              onclick={() => (dialog = "runbook")}
+              onclick={() => (showsRunbook = true)}
             >
               {t.runbook.preview}
             </button>
@@ -123,14 +131,15 @@
         </div>
         <div class="box">
           <ClusterFacts {view} />
+          {#if view.inherited}<p class="small warn">{t.cluster.inherited}</p>{/if}
           {@render settingsButton()}
         </div>
       </div>
     </div>
   </div>
 {/if}
-{#if dialog === "settings"}<SettingsDialog {rehearsal} onclose={close} />{/if}
-{#if dialog === "runbook"}<RunbookDialog {id} onsave={saveRunbook} onclose={close} />{/if}
+{#if edited !== null}<SettingsDialog {rehearsal} initial={edited} onclose={() => (edited = null)} />{/if}
+{#if showsRunbook}<RunbookDialog {id} onsave={saveRunbook} onclose={() => (showsRunbook = false)} />{/if}
 
 <style>
   .page {

@@ -1,4 +1,4 @@
-<!-- One scenario of a rehearsal: its buttons, the progress of an unattended run, and its last result. -->
+<!-- One scenario of a rehearsal: its buttons, the progress of an unattended run, and its results. -->
 <script lang="ts">
   import type { ScenarioView } from "../../../../core/contract/rehearsal/commands.ts";
   import { SCENARIO_TITLES } from "../../../../core/contract/rehearsal/state.ts";
@@ -6,7 +6,7 @@
   import { useApp } from "../../../state/app.svelte.ts";
   import { rehearsalText as t } from "../../../text/rehearsal.ts";
   import { capitalized } from "../../../text/wording.ts";
-  import { inSettingsTerms } from "./settings-terms.ts";
+  import { inSettingsTerms } from "../control-terms.ts";
 
   interface Props {
     readonly view: ScenarioView;
@@ -16,7 +16,9 @@
   }
   const { view, namespace, onrun, onhand }: Props = $props();
   const { lab } = useApp();
-  const { scenario, whyNot, state: phase, steps, problem, result } = $derived(view);
+  const { scenario, whyNot, state: phase, steps, problem, results } = $derived(view);
+  /** An unattended result comes first, because only that tests the runbook. */
+  const deciding = $derived(results.find(({ outdated }) => !outdated));
   const title = $derived(SCENARIO_TITLES[scenario]);
   const busy = $derived(phase !== "idle");
 </script>
@@ -47,7 +49,9 @@
     <h3>{title}</h3>
     <span class="grow" role="status">
       {#if phase !== "idle"}<span class="badge accent">{t.states[phase]}</span>
-      {:else if result !== null}<span class="badge {result.passed ? 'good' : 'bad'}">{t.verdict(result)}</span>{/if}
+      {:else if deciding !== undefined}<span class="badge {deciding.passed ? 'good' : 'bad'}">
+          {t.badge(deciding)}
+        </span>{/if}
     </span>
     {#if whyNot === ""}
       <!-- Not disabled while it runs, because the pressed button would lose the focus. -->
@@ -58,12 +62,13 @@
     {/if}
   </div>
   <p class="muted">{whyNot === "" ? t.scenarios[scenario](namespace) : t.whyNot(inSettingsTerms(whyNot))}</p>
-  {#if problem !== ""}<p class="small bad" role="alert">{capitalized(problem)}</p>{/if}
-  {#if busy}
-    {#if steps.length > 0}{@render stepList(steps)}{/if}
-  {:else if result !== null}
-    <details open={!result.passed}>
-      <summary class="small muted">{t.details(result)}</summary>
+  {#if problem !== ""}<p class="small bad" role="alert">{capitalized(inSettingsTerms(problem))}</p>{/if}
+  {#if busy && steps.length > 0}{@render stepList(steps)}{/if}
+  {#each busy ? [] : results as result (`${result.mode} ${result.passed}`)}
+    <details open={result === deciding && !result.passed}>
+      <summary class="small muted">
+        {t.details(result)}{#if result.outdated}<span class="reason warn">{t.outdated}</span>{/if}
+      </summary>
       {#if result.steps.length > 0}{@render stepList(
           result.steps.map((one) => ({ title: one.title, result: one })),
         )}{/if}
@@ -73,7 +78,7 @@
         {/each}
       </ul>
     </details>
-  {/if}
+  {/each}
 </div>
 
 <style>

@@ -1,7 +1,11 @@
 <!-- The inputs that replace a rehearsal's assumptions. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { CONFIG_FILE_BYTES_MAX, CONFIG_FILES_MAX } from "../../../../core/contract/rehearsal/commands.ts";
+  import {
+    CONFIG_FILE_BYTES_MAX,
+    CONFIG_FILES_MAX,
+    type RehearsalSettings,
+  } from "../../../../core/contract/rehearsal/commands.ts";
   import { DISTRIBUTION_NAMES, DISTRIBUTIONS } from "../../../../core/contract/diagnosis/distributions.ts";
   import Dialog from "../../../parts/Dialog.svelte";
   import DialogFooter from "../../../parts/DialogFooter.svelte";
@@ -11,10 +15,15 @@
   import { capitalized } from "../../../text/wording.ts";
   import type { RehearsalState } from "./rehearsal.svelte.ts";
 
-  const { rehearsal, onclose }: { rehearsal: RehearsalState; onclose: () => void } = $props();
+  interface Props {
+    readonly rehearsal: RehearsalState;
+    readonly initial: RehearsalSettings;
+    readonly onclose: () => void;
+  }
+  const { rehearsal, initial, onclose }: Props = $props();
   const t = rehearsalText.settings;
   const attempt = new Attempt();
-  const settings = $state({ ...untrack(() => rehearsal.settings) });
+  const settings = $state({ ...untrack(() => initial) });
   let overrideLines = $state(untrack(() => settings.overrides ?? []).join("\n"));
   let picker: HTMLInputElement;
   let addButton: HTMLButtonElement;
@@ -99,7 +108,7 @@
       </label>
     </div>
     <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">
-      {capitalized(attempt.failure) || t.discards}
+      {capitalized(attempt.failure) || t.kept}
     </p>
     <DialogFooter oncancel={onclose}>
       <button class="btn main" aria-disabled={attempt.busy} data-testid="rehearsal-apply">{t.apply}</button>

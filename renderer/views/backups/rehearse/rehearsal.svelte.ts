@@ -1,11 +1,9 @@
-/** The rehearsal of one open backup. The backend keeps it, so it outlasts a reload and a switch to the drill's lab. */
+/** The rehearsal of one open backup. The backend runs it, and stores its settings and results. */
 import type { RehearsalSettings, RehearsalView } from "../../../../core/contract/rehearsal/commands.ts";
 import type { Scenario } from "../../../../core/contract/rehearsal/state.ts";
 import type { LabStore } from "../../../state/lab.svelte.ts";
 import { Query } from "../../../state/query.svelte.ts";
-import { inSettingsTerms } from "./settings-terms.ts";
-
-const DEFAULTS: RehearsalSettings = { distribution: "", namespace: "", etcdDirectory: "", configFiles: [] };
+import { inSettingsTerms } from "../control-terms.ts";
 
 export class RehearsalState {
   readonly id: string;
@@ -17,8 +15,9 @@ export class RehearsalState {
     this.id = id;
   }
 
-  get settings(): RehearsalSettings {
-    return this.query.value?.settings ?? DEFAULTS;
+  /** The stored settings may give no plan, and must be shown so that they can be corrected. */
+  async settings(): Promise<RehearsalSettings> {
+    return this.query.value?.settings ?? (await this.#lab.call("rehearsal.settings", { id: this.id })).settings;
   }
 
   get isRunning(): boolean {
@@ -27,9 +26,7 @@ export class RehearsalState {
 
   load(): Promise<void> {
     const { id } = this;
-    return this.query.run(
-      async () => (await this.#lab.call("rehearsal.now", { id })).view ?? (await this.#plan(this.settings)),
-    );
+    return this.query.run(async () => (await this.#lab.call("rehearsal.now", { id })).view ?? (await this.#plan()));
   }
 
   /** If it fails, the previous plan stays. */
@@ -38,7 +35,7 @@ export class RehearsalState {
     await this.load();
   }
 
-  async #plan(settings: RehearsalSettings): Promise<RehearsalView> {
+  async #plan(settings?: RehearsalSettings): Promise<RehearsalView> {
     try {
       return (await this.#lab.call("rehearsal.plan", { id: this.id, settings })).view;
     } catch (error) {
