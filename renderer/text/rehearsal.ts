@@ -57,7 +57,7 @@ export const rehearsalText = {
   notStored: (problem: string) => `The settings and results of this backup are not stored as usual: ${problem}`,
   close: {
     title: "Close the backup?",
-    about: "This cancels the scenarios that are running or waiting. The settings and the finished results are kept.",
+    about: "This stops the scenarios that are running or waiting. The settings and the finished results are kept.",
     go: "Stop and close",
   },
   seconds,

@@ -39,7 +39,7 @@ function sentencesIn(paths: readonly string[]): string[] {
   for (const file of files.filter((one) => one.endsWith(".ts") && !NOT_SHOWN.test(one)))
     JSON.stringify(parseAst(readFileSync(join(ROOT, file), "utf8"), { lang: "ts" }), collect);
   // Nothing but options and their values is a part of a command.
-  return found.filter((text) => /[a-z]{2}/.test(text.replace(/--\S+( \S+(?<!--\S*))?/g, "")));
+  return found.filter((text) => /[a-z]{2}/.test(text.replace(/--\S+( (?!--)\S+)?/g, "")));
 }
 
 const withOptions = (sentences: readonly string[]): string[] =>
