@@ -242,6 +242,7 @@ const may = {
     "base/systemd",
     "etcd/server",
     "recovery/backup",
+    "recovery/configuration",
     "recovery/history",
     "recovery/cluster-profile",
     "recovery/etcd-files",
@@ -309,7 +310,7 @@ const may = {
     ...etcdFormats,
   ],
   // From Kubernetes it needs the helpers that read an object's fields.
-  "recovery/configuration": ["recovery/etcd-files", "kubernetes/server", "base/platform", "base/systemd"],
+  "recovery/configuration": ["recovery/etcd-files", "contract", "kubernetes/server", "base/platform", "base/systemd"],
   "recovery/backup": [
     "recovery/configuration",
     "recovery/salvage",

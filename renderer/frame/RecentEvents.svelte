@@ -1,6 +1,6 @@
 <!-- The recent events, newest first. Clicking one shows its details. -->
 <script lang="ts">
-  import { clock } from "../derive/format.ts";
+  import { clock, zone } from "../derive/format.ts";
   import { recentEventsOf } from "../derive/recent-events.ts";
   import { useApp } from "../state/app.svelte.ts";
   import { text } from "../text/index.ts";
@@ -8,11 +8,13 @@
   const { lab, preferences, screen } = useApp();
   const SHOWN = 60;
   const recent = $derived(recentEventsOf(lab.events, SHOWN));
+  const named = $derived(zone(recent[0]?.event.at ?? Date.now()));
   const selected = $derived(screen.selection?.kind === "event" ? screen.selection.event.id : -1);
 </script>
 
 <div class="pane-head">
   <h2>{text.happened.title}</h2>
+  <span class="micro faint">{named}</span>
   <span class="grow"></span>
   <button class="btn quiet" onclick={() => preferences.set("view", "timeline")}>{text.happened.all}</button>
 </div>
@@ -28,13 +30,15 @@
             aria-pressed={event.id === selected}
             onclick={() => (screen.selection = event.id === selected ? null : { kind: "event", event })}
           >
-            <span class="when mono faint">{clock(event.at)}</span>
+            <span class="when mono faint">{clock(event.at, named)}</span>
             <span class="who">{event.host === "" ? text.timeline.lab : event.host}</span>
             <span class={event.tone === "plain" ? "muted" : event.tone} class:strong={event.kind === "leader"}>
               {lab.named(event.text)}{#if also.length > 0}<span class="also faint">
                   {` ${text.happened.also(also)}`}
                 </span>{/if}
-              {#if times > 1}<span class="repeats faint">{text.happened.repeats(times, clock(lastAt))}</span>{/if}
+              {#if times > 1}<span class="repeats faint">
+                  {text.happened.repeats(times, clock(lastAt, named))}
+                </span>{/if}
             </span>
           </button>
         </li>

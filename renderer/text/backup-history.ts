@@ -1,10 +1,10 @@
-/** Strings of the History tab of the Your cluster view. Times are local. */
+/** Strings of the History tab of the Your cluster view. */
 import { plural } from "../../core/base/text/numbers.ts";
 import type { HistoryChange, HistoryPoint, HistoryReach } from "../../core/contract/backups/history.ts";
 import type { TimelineBar, TimelineOverview, TimelineSpan } from "../../core/contract/backups/timeline.ts";
 import { STEP_PRECONDITION, type UndoChoice } from "../../core/contract/backups/undo.ts";
-import { localTime, timeText } from "../../core/contract/backups/inferred-time.ts";
-import { count } from "../derive/format.ts";
+import { timeText } from "../../core/contract/backups/inferred-time.ts";
+import { count, dateTime, zone } from "../derive/format.ts";
 import { list } from "./wording.ts";
 
 type Axis = TimelineOverview["axis"];
@@ -24,11 +24,12 @@ const VERBS = {
 } satisfies Record<HistoryChange["change"], string>;
 
 function pointText({ revision, time }: HistoryPoint): string {
-  return `revision ${count(revision)}${time === null ? "" : ` (${timeText(time)})`}`;
+  return `revision ${count(revision)}${time === null ? "" : ` (${timeText(time, dateTime)})`}`;
 }
 
 function spanText({ start, end }: TimelineSpan, axis: Axis): string {
-  if (axis === "time") return `${localTime(start)} to ${localTime(end).replace(localTime(start).slice(0, 11), "")}`;
+  if (axis === "time")
+    return `${dateTime(start, zone(end))} to ${dateTime(end).replace(dateTime(start).slice(0, 11), "")}`;
   return end - start === 1 ? `Revision ${count(start)}` : `Revisions ${count(start)} to ${count(end - 1)}`;
 }
 
@@ -66,7 +67,7 @@ export const historyText = {
       const span = spanText({ start: bars[0]!.start, end: bars.at(-1)!.end }, axis);
       return `${span}: ${plural(changes, "change")}${deletions > 0 ? `, including ${plural(deletions, "deletion")}` : ""}`;
     },
-    tick: (position: number, axis: Axis) => (axis === "time" ? localTime(position) : `revision ${count(position)}`),
+    tick: (position: number, axis: Axis) => (axis === "time" ? dateTime(position) : `revision ${count(position)}`),
     zoomIn: "Zoom in",
     whole: "Show the whole history",
     writes: "writes",
@@ -75,10 +76,11 @@ export const historyText = {
   search: (kubernetes: boolean) => (kubernetes ? "Search by name, namespace, kind or field manager" : "Search by key"),
   routine: "Include leases, events and status updates",
   withoutRoutine: "Leave out routine writes",
-  list: "Changes, newest first. Right expands a cascade, and Left collapses it.",
-  columns: { time: "inferred local time", revision: "revision", change: "change" },
+  list: "Changes, newest first. Right expands a cascade, and Left collapses it. Space selects a change for an undo.",
+  columns: { time: (named: string) => `inferred time (${named})`, revision: "revision", change: "change" },
   /** Without the year, which the reach has. */
-  point: ({ revision, time }: HistoryPoint) => (time === null ? count(revision) : timeText(time).slice(5)),
+  point: ({ revision, time }: HistoryPoint, named: string) =>
+    time === null ? count(revision) : timeText(time, (at) => dateTime(at, named)).slice(5),
   more: (n: number) => `+${count(n)}`,
   cascade: (n: number, expanded: boolean) =>
     `${plural(n, "change")} followed from it, ${expanded ? "expanded" : "collapsed"}`,
@@ -92,11 +94,14 @@ export const historyText = {
     const counts = parts.filter(([n]) => n > 0).map(([n, noun]) => plural(n, noun));
     return counts.length === 0 ? "" : `Not listed: ${list(counts)}`;
   },
+  isChecked: "Selected for the undo:",
+  undoChecked: (n: number) => `Undo ${plural(n, "change")}...`,
   none: "No changes to list",
   noMatches: "No changes match",
   showAll: "Show all changes",
   select: "Select a change",
-  selectHint: "Its diff appears here, with the values of Secrets masked. You can then undo it.",
+  selectHint:
+    "Its diff appears here, with the values of Secrets masked. You can then undo it. To undo several changes together, check their boxes.",
   detail: {
     label: "Change",
     what: (change: HistoryChange) => `${VERBS[change.change]} at ${pointText(change)}.`,
@@ -106,7 +111,14 @@ export const historyText = {
     noVisibleChange: "No visible changes from the previous value.",
   },
   undo: {
-    title: (revision: number) => `Undo the change at revision ${count(revision)}`,
+    title: (revisions: readonly number[]) =>
+      revisions.length === 1
+        ? `Undo the change at revision ${count(revisions[0]!)}`
+        : revisions.length > 4
+          ? `Undo ${count(revisions.length)} changes`
+          : `Undo the changes at revisions ${list(revisions.map((revision) => count(revision)))}`,
+    add: (revisions: readonly number[]) =>
+      `Add ${revisions.length === 1 ? "revision" : "revisions"} ${list(revisions.map(String))} to this undo`,
     running: "Planning the undo",
     plan: "Plan",
     choices: "Your decision is needed",
@@ -125,6 +137,10 @@ export const historyText = {
     leftAlone: (n: number) => `Left alone (${count(n)})`,
     andMore: (n: number) => `and ${count(n)} more`,
     commands: { dryRun: "Try it", apply: "Apply it", takeBack: "Take it back" },
+    notTakenBack: {
+      some: "Taking it back keeps the objects that the undo created, because they may have new data.",
+      none: "The script cannot take this undo back, because the objects that it creates may get new data. Delete them yourself if you no longer want them.",
+    },
     hint: `Nothing changes until you run the script. ${STEP_PRECONDITION}`,
     saved: (file: string) =>
       `Saved ${file}. It can have the values of Secrets, so keep it private and delete it afterward.`,

@@ -1,17 +1,18 @@
 /** Strings of the Your cluster view. They load with the view. */
 import { plural } from "../../core/base/text/numbers.ts";
+import { GIVEN_BYTES_MAX, GIVEN_FILES_MAX } from "../../core/contract/backups/given-files.ts";
 import type {
   BackupFile,
   BackupProgress,
   DiffReport,
   FindingStatus,
+  PkiFile,
   SizeReport,
   Usage,
 } from "../../core/contract/backups/report.ts";
-import { count, size } from "../derive/format.ts";
+import { count, dateTime, size } from "../derive/format.ts";
 import { capitalized, list } from "./wording.ts";
 
-const dateTime = new Intl.DateTimeFormat("en-US", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 const FORMS = { snapshot: "snapshot", database: "database copy", "data-directory": "data directory" } as const;
 
 const check = {
@@ -30,8 +31,41 @@ const check = {
     passed: (n: number) => `${plural(n, "check")} passed`,
     "not-checked": (n: number) => `${plural(n, "check needs", "checks need")} more input`,
   },
-  moreInputs: "To check the cluster's manifests, units and certificates too, run",
-  moreInputsCommand: "quorum-lab backup check FILE --config PATH",
+  inputs: {
+    pki: {
+      title: "PKI",
+      about: "Check that your copy of /etc/kubernetes has all that a rebuild on new hosts needs.",
+      directory: "Choose a directory with the PKI",
+      files: ["Archive...", "Choose a tar archive with the PKI"],
+      remove: "Remove the PKI",
+    },
+    config: {
+      title: "Configuration",
+      about: "Check the cluster's manifests, systemd units and certificates too.",
+      directory: "Choose a directory with the configuration",
+      files: ["Files...", "Choose files of the configuration"],
+      remove: "Remove the configuration",
+    },
+    label: "Further files to check",
+    directory: "Directory...",
+    remove: "Remove",
+    privacy: "These files are kept in memory only, until you remove them or close the backup.",
+    tooMany: (name: string) =>
+      `${name} has more than ${count(GIVEN_FILES_MAX)} files or ${size(GIVEN_BYTES_MAX)}. Choose a directory with only the cluster's files, such as a copy of /etc/kubernetes.`,
+    tooLarge: `That is more than ${size(GIVEN_BYTES_MAX)}. Unpack any archive, and choose the directory with the cluster's files.`,
+    unreadable: (name: string) => `${name} cannot be read. Make a copy that your user can read, and choose that copy.`,
+    pkiFiles: (n: number) => `Result for ${plural(n, "file")}`,
+    pkiResults: {
+      belongs: ["belongs", "good"],
+      "not-checked": ["not checked", ""],
+      external: ["external", ""],
+      missing: ["missing", "bad"],
+      invalid: ["invalid", "bad"],
+      expired: ["expired", "bad"],
+      foreign: ["foreign", "bad"],
+      rotated: ["rotated", "bad"],
+    } satisfies Record<PkiFile["result"], readonly [label: string, tone: string]>,
+  },
   evidence: "Evidence",
   threshold: "Threshold",
   fix: "Fix",
@@ -50,7 +84,7 @@ const check = {
     prefixes: "Kubernetes",
   },
   form: ({ kind, containers }: BackupFile) => [FORMS[kind], ...containers.toReversed()].join(" in "),
-  time: (at: string) => (Number.isNaN(Date.parse(at)) ? at : dateTime.format(new Date(at))),
+  time: (at: string) => (Number.isNaN(Date.parse(at)) ? at : dateTime(Date.parse(at))),
   digests: { valid: "matches", invalid: "does not match", none: "none", unverified: "not verified" },
   unknown: "unknown",
   compacted: (revision: number) => (revision === 0 ? "never" : `at revision ${count(revision)}`),
@@ -205,9 +239,10 @@ const exportText = {
     prefix: "Enter a prefix, or a whole key.",
   },
   owned: "Include owned objects",
-  ownedHint: "Also export what a controller or an operator created, as --include-owned does",
+  ownedHint: "Also export what a controller or an operator created",
   revision: "At revision",
   newest: "newest",
+  invalidRevision: "A revision is a whole number from 1 up. Leave the field empty for the newest revision.",
   commands: "Save and review the file, then run",
   secretsLeftOut: (n: number) =>
     `${plural(n, "Secret is", "Secrets are")} left out. A Pod does not start without the Secrets that it uses.`,

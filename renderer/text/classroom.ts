@@ -1,5 +1,6 @@
 /** The text of the Class tab. */
 import { plural } from "../../core/base/text/numbers.ts";
+import { dateTime } from "../derive/format.ts";
 import { list } from "./wording.ts";
 
 export const classText = {
@@ -12,8 +13,7 @@ export const classText = {
     tooLarge: "the file is too large for a class",
     added: (title: string, replaced: boolean) => `${replaced ? "Updated" : "Added"} the class "${title}".`,
     notAdded: (file: string, problem: string) => `Could not open ${file}: ${problem}`,
-    packed: (at: number) =>
-      `Version of ${new Date(at).toLocaleString("en-US", { dateStyle: "medium", timeStyle: "short" })}`,
+    packed: (at: number) => `Version of ${dateTime(at)}`,
     remove: "Remove...",
     removeNamed: (title: string) => `Remove "${title}"`,
     removeHint: "Its lessons and drills are removed. Your results and the labs that you imported are kept.",

@@ -1,10 +1,13 @@
 /** The Your cluster view with the built program and the snapshots of a real cluster. */
-import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { FIXTURES, fixtureBytes, TestBackups } from "../../core/recovery/backup/testing/backups.ts";
+import { tar } from "../../core/recovery/backup/testing/containers.ts";
+import { TestPki } from "../../core/recovery/backup/testing/pki.ts";
+import { CLUSTER, put } from "../../core/recovery/backup/testing/writes.ts";
 import { writeMistakes } from "../../core/recovery/backup/testing/mistakes.ts";
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 import { violationsInThemes } from "./axe.ts";
@@ -354,6 +357,40 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await part("backup-reveal").click();
       await shows("backup-yaml", `password: ${base64("made-up-shop")}`);
       await close("encrypted.db.gz");
+    });
+
+    test("a PKI is checked from a directory, and a foreign PKI from an archive", async () => {
+      const [own, other] = [new TestPki(new Date()), new TestPki(new Date())];
+      const copy = join(files.directory, "kubernetes");
+      for (const [name, text] of Object.entries(own.files)) {
+        mkdirSync(dirname(join(copy, "pki", name)), { recursive: true });
+        writeFileSync(join(copy, "pki", name), text);
+      }
+      await open(await files.snapshot([...CLUSTER, ...own.writes]));
+      await pick("check-pki-directory", copy);
+      await shows("backup-verdict", "No gap was found in the files for a rebuild");
+      await pick("check-pki-files", files.file(await tar(other.files), "other.tar"));
+      await shows("backup-verdict", /not enough for a rebuild: ca\.crt \(foreign\)/);
+      await shows("pki-files", "foreign");
+      await accessible();
+      await page.getByRole("button", { name: "Remove the PKI" }).press("Enter");
+      await part("pki-files").waitFor({ state: "detached" });
+      await focused("check-pki-files");
+    });
+
+    test("by keyboard: two changes are undone with one script", async () => {
+      const writes = ["good", "broken"].flatMap((mode) =>
+        ["flags", "settings"].map((name) => put("ConfigMap", `app/${name}`, { data: { mode } })),
+      );
+      await open(await files.snapshot([...CLUSTER, ...writes]));
+      await page.getByRole("button", { name: "See what changed" }).press("Enter");
+      await part("history-rows").press("Home");
+      for (const key of ["Space", "ArrowDown", "Space"]) await page.keyboard.press(key);
+      await accessible();
+      await page.getByRole("button", { name: "Undo 2 changes..." }).press("Enter");
+      await shows("undo-step", "mode: good");
+      const script = await window.saved(() => part("undo-save").press("Enter"));
+      expect(script).toContain("It undoes the changes of these revisions: 7, 8.");
     });
 
     test("an unsupported file is explained, and a truncated one will not restore", async () => {

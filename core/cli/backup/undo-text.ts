@@ -48,8 +48,7 @@ export async function printPlan(call: BackupCall, plan: UndoPlan): Promise<void>
     `Wrote ${script.file}, which only you can read. ${STEP_PRECONDITION}`,
     "To try it without changing anything, run:",
     `  ${script.dryRun}`,
-    "To take the undo back afterward, run:",
-    `  ${script.takeBack}`,
+    ...(script.takesBack === "none" ? [] : ["To take the undo back afterward, run:", `  ${script.takeBack}`]),
     "To apply it, run:",
     `  ${script.apply}`,
   ];

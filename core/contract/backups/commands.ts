@@ -7,11 +7,12 @@ import { integer, listUpTo, textUpTo } from "../../base/schema/fields.ts";
 import { type CommandTable, noReply, replyOf, servedBy } from "../command-entry.ts";
 import type { DiagnosisStatus } from "../diagnosis/commands.ts";
 import { identifier, noArguments, onId, wholeNumber } from "../fields.ts";
+import { FILE_PURPOSES, givenFiles } from "./given-files.ts";
 import type { CheckReport, DiffReport, SizeReport } from "./report.ts";
 import { backupKey, backupKeys, backupSearch, backupSelection } from "./selection.ts";
 import type { BackupExport, BackupObjectDetail, BackupRow, HelmReleaseName, OpenBackup } from "./state.ts";
 import { EXPANDED_MAX, type TimelineOverview, timelinePosition, type TimelineRow, timelineSearch } from "./timeline.ts";
-import type { UndoPlan } from "./undo.ts";
+import { UNDO_REVISIONS_MAX, type UndoPlan } from "./undo.ts";
 
 const BACKUPS = { ...servedBy("backups"), timeout: "long" } as const;
 const page = { from: wholeNumber, limit: integer(0, 5000) };
@@ -45,6 +46,12 @@ export const backupCommands = {
   "backups.unlock": {
     ...BACKUPS,
     args: v.object({ id: identifier, encryptionConfig: keyFile, token: keyFile }),
+    reply: noReply,
+  },
+  /** Sets further input of the check, in memory only. null removes it. */
+  "backups.useFiles": {
+    ...BACKUPS,
+    args: v.object({ id: identifier, purpose: v.picklist(FILE_PURPOSES), given: v.nullable(givenFiles) }),
     reply: noReply,
   },
   "backups.check": { ...BACKUPS, args: onId, reply: replyOf<{ report: CheckReport }>() },
@@ -84,10 +91,14 @@ export const backupCommands = {
     args: v.object({ id: identifier, key: backupKey, revision: wholeNumber }),
     reply: replyOf<{ diff: string }>(),
   },
-  /** Plans the undo of one row. `force` has the IDs of choices. Only `script` has the values of Secrets. */
+  /** Plans the undo of some rows. `force` has the IDs of choices. Only `script` has the values of Secrets. */
   "backups.undo": {
     ...BACKUPS,
-    args: v.object({ id: identifier, revision: wholeNumber, force: backupKeys }),
+    args: v.object({
+      id: identifier,
+      revisions: v.pipe(listUpTo(wholeNumber, UNDO_REVISIONS_MAX), v.nonEmpty("at least one revision")),
+      force: backupKeys,
+    }),
     reply: replyOf<{ plan: UndoPlan; script: string }>(),
   },
   /** Takes the values that a data directory lacks from another open backup, until that is closed. null: from none. */

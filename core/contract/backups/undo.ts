@@ -2,6 +2,9 @@
 import type { HistoryChange } from "./history.ts";
 import type { BackupObjectName } from "./report.ts";
 
+/** How many rows of the history the UI can undo at once. */
+export const UNDO_REVISIONS_MAX = 1000;
+
 /** What the script does to one object or key. */
 export interface UndoStep extends BackupObjectName {
   /** replace: delete it and create it again, because a field is immutable */
@@ -30,6 +33,9 @@ export interface UndoChoice extends BackupObjectName {
   readonly chosen: boolean;
 }
 
+/** How many steps the script can take back. It deletes no Kubernetes object that it has created. */
+export type TakesBack = "all" | "some" | "none";
+
 export interface UndoPlan {
   /** the selected changes, without those that followed from them; oldest first */
   readonly changes: readonly HistoryChange[];
@@ -44,12 +50,15 @@ export interface UndoPlan {
   readonly warnings: readonly string[];
   /** what else the user should know before applying it */
   readonly notes: readonly string[];
+  /** the revisions that a warning or a note advises to undo too */
+  readonly related: readonly number[];
   /** The script's file, and the lines for a POSIX shell that run it. null if there is no step. */
   readonly script: {
     readonly file: string;
     readonly dryRun: string;
     readonly apply: string;
     readonly takeBack: string;
+    readonly takesBack: TakesBack;
   } | null;
 }
 

@@ -189,7 +189,7 @@ describe("reading", WAIT, () => {
     await expect(library.call("backups.extract", { id, selection: { keys: ["a"] }, secrets: false })).rejects.toThrow(
       refusal,
     );
-    await expect(library.call("backups.undo", { id, revision: 3, force: [] })).rejects.toThrow(refusal);
+    await expect(library.call("backups.undo", { id, revisions: [3], force: [] })).rejects.toThrow(refusal);
   });
 
   it("reads no values from a file that has changed since it was opened", async () => {

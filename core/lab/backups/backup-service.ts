@@ -51,6 +51,7 @@ export class BackupService {
     "backups.close": ({ id }) => (this.sessions.has(id) ? this.remove(this.find(id)) : null),
     "backups.cancel": ({ id }) => this.find(id).cancel(),
     "backups.unlock": (args) => this.unlock(args),
+    "backups.useFiles": (args) => this.read([args.id], "backups.useFiles", args),
     "backups.check": (args) => this.read([args.id], "backups.check", args),
     "backups.size": (args) => this.read([args.id], "backups.size", args),
     "backups.search": (args) => this.read([args.id], "backups.search", args),

@@ -38,7 +38,8 @@ export class Contents {
     const { objects } = this.backup;
     const known = this.timelines.get(objects) ?? new Map<boolean, ChangeTimeline>();
     this.timelines.set(objects, known);
-    if (!known.has(routine)) known.set(routine, new ChangeTimeline(await listHistory(this.backup, { routine }, task)));
+    if (!known.has(routine))
+      known.set(routine, new ChangeTimeline(await listHistory(this.backup, { routine }, task), objects));
     return known.get(routine)!;
   }
 }

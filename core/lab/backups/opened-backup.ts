@@ -1,7 +1,10 @@
 /** One open backup inside the reader process. */
 import { statSync } from "node:fs";
-import { Backup, type BackupOptions } from "../../recovery/backup/index.ts";
+import { Backup, type BackupOptions, checkBackup, type CheckOptions, PkiCopy } from "../../recovery/backup/index.ts";
+import { readGivenConfig } from "../../recovery/configuration/index.ts";
 import { CommandError } from "../../contract/backend.ts";
+import type { FilePurpose, GivenFiles } from "../../contract/backups/given-files.ts";
+import type { CheckReport } from "../../contract/backups/report.ts";
 import type { Reply } from "../../contract/commands.ts";
 import type { Task } from "../../recovery/etcd-files/index.ts";
 import { extendHistory } from "../../recovery/history/index.ts";
@@ -9,11 +12,13 @@ import { Contents } from "./contents.ts";
 
 type Options = Pick<BackupOptions, "name" | "temporaryDirectory">;
 
-const WITH_HISTORY = { withWal: true, extendHistory } as const;
+const IN_UI = { shownIn: "ui" } as const;
+const WITH_HISTORY = { ...IN_UI, withWal: true, extendHistory } as const;
 
 export class OpenedBackup {
   private readonly stamp: string;
   private readonly keys: { encryptionConfig?: string; token?: string } = {};
+  private checkInputs: Pick<CheckOptions, FilePurpose> = {};
   /** It is kept beside `own`, so that closing the older snapshot takes no time and cannot fail. */
   private withOlder: { readonly older: OpenedBackup; readonly contents: Contents } | undefined;
 
@@ -29,7 +34,7 @@ export class OpenedBackup {
 
   /** @throws BackupError, or the signal's reason */
   static async open(path: string, options: Options, task: Task): Promise<OpenedBackup> {
-    const backup = await Backup.open(path, { ...options, ...task });
+    const backup = await Backup.open(path, { ...options, ...task, ...IN_UI });
     try {
       const database = new Contents(backup);
       const own = hasWal(backup)
@@ -86,6 +91,18 @@ export class OpenedBackup {
     }
     if (encryptionConfig !== null) this.keys.encryptionConfig = encryptionConfig;
     if (token !== null) this.keys.token = token;
+  }
+
+  /** @param given null removes those files */
+  async useFiles(purpose: FilePurpose, given: GivenFiles | null, task: Task): Promise<void> {
+    const input = given && (await (purpose === "pki" ? PkiCopy.readGiven(given, task) : readGivenConfig(given, task)));
+    this.checkInputs = { ...this.checkInputs, [purpose]: input ?? undefined };
+  }
+
+  check(task: Task): Promise<CheckReport> {
+    const { backup, checkInputs } = this.unchanged();
+    // The check loads the encryption configuration of a PKI copy, which must not count for the next copy.
+    return checkBackup(checkInputs.pki === undefined ? backup : backup.withSeparateKeys(), { ...checkInputs, ...task });
   }
 
   /** For commands that read values. In a file that was overwritten, their offsets point to other data. */

@@ -1,7 +1,6 @@
 /** The open backups inside the reader process, and the commands on them. */
 import {
   type Backup,
-  checkBackup,
   describeObject,
   diffBackups,
   diffObject,
@@ -47,9 +46,11 @@ export class ReaderBackups {
       this.find(id).unchanged().unlock(encryptionConfig, token);
       return null;
     },
-    "backups.check": async ({ id }, task) => ({
-      report: await checkBackup(this.unchanged(id), task),
-    }),
+    "backups.useFiles": async ({ id, purpose, given }, task) => {
+      await this.find(id).useFiles(purpose, given, task);
+      return null;
+    },
+    "backups.check": async ({ id }, task) => ({ report: await this.find(id).check(task) }),
     "backups.size": ({ id }, task) => this.find(id).measure(task),
     "backups.search": async ({ id, search, from, limit }, task) => {
       const rows = await this.find(id).contents.search.find(search, task);
@@ -72,10 +73,10 @@ export class ReaderBackups {
       backup.checkRevision(revision - 1);
       return { diff: diffChange(backup, key, revision) };
     },
-    "backups.undo": async ({ id, revision, force }, task) => {
+    "backups.undo": async ({ id, revisions, force }, task) => {
       const { backup } = this.find(id).unchanged().contents;
       backup.refuseWrongDigest();
-      const { plan, script } = await undoChanges(backup, { revisions: [revision] }, { ...task, force });
+      const { plan, script } = await undoChanges(backup, { revisions }, { ...task, force });
       return { plan: { ...plan, warnings: [...(await backup.warnings()), ...plan.warnings] }, script };
     },
     "backups.useOlder": async ({ id, older }, task) => {

@@ -12,6 +12,7 @@ import {
   openSource,
   withName,
 } from "../etcd-files/index.ts";
+import type { UserInterface, Worded } from "./advice.ts";
 import { explainDamagedDirectory } from "./check/data-directory.ts";
 import { type BackupKeys, findKeys, type GivenKeys, keyWarnings } from "./keys/index.ts";
 import { readKeyFile } from "./objects/keyring.ts";
@@ -20,6 +21,8 @@ import type * as Salvage from "../salvage/index.ts";
 import { DATABASE_ONLY, type ExtendHistory, type Reach } from "./reach.ts";
 
 export interface BackupOptions extends InputOptions {
+  /** for which its advice is worded; by default the command line */
+  readonly shownIn?: UserInterface;
   /** the text of an EncryptionConfiguration */
   readonly encryptionConfig?: string | undefined;
   /** the content of the K3s or RKE2 token file, which opens the keys inside the backup */
@@ -55,6 +58,7 @@ export class Backup {
     private readonly older: BackupSource | undefined,
     layout: ClusterKeys,
     given: GivenKeys,
+    private readonly shownIn: UserInterface,
   ) {
     this.found = findKeys(input, database, layout, given);
     const { metadata, digest, damage } = database;
@@ -81,7 +85,7 @@ export class Backup {
   }
 
   private static async read(path: string, options: BackupOptions): Promise<Backup> {
-    const { encryptionConfig, token } = options;
+    const { encryptionConfig, token, shownIn = "cli" } = options;
     const given = { file: encryptionConfig === undefined ? undefined : readKeyFile(encryptionConfig), token };
     let source = await openSource(path, options).catch(async (error: unknown) => {
       const canRetry =
@@ -101,12 +105,23 @@ export class Backup {
       if (isDirectory && options.withCompacted === true)
         source = await (await loadSalvage()).withCompactedKeys(source, options);
       const { input, database, warnings } = source;
-      return new Backup(input, database, warnings, reach, older, layoutOf(source, options.prefix), given);
+      return new Backup(input, database, warnings, reach, older, layoutOf(source, options.prefix), given, shownIn);
     } catch (error) {
       closeSource(source);
       if (older !== undefined) closeSource(older);
       throw error;
     }
+  }
+
+  /** The same open files, with keys that can be set without affecting this backup. Do not close it. */
+  withSeparateKeys(): Backup {
+    const { input, database, sourceWarnings, reach, older, objects, keys, shownIn } = this;
+    return new Backup(input, database, sourceWarnings, reach, older, objects.layout, keys.given, shownIn);
+  }
+
+  /** Chooses the wording for the interface that shows this backup. */
+  worded<T>(text: Worded<T>): T {
+    return text[this.shownIn];
   }
 
   /** Decrypts with the given keys, and with those inside the backup. It is replaced when keys are set. */
@@ -132,7 +147,8 @@ export class Backup {
     if (this.summary.digest !== "invalid") return;
     throw new BackupError(
       "damaged",
-      `the SHA-256 of ${this.summary.file.name} does not match, so any value may be altered. Use another backup. To read this file anyway, add --verify-digest=false on the command line.`,
+      `the SHA-256 of ${this.summary.file.name} does not match, so any value may be altered. Use another backup.` +
+        this.worded({ cli: " To read this file anyway, add --verify-digest=false on the command line.", ui: "" }),
     );
   }
 

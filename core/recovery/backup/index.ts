@@ -10,6 +10,7 @@ export { routineGroup } from "./objects/routine.ts";
 
 // `backup check`, for one backup and for a directory of backups.
 export { checkBackup } from "./check/index.ts";
+export type { CheckOptions } from "./check/prepare.ts";
 export { kubeadmConfiguration } from "./check/kubeadm-config.ts";
 export { mirrorPodSettings } from "./check/mirror-pods.ts";
 export { type NodeFacts, readNodes } from "./check/nodes.ts";

@@ -7,6 +7,7 @@ import { goError } from "../../base/platform/errno-text.ts";
 import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputFile } from "../../base/platform/node/input-file.ts";
 import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
+import type { GivenFiles } from "../../contract/backups/given-files.ts";
 import { BackupError, checkpoint, type Task } from "../etcd-files/index.ts";
 import { copiedUnits } from "./copied-units.ts";
 import { readShellVariables } from "./environment-file.ts";
@@ -16,6 +17,7 @@ import { workloadLayout } from "./workloads.ts";
 
 const FILE_BYTES_MAX = MEBIBYTE;
 const FILES_MAX = 5000;
+const NOT_TEXT = "not a text file of at most 1 MiB, or its encoding is not supported";
 /**
  * In a directory: private keys, copies that editors and package managers leave, and kubeadm's `tmp`, where it keeps the
  * manifests from before an upgrade.
@@ -39,7 +41,34 @@ export interface ConfigFiles {
 /** @throws BackupError if one of the paths themselves cannot be read */
 export async function readConfigFiles(paths: readonly string[], task: Task): Promise<ConfigFiles> {
   const problems: string[] = [];
-  const texts = await readTexts(paths, problems, task);
+  return recognize(await readTexts(paths, problems, task), paths, problems, task);
+}
+
+/** Like `readConfigFiles`, for the files that the user chose in the UI. */
+export function readGivenConfig({ directory, files }: GivenFiles, task: Task): Promise<ConfigFiles> {
+  const named = directory === "" ? files.map(({ name }) => name) : [];
+  const problems: string[] = [];
+  const texts = new Map<string, string>();
+  for (const { name, content } of files) {
+    if (directory !== "" && name.split("/").some((part) => SKIPPED.test(part))) continue;
+    const bytes = content === null ? undefined : Buffer.from(content, "base64");
+    const text = bytes === undefined || bytes.length > FILE_BYTES_MAX ? undefined : decodeText(bytes);
+    if (isText(text)) texts.set(join(directory, name), withLineFeeds(text));
+    else if (directory === "") problems.push(`${name}: ${NOT_TEXT}`);
+  }
+  return recognize(texts, named, problems, task);
+}
+
+const isText = (text: string | undefined): text is string => text !== undefined && !text.includes("\0");
+const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, "\n");
+
+/** @param paths those that the user named */
+async function recognize(
+  texts: Map<string, string>,
+  paths: readonly string[],
+  problems: string[],
+  task: Task,
+): Promise<ConfigFiles> {
   const certificates = [...texts].flatMap(([source, text]) => pemsIn(text).map((pem) => ({ source, pem })));
   const { units, paths: unitPaths } = copiedUnits(texts);
   const settings = units.flatMap(({ source, host }) => unitSettings(source, host, problems));
@@ -94,8 +123,8 @@ async function readTexts(paths: readonly string[], problems: string[], task: Tas
       }
       const readable = stats.isFile() ? stats.size <= FILE_BYTES_MAX : named && stats.isFIFO();
       const text = readable ? textOf(path) : undefined;
-      if (text !== undefined && !text.includes("\0")) texts.set(path, text.replace(/\r\n?/g, "\n"));
-      else if (named) problems.push(`${path}: not a text file of at most 1 MiB, or its encoding is not supported`);
+      if (isText(text)) texts.set(path, withLineFeeds(text));
+      else if (named) problems.push(`${path}: ${NOT_TEXT}`);
     } catch (error) {
       if (named) throw new BackupError("not-found", `cannot read ${path}: ${goError(error)}`, { cause: error });
       // A link whose target is gone is common in a copied directory.

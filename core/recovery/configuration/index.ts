@@ -1,5 +1,5 @@
 /** Reads the flags of etcd and the API server from units, manifests and configuration files. */
-export { type ConfigFiles, readConfigFiles } from "./files.ts";
+export { type ConfigFiles, readConfigFiles, readGivenConfig } from "./files.ts";
 export {
   flagsOf,
   isTrue,

@@ -90,7 +90,7 @@ export const keysViewText = {
   sizeUnread: "not loaded",
   unread: "large",
   notKept: "not recorded",
-  sameLines: (n: number) => `${count(n)} unchanged lines`,
+  sameLines: (n: number) => plural(n, "unchanged line"),
   moreLines: (n: number) => `${plural(n, "more line")} not shown`,
   openPrefix: "Expand",
   closePrefix: "Collapse",

@@ -60,6 +60,7 @@ export const membersText = {
     nothing: "No lines match this filter.",
     clear: "Clear filter",
     shown: (n: number, all: number) => (n === all ? plural(all, "line") : `${count(n)} of ${plural(all, "line")}`),
+    zone: (name: string) => `times in ${name}`,
     missed: (n: number) => `${count(n)} lines skipped (too fast to show)`,
     older: "see journalctl for older lines",
     detail: "Line details",

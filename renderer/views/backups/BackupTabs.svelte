@@ -65,7 +65,7 @@
 {#if backups.tab === "check"}
   {#if check.value === null}
     <Pending query={check} title={t.check.running} ids={[id]} onretry={() => inspection.verify()} />
-  {:else}<CheckTab report={check.value} size={size.value} onkeys={showKeys} />{/if}
+  {:else}<CheckTab report={check.value} {inspection} onkeys={showKeys} />{/if}
 {:else if backups.tab === "size"}
   {#if size.value === null}
     <Pending query={size} title={t.size.running} ids={[id]} onretry={() => inspection.measure()} />

@@ -1,22 +1,25 @@
 <!-- Whether the backup will restore, what else must be kept, the findings, and the facts of the file. -->
 <script lang="ts">
-  import type { CheckReport, FindingStatus, SizeReport } from "../../../core/contract/backups/report.ts";
+  import type { CheckReport, FindingStatus } from "../../../core/contract/backups/report.ts";
   import { count, size as sizeOf } from "../../derive/format.ts";
   import Term from "../../glossary/Term.svelte";
   import Icon from "../../parts/Icon.svelte";
   import { useApp } from "../../state/app.svelte.ts";
   import { historyText } from "../../text/backup-history.ts";
   import { backupsText } from "../../text/backups.ts";
+  import CheckInputs from "./CheckInputs.svelte";
   import Findings from "./Findings.svelte";
+  import type { Inspection } from "./inspection.svelte.ts";
   import { headlineOf } from "./report-text.ts";
   import { BackupsStore } from "./store.svelte.ts";
   import UsageBar from "./UsageBar.svelte";
   import Verdict from "./Verdict.svelte";
 
-  const { report, size, onkeys }: { report: CheckReport; size: SizeReport | null; onkeys: () => void } = $props();
+  const { report, inspection, onkeys }: { report: CheckReport; inspection: Inspection; onkeys: () => void } = $props();
   const backups = useApp().feature(BackupsStore);
   const t = backupsText.check;
   const { backup } = $derived(report);
+  const size = $derived(inspection.size.value);
   const having = (...statuses: FindingStatus[]) => report.findings.filter(({ status }) => statuses.includes(status));
   const problems = $derived(having("error", "warning", "info"));
   const lacksKeys = $derived(
@@ -37,6 +40,7 @@
           {#if lacksKeys}<button class="btn" aria-haspopup="dialog" onclick={onkeys}>{t.testKeys}</button>{/if}
         {/if}
       </Verdict>
+      <CheckInputs {report} {inspection} />
       {#if problems.length > 0}<Findings findings={problems} />{:else}<p class="muted">{t.noProblems}</p>{/if}
       {#each ["not-checked", "passed"] as const as status (status)}
         {@const findings = having(status)}
@@ -44,9 +48,6 @@
           <details data-testid="backup-{status}">
             <summary class="muted">{t.folded[status](findings.length)}</summary>
             <Findings {findings} />
-            {#if status === "not-checked"}<p class="small muted">
-                {t.moreInputs} <code>{t.moreInputsCommand}</code>
-              </p>{/if}
           </details>
         {/if}
       {/each}
@@ -125,9 +126,6 @@
   }
   details[open] summary {
     margin-bottom: var(--s2);
-  }
-  details p {
-    margin-top: var(--s2);
   }
   summary {
     width: fit-content;

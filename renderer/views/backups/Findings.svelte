@@ -1,6 +1,7 @@
 <!-- Findings of the check, each with its evidence, threshold and fix. -->
 <script lang="ts">
   import type { Finding, FindingStatus } from "../../../core/contract/backups/report.ts";
+  import { withLocalTimes } from "../../derive/format.ts";
   import CodeText from "../../parts/CodeText.svelte";
   import { backupsText } from "../../text/backups.ts";
   import Prose from "./Prose.svelte";
@@ -22,7 +23,7 @@
     {@const [prose, command] = splitCommand(fix)}
     <li data-testid="finding-{rule}">
       <span class="badge {TONES[status]}">{t.statuses[status]}</span>
-      <p class:strong={status === "error" || status === "warning"}><CodeText text={message} /></p>
+      <p class:strong={status === "error" || status === "warning"}><CodeText text={withLocalTimes(message)} /></p>
       {#if evidence.length > 0 || threshold !== "" || fix !== ""}
         <dl class="small">
           {#if evidence.length > 0}<dt>{t.evidence}</dt>

@@ -14,6 +14,7 @@
   import NameColumns from "./NameColumns.svelte";
   import ObjectDetail from "./ObjectDetail.svelte";
   import Pending from "./Pending.svelte";
+  import RowCheck from "./RowCheck.svelte";
   import SearchBar from "./SearchBar.svelte";
 
   const { backup, inspection, onkeys }: { backup: OpenBackup; inspection: Inspection; onkeys: () => void } = $props();
@@ -68,15 +69,11 @@
               (inspection.opened = { row, at, revision: row.key === opened?.row.key ? opened.revision : undefined })}
           >
             {#snippet row(object)}
-              <!-- An option cannot contain a control. With the keyboard, Space selects. -->
-              <!-- svelte-ignore a11y_click_events_have_key_events -->
-              <span class="check" data-testid="backup-select" onclick={() => inspection.toggle(object.key)}>
-                <i class:on={selected.has(object.key)}>
-                  {#if selected.has(object.key)}<Icon name="heal" size={12} /><span class="unseen">
-                      {t.isSelected}
-                    </span>{/if}
-                </i>
-              </span>
+              <RowCheck
+                checked={selected.has(object.key)}
+                label={t.isSelected}
+                ontoggle={() => inspection.toggle(object.key)}
+              />
               <NameColumns {object}>
                 {#if object.deletedAt > 0}<span class="badge warn">{t.deleted}</span>{/if}
               </NameColumns>
@@ -102,7 +99,7 @@
     {/if}
   {/snippet}
 </ListAndDetail>
-{#if exporting}<ExportDialog {backup} {inspection} onclose={() => (exporting = false)} />{/if}
+{#if exporting}<ExportDialog {backup} {inspection} {onkeys} onclose={() => (exporting = false)} />{/if}
 
 <style>
   .bar,
@@ -131,21 +128,6 @@
   }
   .check {
     flex: 0 0 38px;
-    align-self: stretch;
-    display: flex;
-    align-items: center;
-    padding-left: 14px;
-  }
-  i {
-    width: 14px;
-    height: 14px;
-    border: 1px solid var(--ink-3);
-    border-radius: 3px;
-  }
-  i.on {
-    border-color: var(--accent-fill);
-    background: var(--accent-fill);
-    color: var(--accent-ink);
   }
   .bytes {
     flex: 0 0 60px;

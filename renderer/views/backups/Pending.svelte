@@ -22,6 +22,7 @@
   const app = useApp();
   const { lab } = app;
   const backups = app.feature(BackupsStore);
+  const isAboutFile = $derived(backups.all?.some(({ name }) => query.failure.startsWith(`${name} `)) === true);
   const progress = $derived(backups.all?.find((one) => ids.includes(one.id) && one.progress !== null)?.progress);
 </script>
 
@@ -31,7 +32,7 @@
   <div class="failed" role="alert">
     <Empty
       title={query.canceled ? t.canceled : t.failed(title)}
-      hint={query.canceled ? "" : capitalized(query.failure)}
+      hint={query.canceled ? "" : isAboutFile ? query.failure : capitalized(query.failure)}
     >
       <button type="button" class="btn" disabled={!lab.online} onclick={() => void onretry()}>{t.retry}</button>
       {@render children?.()}

@@ -1,13 +1,14 @@
-<!-- A sentence from the backend, whose commands are in backticks. -->
+<!-- A sentence from the backend, whose commands are in backticks. Its times are shown in the window's zone. -->
 <script lang="ts">
+  import { withLocalTimes } from "../../derive/format.ts";
   import CodeText from "../../parts/CodeText.svelte";
 
   const { text }: { text: string } = $props();
 </script>
 
-{#each text.split(/`([^`]+)`/) as part, at (at)}{#if at % 2 === 1}<code><CodeText text={part} /></code>{:else}<CodeText
-      text={part}
-    />{/if}{/each}
+{#each withLocalTimes(text).split(/`([^`]+)`/) as part, at (at)}{#if at % 2 === 1}<code>
+      <CodeText text={part} />
+    </code>{:else}<CodeText text={part} />{/if}{/each}
 
 <style>
   code {

@@ -1,5 +1,6 @@
 /** What the view knows about one open backup: its reports, the search, and the objects selected for export. */
 import { SvelteSet } from "svelte/reactivity";
+import type { FilePurpose, GivenFiles } from "../../../core/contract/backups/given-files.ts";
 import type { BackupRow } from "../../../core/contract/backups/state.ts";
 import type { BackupSearch } from "../../../core/contract/backups/selection.ts";
 import type { CheckReport, SizeReport } from "../../../core/contract/backups/report.ts";
@@ -101,6 +102,12 @@ export class Inspection {
 
   toggle(key: string): void {
     if (!this.selected.delete(key)) this.selected.add(key);
+  }
+
+  /** @param given null removes those files */
+  async useFiles(purpose: FilePurpose, given: GivenFiles | null): Promise<void> {
+    await this.#lab.call("backups.useFiles", { id: this.id, purpose, given });
+    await this.verify();
   }
 
   async unlock(which: "encryptionConfig" | "token", content: string): Promise<void> {

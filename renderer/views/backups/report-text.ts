@@ -1,11 +1,12 @@
 /** Prepares the text of the backend's reports, which is also written for a terminal, for the view. */
 import type { CheckReport } from "../../../core/contract/backups/report.ts";
 
-/** The verdict without its last sentence if that only repeats `keep`, which the view shows as a list. */
+/** The verdict without the sentence that only repeats `keep`, which the view shows as a list. */
 export function headlineOf({ verdict, keep }: Pick<CheckReport, "verdict" | "keep">): string {
-  const list = verdict.lastIndexOf(`: ${keep.join("; ")}.`);
+  const items = `: ${keep.join("; ")}.`;
+  const list = verdict.lastIndexOf(items);
   const end = keep.length === 0 || list < 0 ? -1 : verdict.lastIndexOf(". ", list);
-  return end < 0 ? verdict : verdict.slice(0, end + 1);
+  return end < 0 ? verdict : verdict.slice(0, end + 1) + verdict.slice(list + items.length);
 }
 
 /** Splits a fix into its prose and the command with which it ends. Either may be "". */

@@ -1,7 +1,7 @@
 <!-- The audit logs on the API servers' hosts, as one table, newest first. -->
 <script lang="ts">
   import type { Reply } from "../../../core/contract/commands.ts";
-  import { clock } from "../../derive/format.ts";
+  import { clock, zone } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import LongName from "../../parts/LongName.svelte";
@@ -30,6 +30,7 @@
     const afterMs = containing === "" ? 0 : TYPING_MS;
     return query.poll(() => lab.call("kubernetes.audit", args), { everyMs: RELOAD_MS, afterMs });
   });
+  const named = $derived(zone(log?.rows[0]?.at ?? Date.now()));
 </script>
 
 <div class="audit" data-testid="audit">
@@ -76,7 +77,9 @@
     {:else}
       <div class="head" aria-hidden="true">
         <div class="cells micro faint">
-          {#each Object.entries(t.columns) as [column, name] (column)}<span class={column}>{name}</span>{/each}
+          {#each Object.entries(t.columns) as [column, name] (column)}<span class={column}>
+              {column === "time" ? named : name}
+            </span>{/each}
         </div>
       </div>
       <VirtualList
@@ -90,7 +93,7 @@
       >
         {#snippet row(event)}
           <span class="cells small">
-            <span class="mono micro faint">{clock(event.at)}</span>
+            <span class="mono micro faint">{clock(event.at, named)}</span>
             <LongName text={t.user(event)} tail={ACCOUNT_CHARS} />
             <span class="cut">{event.verb}</span>
             <LongName text={event.object} tail={14} />

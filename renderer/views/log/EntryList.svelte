@@ -1,6 +1,6 @@
 <!-- The log entries as a list, newest first: those of the selected lane, or else of the leader. -->
 <script lang="ts">
-  import { clockMs, count, size } from "../../derive/format.ts";
+  import { clockMs, count, size, zone } from "../../derive/format.ts";
   import { hasNoEtcd } from "../../derive/member-display.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
@@ -19,6 +19,7 @@
   const host = $derived(chosen?.host ?? lab.clusterStatus?.leader?.host ?? lab.members[0]?.host ?? "");
   const logs = $derived(lab.state?.logs ?? []);
   const entries = $derived([...(logs.find((log) => log.host === host)?.entries ?? [])].reverse());
+  const named = $derived(zone(entries[0]?.at || Date.now()));
   const withEtcd = $derived(lab.members.filter((member) => !hasNoEtcd(member)).length);
 
   function holders(index: number, term: number): number {
@@ -37,7 +38,7 @@
     {t.columns.key}
   </span>
   <span class="n">{t.columns.size}</span><span class="holders">{t.columns.holders}</span><span class="when">
-    {t.columns.seen}
+    {t.columns.seen} ({named})
   </span>
 </div>
 <VirtualList
@@ -57,7 +58,7 @@
     <span class="key mono cut" title={entry.key.length > SHORT_KEY ? entry.key : undefined}>{entry.key}</span>
     <span class="n muted">{size(entry.bytes)}</span>
     <span class="holders muted">{t.of(holders(entry.index, entry.term), withEtcd)}</span>
-    <span class="when mono faint">{entry.at === 0 ? t.earlier : clockMs(entry.at)}</span>
+    <span class="when mono faint">{entry.at === 0 ? t.earlier : clockMs(entry.at, named)}</span>
   {/snippet}
 </VirtualList>
 

@@ -1,7 +1,7 @@
 <!-- The member's process log, live and newest first, filtered by level and text. -->
 <script lang="ts">
   import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/contract/members/page.ts";
-  import { clockMs } from "../../derive/format.ts";
+  import { clockMs, zone } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
@@ -76,6 +76,7 @@
   });
   const detail = $derived(lines.find((line) => line.id === chosen));
   const levels = Object.entries(t.levels) as readonly (readonly [Least, string])[];
+  const named = $derived(zone(lines[0]?.at ?? Date.now()));
 </script>
 
 <div class="bar">
@@ -91,6 +92,7 @@
   <span class="faint small nowrap" data-testid="log-count">
     {t.shown(shown.length, lines.length)}{older ? `, ${t.older}` : ""}{missed > 0 ? `, ${t.missed(missed)}` : ""}
   </span>
+  <span class="faint small nowrap">{t.zone(named)}</span>
 </div>
 {#if status === "failed"}
   <Empty title={text.member.failed} hint={failure}>
@@ -115,7 +117,7 @@
     onchoose={(line) => (chosen = line.id)}
   >
     {#snippet row(line)}
-      <span class="when mono faint">{clockMs(line.at)}</span>
+      <span class="when mono faint">{clockMs(line.at, named)}</span>
       <span class="level {tone[line.level]}">{line.level === "other" ? "" : line.level}</span>
       <span class="words cut">
         <span class={line.level === "error" || line.level === "fatal" ? "bad" : line.level === "warn" ? "warn" : ""}>

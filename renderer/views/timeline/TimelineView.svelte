@@ -3,7 +3,7 @@
   import { SvelteSet } from "svelte/reactivity";
   import type { TimelineEvent } from "../../../core/contract/timeline/state.ts";
   import { foldEvents } from "../../derive/fold-events.ts";
-  import { clock, clockMs } from "../../derive/format.ts";
+  import { clock, clockMs, zone } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
@@ -52,6 +52,7 @@
     words = "";
     hidden.clear();
   }
+  const named = $derived(zone(events.at(-1)?.at ?? Date.now()));
 </script>
 
 <section class="view" aria-label={text.views.timeline} data-testid="timeline">
@@ -84,7 +85,7 @@
     <Empty title={t.nothing}><button class="btn" onclick={clear}>{t.clear}</button></Empty>
   {:else}
     <div class="heads micro faint" aria-hidden="true">
-      <span class="when"></span>
+      <span class="when">{named}</span>
       {#each hosts as one (one)}<span class="lane">{one}</span>{/each}
       {#if screen.shows("terms")}<span class="grow right term-column">{text.cluster.term}</span>{/if}
     </div>
@@ -98,7 +99,7 @@
       onchoose={({ event }) => (screen.selection = { kind: "event", event })}
     >
       {#snippet row({ event, times, lastAt })}
-        <span class="when mono faint">{clockMs(event.at)}</span>
+        <span class="when mono faint">{clockMs(event.at, named)}</span>
         {#each hosts as one (one)}
           <span class="lane">
             {#if one === event.host}<span class="mark {event.tone}"><Icon name={event.kind} size={14} /></span>{/if}
@@ -108,7 +109,7 @@
         <span class="words cut {event.tone}" class:strong={event.kind === "leader"} title={event.text}>
           {lab.named(event.text)}
         </span>
-        {#if times > 1}<span class="repeats badge">{text.happened.repeats(times, clock(lastAt))}</span>{/if}
+        {#if times > 1}<span class="repeats badge">{text.happened.repeats(times, clock(lastAt, named))}</span>{/if}
         {#if event.term > 0}<TermChip term={event.term} />{/if}
       {/snippet}
     </VirtualList>

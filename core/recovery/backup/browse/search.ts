@@ -4,9 +4,13 @@ import type { BackupRow } from "../../../contract/backups/state.ts";
 import type { BackupSearch } from "../../../contract/backups/selection.ts";
 import type { BackupObjectName } from "../../../contract/backups/report.ts";
 import type { Backup } from "../backup.ts";
+import type { ObjectStore } from "../objects/object-store.ts";
+import { isNamed } from "../objects/resources.ts";
 import { KeyGroups } from "../size/key-groups.ts";
 import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { knownBytes } from "./object-detail.ts";
+
+type Types = Pick<ObjectStore, "resource">;
 
 const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
 
@@ -28,7 +32,7 @@ export class KeySearch {
   async find(search: BackupSearch, task: Task = {}): Promise<readonly BackupRow[]> {
     if (this.last !== undefined && isDeepStrictEqual(this.last.search, search)) return this.last.rows;
     const all = (this.all ??= await this.allRows(task));
-    const matches = matcher(search, (this.groups ??= new KeyGroups(this.backup)));
+    const matches = matcher(search, (this.groups ??= new KeyGroups(this.backup)), this.backup.objects);
     const rows: BackupRow[] = [];
     for (let at = 0; at < all.length; at++) {
       if (at % 1024 === 0) await checkpoint(task, "decoding", at, all.length);
@@ -53,8 +57,12 @@ export class KeySearch {
   }
 }
 
-function matcher({ text, kind, namespace, show }: BackupSearch, groups: KeyGroups): (row: BackupRow) => boolean {
-  const hasWords = wordMatcher(text);
+function matcher(
+  { text, kind, namespace, show }: BackupSearch,
+  groups: KeyGroups,
+  types: Types,
+): (row: BackupRow) => boolean {
+  const hasWords = wordMatcher(text, types);
   return (row) => {
     if (show === (row.deletedAt > 0 ? "existing" : "deleted")) return false;
     const group = groups.of(row);
@@ -63,13 +71,36 @@ function matcher({ text, kind, namespace, show }: BackupSearch, groups: KeyGroup
   };
 }
 
-/** Whether all words occur in an object's resource, namespace, name or further text, in any case. */
-export function wordMatcher(text: string): (row: BackupObjectName, more?: string) => boolean {
-  const words = text.toLowerCase().match(/\S+/g) ?? [];
+/**
+ * Whether all words occur in an object's resource, namespace, name or further text, in any case. A word can also be a
+ * TYPE or a TYPE/NAME, as kubectl takes them.
+ */
+export function wordMatcher(text: string, types: Types): (row: BackupObjectName, more?: string) => boolean {
+  const words = (text.toLowerCase().match(/\S+/g) ?? []).map((word) => ({
+    word,
+    isTarget: targetMatcher(word, types),
+  }));
   return (row, more = "") => {
     if (words.length === 0) return true;
     // With slashes, so that "shop/orders" is found. A pasted etcd key is found too.
     const path = `${row.resource}/${row.namespace}/${row.name} ${more}`.toLowerCase();
-    return words.every((word) => path.includes(word) || (word[0] === "/" && row.key.toLowerCase().startsWith(word)));
+    return words.every(
+      ({ word, isTarget }) =>
+        path.includes(word) || (word[0] === "/" ? row.key.toLowerCase().startsWith(word) : isTarget(row)),
+    );
+  };
+}
+
+function targetMatcher(word: string, types: Types): (row: BackupObjectName) => boolean {
+  const [type = "", ...rest] = word.split("/");
+  const name = rest.join("/");
+  const isOfType = new Map<string, boolean>();
+  return (row) => {
+    if (!isOfType.has(row.resource)) {
+      const resource = types.resource(row.resource);
+      isOfType.set(row.resource, resource !== undefined && isNamed(resource, type));
+    }
+    if (!isOfType.get(row.resource)) return false;
+    return (rest.length > 1 ? `${row.namespace}/${row.name}` : row.name).toLowerCase().includes(name);
   };
 }

@@ -41,7 +41,11 @@ export function addDigest(backup: Backup): string {
   return `head -c ${backup.database.bytes} ${databaseArgument(backup)} > ${to} && openssl dgst -sha256 -binary ${to} >> ${to}`;
 }
 
-export function sizeCommand({ input, objects: { layout } }: Backup): string {
-  const prefix = layout.otherPrefixes.length > 0 ? ` --prefix ${argument(layout.prefixes[0]!)}` : "";
-  return `quorum-lab backup size ${argument(input.file.name)}${prefix}`;
+/** Where the user sees what fills the database. It ends a fix. */
+export function sizeReport(backup: Backup): string {
+  const { prefixes, otherPrefixes } = backup.objects.layout;
+  return backup.worded({
+    cli: `quorum-lab backup size ${argument(backup.input.file.name)}${otherPrefixes.length > 0 ? ` --prefix ${argument(prefixes[0]!)}` : ""}`,
+    ui: "the Size tab.",
+  });
 }

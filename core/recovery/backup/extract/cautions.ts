@@ -3,6 +3,7 @@ import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { at, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { atRevision, type Worded } from "../advice.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
@@ -35,9 +36,13 @@ const NO_STATUS: Topic = (list) =>
 const NEW_NODE: Topic = (list) => `These Pods are scheduled again, and may get another node and IP address: ${list}.`;
 const MARKED_RELEASE: Topic = (list) =>
   `These Helm releases are exported in a state in which Helm does not upgrade them: ${list}.`;
-const UNSETTLED_RELEASE: Topic = (list, subjects) =>
-  `${MARKED_RELEASE(list, subjects)} Use an earlier --revision or --at. A copy of a member's data directory reaches ` +
-  `further back than a snapshot, and "quorum-lab backup history" shows how far.`;
+const FURTHER_BACK = "A copy of a member's data directory reaches further back than a snapshot";
+const UNSETTLED_RELEASE: Worded<Topic> = {
+  cli: (list, subjects) =>
+    `${MARKED_RELEASE(list, subjects)} Use an earlier --revision or --at. ${FURTHER_BACK}, and "quorum-lab backup history" shows how far.`,
+  ui: (list, subjects) =>
+    `${MARKED_RELEASE(list, subjects)} Enter an earlier revision under "At revision". ${FURTHER_BACK}, and its History tab shows how far.`,
+};
 
 /** Call it before the object is cleaned. */
 export function noteCautions(entry: ObjectEntry, object: KubeObject, isBuiltIn: boolean, notes: Notes): void {
@@ -64,9 +69,12 @@ export function noteReleases(backup: Backup, exported: readonly ObjectEntry[], n
     if (earlier !== undefined)
       notes
         .within(record.namespace)
-        .about(MARKED_RELEASE, `${record.release} (${status}; --revision ${earlier} exports it as it was before)`);
+        .about(
+          MARKED_RELEASE,
+          `${record.release} (${status}; ${backup.worded(atRevision(earlier))} exports it as it was before)`,
+        );
     else if (/^(pending-|uninstall)/.test(status))
-      notes.within(record.namespace).about(UNSETTLED_RELEASE, `${record.release} (${status})`);
+      notes.within(record.namespace).about(backup.worded(UNSETTLED_RELEASE), `${record.release} (${status})`);
   }
 }
 

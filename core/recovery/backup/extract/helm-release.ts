@@ -3,6 +3,7 @@ import { visibleWord } from "../../../base/text/shell-quote.ts";
 import { isUnavailable, nameOf } from "../../findings/index.ts";
 import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
+import { atRevision } from "../advice.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import {
   type HelmRecord,
@@ -141,7 +142,7 @@ function noteHistory(timeline: Timeline, oldest: HelmRecord, revision: number, n
   const before = recordsOf(timeline, { namespace: oldest.namespace, name: oldest.release }, earlier);
   if (before.length > 0 && before.every(({ deletedAt }) => deletedAt > 0))
     notes.add(
-      `${subject} was installed again, and this is the newer one. --revision ${earlier} exports the earlier one.`,
+      `${subject} was installed again, and this is the newer one. ${timeline.backup.worded(atRevision(earlier))} exports the earlier one.`,
     );
 }
 

@@ -2,6 +2,7 @@
 import { plural } from "../../../base/text/numbers.ts";
 import type { ExtractReport, ExtractSelection } from "../../../contract/backups/report.ts";
 import { nameOf } from "../../findings/index.ts";
+import type { Worded } from "../advice.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import type { DescribeWrite } from "../fields/writes.ts";
@@ -20,14 +21,21 @@ import { noteReferrers } from "./referrers.ts";
 import { Selector } from "./select.ts";
 import { type Candidate, Timeline } from "./timeline.ts";
 
-const OPERATOR_OWNED: Topic = (list) =>
+const ifOwnedHaveState = (list: string): string =>
   `Not exported, because they belong to a custom object: ${list}. If they have state that its operator cannot ` +
-  `recreate, such as addresses or identities, use --include-owned.`;
+  "recreate, such as addresses or identities";
+const OPERATOR_OWNED: Worded<Topic> = {
+  cli: (list) => `${ifOwnedHaveState(list)}, use --include-owned.`,
+  ui: (list) => `${ifOwnedHaveState(list)}, select "Include owned objects".`,
+};
 const NO_HISTORY: Topic = (list) =>
   `Helm will not know these releases, because their history is in Secrets, which are excluded: ${list}.`;
 const CREATED_LATER: Topic = (_, names) =>
   `These were created after the exported moment, and the commands do not delete them: ${checklist(names)}.`;
-const UNINSTALLED: Topic = (list) => `To export an uninstalled Helm release, use --helm-release: ${list}.`;
+const UNINSTALLED: Worded<Topic> = {
+  cli: (list) => `To export an uninstalled Helm release, use --helm-release: ${list}.`,
+  ui: (list) => `To export an uninstalled Helm release, select it under "Helm release": ${list}.`,
+};
 
 export interface ExtractOptions extends Task {
   /** false leaves out all Secrets, even one that is asked for by name */
@@ -137,7 +145,8 @@ class Extraction {
   }
 
   private noteOperatorOwned(entry: ObjectEntry): void {
-    if (this.options.owned !== true) this.notes.within(entry.namespace).about(OPERATOR_OWNED, nameOf(entry));
+    if (this.options.owned !== true)
+      this.notes.within(entry.namespace).about(this.backup.worded(OPERATOR_OWNED), nameOf(entry));
   }
 
   private consider(candidate: Candidate, isSelected: boolean): void {
@@ -184,7 +193,8 @@ class Extraction {
       if (resource === "secrets" && !this.options.secrets) this.notes.within(namespace).about(NO_HISTORY, release);
     }
     for (const { namespace, release } of recordsAmong(deleted.map(({ entry }) => entry)))
-      if (!existing.has(`${namespace}/${release}`)) this.notes.within(namespace).about(UNINSTALLED, release);
+      if (!existing.has(`${namespace}/${release}`))
+        this.notes.within(namespace).about(this.backup.worded(UNINSTALLED), release);
   }
 
   /** Names those that would be exported from the newest revision, and so not what controllers create. */
@@ -220,7 +230,7 @@ class Extraction {
     this.notes.add(
       `Not exported: ${plural(missed.length, "object")} that had been deleted earlier ` +
         `(${someOf(names)}). Export one by its type and name, ` +
-        `or use --revision ${first} for the state before the first of these deletions.`,
+        `or ${this.backup.worded({ cli: `use --revision ${first}`, ui: `enter ${first} under "At revision"` })} for the state before the first of these deletions.`,
     );
   }
 }

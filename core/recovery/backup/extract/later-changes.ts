@@ -3,6 +3,7 @@ import { formatCount } from "../../../base/text/numbers.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject, Schema } from "../../../kubernetes/schema/index.ts";
 import { sameJson } from "../../../kubernetes/server/objects/kube-object.ts";
+import { HISTORY, type Worded } from "../advice.ts";
 import { changedFields, type Field, fieldText, readField } from "../fields/compare.ts";
 import { hazardOf } from "../fields/hazards.ts";
 import { immutableAmong } from "../fields/immutable.ts";
@@ -17,9 +18,13 @@ import type { Timeline } from "./timeline.ts";
 const LINES_MAX = 100;
 const FIELDS_MAX = 20;
 
-const IMMUTABLE: Topic = (list) =>
+const mustBeDeleted = (list: string): string =>
   `Applying fails for these, because a field is immutable: ${list}. Such an object must be deleted first, and ` +
-  `Kubernetes then deletes what it owns. "backup undo" says what that is, and can replace the object.`;
+  "Kubernetes then deletes what it owns.";
+const IMMUTABLE: Worded<Topic> = {
+  cli: (list) => `${mustBeDeleted(list)} "backup undo" says what that is, and can replace the object.`,
+  ui: (list) => `${mustBeDeleted(list)} An undo on the History tab says what that is, and can replace the object.`,
+};
 const NOT_COMPARED: Topic = (list) =>
   `Not checked which later changes of these are reverted, because a later value is unreadable: ${list}.`;
 
@@ -64,14 +69,15 @@ export class LaterChanges {
   note(): void {
     const lines = this.lines.toSorted((a, b) => a.revision - b.revision);
     if (lines.length === 0) return;
+    const { backup } = this.timeline;
     for (const { key, revision, text } of lines.slice(0, LINES_MAX))
       this.notes.add(`Applying reverts the later change at ${writeText(this.describe, key, revision)}: ${text}.`);
     if (lines.length > LINES_MAX)
       this.notes.add(
-        `Applying also reverts ${formatCount(lines.length - LINES_MAX)} more changes. "backup history" lists them with --since ${lines[LINES_MAX]!.revision}.`,
+        `Applying also reverts ${formatCount(lines.length - LINES_MAX)} more changes. ${backup.worded(HISTORY)} lists them ${backup.worded({ cli: "with --since", ui: "from revision" })} ${lines[LINES_MAX]!.revision}.`,
       );
     this.notes.add(
-      'Applying also overwrites what has changed since the copy. To revert only one change, use "backup undo".',
+      `Applying also overwrites what has changed since the copy. To revert only one change, ${backup.worded({ cli: 'use "backup undo"', ui: "undo it on the History tab" })}.`,
     );
   }
 
@@ -88,7 +94,8 @@ export class LaterChanges {
     const { backup, lookup } = this.timeline;
     const notes = this.notes.within(entry.namespace);
     const immutable = immutableAmong(fields, now, target, jsonSchemaFor(backup.objects, entry.key, now));
-    if (immutable.length > 0) notes.about(IMMUTABLE, `${nameOf(entry)} (${someOf(immutable.map(fieldText))})`);
+    if (immutable.length > 0)
+      notes.about(backup.worded(IMMUTABLE), `${nameOf(entry)} (${someOf(immutable.map(fieldText))})`);
     for (const field of fields) {
       const hazard = hazardOf({ backup, lookup, name: entry, now, target }, field);
       if (hazard !== undefined)

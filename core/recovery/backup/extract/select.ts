@@ -3,6 +3,7 @@ import type { ExtractSelection } from "../../../contract/backups/report.ts";
 import type { ObjectSelection } from "../../../contract/backups/selection.ts";
 import { nameOf } from "../../findings/index.ts";
 import { BackupError, checkpoint, type Task } from "../../etcd-files/index.ts";
+import { atRevision } from "../advice.ts";
 import { resolveTargets } from "../get/targets.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
@@ -210,7 +211,10 @@ export class Selector {
       if (earlier !== undefined)
         this.notes
           .within(namespace)
-          .about(RECREATED, `${nameOf(entry)} (--revision ${earlier} exports the earlier one)`);
+          .about(
+            RECREATED,
+            `${nameOf(entry)} (${timeline.backup.worded(atRevision(earlier))} exports the earlier one)`,
+          );
       this.candidates.set(key, { entry, revision, named });
     }
   }
@@ -228,7 +232,7 @@ export class Selector {
     if (state === undefined || earlier === undefined) return;
     this.notes.add(
       `The ${noun} ${state.entry.name} was deleted and created again, and this is the newer one. ` +
-        `--revision ${earlier} exports the earlier one.`,
+        `${this.timeline.backup.worded(atRevision(earlier))} exports the earlier one.`,
     );
   }
 

@@ -87,7 +87,7 @@ export async function extractKeys(
     if (script.length > SCRIPT_BYTES_MAX)
       throw new BackupError(
         "too-large",
-        `the script is larger than ${formatBytes(SCRIPT_BYTES_MAX)}. Export it on the command line, without --json.`,
+        `the script is larger than ${formatBytes(SCRIPT_BYTES_MAX)}. ${backup.worded({ cli: "Export it on the command line, without --json.", ui: "Export fewer keys at once." })}`,
       );
   }
   return { script, ...report };

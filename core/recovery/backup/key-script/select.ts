@@ -88,8 +88,14 @@ async function selectPrefix(backup: Backup, prefix: string, options: SelectOptio
   if (kept.length === 0) notes.push(...gapsAt(backup, before));
   if (omitted > 0)
     notes.push(
-      `The script lacks ${plural(omitted, "deleted key")} under "${prefix}", which "get --deleted" lists. Name a key or add --deleted to export the last values` +
-        (kept.length === 0 ? "." : `, or add --revision ${before} for the state before the last deletions.`),
+      `The script lacks ${plural(omitted, "deleted key")} under "${prefix}", which ` +
+        backup.worded({
+          cli: '"get --deleted" lists. Name a key or add --deleted to export the last values',
+          ui: 'the Objects tab lists under "Deleted". Select them there to export their last values',
+        }) +
+        (kept.length === 0
+          ? "."
+          : `, or ${backup.worded({ cli: `add --revision ${before}`, ui: `enter ${before} under "At revision"` })} for the state before the last deletions.`),
     );
   return { entries: [...existing, ...restored], notes };
 }

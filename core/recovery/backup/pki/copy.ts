@@ -1,10 +1,11 @@
-/** The copy of /etc/kubernetes, or of its pki, that --pki names. */
+/** The copy of /etc/kubernetes, or of its pki, that the user gives the check. */
 import { posix } from "node:path";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { InputError } from "../../../base/platform/input-text.ts";
 import { decodeInput } from "../../../base/platform/node/decode-input.ts";
+import type { GivenFiles } from "../../../contract/backups/given-files.ts";
 import { BackupError, isSystemError, listNames, type Task } from "../../etcd-files/index.ts";
-import { type ReadFiles, readFiles } from "./read-files.ts";
+import { type ReadFiles, readFiles, readGivenFiles } from "./read-files.ts";
 
 /** Only the directory of kubeadm's certificates has these names, unlike ca.crt. */
 const OWN_NAME = /(^|\/)(sa\.(key|pub)|front-proxy-ca\.(crt|key)|apiserver\.crt)$/;
@@ -45,10 +46,19 @@ export class PkiCopy {
   }
 
   /** A copy that cannot be read is a finding, because the snapshot still needs its verdict. @throws the signal's reason */
-  static async read(path: string, task: Task): Promise<PkiCopy | UnreadableCopy> {
+  static read(path: string, task: Task): Promise<PkiCopy | UnreadableCopy> {
+    return PkiCopy.of(path, readFiles(path, task));
+  }
+
+  /** Like `read`, for the files that the user chose in the UI. */
+  static readGiven(given: GivenFiles, task: Task): Promise<PkiCopy | UnreadableCopy> {
+    return PkiCopy.of(given.directory || given.files.map(({ name }) => name).join(", "), readGivenFiles(given, task));
+  }
+
+  private static async of(path: string, reading: Promise<ReadFiles>): Promise<PkiCopy | UnreadableCopy> {
     const subject = path === "-" ? "Standard input" : path;
     try {
-      const read = await readFiles(path, task);
+      const read = await reading;
       const readable = [...read.files].flatMap(([name, content]) => (typeof content === "string" ? [] : name));
       const directories = certificateDirectories(readable);
       if (directories.length === 1) return new PkiCopy(path, directories[0]!, read);

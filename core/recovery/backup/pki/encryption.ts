@@ -1,5 +1,6 @@
 /** Finds the API server's EncryptionConfiguration in the copy. The rule `encryption-keys` then tries its keys. */
 import { BackupError, isEncrypted, type Task } from "../../etcd-files/index.ts";
+import { ENCRYPTION_CONFIG } from "../advice.ts";
 import type { Backup } from "../backup.ts";
 import { refusalsOf } from "../check/encryption/refusals.ts";
 import { readKeyFile } from "../objects/keyring.ts";
@@ -55,7 +56,9 @@ export function encryptionConfig(context: PkiContext, isGiven: boolean): FileChe
     const problem = saved.text === undefined ? saved.problem : problemOf(saved.text);
     if (saved.text === undefined || problem !== undefined) return [unusable(saved, breaks, problem)];
   }
-  const name = isGiven ? "--encryption-config" : saved.name;
+  const name = isGiven
+    ? backup.worded({ ...ENCRYPTION_CONFIG, ui: "The loaded encryption configuration" })
+    : saved.name;
   const { status, message = "" } = decryption ?? {};
   if (status === "error") {
     const isRefused = refusalsOf(backup.objects.keyring.file!).some(({ since }) => since === undefined);
@@ -65,7 +68,10 @@ export function encryptionConfig(context: PkiContext, isGiven: boolean): FileChe
         result: isRefused || !isUsed ? "invalid" : "foreign",
         detail: isRefused ? "is refused by the API server" : "does not let the API server read every object",
         breaks,
-        fix: "Follow the finding encryption-keys.",
+        fix: backup.worded({
+          cli: "Follow the finding encryption-keys.",
+          ui: "Follow the finding about the encryption keys.",
+        }),
       },
     ];
   }

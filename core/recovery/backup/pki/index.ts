@@ -40,14 +40,26 @@ export async function checkPki(
   hasOwnConfig: boolean,
 ): Promise<PkiOutcome> {
   if (check.vendor !== undefined || check.backup.summary.prefixes.length === 0)
-    return refusal(copy.path, {
-      message: "--pki checks the files of kubeadm, but this is not the backup of a kubeadm cluster.",
-      fix: "Make sure that this is the right backup, or leave out --pki.",
-    });
+    return refusal(
+      copy.path,
+      check.backup.worded({
+        cli: {
+          message: "--pki checks the files of kubeadm, but this is not the backup of a kubeadm cluster.",
+          fix: "Make sure that this is the right backup, or leave out --pki.",
+        },
+        ui: {
+          message: "Only the PKI of kubeadm can be checked, but this is not the backup of a kubeadm cluster.",
+          fix: "Make sure that this is the right backup, or remove the PKI.",
+        },
+      }),
+    );
   if (!(copy instanceof PkiCopy))
     return refusal(copy.path, {
       message: copy.problem,
-      fix: "Give --pki a copy of /etc/kubernetes or of its pki: a directory, or a tar or zip archive.",
+      fix: check.backup.worded({
+        cli: "Give --pki a copy of /etc/kubernetes or of its pki: a directory, or a tar or zip archive.",
+        ui: "Choose a copy of /etc/kubernetes or of its pki: a directory, or a tar archive.",
+      }),
     });
   const layout = await Layout.read(check.backup, check.task);
   const context = { ...check, copy, layout, decryption };

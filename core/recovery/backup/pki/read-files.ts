@@ -1,9 +1,11 @@
 /** Reads the small files of a directory or an archive into memory. They include private keys, so nothing is written. */
 import { readdir, realpath, stat } from "node:fs/promises";
 import { join, posix, sep } from "node:path";
+import { Readable } from "node:stream";
 import { goError } from "../../../base/platform/errno-text.ts";
 import { MEBIBYTE } from "../../../base/platform/node/input-file.ts";
 import { formatCount } from "../../../base/text/numbers.ts";
+import type { GivenFiles } from "../../../contract/backups/given-files.ts";
 import {
   type ArchiveEntry,
   BackupError,
@@ -25,6 +27,7 @@ import {
   type Task,
   zipEntries,
 } from "../../etcd-files/index.ts";
+import type { UserInterface, Worded } from "../advice.ts";
 
 const FILE_BYTES_MAX = MEBIBYTE;
 const KEPT_BYTES_MAX = 64 * MEBIBYTE;
@@ -33,7 +36,15 @@ const UNPACKED_BYTES_MAX = 32 * 1024 * MEBIBYTE;
 const CONTAINERS_MAX = 5;
 const DEPTH_MAX = 12;
 /** A pipe or an outer archive cannot be read at random positions, which zip needs. */
-const STREAMED_ZIP = "is a zip archive in a pipe or in another archive. Name the zip file itself, or use tar.";
+const STREAMED_ZIP: Worded = {
+  cli: "is a zip archive in a pipe or in another archive. Name the zip file itself, or use tar.",
+  ui: "is a zip archive. Unpack it, and choose its directory.",
+};
+const AGE: Worded = {
+  cli: "is encrypted with age. Decrypt it into a pipe: --pki <(age --decrypt -i KEY_FILE FILE)",
+  ui: "is encrypted with age. Decrypt it first.",
+};
+const TOO_LARGE = "is larger than 1 MiB";
 const UNREADABLE: readonly Obstacle[] = ["age", "xz", "bzip2", "lz4", "7z", "compress", "empty"];
 
 export interface ReadFiles {
@@ -45,12 +56,23 @@ export interface ReadFiles {
 
 /** @param path a directory, an archive, a pipe or "-" @throws BackupError, a system error, or the signal's reason */
 export async function readFiles(path: string, task: Task): Promise<ReadFiles> {
-  const reader = new Reader(task);
+  const reader = new Reader(task, "cli");
   const stats = path === "-" ? undefined : await stat(path);
   if (stats === undefined || stats.isFIFO()) await reader.visit(readPipe(stats && path, task), "", 0);
   else if (stats.isDirectory()) await reader.directory(await realpath(path), "", []);
   else if (stats.isFile()) await reader.file({ path, bytes: stats.size }, "");
   else throw new BackupError("invalid", `${path} is neither a directory nor an archive.`);
+  return reader;
+}
+
+/** Reads what the user chose in the UI: a directory, or one archive. @throws BackupError, or the signal's reason */
+export async function readGivenFiles({ directory, files }: GivenFiles, task: Task): Promise<ReadFiles> {
+  const reader = new Reader(task, "ui");
+  for (const file of files) {
+    const name = directory === "" && files.length === 1 ? "" : file.name;
+    if (file.content === null) reader.files.set(name, TOO_LARGE);
+    else await reader.visit(Readable.from([Buffer.from(file.content, "base64")]), name, 0);
+  }
   return reader;
 }
 
@@ -61,7 +83,10 @@ class Reader implements ReadFiles {
   private keptBytes = 0;
   private unpackedBytes = 0;
 
-  constructor(private readonly task: Task) {}
+  constructor(
+    private readonly task: Task,
+    private readonly shownIn: UserInterface,
+  ) {}
 
   /** @param path a real path @param parents the real paths above it, beginning with the directory that the user named */
   async directory(path: string, name: string, parents: readonly string[]): Promise<void> {
@@ -101,7 +126,7 @@ class Reader implements ReadFiles {
       else if (format === "zstd") await this.visit(decompressZstd(chunks, report), name, depth + 1);
       else if (format === "tar") await this.archive(tarEntries(chunks, report), name, depth + 1);
       else if (format !== "zip") await this.keep(chunks, name);
-      else if (file === undefined) this.files.set(name, STREAMED_ZIP);
+      else if (file === undefined) this.files.set(name, STREAMED_ZIP[this.shownIn]);
       else await this.archive(zipEntries(file, this.task, report), name, depth + 1);
     } finally {
       await chunks.close();
@@ -123,7 +148,7 @@ class Reader implements ReadFiles {
     let content = Buffer.alloc(0);
     for await (const chunk of chunks) {
       content = Buffer.concat([content, chunk]);
-      if (content.length > FILE_BYTES_MAX) return void this.files.set(name, "is larger than 1 MiB");
+      if (content.length > FILE_BYTES_MAX) return void this.files.set(name, TOO_LARGE);
     }
     if ((this.keptBytes += content.length) > KEPT_BYTES_MAX)
       throw tooLarge(`${KEPT_BYTES_MAX / MEBIBYTE} MiB of small files`);
@@ -132,8 +157,7 @@ class Reader implements ReadFiles {
 
   private refuse(obstacle: Obstacle, name: string): void {
     if (obstacle === "empty") this.files.set(name, "is empty");
-    else if (obstacle === "age")
-      this.files.set(name, "is encrypted with age. Decrypt it into a pipe: --pki <(age --decrypt -i KEY_FILE FILE)");
+    else if (obstacle === "age") this.files.set(name, AGE[this.shownIn]);
     else this.files.set(name, explain(obstacle, "").message.trim());
   }
 

@@ -2,6 +2,7 @@
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { listAt, numberAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { HISTORY } from "../advice.ts";
 import { lastState } from "../extract/deletion.ts";
 import { someOf, type Topic } from "../extract/notes.ts";
 import { dataPathOf, hasValue, RECLAIM_POLICY } from "../fields/hazards.ts";
@@ -81,7 +82,7 @@ function warnOfLostClaims({ name, now }: FinalUpdate, since: number, draft: Draf
   draft.warnings.add(
     `These claims of ${subjectOf(name)} were deleted after it was scaled down, and it will create empty ones: ` +
       `${someOf(lost.map(({ entry }) => entry.name))}. If their volumes were retained, undo their deletions too: ` +
-      `add ${lost.map(({ began }) => `--change ${began}`).join(" ")}.`,
+      `${draft.adviseAdding(lost.map(({ began }) => began))}.`,
   );
 }
 
@@ -99,6 +100,6 @@ function warnOfPrunedFields({ name, now, fields }: FinalUpdate, since: number, {
       `An object of ${name.name} that was written while the definition lacked a field has lost that field. ` +
         (pruned.length === 0
           ? "The copy has no such object, but there may be one by now."
-          : `In the copy, these have: ${someOf(pruned.map(subjectOf))}. "backup history" shows their earlier values.`),
+          : `In the copy, these have: ${someOf(pruned.map(subjectOf))}. ${backup.worded(HISTORY)} shows their earlier values.`),
     );
 }

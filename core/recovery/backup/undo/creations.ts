@@ -91,7 +91,8 @@ function withVolume(claim: Creation, draft: Draft): Proposal[] {
   if (entry.deletedAt > 0 && deletesData) {
     draft.warnings.add(
       `${subject} was deleted with the reclaim policy Delete, so its data is probably lost. The claim is created ` +
-        "again without it, and gets an empty volume. If your storage system still has the data, use backup extract instead.",
+        "again without it, and gets an empty volume. If your storage system still has the data, " +
+        draft.backup.worded({ cli: "use backup extract instead.", ui: "export the claim instead." }),
     );
     remove(target["spec"], ["volumeName"]);
     return [claim];

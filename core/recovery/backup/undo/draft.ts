@@ -36,6 +36,7 @@ export class Draft {
   private readonly choices = new Map<string, UndoChoice>();
   private readonly leftAlone = new Map<string, UndoPlan["leftAlone"][number]>();
   private readonly unreadable: UndoPlan["leftAlone"][number][] = [];
+  private readonly related = new Set<number>();
   private readonly unused: Set<string>;
 
   constructor(
@@ -81,6 +82,15 @@ export class Draft {
     this.unreadable.push({ ...nameOnly(name), reason: problem });
   }
 
+  /** Lists changes that belong to the undo, but are not selected. @returns a clause that says how to add them */
+  adviseAdding(revisions: readonly number[]): string {
+    for (const revision of revisions) this.related.add(revision);
+    return this.backup.worded({
+      cli: `add ${revisions.map((revision) => `--change ${revision}`).join(" ")}`,
+      ui: `add ${revisions.map((revision) => `revision ${revision}`).join(" and ")} to this undo`,
+    });
+  }
+
   writeText(key: string, revision: number): string {
     return writeText(this.request.describe, key, revision);
   }
@@ -102,6 +112,7 @@ export class Draft {
       unreadable: this.unreadable.length,
       warnings: [...this.warnings],
       notes: this.notes.all(true),
+      related: [...this.related].sort((a, b) => a - b),
     };
   }
 }

@@ -1,6 +1,6 @@
 /** Plans the undo of some changes, and writes the script that does it. It reads only the backup. */
 import type { BackupObjectName } from "../../../contract/backups/report.ts";
-import type { UndoPlan, UndoStep } from "../../../contract/backups/undo.ts";
+import type { TakesBack, UndoPlan, UndoStep } from "../../../contract/backups/undo.ts";
 import { checkpoint } from "../../etcd-files/index.ts";
 import { argument } from "../../findings/index.ts";
 import type { Backup } from "../backup.ts";
@@ -18,7 +18,7 @@ import type { Outcome } from "./outcome.ts";
 import { releasesAmong, type Subject } from "./releases.ts";
 import type { SelectedChange, UndoRequest } from "./request.ts";
 import { ResultCheck } from "./result/index.ts";
-import { kubectlScript, releasedVolume } from "./script.ts";
+import { kubectlScript, releasedVolume, takesBackOf } from "./script.ts";
 
 export interface Undo {
   readonly plan: UndoPlan;
@@ -35,10 +35,13 @@ export async function planUndo(backup: Backup, request: UndoRequest): Promise<Un
   const ofObjects = changes.filter(({ resource }) => resource !== "");
   if (ofObjects.length > 0)
     for (const change of changes) if (change.resource === "") draft.leaveAlone(change, "not a Kubernetes object");
-  const { steps, script } = ofObjects.length > 0 ? await planObjects(ofObjects, draft) : await planKeys(changes, draft);
+  const { steps, script, takesBack } =
+    ofObjects.length > 0
+      ? await planObjects(ofObjects, draft)
+      : { ...(await planKeys(changes, draft)), takesBack: "all" as const };
   const file = request.file ?? defaultScript(changes[0]!.revision);
   const apply = `sh ${argument(file)}`;
-  const commands = { file, dryRun: `${apply} --dry-run`, apply, takeBack: `${apply} --take-back` };
+  const commands = { file, dryRun: `${apply} --dry-run`, apply, takeBack: `${apply} --take-back`, takesBack };
   const plan = { ...draft.finish(steps), script: steps.length === 0 ? null : commands };
   return { plan, script: steps.length === 0 ? "" : script };
 }
@@ -46,7 +49,7 @@ export async function planUndo(backup: Backup, request: UndoRequest): Promise<Un
 async function planObjects(
   changes: readonly SelectedChange[],
   draft: Draft,
-): Promise<{ steps: UndoStep[]; script: string }> {
+): Promise<{ steps: UndoStep[]; script: string; takesBack: TakesBack }> {
   let { subjects, stillThere } = await subjectsOf(changes, draft);
   const releases = releasesAmong(subjects.values(), draft);
   const plans = releases.map((release) => release.plan());
@@ -74,7 +77,7 @@ async function planObjects(
   const ordered = [...inOrder(outcomes, check), ...releases.flatMap((release) => release.finish(check.cluster))];
   for (const outcome of ordered)
     noteConsequences(outcome, subjects.get(outcome.name.key)?.selected[0]!.revision ?? changes[0]!.revision, draft);
-  return { steps: ordered.map(stepOf), script: kubectlScript(ordered, draft) };
+  return { steps: ordered.map(stepOf), script: kubectlScript(ordered, draft), takesBack: takesBackOf(ordered) };
 }
 
 /** @returns `stillThere`: what a deletion had not yet reached when the copy was made */

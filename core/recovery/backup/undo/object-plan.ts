@@ -121,7 +121,7 @@ class ObjectPlan {
       draft.offer(name, { kind: "conflict", field: "", reason });
     if (isWanted) return { name, before, after, now: this.now, fields, later: this.laterThan(creation) };
     draft.notes.add(
-      `${subjectOf(name)} was deleted and created again. If both were a part of the mistake, add --change ${creation.revision}.`,
+      `${subjectOf(name)} was deleted and created again. If both were a part of the mistake, ${draft.adviseAdding([creation.revision])}.`,
     );
     return undefined;
   }

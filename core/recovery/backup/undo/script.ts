@@ -2,6 +2,7 @@
 import { plainLine } from "../../../base/text/plain-line.ts";
 import { quote } from "../../../base/text/shell-quote.ts";
 import type { BackupObjectName } from "../../../contract/backups/report.ts";
+import type { TakesBack } from "../../../contract/backups/undo.ts";
 import { nameOf } from "../../findings/index.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
@@ -145,6 +146,11 @@ function stepLines(outcome: Outcome, draft: Draft): string[] {
       return name.resource === DEFINITIONS ? [...lines, call("served", name.name.split(".")[0]!)] : lines;
     }
   }
+}
+
+export function takesBackOf(outcomes: readonly Outcome[]): TakesBack {
+  const kept = outcomes.filter(({ action }) => action === "create" || action === "release").length;
+  return kept === 0 ? "all" : kept < outcomes.length ? "some" : "none";
 }
 
 function takeBackLines(outcome: Outcome): string[] {

@@ -18,15 +18,18 @@ function timelineOf(timed: boolean): ChangeTimeline {
     return { ...point(revision), key: `/registry/${path}`, resource, namespace, name, change, manager, cascade: [] };
   };
   const cascade = [change(52, "deleted", "configmaps/shop/flags"), change(70, "deleted", "secrets/shop/db")];
-  return new ChangeTimeline({
-    reach: { from: point(1), to: point(90), unknownObjects: 0, notes: [] },
-    entries: [
-      change(2, "created", "configmaps/shop/flags", "helm"),
-      { ...change(50, "deleting", "namespaces//shop"), cascade },
-      change(60, "changed", "configmaps/bank/rates", "kubectl-edit"),
-    ],
-    counted: { leases: 0, events: 0, statusUpdates: 0 },
-  });
+  return new ChangeTimeline(
+    {
+      reach: { from: point(1), to: point(90), unknownObjects: 0, notes: [] },
+      entries: [
+        change(2, "created", "configmaps/shop/flags", "helm"),
+        { ...change(50, "deleting", "namespaces//shop"), cascade },
+        change(60, "changed", "configmaps/bank/rates", "kubectl-edit"),
+      ],
+      counted: { leases: 0, events: 0, statusUpdates: 0 },
+    },
+    { resource: () => undefined },
+  );
 }
 
 describe("the rows", () => {

@@ -10,7 +10,7 @@ import type {
 import { checkpoint, type Task } from "../../etcd-files/index.ts";
 import { isDeletion } from "./cascades.ts";
 import { barsOver } from "./histogram.ts";
-import { wordMatcher } from "../../backup/index.ts";
+import { type ObjectStore, wordMatcher } from "../../backup/index.ts";
 
 interface Match {
   /** its position among all changes, so those of its cascade have the next IDs */
@@ -43,7 +43,10 @@ export class ChangeTimeline {
   /** The view asks for one page and one span at a time. */
   private last: { readonly filter: Omit<Search, "span">; readonly matches: readonly Match[] } | undefined;
 
-  constructor(private readonly report: Omit<HistoryReport, "backup">) {
+  constructor(
+    private readonly report: Omit<HistoryReport, "backup">,
+    private readonly types: Pick<ObjectStore, "resource">,
+  ) {
     this.axis = report.reach.to.time === null ? "revision" : "time";
     const namespaces = new Set<string>();
     const ends = [report.reach.from, report.reach.to].map((point) => this.positionOf(point));
@@ -103,7 +106,7 @@ export class ChangeTimeline {
   private async find({ text, namespace }: Search, task: Task): Promise<readonly Match[]> {
     const filter = { text, namespace };
     if (this.last !== undefined && isDeepStrictEqual(this.last.filter, filter)) return this.last.matches;
-    const hasWords = wordMatcher(text);
+    const hasWords = wordMatcher(text, this.types);
     const fits = (one: HistoryChange): boolean =>
       (namespace === null || namespace === namespaceOf(one)) && hasWords(one, one.manager);
     const { entries } = this.report;

@@ -71,7 +71,10 @@ async function changesAt(
   throw new BackupError(
     "not-found",
     unfiltered === undefined
-      ? `${subject} is not a change that "backup history" lists. Give the revision in the row of the change itself.`
+      ? backup.worded({
+          cli: `${subject} is not a change that "backup history" lists. Give the revision in the row of the change itself.`,
+          ui: `${subject} is a routine write, which cannot be undone. Select the row of the change itself.`,
+        })
       : `${subject} does not match the filter`,
   );
 }

@@ -4,7 +4,7 @@ import { BackupError, type Task } from "../../etcd-files/index.ts";
 import { type Backup, routineGroup } from "../../backup/index.ts";
 import { type Clock, clockOf } from "./clock.ts";
 import { LEASES } from "./renewals.ts";
-import { localTime, parseTime, TIME_FORMS, timeText, zoneAt } from "./time-text.ts";
+import { parseTime, TIME_FORMS, timeText, zonedTime } from "./time-text.ts";
 
 /** The revisions between which a time falls. */
 export interface Moment {
@@ -55,7 +55,7 @@ export async function revisionAt(
   const moment = await momentOf(backup, text, task);
   const { ms, certain, possible, isAfterEnd } = moment;
   if (isAfterEnd || certain < firstRevision(backup)) throw await outsideHistory(backup, moment, task);
-  const notes = [`${localTime(ms)} ${zoneAt(ms)} is ${await momentText(backup, certain, task)}.`];
+  const notes = [`${zonedTime(ms)} is ${await momentText(backup, certain, task)}.`];
   let unsure = 0;
   for (const { key } of backup.database.records.between(certain + 1, possible))
     if (routineGroup(backup.summary, backup.objects.layout.locate(key)) === undefined) unsure++;
@@ -76,7 +76,7 @@ async function momentText(backup: Backup, revision: number, task: Task = {}): Pr
 export async function outsideHistory(backup: Backup, { ms, isAfterEnd }: Moment, task: Task): Promise<BackupError> {
   const [from, to] = [firstRevision(backup), backup.summary.revision];
   const range = `from ${await momentText(backup, from, task)} to ${await momentText(backup, to, task)}`;
-  const problem = `${localTime(ms)} ${zoneAt(ms)} is ${isAfterEnd ? "after" : "not certainly in"} the history of ${backup.summary.file.name}`;
+  const problem = `${zonedTime(ms)} is ${isAfterEnd ? "after" : "not certainly in"} the history of ${backup.summary.file.name}`;
   return new BackupError(
     "not-found",
     `${problem}, which reaches ${range}.${isAfterEnd ? "" : ` ${backup.furtherBack}`}`,

@@ -2,13 +2,11 @@
 import { parseSpan } from "../../../base/schedule/time-span.ts";
 import { localTime } from "../../../contract/backups/inferred-time.ts";
 
-export { localTime, timeText } from "../../../contract/backups/inferred-time.ts";
+export { timeText, zoneAt, zonedTime } from "../../../contract/backups/inferred-time.ts";
 
 export const TIME_FORMS = "14:05, 2026-03-01 14:05:30, 2026-03-01T13:05:30Z, or 30m for 30 minutes ago";
 
 const TIME = /^(?:(\d{4})-(\d\d)-(\d\d)[T ])?(\d\d?):([0-5]\d)(?::([0-5]\d)(\.\d+)?)? ?(Z|UTC|[+-]\d\d:?[0-5]\d)?$/i;
-
-const twoDigits = (number: number): string => String(number).padStart(2, "0");
 
 /**
  * @param dayMs a time without a date is on the day of this time
@@ -28,13 +26,4 @@ export function parseTime(text: string, dayMs: number, now = Date.now()): number
   // Date.parse takes February 30 for a day in March.
   if (new Date(`${date}T00:00Z`).toJSON()?.slice(0, 10) !== date) return undefined;
   return Date.parse(`${date}T${hour.padStart(2, "0")}:${minute}:${second}${fraction.slice(0, 4)}${offset ?? ""}`);
-}
-
-/** "UTC", or "UTC+01:00" */
-export function zoneAt(ms: number): string {
-  const minutes = -new Date(ms).getTimezoneOffset();
-  const size = Math.abs(minutes);
-  return minutes === 0
-    ? "UTC"
-    : `UTC${minutes < 0 ? "-" : "+"}${twoDigits(Math.floor(size / 60))}:${twoDigits(size % 60)}`;
 }

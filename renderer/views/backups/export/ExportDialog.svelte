@@ -20,9 +20,10 @@
     readonly inspection: Inspection;
     /** Begin with the state before this change. */
     readonly before?: TimelineRow;
+    readonly onkeys: () => void;
     readonly onclose: () => void;
   }
-  const { backup, inspection, before, onclose }: Props = $props();
+  const { backup, inspection, before, onkeys, onclose }: Props = $props();
   const app = useApp();
   const { lab } = app;
   const backups = app.feature(BackupsStore);
@@ -38,6 +39,11 @@
   let secrets = $state(false);
   let owned = $state(false);
   let revision = $state(choice.revision);
+  /** The browser reports text that is no number as an empty field. */
+  let isNumber = $state(true);
+  const isRevisionValid = $derived(
+    isNumber && (revision === null || (Number.isSafeInteger(revision) && revision >= 1)),
+  );
   /** The file's name. The dialog stays open, because its command is needed next. */
   let saved = $state("");
   const { selection } = $derived(choice);
@@ -49,13 +55,13 @@
   const warning = $derived(secrets ? t.secretsWarning : secretsLeftOut > 0 ? t.secretsLeftOut(secretsLeftOut) : "");
 
   function extract(): void {
-    if (selection === null) return;
+    if (selection === null || !isRevisionValid) return;
     const args = { id, selection, secrets, owned, file, revision: revision ?? undefined };
     void query.run(async () => (await lab.call("backups.extract", args)).report);
   }
 
   $effect(() => {
-    void [selection, secrets, owned, revision];
+    void [selection, secrets, owned, revision, isNumber, inspection.unlocks];
     const timer = setTimeout(extract, PAUSE_MS);
     return () => {
       clearTimeout(timer);
@@ -76,8 +82,9 @@
     <ExportScope {choice} {inspection} />
     <div class="preview">
       {#if selection === null}<p class="muted">{t.incomplete[choice.scope as keyof typeof t.incomplete]}</p>
+      {:else if !isRevisionValid}<p class="bad" role="alert">{t.invalidRevision}</p>
       {:else if query.value === null}<Pending {query} title={t.running} ids={[id]} onretry={extract} />
-      {:else}<ExportPreview report={query.value} />{/if}
+      {:else}<ExportPreview report={query.value} {onkeys} />{/if}
     </div>
     <div class="small" role="status">
       {#if saved !== ""}<p class="strong">{t.saved(saved)}</p>{/if}
@@ -90,7 +97,15 @@
         <input type="checkbox" bind:checked={owned} />{t.owned}
       </label>{/if}
     <label class="grow">
-      {t.revision}<input class="field" type="number" min="1" placeholder={t.newest} bind:value={revision} />
+      {t.revision}<input
+        class="field"
+        type="number"
+        min="1"
+        placeholder={t.newest}
+        aria-invalid={!isRevisionValid}
+        bind:value={revision}
+        oninput={(event) => (isNumber = !event.currentTarget.validity.badInput)}
+      />
     </label>
     <button class="btn" onclick={onclose}>{backupsText.close}</button>
     <button

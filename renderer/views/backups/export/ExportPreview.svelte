@@ -4,9 +4,10 @@
   import type { BackupObjectName } from "../../../../core/contract/backups/report.ts";
   import { backupsText } from "../../../text/backups.ts";
   import Command from "../Command.svelte";
+  import KeysButton from "../KeysButton.svelte";
   import Prose from "../Prose.svelte";
 
-  const { report }: { report: BackupExport } = $props();
+  const { report, onkeys }: { report: BackupExport; onkeys: () => void } = $props();
   const t = backupsText.export;
   const LISTED_MAX = 200;
   /** The rarest reason first, so that a Secret is not listed after a thousand events. */
@@ -38,7 +39,10 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="report scroll" tabindex="0" role="region" aria-label={t.preview}>
-  {#if report.unreadable > 0}<p class="unreadable small" role="alert">{t.unreadable(report.unreadable)}</p>{/if}
+  {#if report.unreadable > 0}<div class="unreadable small">
+      <p class="grow" role="alert">{t.unreadable(report.unreadable)}</p>
+      <KeysButton problems={report.leftOut.map(({ reason }) => reason)} {onkeys} />
+    </div>{/if}
   {#if report.notes.length > 0}
     <ul class="notes small" aria-label={t.notes}>
       {#each report.notes as note, at (at)}<li><Prose text={note} /></li>{/each}
@@ -77,6 +81,8 @@
     overflow-wrap: anywhere;
   }
   .unreadable {
+    display: flex;
+    align-items: center;
     grid-column: 1 / -1;
     padding: var(--s2) var(--s3);
     border-radius: var(--radius-s);

@@ -5,9 +5,9 @@
   import Icon from "../../../parts/Icon.svelte";
   import { useApp } from "../../../state/app.svelte.ts";
   import { historyText } from "../../../text/backup-history.ts";
-  import { backupsText } from "../../../text/backups.ts";
   import DetailHead from "../DetailHead.svelte";
   import DiffPane from "../DiffPane.svelte";
+  import KeysButton from "../KeysButton.svelte";
   import { Query } from "../../../state/query.svelte.ts";
   import { diffNotes } from "../report-text.ts";
 
@@ -43,9 +43,7 @@
           <Icon name="save" size={14} />{t.export}
         </button>
       {/if}
-      {#if diffNotes(query.value ?? "").some((note) => /crypt/i.test(note))}
-        <button class="btn" aria-haspopup="dialog" onclick={onkeys}>{backupsText.keys.open}</button>
-      {/if}
+      <KeysButton problems={diffNotes(query.value ?? "")} {onkeys} />
     </div>
   </DetailHead>
   <DiffPane diff={query.value} failure={query.failure} empty={t.noVisibleChange} />

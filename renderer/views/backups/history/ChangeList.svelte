@@ -1,21 +1,36 @@
 <!-- The changes, newest first. A cascade is one row, which expands. -->
 <script lang="ts">
+  import type { InferredTime } from "../../../../core/contract/backups/history.ts";
   import type { TimelineRow } from "../../../../core/contract/backups/timeline.ts";
+  import { zone } from "../../../derive/format.ts";
   import Icon from "../../../parts/Icon.svelte";
   import PagedRows from "../../../parts/PagedRows.svelte";
   import type { Paged } from "../../../state/paged.svelte.ts";
   import { historyText as t } from "../../../text/backup-history.ts";
   import ListHead from "../ListHead.svelte";
   import NameColumns from "../NameColumns.svelte";
+  import RowCheck from "../RowCheck.svelte";
   import type { History } from "./history.svelte.ts";
 
-  const { history, rows, timed }: { history: History; rows: Paged<TimelineRow>; timed: boolean } = $props();
+  interface Props {
+    readonly history: History;
+    readonly rows: Paged<TimelineRow>;
+    /** null if the history has no times */
+    readonly end: InferredTime | null;
+  }
+  const { history, rows, end }: Props = $props();
+  const timed = $derived(end !== null);
+  const named = $derived(end === null ? "" : zone(Date.parse(end.estimate)));
   const TONES = { created: "good", changed: "warn", deleting: "bad", deleted: "bad", written: "" } as const;
-  const { opened, expanded } = $derived(history);
+  const { opened, expanded, checked } = $derived(history);
 
   function onkeydown(event: KeyboardEvent): void {
     if (opened === null) return;
     const { row, at } = opened;
+    if (event.key === " ") {
+      event.preventDefault();
+      return history.toggleChecked(row.revision);
+    }
     const isOpen = expanded.includes(row.parent ?? row.id);
     if (event.key !== (isOpen ? "ArrowLeft" : "ArrowRight") && (event.key !== "Enter" || row.cascade === 0)) return;
     event.preventDefault();
@@ -25,7 +40,8 @@
 </script>
 
 <ListHead>
-  <span class="when" class:timed>{timed ? t.columns.time : t.columns.revision}</span>
+  <span class="check"></span>
+  <span class="when" class:timed>{timed ? t.columns.time(named) : t.columns.revision}</span>
   <span class="type">{t.columns.change}</span><NameColumns />
 </ListHead>
 <!-- svelte-ignore a11y_no_static_element_interactions -->
@@ -39,7 +55,14 @@
   >
     {#snippet row(change, at)}
       {@const isOpen = expanded.includes(change.id)}
-      <span class="when small muted cut" class:timed class:follows={change.parent !== null}>{t.point(change)}</span>
+      <RowCheck
+        checked={checked.has(change.revision)}
+        label={t.isChecked}
+        ontoggle={() => history.toggleChecked(change.revision)}
+      />
+      <span class="when small muted cut" class:timed class:follows={change.parent !== null}>
+        {t.point(change, named)}
+      </span>
       <span class="type"><span class="badge {TONES[change.change]}">{change.change}</span></span>
       <NameColumns object={change}>
         {#if change.cascade > 0}
@@ -63,16 +86,18 @@
   .rows {
     display: contents;
   }
+  .check {
+    flex: 0 0 38px;
+  }
   .when {
-    flex: 0 0 100px;
-    padding-left: 14px;
+    flex: 0 0 86px;
   }
   .timed {
-    flex-basis: 186px;
+    flex-basis: 164px;
   }
   .follows {
-    padding-left: 26px;
-    background: linear-gradient(var(--accent), var(--accent)) 17px 0 / 2px 100% no-repeat;
+    padding-left: 12px;
+    background: linear-gradient(var(--accent), var(--accent)) 3px 0 / 2px 100% no-repeat;
     line-height: var(--row);
   }
   .type {

@@ -23,11 +23,11 @@
   const { backup, inspection, onkeys }: { backup: OpenBackup; inspection: Inspection; onkeys: () => void } = $props();
   const { lab } = useApp();
   const { id, history, isKubernetes, hasWal } = $derived(inspection);
-  const { result, search, selected, opened } = $derived(history);
+  const { result, search, selected, opened, checked } = $derived(history);
   const groups = $derived(backupsText.groups(inspection.contents));
   const isNarrowed = $derived(search.text !== "" || (search.namespace ?? search.span ?? selected) !== null);
   let exporting = $state.raw<TimelineRow | null>(null);
-  let undoing = $state.raw<TimelineRow | null>(null);
+  let undoing = $state.raw<readonly number[] | null>(null);
 
   $effect(() => {
     if (lab.online && result.value === null && !result.busy && result.failure === "")
@@ -86,7 +86,7 @@
           {#if result.busy && history.listing}
             {@render pending()}
           {:else if rows.total > 0}
-            {#key result.value?.search}<ChangeList {history} {rows} timed={overview.axis === "time"} />{/key}
+            {#key result.value?.search}<ChangeList {history} {rows} end={reach.to.time} />{/key}
           {:else if isNarrowed}
             <Empty title={t.noMatches}>
               <button class="btn" onclick={() => (focusView(), void history.find(ALL_CHANGES))}>{t.showAll}</button>
@@ -98,6 +98,18 @@
             {:else if !isNarrowed}<span class="faint cut" title={t.counted(overview.counted)}>
                 {t.counted(overview.counted)}
               </span>{/if}
+            <span class="grow"></span>
+            {#if checked.size > 0}
+              <button class="btn" onclick={() => (focusView(), checked.clear())}>{backupsText.objects.clear}</button>
+              <button
+                class="btn main"
+                aria-haspopup="dialog"
+                disabled={!lab.online}
+                onclick={() => (undoing = [...checked])}
+              >
+                {t.undoChecked(checked.size)}
+              </button>
+            {/if}
           </div>
         {/snippet}
         {#snippet detail()}
@@ -105,7 +117,7 @@
               {id}
               row={opened.row}
               {onkeys}
-              onundo={() => (undoing = opened.row)}
+              onundo={() => (undoing = [opened.row.revision])}
               onexport={() => (exporting = opened.row)}
             />
           {:else if rows.total > 0}<Empty title={t.select} hint={t.selectHint} />{/if}
@@ -118,9 +130,10 @@
     {backup}
     {inspection}
     before={exporting}
+    {onkeys}
     onclose={() => (exporting = null)}
   />{/if}
-{#if undoing !== null}<UndoDialog {id} revision={undoing.revision} onclose={() => (undoing = null)} />{/if}
+{#if undoing !== null}<UndoDialog {inspection} selected={undoing} {onkeys} onclose={() => (undoing = null)} />{/if}
 
 <style>
   .tab,
@@ -163,11 +176,14 @@
     accent-color: var(--accent-fill);
   }
   .foot {
-    justify-content: space-between;
-    height: 28px;
+    height: 32px;
     margin-top: auto;
     padding: 0 var(--s3) 0 var(--s4);
     border-top: 1px solid var(--line);
     white-space: nowrap;
+  }
+  .foot .btn {
+    flex: none;
+    height: 24px;
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- Plans the undo of one change, lets the user decide its conflicts, and saves its script. -->
+<!-- Plans the undo of some changes, lets the user decide its conflicts, and saves its script. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Reply } from "../../../../core/contract/commands.ts";
@@ -8,12 +8,23 @@
   import { historyText } from "../../../text/backup-history.ts";
   import { backupsText } from "../../../text/backups.ts";
   import Command from "../Command.svelte";
+  import type { Inspection } from "../inspection.svelte.ts";
   import Pending from "../Pending.svelte";
   import { Query } from "../../../state/query.svelte.ts";
   import { BackupsStore } from "../store.svelte.ts";
   import UndoPlan from "./UndoPlan.svelte";
 
-  const { id, revision, onclose }: { id: string; revision: number; onclose: () => void } = $props();
+  interface Props {
+    readonly inspection: Inspection;
+    /** The revisions with which it begins. */
+    readonly selected: readonly number[];
+    readonly onkeys: () => void;
+    readonly onclose: () => void;
+  }
+  const { inspection, selected, onkeys, onclose }: Props = $props();
+  const { id } = untrack(() => inspection);
+  const inOrder = (all: readonly number[]): number[] => [...new Set(all)].sort((a, b) => a - b);
+  let revisions = $state.raw(untrack(() => inOrder(selected)));
   const app = useApp();
   const { lab } = app;
   const backups = app.feature(BackupsStore);
@@ -26,7 +37,7 @@
 
   function plan(): void {
     saved = "";
-    void query.run(() => lab.call("backups.undo", { id, revision, force }));
+    void query.run(() => lab.call("backups.undo", { id, revisions, force }));
   }
 
   function choose(choice: string, isChosen: boolean): void {
@@ -44,6 +55,9 @@
   }
 
   $effect(() => {
+    void [revisions, inspection.unlocks];
+    // Another plan offers other choices.
+    force = [];
     untrack(plan);
     return () => {
       if (query.busy) backups.cancel(id);
@@ -52,18 +66,26 @@
   });
 </script>
 
-<Dialog title={t.title(revision)} broad {onclose}>
+<Dialog title={t.title(revisions)} broad {onclose}>
   <div class="content" data-testid="undo-dialog">
     <div class="plan" aria-busy={query.busy}>
       {#if query.value === null}<Pending {query} title={t.running} ids={[id]} onretry={plan} />
-      {:else}<UndoPlan plan={query.value.plan} onchoose={choose} />{/if}
+      {:else}<UndoPlan
+          plan={query.value.plan}
+          onchoose={choose}
+          onadd={(more) => (revisions = inOrder([...revisions, ...more]))}
+          {onkeys}
+        />{/if}
     </div>
     {#if script !== null}
       <div class="commands small" data-testid="undo-commands">
         {#each ["dryRun", "apply", "takeBack"] as const as name (name)}
-          <div><span class="muted">{t.commands[name]}</span><Command command={script[name]} /></div>
+          {#if name !== "takeBack" || script.takesBack !== "none"}
+            <div><span class="muted">{t.commands[name]}</span><Command command={script[name]} /></div>
+          {/if}
         {/each}
       </div>
+      {#if script.takesBack !== "all"}<p class="small muted">{t.notTakenBack[script.takesBack]}</p>{/if}
     {/if}
   </div>
   <footer class="small">

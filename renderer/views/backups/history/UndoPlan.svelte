@@ -5,10 +5,17 @@
   import { unifiedDiffLines } from "../../../derive/diff.ts";
   import DiffLines from "../../../parts/DiffLines.svelte";
   import { historyText } from "../../../text/backup-history.ts";
+  import KeysButton from "../KeysButton.svelte";
   import Prose from "../Prose.svelte";
   import { diffNotes } from "../report-text.ts";
 
-  const { plan, onchoose }: { plan: UndoPlan; onchoose: (id: string, isChosen: boolean) => void } = $props();
+  interface Props {
+    readonly plan: UndoPlan;
+    readonly onchoose: (id: string, isChosen: boolean) => void;
+    readonly onadd: (revisions: readonly number[]) => void;
+    readonly onkeys: () => void;
+  }
+  const { plan, onchoose, onadd, onkeys }: Props = $props();
   const t = historyText.undo;
   const LISTED_MAX = 200;
   /** With more steps, such as those of a namespace, the diff of a whole object is folded. */
@@ -28,6 +35,14 @@
       {#each plan.notes as note, at (at)}<li><Prose text={note} /></li>{/each}
     </ul>
   {/if}
+  {#if plan.related.length > 0 || plan.unreadable > 0}
+    <div class="actions">
+      {#if plan.related.length > 0}<button class="btn" onclick={() => onadd(plan.related)}>
+          {t.add(plan.related)}
+        </button>{/if}
+      <KeysButton problems={plan.leftAlone.slice(0, plan.unreadable).map(({ reason }) => reason)} {onkeys} />
+    </div>
+  {/if}
   {#if plan.choices.length > 0}<h3>{t.choices}</h3>{/if}
   {#each plan.choices.slice(0, LISTED_MAX) as choice (choice.id)}
     <fieldset class="small" data-testid="undo-choice">
@@ -36,7 +51,7 @@
         {@render object(choice)}
         {#if choice.field !== "" && choice.kind !== "immutable"}&ndash; <span class="mono">{choice.field}</span>{/if}
       </legend>
-      <p>{choice.reason}</p>
+      <p><Prose text={choice.reason} /></p>
       {#if choice.values !== undefined}
         <dl>
           {#each ["before", "after", "now"] as const as name (name)}
@@ -73,7 +88,7 @@
       <summary>{t.leftAlone(plan.leftAlone.length)}</summary>
       <ul class="small">
         {#each plan.leftAlone.slice(0, LISTED_MAX) as one, at (at)}
-          <li class:bad={at < plan.unreadable}>{@render object(one)} &ndash; {one.reason}</li>
+          <li class:bad={at < plan.unreadable}>{@render object(one)} &ndash; <Prose text={one.reason} /></li>
         {/each}
       </ul>
     </details>
@@ -124,6 +139,10 @@
     align-items: center;
     gap: var(--s2);
     accent-color: var(--accent-fill);
+  }
+  .actions {
+    display: flex;
+    gap: var(--s2);
   }
   .diff {
     margin-top: var(--s1);

@@ -1,4 +1,5 @@
 /** The History tab of one open backup: its search, its histogram and its rows. */
+import { SvelteSet } from "svelte/reactivity";
 import {
   EXPANDED_MAX,
   type TimelineOverview,
@@ -6,6 +7,7 @@ import {
   type TimelineSearch,
   type TimelineSpan,
 } from "../../../../core/contract/backups/timeline.ts";
+import { UNDO_REVISIONS_MAX } from "../../../../core/contract/backups/undo.ts";
 import type { LabStore } from "../../../state/lab.svelte.ts";
 import { Paged } from "../../../state/paged.svelte.ts";
 import { Query } from "../../../state/query.svelte.ts";
@@ -28,6 +30,8 @@ export class History {
   expanded = $state.raw<readonly number[]>([]);
   /** The change whose diff is shown, and its position in the list. */
   opened = $state.raw<{ readonly row: TimelineRow; readonly at: number } | null>(null);
+  /** The revisions that are selected for an undo. They stay selected during a search for the next change. */
+  readonly checked = new SvelteSet<number>();
   /** The routine writes are being listed, or the other writes for the first time. */
   listing = $state(false);
   readonly #id: string;
@@ -64,6 +68,10 @@ export class History {
     if (others.length === EXPANDED_MAX) return;
     this.expanded = others.length < this.expanded.length ? others : [...others, id];
     void this.#load(value.search, at - (row.id - id));
+  }
+
+  toggleChecked(revision: number): void {
+    if (!this.checked.delete(revision) && this.checked.size < UNDO_REVISIONS_MAX) this.checked.add(revision);
   }
 
   /** For when other values can be read. */

@@ -11,7 +11,10 @@ export function howToRestore(context: CheckContext): Result {
   const result = vendor === undefined ? restoreWithEtcd(context) : VENDOR_RESTORES[vendor](context);
   const notRun = notRunOn(vendor ?? platform?.id);
   if (notRun === "") return result;
-  const runbook = `quorum-lab backup rehearse ${argument(backup.input.file.name)} --runbook FILE --skip-rehearsal`;
+  const runbook = backup.worded({
+    cli: `quorum-lab backup rehearse ${argument(backup.input.file.name)} --runbook FILE --skip-rehearsal`,
+    ui: "the runbook of the Rehearse tab",
+  });
   return {
     ...result,
     message: `${notRun} ${COPY_BY_HAND} ${result.message}`,

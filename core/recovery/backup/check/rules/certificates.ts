@@ -11,6 +11,7 @@ import {
 } from "../../../findings/index.ts";
 import { at, isPlainObject, listAt, textAt } from "../../../../kubernetes/server/objects/kube-object.ts";
 import { isEncrypted } from "../../../etcd-files/index.ts";
+import { CONFIG } from "../../advice.ts";
 import type { ObjectEntry } from "../../objects/object-store.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
 import { renewalFix } from "../../../procedures/index.ts";
@@ -89,11 +90,12 @@ export async function certificates(context: CheckContext): Promise<Result | unde
   };
 }
 
-export function configCertificates({ config, now, platform }: CheckContext): Result | undefined {
+export function configCertificates({ backup, config, now, platform }: CheckContext): Result | undefined {
   if (config === undefined) return undefined;
   const expiries = new Expiries();
   for (const { source, pem } of config.certificates) expiries.add(source, pem);
-  if (expiries.all.length === 0) return notChecked("Control plane certificates", "--config with their directory");
+  const source = backup.worded(CONFIG);
+  if (expiries.all.length === 0) return notChecked("Control plane certificates", `${source} with their directory`);
   const result = controlPlaneExpiry(expiries, now, renewalFix(platform?.id));
-  return result.status === "error" ? { ...result, caveat: "a certificate in --config has expired" } : result;
+  return result.status === "error" ? { ...result, caveat: `a certificate in ${source} has expired` } : result;
 }

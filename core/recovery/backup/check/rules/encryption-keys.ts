@@ -1,6 +1,7 @@
 /** The rule that kube-apiserver starts with the encryption configuration, and reads every object with it. */
 import { formatCount, plural } from "../../../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../../findings/index.ts";
+import { ENCRYPTION_CONFIG } from "../../advice.ts";
 import { encryptionOf } from "../../objects/keyring.ts";
 import type { CheckContext } from "../context.ts";
 import { KMS_V1_GATED_SINCE } from "../encryption/kms.ts";
@@ -139,10 +140,13 @@ function untried(context: CheckContext, uses: readonly KeyUse[]): Result | undef
   return needs.length === 0 ? undefined : notChecked("Encryption keys", needs.join(", and "));
 }
 
-function keySources({ backup: { keys, input }, vendor }: CheckContext): string {
+function keySources({ backup, vendor }: CheckContext): string {
+  const { keys, input } = backup;
+  const config = backup.worded(ENCRYPTION_CONFIG);
   if (vendor === "openshift" && input.staticResources === undefined)
-    return "the static_kuberesources archive beside the snapshot, or --encryption-config";
-  return `${keys.bootstrap.exists && keys.bootstrap.token !== "fits" ? "--token-file or " : ""}--encryption-config`;
+    return `the static_kuberesources archive beside the snapshot, or ${config}`;
+  const token = backup.worded({ cli: "--token-file", ui: "the token" });
+  return keys.bootstrap.exists && keys.bootstrap.token !== "fits" ? `${token} or ${config}` : config;
 }
 
 function passed({ backup: { keys } }: CheckContext, uses: readonly KeyUse[]): Result {

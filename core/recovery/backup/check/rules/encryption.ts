@@ -68,7 +68,7 @@ export function token({ backup }: CheckContext): Result | undefined {
       : {
           status: "error",
           message: "A token was given, but the backup has no bootstrap data of K3s or RKE2.",
-          fix: "Make sure that this is the right cluster's backup, or leave out --token-file.",
+          fix: `Make sure that this is the right cluster's backup${backup.worded({ cli: ", or leave out --token-file", ui: "" })}.`,
           caveat: "it has no K3s or RKE2 bootstrap data",
         };
   const keep = ["the K3s/RKE2 server token"];
@@ -79,7 +79,8 @@ export function token({ backup }: CheckContext): Result | undefined {
         "Any token fits: the bootstrap data has an empty password, so anyone who has this file can read the CAs' keys.",
       keep,
     };
-  if (outcome === "not-given") return { ...notChecked("K3s/RKE2 token", `--token-file (${TOKEN_PATH})`), keep };
+  const source = backup.worded({ cli: "--token-file", ui: "the token file" });
+  if (outcome === "not-given") return { ...notChecked("K3s/RKE2 token", `${source} (${TOKEN_PATH})`), keep };
   if (outcome === "fits")
     return { status: "passed", message: "The token decrypts the bootstrap data, which has the cluster's CAs.", keep };
   return {

@@ -2,6 +2,7 @@
 import { plural } from "../../../../base/text/numbers.ts";
 import { GIB, notChecked, type Result } from "../../../findings/index.ts";
 import { isTrue, type Settings } from "../../../configuration/index.ts";
+import { CONFIG } from "../../advice.ts";
 import type { CheckContext } from "../context.ts";
 
 const QUOTA_MAX = 8 * GIB;
@@ -15,11 +16,14 @@ interface Unsafe {
   readonly fix: string;
 }
 
-export function configFiles({ config }: CheckContext): Result | undefined {
+export function configFiles({ backup, config }: CheckContext): Result | undefined {
   if (config === undefined) return undefined;
   const { used, problems } = config;
-  const fix =
-    "Pass readable manifests, units or certificates, such as: --config /etc/kubernetes/manifests /etc/kubernetes/pki";
+  const source = backup.worded(CONFIG);
+  const fix = backup.worded({
+    cli: "Pass readable manifests, units or certificates, such as: --config /etc/kubernetes/manifests /etc/kubernetes/pki",
+    ui: "Choose readable manifests, units or certificates, such as a copy of /etc/kubernetes.",
+  });
   if (problems.length > 0)
     return {
       status: "warning",
@@ -30,10 +34,10 @@ export function configFiles({ config }: CheckContext): Result | undefined {
   if (used.length === 0)
     return {
       status: "warning",
-      message: "Nothing in --config configures etcd or the API server, or is a certificate.",
+      message: `Nothing in ${source} configures etcd or the API server, or is a certificate.`,
       fix,
     };
-  return { status: "passed", message: `Read ${plural(used.length, "file")} of --config.`, evidence: used };
+  return { status: "passed", message: `Read ${plural(used.length, "file")} of ${source}.`, evidence: used };
 }
 
 export function flags({ settings, backup }: CheckContext): Result {
@@ -54,7 +58,10 @@ export function flags({ settings, backup }: CheckContext): Result {
   if (found.length === 0) {
     const file = settings.find((one) => one.flags.has("config-file"))?.flags.get("config-file");
     if (etcds.length === 0)
-      return notChecked("Flags", `--config with ${file ?? "etcd's manifest, unit or configuration file"}`);
+      return notChecked(
+        "Flags",
+        `${backup.worded(CONFIG)} with ${file ?? "etcd's manifest, unit or configuration file"}`,
+      );
     const others = new Set(known.map(({ source }) => source)).size - 1;
     return {
       status: "passed",

@@ -1,7 +1,7 @@
 /** Rules on the size and number of values, against the limits that etcd and Kubernetes publish. */
 import { formatBytes, formatCount } from "../../../../base/text/numbers.ts";
 import { limitText, MIB, objectText, type Result } from "../../../findings/index.ts";
-import { sizeCommand } from "../commands.ts";
+import { sizeReport } from "../commands.ts";
 import { smallestEtcdFlag } from "../../../configuration/index.ts";
 import type { CheckContext } from "../context.ts";
 
@@ -76,6 +76,6 @@ export function objectCounts({ inventory: { resources }, backup }: CheckContext)
     message: "The cluster has more objects than Kubernetes is tested with.",
     evidence,
     threshold,
-    fix: `Delete what is no longer used; see: ${sizeCommand(backup)}`,
+    fix: `Delete what is no longer used; see: ${sizeReport(backup)}`,
   };
 }

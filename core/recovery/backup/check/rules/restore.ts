@@ -19,7 +19,7 @@ export function contents(context: CheckContext): Result {
     return {
       status: "error",
       message: `The backup ${lack}: it has ${keys}.`,
-      fix: "If you expect this, add --ignore contents. Otherwise make sure that the backup job connects to the right etcd: etcdctl endpoint status -w table",
+      fix: `${context.backup.worded({ cli: "If you expect this, add --ignore contents. Otherwise", ui: "Unless you expect this," })} make sure that the backup job connects to the right etcd: etcdctl endpoint status -w table`,
       caveat: `it ${lack}`,
     };
   if (prefixes.length === 0) return { status: "passed", message: `${keys}, without Kubernetes.` };

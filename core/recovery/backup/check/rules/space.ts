@@ -16,7 +16,7 @@ import {
   type Result,
 } from "../../../findings/index.ts";
 import { humanDuration } from "../../../../kubernetes/schema/durations.ts";
-import { DEFRAGMENT, sizeCommand } from "../commands.ts";
+import { DEFRAGMENT, sizeReport } from "../commands.ts";
 import { smallestEtcdFlag } from "../../../configuration/index.ts";
 import type { CheckContext } from "../context.ts";
 import { newestTime } from "../write-time.ts";
@@ -43,8 +43,10 @@ export function quota({ backup, settings }: CheckContext): Result {
     threshold,
     evidence: known
       ? []
-      : ["The backup does not record the quota. If the cluster has a larger one, pass its --config."],
-    fix: `Start etcd with --${QUOTA_FLAG}=${larger}, or see what to delete: ${sizeCommand(backup)}`,
+      : [
+          `The backup does not record the quota. If the cluster has a larger one, ${backup.worded({ cli: "pass its --config", ui: "choose its configuration" })}.`,
+        ],
+    fix: `Start etcd with --${QUOTA_FLAG}=${larger}, or see what to delete: ${sizeReport(backup)}`,
   };
   if (!known || bytes <= limit * QUOTA_ERROR) return { ...result, status: "warning" };
   return { ...result, status: "error", caveat: `it fills ${percent(bytes, limit)} of the quota` };
