@@ -56,8 +56,9 @@ export class LabWindow implements WindowBackend {
     this.stop();
     this.lab = lab;
     this.id = id;
-    if (this.listener !== undefined) this.stop = lab.subscribe(this.listener);
+    // Taking the snapshot flushes the lab's pending changes, which the window must not apply to the previous lab.
     this.replaced();
+    if (this.listener !== undefined) this.stop = lab.subscribe(this.listener);
   }
 
   close(): void {
