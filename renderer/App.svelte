@@ -146,7 +146,8 @@
       {#if alone === "terminal"}
         <Dock {stale} at="main" size={0} max={0} />
       {:else}
-        <main class:stale class:with-offer={offersDeployment}>
+        <!-- A picture grows with its space by itself. Beside an enlarged task, a zoom would only cut it off. -->
+        <main class:stale class:with-offer={offersDeployment} style:zoom={presentsPicture && presentsTask ? 1 : null}>
           <Boundary kind="view" subject={view}>
             {#if offersDeployment}<div><Lazy load={firstDeploymentPart} /></div>{/if}
             {#if notRecorded}<NotRecorded name={text.views[view]} />
