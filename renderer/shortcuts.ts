@@ -25,7 +25,9 @@ export function handleShortcut(app: App, event: KeyboardEvent): void {
     run();
   };
   if (event.ctrlKey && (event.code === "Backquote" || event.key === "`")) return take(() => terminals.toggle());
-  const overlaid = screen.dialog !== null || screen.paletteOpen || screen.menu !== null;
+  // A view can open a dialog of its own.
+  const hasDialog = screen.dialog !== null || document.querySelector("dialog[open]") !== null;
+  const overlaid = hasDialog || screen.paletteOpen || screen.menu !== null;
   if (event.key === "F6" && !overlaid) return take(() => focusNextPane(event.shiftKey ? -1 : 1));
   if (event.ctrlKey && event.shiftKey && event.code === "KeyF") return take(() => terminals.openSearch());
   // All other shortcuts lead to views and actions that an exam does not have.

@@ -13,7 +13,7 @@ async function opened(ms: number): Promise<Ui> {
 test("a recording names its commands and faults, but not `clear`", async () => {
   const ui = await opened(0);
   const marks = [...ui.element("scrub").querySelectorAll<HTMLElement>(".mark")];
-  expect(marks.map(({ title }) => title.slice(9, 38))).toMatchInlineSnapshot(`
+  expect(marks.map(({ title }) => title.replace(/^[\d:]{8} UTC\S* /, "").slice(0, 29))).toMatchInlineSnapshot(`
     [
       "until kubectl get sa default;",
       "kubectl create deployment web",

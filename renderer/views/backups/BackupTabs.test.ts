@@ -6,6 +6,7 @@ import type { BackupSummary, CheckReport } from "../../../core/contract/backups/
 import type { TimelineRow } from "../../../core/contract/backups/timeline.ts";
 import type { UndoPlan } from "../../../core/contract/backups/undo.ts";
 import type { Args } from "../../../core/contract/commands.ts";
+import { handleShortcut } from "../../shortcuts.ts";
 import { etcdLab } from "../../testing/lab-states.ts";
 import { StoredLab } from "../../testing/stored-lab.ts";
 import { Ui } from "../../testing/ui.ts";
@@ -142,6 +143,14 @@ test("several rows are undone together", async () => {
   await ui.click("Undo 2 changes...");
   expect(asked).toEqual([[8], [7, 8]]);
   expect(ui.text()).toContain("Undo the changes at revisions 7 and 8");
+});
+
+test("Escape is left to the dialog, even if something is selected in the lab", async () => {
+  const { ui } = await undo({});
+  ui.app.screen.selection = { kind: "member", host: "m1" };
+  const escape = new KeyboardEvent("keydown", { key: "Escape", cancelable: true });
+  handleShortcut(ui.app, escape);
+  expect(escape.defaultPrevented).toBe(false);
 });
 
 test("an undo adds the revision that its plan advises", async () => {

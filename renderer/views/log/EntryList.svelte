@@ -103,7 +103,7 @@
     flex-basis: 84px;
   }
   .when {
-    flex: 0 0 112px;
+    flex: 0 0 128px;
     text-align: right;
     padding-right: var(--s4);
     font-size: 11px;
