@@ -131,7 +131,7 @@ describe("the faults of zones", { timeout: 60_000 }, () => {
     await lab.close();
     const path = join(directory, "state.json");
     const stored = readFileSync(path, "utf8");
-    expect(JSON.parse(stored)).toMatchObject({ version: 2 });
+    expect(JSON.parse(stored)).toMatchObject({ version: 3 });
     writeFileSync(path, stored.replace('"causedBy": "zone-off:a"', '"causedBy": "zone-off:b"'));
     await expect(open()).rejects.toThrow("zone-off:b has not powered off m1");
     writeFileSync(path, stored.replace('"b"', '"c"'));
