@@ -277,6 +277,7 @@ const may = {
     "kubernetes/server",
     "etcd/client",
     "base/platform",
+    "base/probe",
     "base/proto",
   ],
   // It applies a member's WAL to a copy of its database, with the replay of salvage.

@@ -70,11 +70,14 @@ export function componentsInUse({ services, timeline, controlPlane }: LabState):
 
 /** The nodes whose kubelets have not renewed their Leases. A kubelet writes the time of its own clock. */
 function silentNodes({ controlPlane, faults }: LabState, now: number): string[] {
-  const skewOf = (node: string): number =>
-    faults.find(({ kind, host }) => kind === "clock-skew" && host === node)?.amount ?? 0;
+  const renewalOf = (node: string, written: number): number => {
+    const skew = faults.find(({ kind, host }) => kind === "clock-skew" && host === node);
+    // The Lease may be from before the clock was changed.
+    return skew === undefined ? written : Math.max(written - skew.amount, skew.since);
+  };
   return (controlPlane?.leases ?? [])
     .filter(({ namespace }) => namespace === "kube-node-lease")
-    .filter(({ name, renewedAt, durationMs }) => renewedAt - skewOf(name) + durationMs <= now)
+    .filter(({ name, renewedAt, durationMs }) => renewalOf(name, renewedAt) + durationMs <= now)
     .map(({ name }) => name);
 }
 

@@ -71,6 +71,7 @@ describe("the headline", () => {
     expect(headline(state, NOW + 1000)).toContain("warn: [The Lease of node m2 has expired.]");
     const faults = [fault("clock-skew", { host: "m2", amount: -39_000 })];
     expect(headline({ ...state, faults }, NOW + 1000)).toMatch(/^good/);
+    expect(headline(labWith({}, fault("clock-skew", { host: "m2", amount: 3_600_000 })))).toMatch(/^good/);
   });
 
   test("ignores an API server that was never started", () => {

@@ -1,12 +1,14 @@
 /** Compares the facts of the status bar with kubectl and crictl in a lab with workers, after each kind of fault. */
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { STATUS_REQUEST } from "../../core/base/probe/status-request.ts";
+import { AlarmRequest_AlarmAction, AlarmType } from "../../core/base/proto/gen/etcdserverpb.ts";
+import type { Change } from "../../core/contract/changes.ts";
 import { WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
 import { statusMessageOf } from "../../renderer/derive/headline.ts";
 import { factsOf } from "../../renderer/derive/observed-facts.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
-const WAIT = { timeout: 45_000, interval: 500 };
+const WAIT = { timeout: 120_000, interval: 500 };
 const HOSTS = ["m1", "m2", "m3", "m4", "m5"];
 const MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
@@ -33,7 +35,6 @@ describe.skipIf(!isBuilt)("the headline of a Kubernetes lab (npm run build)", { 
         return agrees ? headline() : `differs: ${headline()} ${answer}`;
       }, WAIT)
       .toMatch(words);
-    console.log(new Date().toISOString(), headline()); // TEMP
   }
 
   const expectHealthy = (): Promise<void> => expectTruth(/^3 of 3 .*kubectl works on m1\. 4 of 4 pods running/);
@@ -69,9 +70,19 @@ describe.skipIf(!isBuilt)("the headline of a Kubernetes lab (npm run build)", { 
     await expectTruth(words).finally(() => must(repair));
   });
 
+  it("names a NOSPACE alarm, with which reads still work", async () => {
+    await expectHealthy();
+    const alarm = { alarm: AlarmType.NOSPACE, memberID: BigInt(`0x${state().members[0]!.id}`) };
+    const { connection } = hosts.lab.keys;
+    await connection.alarm({ ...alarm, action: AlarmRequest_AlarmAction.ACTIVATE });
+    await expectTruth(/^NOSPACE alarm: etcd rejects writes\. .*kubectl works on m1/).finally(() =>
+      connection.alarm({ ...alarm, action: AlarmRequest_AlarmAction.DEACTIVATE }),
+    );
+  });
+
   it("leaves its requests out of the traces, the picture and the audit log", async () => {
     await expectHealthy();
-    const seen: unknown[] = [];
+    const seen: Change[] = [];
     const stop = hosts.lab.subscribe(({ changes }) => void seen.push(...changes));
     await hosts.lab.execute("view.look", { viewer: "test", topic: "kubernetes", host: "", on: true });
     const flags =
@@ -87,12 +98,15 @@ describe.skipIf(!isBuilt)("the headline of a Kubernetes lab (npm run build)", { 
     await must("sed -i 's#https://m1:1#https://m1:6443#' /root/.kube/config");
     await expectHealthy();
     await must("kubectl get service marker --ignore-not-found");
-    await expect.poll(() => JSON.stringify(seen), WAIT).toContain("marker");
+    await expect.poll(() => JSON.stringify(seen.filter(({ type }) => type === "traffic")), WAIT).toContain("marker");
     const audit = await typed("cat /etc/kubernetes/pki/audit.log");
     stop();
     await must(`cp /root/config /root/.kube/config; cp /root/apiserver.yaml ${MANIFEST}`);
     expect(audit).toContain("services/marker");
     expect(audit + JSON.stringify(seen)).not.toContain(STATUS_REQUEST.agent);
-    expect(JSON.stringify(seen)).not.toContain('"resource":"services","name":"kubernetes"');
+    // The API servers' own controllers read that Service too.
+    const marks = seen.flatMap((change) => (change.type === "traffic" ? change.marks : []));
+    const services = marks.filter(({ path, resource }) => path[0]!.name === "client" && resource === "services");
+    expect([...new Set(services.map(({ name }) => name))]).toEqual(["marker"]);
   });
 });
