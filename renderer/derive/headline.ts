@@ -99,8 +99,10 @@ function causesOf(state: LabState, facts: ObservedFacts, now: number): ControlPl
   const expiry = expiryOf(state.members);
   return [
     ...(alarm === undefined ? [] : [{ title: alarm, effect: "", tone: "bad" } as const]),
-    ...known,
+    ...known.filter(({ tone }) => tone === "bad"),
+    // It explains the expired Leases and the missing leaders that follow from it.
     ...(expiry === undefined ? [] : [{ title: expiry, effect: "", tone: "warn" } as const]),
+    ...known.filter(({ tone }) => tone !== "bad"),
   ].slice(0, 2);
 }
 

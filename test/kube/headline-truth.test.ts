@@ -104,7 +104,7 @@ describe.skipIf(!isBuilt)("the headline of a Kubernetes lab (npm run build)", { 
     await must(`cp /root/config /root/.kube/config; cp /root/apiserver.yaml ${MANIFEST}`);
     expect(audit).toContain("services/marker");
     expect(audit + JSON.stringify(seen)).not.toContain(STATUS_REQUEST.agent);
-    // The API servers' own controllers read that Service too.
+    // The controllers read that Service too.
     const marks = seen.flatMap((change) => (change.type === "traffic" ? change.marks : []));
     const services = marks.filter(({ path, resource }) => path[0]!.name === "client" && resource === "services");
     expect([...new Set(services.map(({ name }) => name))]).toEqual(["marker"]);

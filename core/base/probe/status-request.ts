@@ -1,6 +1,6 @@
 /**
  * The request with which a lab finds out whether kubectl works. An API server that a lab started serves it like any other,
- * but leaves it out of its traces, audit log, metrics and log, because no user or component sent it.
+ * but leaves it out of its traffic, traces, audit log, metrics and log, because no user or component sent it.
  */
 export const STATUS_REQUEST = {
   agent: "quorum-lab-status",

@@ -8,6 +8,7 @@ import type { Socket } from "node:net";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { ApiserverRecord, RequestFact, StreamFact } from "../../base/probe/apiserver-channel.ts";
 import { REPORTING_COMPONENTS, type ReportingComponent } from "../../base/probe/component-channel.ts";
+import { isStatusRequest } from "../../base/probe/status-request.ts";
 import {
   type Peer,
   type RequestDetail,
@@ -105,7 +106,7 @@ export class TrafficProbe implements EtcdObserver {
   async serve(request: IncomingMessage, response: ServerResponse, handle: () => Promise<void>): Promise<void> {
     const { method = "GET", url = "/", socket } = request;
     const summary = this.isOn || url.includes("watch") ? requestSummary(method, url) : undefined;
-    if (summary === undefined) return handle();
+    if (summary === undefined || isStatusRequest(request)) return handle();
     const call: Call = {
       ...summary,
       ...{ peer: this.peerOf(socket), at: this.clock.now(), member: "", revision: 0 },
