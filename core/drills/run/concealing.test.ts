@@ -50,7 +50,7 @@ describe("the built-in drills", () => {
       // The title, the host of the learner's shell and the names of the checks are visible from the start.
       const visible = [
         section("Why"),
-        ...`${read("drill.md")}${read("checks.yaml")}`.match(/^(?:title|host|  name):.*/gm)!,
+        ...`${read("drill.md")}${read("checks.yaml")}`.match(/^(?:title|host| {2}name):.*/gm)!,
       ];
       const inTask = variablesIn(section("Task"));
       expect(variablesIn(visible.join("\n")).filter((one) => !inTask.includes(one))).toEqual([]);
