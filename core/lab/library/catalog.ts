@@ -256,18 +256,13 @@ export class LabCatalog {
   /** Renames a lab that is not open. For a running lab, use `Lab.rename`. @throws CommandError */
   rename(id: string, name: string): void {
     const directory = this.directoryOf(id);
-    this.checkRename(id, name);
+    this.checkName(name, id);
     const unlock = lock(directory);
     try {
       writeLabFile(directory, { ...readFile(directory, id), name });
     } finally {
       unlock();
     }
-  }
-
-  /** @throws CommandError if the name is invalid or already in use */
-  checkRename(id: string, name: string): void {
-    this.checkName(name, id);
   }
 
   /**
@@ -398,7 +393,8 @@ export class LabCatalog {
     }
   }
 
-  private checkName(name: string, except?: string): void {
+  /** @param except the ID of a lab that may have the name @throws CommandError if it is invalid or already in use */
+  checkName(name: string, except?: string): void {
     const problem = nameProblem(name);
     if (problem !== "") throw failed(problem);
     this.checkFree(name, except);

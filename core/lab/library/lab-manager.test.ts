@@ -175,6 +175,9 @@ describe("several labs", () => {
     const { id } = await window.ask<{ id: string }>("labs.clone", { id: "~1", name: "copy", stopFirst: true });
     expect(members[0]!.signals).toContain("SIGTERM");
     expect(window.shown).toBe("lab");
+    await expect(window.ask("labs.clone", { id: "~1", name: "copy", stopFirst: true })).rejects.toThrow(
+      "already exists",
+    );
     expect(members).toHaveLength(2);
     const { path } = await window.ask<{ path: string }>("labs.save", { id: "~1", stopFirst: true });
     expect(path).toMatch(/\.qlab$/);

@@ -50,11 +50,11 @@ export class LabManager implements MultiLabBackend {
   private readonly handlers: Handlers<CommandsOf<"library">, [window: LabWindow]> = {
     "labs.list": (_args, window) => this.list(window),
     "labs.create": ({ name, shape, realEtcd }) => ({ id: this.options.catalog.create(name, shape, realEtcd) }),
-    "labs.clone": async ({ id, name, stopFirst }) => ({
-      id: await this.still(id, stopFirst, () => this.options.catalog.clone(id, name)),
-    }),
+    "labs.clone": (args) => this.clone(args),
     "labs.save": ({ id, stopFirst }) =>
-      this.still(id, stopFirst, () => this.options.catalog.save(id, undefined, DOCUMENT_EXTENSION)),
+      this.inTurn(id, () =>
+        this.still(id, stopFirst, () => this.options.catalog.save(id, undefined, DOCUMENT_EXTENSION)),
+      ),
     "labs.saved": () => ({ files: listSavedLabs(this.options.catalog.saved) }),
     "labs.import": ({ path, name }, window) => this.imports.run(path, name, window),
     "labs.importProgress": (_args, window) => this.imports.progressOf(window) ?? null,
@@ -151,11 +151,19 @@ export class LabManager implements MultiLabBackend {
     return { labs, folder: catalog.directory, saved: catalog.saved };
   }
 
+  private clone({ id, name, stopFirst }: Args<"labs.clone">): Promise<Reply<"labs.clone">> {
+    return this.inTurn(id, async () => {
+      // A name that is refused must not restart the lab.
+      this.options.catalog.checkName(name);
+      return { id: await this.still(id, stopFirst, () => this.options.catalog.clone(id, name)) };
+    });
+  }
+
   private rename({ id, name }: Args<"labs.rename">): null {
     const lab = this.running.get(id);
     if (lab === undefined) this.options.catalog.rename(id, name);
     else {
-      this.options.catalog.checkRename(id, name);
+      this.options.catalog.checkName(name, id);
       lab.rename(name);
     }
     return null;
@@ -247,22 +255,20 @@ export class LabManager implements MultiLabBackend {
 
   /**
    * Runs an action on a lab's directory while the lab is closed. With `stopFirst`, a running lab is closed for the
-   * action, then restarted and shown in its windows again.
+   * action, then restarted and shown in its windows again. Call it in the lab's turn.
    */
-  private still<T>(id: string, stopFirst: boolean, action: () => Promise<T>): Promise<T> {
-    return this.inTurn(id, async () => {
-      if (!this.running.has(id)) return action();
-      if (!stopFirst)
-        throw new CommandError("lab-running", "this lab is running: stop it first, or the copy would be inconsistent");
-      const windows = this.shownIn(id);
-      await this.running.get(id)!.close();
-      try {
-        return await action();
-      } finally {
-        const again = await this.begin(id);
-        for (const window of windows) window.show(again, id);
-      }
-    });
+  private async still<T>(id: string, stopFirst: boolean, action: () => Promise<T>): Promise<T> {
+    if (!this.running.has(id)) return action();
+    if (!stopFirst)
+      throw new CommandError("lab-running", "this lab is running: stop it first, or the copy would be inconsistent");
+    const windows = this.shownIn(id);
+    await this.running.get(id)!.close();
+    try {
+      return await action();
+    } finally {
+      const again = await this.begin(id);
+      for (const window of windows) window.show(again, id);
+    }
   }
 
   /** @throws CommandError */
