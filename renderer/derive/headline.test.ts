@@ -62,6 +62,16 @@ describe("the facts", () => {
     expect(factsOf(labOf({ pods: [...PODS, ...job] })).pods).toMatchObject({ running: 5, wanted: 5, gone: 0 });
   });
 
+  test("include the pods that the lab only counts", () => {
+    const lab = labOf({ lost: ["m4"] });
+    const unlisted = [{ pod: pod("e", "m4"), count: 500, host: "" }];
+    const stored = { ...lab.controlPlane!.stored!, isPartial: true as const, unlisted };
+    expect(factsOf({ ...lab, controlPlane: { ...lab.controlPlane!, stored } }).pods).toMatchObject({
+      running: 1,
+      gone: 503,
+    });
+  });
+
   test("do not call a pod gone that a working kubelet is just starting", () => {
     const { controlPlane, ...state } = labOf({});
     const late = { ...state, controlPlane: { ...controlPlane!, running: controlPlane!.running!.slice(1) } };

@@ -29,9 +29,11 @@ export function healthOf(member: MemberView, cluster: ClusterStatus | null): Mem
 /** Like `healthOf`, but also for a host without etcd, such as a worker. */
 export function hostHealthOf(
   member: MemberView,
-  { faults, services }: Pick<LabState, "faults" | "services">,
+  { lab, faults, services }: Pick<LabState, "lab" | "faults" | "services">,
   cluster: ClusterStatus | null,
 ): { readonly tone: MemberHealth["tone"]; readonly label: string } {
+  // The task may be to find the broken host.
+  if (lab.concealed === true) return { tone: "faint", label: "" };
   const isOwn = ({ host }: { readonly host: string }): boolean => host === member.host;
   if (faults.some((fault) => isOwn(fault) && fault.kind === "powered-off"))
     return { tone: "bad", label: text.cluster.poweredOff };

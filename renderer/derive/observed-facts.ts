@@ -4,6 +4,7 @@ import type { LabState } from "../../core/contract/state.ts";
 import { type ClusterStatus, clusterStatusOf } from "./cluster-status.ts";
 import { hasControlPlane, runsKubernetes } from "./control-plane.ts";
 import { isLive } from "./member-display.ts";
+import { withUnlisted } from "./work.ts";
 
 /** The user's pods: system namespaces and static pods are left out. A count is null if etcd's objects are not known. */
 export interface PodFacts {
@@ -43,11 +44,12 @@ function hasWatchingKubelet(state: LabState, host: string): boolean {
 }
 
 function podFactsOf(state: LabState): PodFacts | null {
-  const { stored, running } = state.controlPlane ?? {};
-  if (running === undefined || stored === undefined || stored === null) return null;
+  const { stored: listed, running: onHosts } = state.controlPlane ?? {};
+  if (onHosts === undefined || listed === undefined || listed === null) return null;
+  const { stored, running } = withUnlisted({ stored: listed, running: onHosts });
   // Without nodes, the lab has not been able to read etcd yet.
   if (stored.nodes.length === 0 || stored.isPartial === true)
-    return { running: running.length, gone: null, goneFrom: [], stuck: null, wanted: null };
+    return { running: onHosts.length, gone: null, goneFrom: [], stuck: null, wanted: null };
   const uids = new Set(running.map(({ uid }) => uid));
   const synced = new Set(
     stored.nodes.flatMap(({ name, host, ready }) => (ready && hasWatchingKubelet(state, host) ? name : [])),
@@ -62,7 +64,7 @@ function podFactsOf(state: LabState): PodFacts | null {
   const owners = new Set(scaled.map(({ uid }) => uid));
   const replicas = scaled.reduce((sum, { owner, desired }) => sum + (owners.has(owner) ? 0 : desired), 0);
   return {
-    running: running.length,
+    running: onHosts.length,
     gone: gone.length,
     goneFrom: [...new Set(gone.map(({ node }) => node))].sort(),
     stuck: stuck.length,

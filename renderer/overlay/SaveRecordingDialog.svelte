@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import { NOTE_CHARS_MAX, type Omission } from "../../core/contract/recording/facts.ts";
-  import { clock, size, span } from "../derive/format.ts";
+  import { clock, span } from "../derive/format.ts";
   import { LEAD_MS } from "../derive/time-marks.ts";
   import Dialog from "../parts/Dialog.svelte";
   import DialogFooter from "../parts/DialogFooter.svelte";
@@ -79,8 +79,7 @@
         note: note.trim(),
         leftOut,
       });
-      download(blob, name);
-      screen.notice(t.saved(name, size(blob.size)), "plain");
+      screen.notice(download(blob, name), "plain");
       onclose();
     } catch (error) {
       failure = error instanceof Error ? error.message : String(error);

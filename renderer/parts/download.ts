@@ -1,7 +1,12 @@
 /** Saves a file that the UI has made. */
+import { size } from "../derive/format.ts";
+import { text } from "../text/index.ts";
 
-/** Passes a file to the browser's download or, in the app, to the system's save dialog. */
-export function download(blob: Blob, name: string): void {
+/**
+ * Passes a file to the browser's download or, in the app, to the system's save dialog.
+ * @returns a notice. It does not say that the file is saved, because the user can still cancel.
+ */
+export function download(blob: Blob, name: string): string {
   const url = URL.createObjectURL(blob);
   const link = document.createElement("a");
   link.href = url;
@@ -9,6 +14,8 @@ export function download(blob: Blob, name: string): void {
   link.click();
   // The browser has started the download by then.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
+  const { downloading, choosePlace } = text.notices;
+  return ("quorumLabFiles" in window ? choosePlace : downloading)(name, size(blob.size));
 }
 
 const two = (n: number): string => String(n).padStart(2, "0");

@@ -1,7 +1,6 @@
 /** Actions that save the displayed picture: the control plane, or etcd's ring. */
 import { showOverview } from "../actions/control-plane.ts";
 import type { PaletteAction } from "../actions/palette-action.ts";
-import { size } from "../derive/format.ts";
 import { inView } from "../frame/pane-focus.ts";
 import { download, fileName } from "../parts/download.ts";
 import type { App } from "../state/app.svelte.ts";
@@ -34,8 +33,7 @@ async function save({ lab, screen }: App, picture: HTMLElement, format: "svg" | 
     await enlarge(picture);
     const file = await pictureFile(picture, format, `${lab.sentence.first} ${lab.sentence.rest}`);
     const name = fileName(lab.state?.lab.name ?? "", screen.now, format);
-    download(file, name);
-    screen.notice(t.saved(name, size(file.size)), "plain");
+    screen.notice(download(file, name), "plain");
   } catch (error) {
     screen.notice(text.notices.failed(t.pictureFailed, error instanceof Error ? error.message : String(error)));
   } finally {

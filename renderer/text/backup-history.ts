@@ -142,8 +142,7 @@ export const historyText = {
       none: "The script cannot take this undo back, because the objects that it creates may get new data. Delete them yourself if you no longer want them.",
     },
     hint: `Nothing changes until you run the script. ${STEP_PRECONDITION}`,
-    saved: (file: string) =>
-      `Saved ${file}. It can have the values of Secrets, so keep it private and delete it afterward.`,
+    saved: (file: string) => `${file} can have the values of Secrets, so keep it private and delete it afterward.`,
     save: "Save script",
   },
 } as const;

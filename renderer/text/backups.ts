@@ -255,7 +255,7 @@ const exportText = {
   leftOut: (n: number) => `${count(n)} left out`,
   reason: (reason: string, n: number) => `${capitalized(reason)} (${count(n)})`,
   andMore: (n: number) => `and ${count(n)} more`,
-  saved: (name: string) => `Exported as ${name}. If it was saved under another name, use that in the command.`,
+  saved: (name: string) => `The command expects ${name}. If you saved the file under another name, use that name.`,
 } as const;
 
 const compare = {

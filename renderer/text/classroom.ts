@@ -39,7 +39,7 @@ export const classText = {
         plural(counts.drills, "drill"),
         plural(counts.exams, "exam"),
       ])}. It has none of your commands. Nothing is sent: give it to your teacher.`,
-    saved: (file: string) => `Saved ${file}.`,
+    saved: (file: string) => `Give ${file} to your teacher.`,
   },
   overview: {
     title: "For teachers: the results of a class",

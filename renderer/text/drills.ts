@@ -176,7 +176,6 @@ export const drillsText = {
     starting: "Starting...",
     exports: "Save debrief as",
     formats: { markdown: "Markdown", html: "HTML", json: "JSON" },
-    saved: (name: string) => `Saved as ${name}.`,
     notKept: (why: string) => `Could not save the attempt to your results: ${why}`,
     copyLink: (url: string) => `Copy link ${url}`,
     copied: "Link copied.",

@@ -416,6 +416,8 @@ export const frameText = {
     awayRest: (when: string) => `Showing the state at ${when}. Nothing is live until the lab reconnects.`,
   },
   notices: {
+    downloading: (name: string, size: string) => `Downloading ${name} (${size}).`,
+    choosePlace: (name: string, size: string) => `Choose where to save ${name} (${size}).`,
     copied: "Copied to the clipboard.",
     notCopied: "Could not copy to the clipboard. Select the text and copy it instead.",
     label: "Messages",

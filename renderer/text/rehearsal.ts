@@ -7,21 +7,12 @@ import {
   unsupportedLayoutNotice,
 } from "../../core/contract/rehearsal/state.ts";
 import { DISTRIBUTION_NAMES } from "../../core/contract/diagnosis/distributions.ts";
+import { dateTime } from "../derive/format.ts";
 import { capitalized } from "./wording.ts";
 
 const seconds = (value: number): string => `${value.toFixed(1)} s`;
 const verdict = ({ passed, points }: ScenarioResult): string =>
   passed ? "passed" : `not passed, ${plural(points, "point")}`;
-const dateAndTime = (at: string): string =>
-  new Date(at).toLocaleString("en-US", {
-    year: "numeric",
-    month: "short",
-    day: "numeric",
-    hour: "2-digit",
-    minute: "2-digit",
-    hourCycle: "h23",
-    timeZoneName: "short",
-  });
 
 export const rehearsalText = {
   planning: "Reading your cluster from the backup",
@@ -52,7 +43,7 @@ export const rehearsalText = {
   badge: (result: ScenarioResult) =>
     result.mode === "auto" ? capitalized(verdict(result)) : `By hand: ${verdict(result)}`,
   details: (result: ScenarioResult) =>
-    `${result.mode === "auto" ? "Unattended" : "By hand"}, ${verdict(result)}, ${seconds(result.seconds)} in the lab · ${dateAndTime(result.finishedAt)}`,
+    `${result.mode === "auto" ? "Unattended" : "By hand"}, ${verdict(result)}, ${seconds(result.seconds)} in the lab · ${dateTime(Date.parse(result.finishedAt))}`,
   outdated: "This result does not count, because the settings or the runbook's steps have changed since.",
   notStored: (problem: string) => `The settings and results of this backup are not stored as usual: ${problem}`,
   close: {

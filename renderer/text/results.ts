@@ -2,8 +2,6 @@
 import { plural } from "../../core/base/text/numbers.ts";
 import type { ResultSummary } from "../../core/contract/drills/results.ts";
 
-const DATE = { year: "numeric", month: "short", day: "numeric", hour: "2-digit", minute: "2-digit" } as const;
-
 export const resultsText = {
   title: "Your results",
   attempts: "Your attempts",
@@ -13,8 +11,6 @@ export const resultsText = {
   loading: "Loading the result...",
   failed: "Could not load your results.",
   back: "Back",
-  date: (at: number) =>
-    new Date(at).toLocaleString("en-US", { ...DATE, hourCycle: "h23", timeZoneName: "shortOffset" }),
   name: (result: ResultSummary) => (result.kind === "exam" ? `Exam ${result.code}` : result.title),
   score: ({ kind, passed, points }: ResultSummary) =>
     `${passed ? "Passed" : "Not passed"}: ${kind === "exam" ? `${points}%` : plural(points, "point")}`,

@@ -11,7 +11,6 @@ export const savingText = {
   replayKeywords: "export share slide html video download",
   recording: "Save a recording...",
   recordingKeywords: "export share qrec download",
-  saved: (name: string, size: string) => `Saved as ${name}. ${size}`,
 
   title: "Save a replay or a recording",
   format: "Format",

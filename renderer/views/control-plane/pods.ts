@@ -1,13 +1,11 @@
 /** Joins what etcd stores about each pod with what runs on the hosts, and goes back to a step of the story. Pure. */
 import {
-  COUNTED_MAX,
   isFailing,
-  type RunningPod,
   type StoredPod,
-  type StoredView,
   type StoredWorkload,
   type StoryStep,
 } from "../../../core/contract/control-plane/workloads.ts";
+import { withUnlisted, type Work } from "../../derive/work.ts";
 
 /**
  * waiting: it has no node. missing: etcd says that it runs, but it does not. unstored: it runs, but etcd does not have it.
@@ -36,11 +34,6 @@ export interface DrawnPod {
   readonly stored: StoredPod | undefined;
 }
 
-export interface Work {
-  readonly stored: StoredView;
-  readonly running: readonly RunningPod[];
-}
-
 function stateOf(pod: StoredPod, isRunning: boolean): PodState {
   const { node, phase, runs, terminating } = pod;
   if (node === "") return "waiting";
@@ -50,20 +43,6 @@ function stateOf(pod: StoredPod, isRunning: boolean): PodState {
   if (terminating === true) return "stopping";
   if (isRunning) return "running";
   return isFailing(pod) ? "failed" : "starting";
-}
-
-/** Lists the pods that the lab has only counted, without their names, so that every count includes them. */
-function withUnlisted({ stored, running }: Work): Work {
-  if (stored.unlisted === undefined) return { stored, running };
-  const [pods, runs] = [[...stored.pods], running.filter(({ isUnlisted }) => isUnlisted !== true)];
-  for (const { pod, count, host } of stored.unlisted)
-    for (let n = 0; n < count && pods.length < COUNTED_MAX; n++) {
-      const uid = `${pod.uid} ${n}`;
-      pods.push({ ...pod, uid, name: "" });
-      if (host !== "") runs.push({ host, uid, name: "" });
-    }
-  const { unlisted: _, isPartial: __, ...whole } = stored;
-  return { stored: { ...whole, pods, ...(stored.hasUncounted && { isPartial: true }) }, running: runs };
 }
 
 /** @returns for each object, a prefix such as "shop/" if another namespace has that name too. The default namespace needs none. */

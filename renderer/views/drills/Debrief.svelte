@@ -2,9 +2,8 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import type { DrillReport, DrillView } from "../../../core/contract/drills/state.ts";
-  import { span } from "../../derive/format.ts";
+  import { dateTime, span } from "../../derive/format.ts";
   import { drillsText } from "../../text/drills.ts";
-  import { resultsText } from "../../text/results.ts";
   import AttemptDetails from "./AttemptDetails.svelte";
   import ExportButtons from "./ExportButtons.svelte";
   import FailedChecks from "./FailedChecks.svelte";
@@ -29,7 +28,7 @@
   <h2 class={report.passed ? "good" : "bad"}>{t.result(report.passed)}: {report.points} {t.of}</h2>
   <p class="muted">
     {drill.title}, {drillsText.pane.seed(drill.seed)}, {span(report.submittedAt - report.startedAt)}
-    {t.time}. {t.ended(resultsText.date(report.endedAt))}
+    {t.time}. {t.ended(dateTime(report.endedAt))}
     {report.gaveUp ? t.gaveUp : ""}
     {failed > 0 ? t.failedChecks(failed) : ""}
   </p>

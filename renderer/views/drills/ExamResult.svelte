@@ -3,12 +3,11 @@
   import type { Snippet } from "svelte";
   import type { ExamDebrief } from "../../../core/contract/drills/state.ts";
   import type { ExamTaskView, ExamView } from "../../../core/contract/drills/exam.ts";
-  import { span } from "../../derive/format.ts";
+  import { dateTime, span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import WithCode from "../../parts/WithCode.svelte";
   import { useApp } from "../../state/app.svelte.ts";
   import { examText as t } from "../../text/exam.ts";
-  import { resultsText } from "../../text/results.ts";
   import { attempt } from "./attempt.ts";
   import AttemptDetails from "./AttemptDetails.svelte";
   import ExportButtons from "./ExportButtons.svelte";
@@ -56,7 +55,7 @@
     <h2 class={result.passed ? "good" : "bad"} data-testid="exam-result">{t.result(result.passed, result.points)}</h2>
     <p class="muted">
       {t.summary(exam.passMark, span(exam.minutes * 60_000 - exam.leftMs), exam.minutes, exam.code)}
-      {stored === undefined ? "" : t.began(resultsText.date(stored.at))}
+      {stored === undefined ? "" : t.began(dateTime(stored.at))}
     </p>
     {#if exam.interrupted}<p data-testid="exam-interrupted">{t.interrupted}</p>{/if}
     {#if exam.notKept !== undefined}<p class="bad" role="alert">{t.notKept(exam.notKept)}</p>{/if}

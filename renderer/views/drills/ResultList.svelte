@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { ResultSummary } from "../../../core/contract/drills/results.ts";
   import { showResult } from "../../actions/drills.ts";
+  import { dateTime } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import { useApp } from "../../state/app.svelte.ts";
   import { drillsText } from "../../text/drills.ts";
@@ -30,7 +31,7 @@
               {drillsText.pane.seed(result.seed)}
             </span>{/if}
         </span>
-        <span class="small muted nowrap">{t.date(result.at)}</span>
+        <span class="small muted nowrap">{dateTime(result.at)}</span>
       </button>
     </li>
   {/each}

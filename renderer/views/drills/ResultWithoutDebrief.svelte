@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
   import type { ResultSummary } from "../../../core/contract/drills/results.ts";
-  import { count, milliseconds, span } from "../../derive/format.ts";
+  import { count, dateTime, milliseconds, span } from "../../derive/format.ts";
   import { examText } from "../../text/exam.ts";
   import { resultsText as t } from "../../text/results.ts";
   import Page from "./Page.svelte";
@@ -26,7 +26,7 @@
 
 <Page label={t.name(result)} testid="result-summary">
   <h2 class={result.passed ? "good" : "bad"}>{t.score(result)}</h2>
-  <p class="muted">{t.name(result)}, {t.date(result.at)}.</p>
+  <p class="muted">{t.name(result)}, {dateTime(result.at)}.</p>
   {#if result.kind === "exam" && result.interrupted}<p>{examText.interrupted}</p>{/if}
   {#if problem === ""}<p>{t.notStored}</p>{:else}<p class="bad" role="alert">{t.unreadable(problem)}</p>{/if}
   <div class="buttons">{@render leave()}</div>

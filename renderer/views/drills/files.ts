@@ -8,8 +8,7 @@ import { drillsText } from "../../text/drills.ts";
 export async function save({ screen }: App, what: string, asked: Promise<DrillFile>): Promise<void> {
   try {
     const file = await asked;
-    download(new Blob([file.text], { type: file.type }), file.name);
-    screen.notice(drillsText.debrief.saved(file.name), "plain");
+    screen.notice(download(new Blob([file.text], { type: file.type }), file.name), "plain");
   } catch (error) {
     screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error)));
   }
