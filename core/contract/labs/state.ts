@@ -202,7 +202,7 @@ export const isSavedLabName = (name: string): boolean => /\.qlab$|\.quorum-lab\b
 export const SAVED_LAB_UPLOAD_PATH = "/saved-labs";
 
 /** A path on the user's computer, not on a lab's host. */
-export const computerPath = v.pipe(pathText, v.regex(/^(\/|[A-Za-z]:[\\/])/, "an absolute path"));
+const computerPath = v.pipe(pathText, v.regex(/^(\/|[A-Za-z]:[\\/])/, "an absolute path"));
 
 /** A directory with the user's own etcd, etcdctl and etcdutl. It is not part of a shape, which a saved lab carries. */
 export const realEtcdChoice = v.object({
