@@ -198,6 +198,12 @@ long_picture() {
   PICTURE_FROM=$from PICTURE_SEEDS=$count npm test -- test/kube/picture-truth.test.ts
 }
 
+long_random_user() {
+  needs project
+  seed_range "$CI_SEED" 60
+  USER_FROM=$from USER_SEEDS=$count npm test -- test/random-user/random-user.e2e.test.ts
+}
+
 long_simulation() {
   needs project
   seed_range "$CI_SEED" 1000

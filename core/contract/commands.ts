@@ -65,6 +65,8 @@ export type CommandsOf<S extends Service> = Pick<Commands, ServedBy<S>>;
 export type Args<K extends CommandName> = Commands[K]["args"];
 export type Reply<K extends CommandName> = Commands[K]["reply"];
 
+export const COMMAND_NAMES = Object.keys(ENTRIES) as CommandName[];
+
 export const entryOf = (name: CommandName): CommandEntry => ENTRIES[name];
 
 export function isCommandName(value: unknown): value is CommandName {

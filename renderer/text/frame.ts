@@ -344,7 +344,7 @@ export const frameText = {
     next: "Next match",
     previous: "Previous match",
     closeSearch: "Close search",
-    tab: (host: string, state: string) => `${host}, ${state}`,
+    tab: (host: string, state: string) => (state === "" ? host : `${host}, ${state}`),
     pane: (host: string) => `Terminal of ${host}`,
     ended: (code: number) => `The shell exited with code ${code}. Press Enter to start a new one.`,
     pasteTooLarge: (max: number) =>
