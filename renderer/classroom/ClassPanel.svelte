@@ -1,7 +1,9 @@
 <!-- The Class tab of the Learn page: the learner's classes, handing in results, and a teacher's overview. -->
 <script lang="ts">
   import { untrack } from "svelte";
+  import Loading from "../parts/Loading.svelte";
   import { useApp } from "../state/app.svelte.ts";
+  import { classText } from "../text/classroom.ts";
   import { LearnStore } from "../views/learn/store.svelte.ts";
   import ClassList from "./ClassList.svelte";
   import CollectedResults from "./CollectedResults.svelte";
@@ -21,9 +23,13 @@
 
 <div class="page scroll" data-testid="class-panel">
   {#if classroom.failure !== ""}<p class="bad" role="alert">{classroom.failure}</p>{/if}
-  <ClassList />
-  <HandIn />
-  <CollectedResults />
+  {#if classroom.classes === undefined && classroom.failure === ""}
+    <Loading title={classText.loading} />
+  {:else}
+    <ClassList />
+    <HandIn />
+    <CollectedResults />
+  {/if}
 </div>
 
 <style>

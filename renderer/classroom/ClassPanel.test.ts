@@ -59,3 +59,11 @@ test("the Learn page lists the exams, and returns to the Class tab after a reloa
   await ui.click("Class");
   expect(new LearnStore(ui.app).tab).toBe("class");
 });
+
+test("the tab does not look empty while the classes are loading", async () => {
+  const ui = await Ui.mount(
+    ClassPanel,
+    new StoredLab(etcdLab().state, { "class.list": () => new Promise(() => undefined) }),
+  );
+  expect(ui.text("class-panel")).toBe("Loading your classes...");
+});

@@ -4,6 +4,7 @@ import { dateTime } from "../derive/format.ts";
 import { list } from "./wording.ts";
 
 export const classText = {
+  loading: "Loading your classes...",
   classes: {
     title: "Your classes",
     none: "A class is one file from your teacher, with lessons, drills, labs and an exam. Open it here, or drop it on the window.",

@@ -150,6 +150,7 @@ export const drillsText = {
     text: "Explanation",
     solution: "Worked solution",
     typed: "Your commands",
+    notGraded: "This task was not graded, so no commands were stored.",
     noneTyped: "You ran no commands.",
     exit: (status: number) => `exit code ${status}`,
     gaveUp: "You gave up.",

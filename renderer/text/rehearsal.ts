@@ -38,6 +38,7 @@ export const rehearsalText = {
     "expired-certificates": () => "Suppose the certificates expire. Renew them, and restart the control plane.",
     "lost-hosts": () => "Suppose all control-plane hosts are gone. Rebuild them on empty hosts, with the saved keys.",
   } satisfies Record<Scenario, (namespace: string) => string>,
+  whyNotAgain: (reason: string) => `This cannot be run again now: ${reason}.`,
   whyNot: (reason: string) => `${capitalized(reason)}.`,
   states: { waiting: "Waiting", preparing: "Preparing the lab", running: "Running", checking: "Checking the result" },
   badge: (result: ScenarioResult) =>

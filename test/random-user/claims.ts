@@ -1,10 +1,11 @@
 /** Compares each sentence of the headline with the probes. A sentence that is in neither table fails the test. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { COMPONENT_LABELS } from "../../core/contract/control-plane/components.ts";
+import type { LabState } from "../../core/contract/state.ts";
 import { statusMessageOf } from "../../renderer/derive/headline.ts";
 import type { AppWindow } from "./app-window.ts";
 import { Defect } from "./defect.ts";
-import { type Findings, probe } from "./probes.ts";
+import { type Findings, type Probe, probe } from "./probes.ts";
 
 type Probed = NonNullable<ReturnType<Findings["get"]>>;
 const hostsWith = (all: Findings, holds: (found: Probed) => boolean): string[] =>
@@ -84,9 +85,23 @@ export function objectionTo(headline: string, all: Findings): string | undefined
     if (claim === undefined && ![...NOT_PROBED, TRANSIENT].some((pattern) => pattern.test(sentence)))
       return `"${sentence}" has no probe in claims.ts`;
   }
-  const kubectl = [...all.values()].find((found) => found.kubectl !== "none")?.kubectl;
+  const kubectl = [...all.values()].find((found) => found.node === "0" && found.kubectl !== "none")?.kubectl;
   if (kubectl === "1" && !headline.startsWith("kubectl fails")) return "it does not begin with the failure of kubectl";
   return undefined;
+}
+
+/** The probes that take much CPU time run only if the headline has one of these words. */
+const COSTLY: Partial<Record<Probe, RegExp>> = {
+  status: /in term|alarm|rejects/,
+  apiserver: /cannot use etcd/,
+  pods: /pod/,
+  expired: /certificate/,
+  kubectl: /kubectl/,
+};
+
+function probesFor(headline: string, { controlPlane }: LabState): Set<Probe> {
+  const costly = Object.entries(COSTLY).flatMap(([name, words]) => (words.test(headline) ? (name as Probe) : []));
+  return new Set(["read", "metrics", "node", "processes", ...costly, ...(controlPlane ? (["kubectl"] as const) : [])]);
 }
 
 function headlineOf({ state }: AppWindow): string {
@@ -101,8 +116,9 @@ export async function checkHeadline(window: AppWindow): Promise<void> {
   const deadline = Date.now() + SETTLES_MS;
   for (let seconds = 1; ; seconds = Math.min(5, seconds + 1)) {
     const headline = headlineOf(window);
-    const all = await probe(window, seconds, headline.includes("certificate"));
+    const all = await probe(window, seconds, probesFor(headline, window.state));
     const objection = objectionTo(headline, all);
+    if (process.env["USER_LOG"] === "2") console.error(headline, JSON.stringify([...all]));
     if (objection === undefined) return;
     if (Date.now() > deadline)
       throw new Defect("headline", `the headline is "${headline}", but ${objection}\n${JSON.stringify([...all])}`);

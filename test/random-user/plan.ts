@@ -7,8 +7,11 @@ import { type CommandEntry, TRAINING_SERVICES } from "../../core/contract/comman
 import { COMMAND_NAMES, type CommandName, entryOf, isCommandName } from "../../core/contract/commands.ts";
 import { pick } from "./arguments.ts";
 
-export const THEMES = ["etcd", "kubernetes", "drill", "exam", "lesson", "rehearsal"] as const;
+const THEMES = ["etcd", "kubernetes", "drill", "exam", "lesson", "rehearsal", "ha-kubernetes"] as const;
 export type Theme = (typeof THEMES)[number];
+
+/** Three control planes take three times the CPU time of any other theme, so only every twelfth seed has them. */
+const themeOf = (seed: number): Theme => (seed % 12 === 1 ? "ha-kubernetes" : THEMES[seed % 6]!);
 
 /** What a user does besides sending one command. "work" makes progress in the open drill or lesson. */
 const ACTIONS = ["type", "rewind", "reload", "restart", "kill", "work"] as const;
@@ -44,12 +47,13 @@ const IN_LAB: Group[] = [
   [8, ["fault.heal", "fault.heal", "fault.undo"]],
   [10, ["type"]],
   [5, ["rewind"]],
-  [12, COPIES],
-  [10, RETURNS],
+  [8, COPIES],
+  [8, RETURNS],
   [4, servedBy("library")],
   [8, servedBy("lab", "recording")],
   [8, COMMAND_NAMES],
 ];
+const IN_KUBERNETES: Group[] = [...IN_LAB, [16, ABOUT_COMPONENTS]];
 const IN_TRAINING: Group[] = [
   [8, CHANGES],
   [4, ["type", "rewind"]],
@@ -61,7 +65,8 @@ const IN_TRAINING: Group[] = [
 /** Every theme draws from all declared commands, and most often from those of its subject. */
 const GROUPS: Record<Theme, readonly Group[]> = {
   etcd: IN_LAB,
-  kubernetes: [...IN_LAB, [16, ABOUT_COMPONENTS]],
+  kubernetes: IN_KUBERNETES,
+  "ha-kubernetes": IN_KUBERNETES,
   drill: [...IN_TRAINING, [20, ["work"]], [8, ["drill.hint"]], [16, ENDS_DRILL], [14, servedBy("drills")]],
   exam: [...IN_TRAINING, [18, ["work"]], [16, ENDS_DRILL], [6, ["drill.exam.end"]], [14, servedBy("drills")]],
   lesson: [...IN_TRAINING, [32, ["work"]], [16, servedBy("lessons")]],
@@ -81,7 +86,7 @@ function drawStep(groups: readonly Group[], random: Random): Step {
 }
 
 export function sequenceOf(seed: number, length: number): Sequence {
-  const theme = THEMES[seed % THEMES.length]!;
+  const theme = themeOf(seed);
   const random = seededRandom(seed);
   return { theme, steps: Array.from({ length }, () => drawStep(GROUPS[theme], random)) };
 }

@@ -11,9 +11,11 @@ const PROBES = {
     "etcdctl $tls --command-timeout=${wait}s --dial-timeout=${wait}s endpoint status -w fields | grep -E 'RaftTerm|Errors'",
   /** 0 if this host's API server can use etcd */
   apiserver: "[ -d $pki ] && curl -skf --max-time $wait https://127.0.0.1:6443/readyz/etcd >/dev/null; echo $?",
-  /** "none" on a host without a kubeadm cluster */
+  /** 0 on a node of a kubeadm cluster. The hosts of other labs have a kubeconfig too. */
+  node: "[ -d /var/lib/kubelet ]; echo $?",
+  /** "none" on a host without root's kubeconfig */
   kubectl:
-    "if [ -d /var/lib/kubelet -a -f ~/.kube/config ]; then kubectl get --raw /api/v1/namespaces/default --request-timeout=${wait}s >/dev/null; echo $?; else echo none; fi",
+    "if [ -f ~/.kube/config ]; then kubectl get --raw '/api/v1/namespaces?limit=1' --request-timeout=${wait}s >/dev/null; echo $?; else echo none; fi",
   /** the pods that run on this host */
   pods: "crictl pods | grep ' Ready ' | grep -v ' kube-system ' | wc -l",
   /** the state and the name of each process */
@@ -23,30 +25,32 @@ const PROBES = {
     "for c in $(find /etc/kubernetes/pki /etc/etcd -name '*.crt'); do openssl x509 -checkend 0 -noout -in $c; done | grep -c 'will expire'",
 };
 
-type Probed = Readonly<Record<keyof typeof PROBES, string>>;
+export type Probe = keyof typeof PROBES;
+type Probed = Readonly<Record<Probe, string>>;
 /** By host. A host that is off has no shell, and so no entry. */
 export type Findings = ReadonlyMap<string, Probed>;
 
-/** kubeadm's members need TLS, except on their metrics port. */
-const SETUP =
-  "url=127.0.0.1:2379; tls=; pki=/etc/kubernetes/pki/etcd; [ -d $pki ] && url=127.0.0.1:2381 && " +
-  'tls="--endpoints=https://127.0.0.1:2379 --cacert=$pki/ca.crt --cert=$pki/peer.crt --key=$pki/peer.key"';
+/** A member with TLS accepts its own peer certificate from a client. kubeadm's metrics port needs no certificate. */
+const SETUP = [
+  `flag() { ps -eo args | grep -oE -- "--$1=[^ ]+" | head -1 | cut -d= -f2; }`,
+  "url=127.0.0.1:2379 tls= pki=/etc/kubernetes/pki/etcd cert=$(flag peer-cert-file) key=$(flag peer-key-file)",
+  '[ -n "$cert" ] && url="-k --cert $cert --key $key https://$url"',
+  '[ -n "$cert" ] && tls="--endpoints=https://127.0.0.1:2379 --insecure-skip-tls-verify --cert=$cert --key=$key"',
+  "[ -d $pki ] && url=127.0.0.1:2381",
+].join("; ");
 
 /** The probes run side by side, because several of them wait for a timeout if the lab is broken. */
-const scriptOf = (seconds: number, withCertificates: boolean): string =>
+const scriptOf = (seconds: number, wanted: ReadonlySet<Probe>): string =>
   `( wait=${seconds}; ${SETUP}; ${Object.entries(PROBES)
-    .filter(([name]) => withCertificates || name !== "expired")
+    .filter(([name]) => wanted.has(name as Probe))
     .map(([name, script]) => `echo "<"${name}"=" $({ ${script}; } 2>/dev/null) ">" &`)
     .join(" ")} wait )`;
 
-/**
- * @param seconds how long a request may take
- * @param withCertificates reading every certificate takes more CPU time than all other probes
- */
-export async function probe(window: AppWindow, seconds: number, withCertificates: boolean): Promise<Findings> {
+/** @param seconds how long a request may take */
+export async function probe(window: AppWindow, seconds: number, wanted: ReadonlySet<Probe>): Promise<Findings> {
   const all = await Promise.all(
     window.state.members.map(async ({ host }) => {
-      const output = await typed(window, host, scriptOf(seconds, withCertificates));
+      const output = await typed(window, host, scriptOf(seconds, wanted));
       const pairs = [...(output ?? "").matchAll(/<(\w+)= ([^>]*)>/g)].map(([, name, value]) => [name, value!.trim()]);
       return output === undefined ? [] : [[host, Object.fromEntries(pairs) as Probed] as const];
     }),

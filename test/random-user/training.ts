@@ -9,8 +9,10 @@ import { typed } from "./terminal.ts";
 import type { User } from "./user.ts";
 
 const PATIENCE = { timeoutMs: 240_000, intervalMs: 100 };
-/** They start quickly. The third hides its cause. */
-export const DRILLS = ["first-key", "first-key", "cluster-id-mismatch", "back-up-by-hand"];
+/** It hides its cause, and its grading is slow. */
+export const CONCEALED_DRILL = "cluster-id-mismatch";
+/** These drills and lessons start quickly. */
+export const DRILLS = ["first-key", "first-key", "back-up-by-hand"];
 export const LESSONS = ["revisions", "majority", "elections", "partition"];
 
 /** Waits until no drill is being set up or graded, and shows the lab of an open drill, as the UI does. */

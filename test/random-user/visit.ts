@@ -23,6 +23,7 @@ import { RehearsalMemory } from "./rehearsal-memory.ts";
 import { ResultsMemory } from "./results-memory.ts";
 import { typed } from "./terminal.ts";
 import {
+  CONCEALED_DRILL,
   DRILLS,
   ensureBackup,
   ensureDrill,
@@ -40,7 +41,8 @@ const PATIENCE = { timeoutMs: 300_000, intervalMs: 200 };
 const SINGLE: LabShape = { ...PLAIN_SHAPE, voters: 1 };
 const SHAPES: Partial<Record<Theme, LabShape>> = {
   etcd: { ...PLAIN_SHAPE, zones: ["zone-a", "zone-b", "zone-c"] },
-  kubernetes: WORKERS_SHAPE,
+  kubernetes: { ...WORKERS_SHAPE, voters: 1 },
+  "ha-kubernetes": WORKERS_SHAPE,
 };
 
 const ETCD_LINES = [
@@ -89,10 +91,9 @@ export class Visit {
     await user.startApp();
     const { id } = await user.window.call("labs.create", { name: theme, shape: SHAPES[theme] ?? SINGLE });
     await user.send("labs.open", { id, left: "stops" });
-    const ready =
-      theme === "kubernetes"
-        ? "kubectl get node m5 && { kubectl create deployment web --image=nginx --replicas=2; kubectl rollout status deployment web --timeout=20s; }"
-        : "etcdctl put /app/size large";
+    const ready = theme.endsWith("kubernetes")
+      ? "[ $(kubectl get nodes | grep -c 'Ready *<none>') = 2 ] && { kubectl create deployment web --image=nginx --replicas=2; kubectl rollout status deployment web --timeout=20s; }"
+      : "etcdctl put /app/size large";
     const isReady = async (): Promise<boolean> =>
       (await typed(user.window, "m1", `${ready}; echo status=$?`))?.includes("status=0") === true;
     await waitUntil(isReady, () => "the first lab does not start", { ...PATIENCE, intervalMs: 1000 });
@@ -136,7 +137,7 @@ export class Visit {
     if (name === "labs.save" || name === "labs.clone") return { ...(id !== undefined && { id }), stopFirst: true };
     if (name === "labs.open") return { left: "stops" };
     if (name === "drill.start" || name === "drill.prepare" || name === "drill.again")
-      return random.below(3) === 0 ? { name: "first-key" } : { name: pick(random, DRILLS) };
+      return { name: random.below(4) === 0 ? CONCEALED_DRILL : pick(random, DRILLS) };
     if (name === "drill.exam") return { level: 1, topic: "", kubernetes: false, fingerprint: undefined };
     if (name === "lessons.start") return { name: pick(random, LESSONS) };
     if (name === "rehearsal.run") return { scenarios: ["total-loss"] };

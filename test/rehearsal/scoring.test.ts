@@ -77,6 +77,10 @@ it("the runbook has the procedure for a namespace that the lab cannot rehearse, 
   const runbook = rehearsal.runbook("test", 0);
   expect(runbook).toMatch(/## Deleted namespace.*backup extract/s);
   expect(runbook).toMatch(/cannot rehearse a deleted namespace, because .* without the encryption configuration/);
+  // A result can be stored from a run with the keys.
+  const passed = { mode: "auto", passed: true, points: 100, seconds: 1, finishedAt: "2026-03-15T12:00:00Z" } as const;
+  const result = { ...passed, scenario: "deleted-namespace", steps: [], checks: [] } as const;
+  expect(rehearsal.runbook("test", 0, [result])).not.toContain("cannot rehearse a deleted namespace");
 });
 
 it("a rebuild with new keys and without a bump, which keeps the old Node", LONG, async () => {

@@ -29,6 +29,8 @@ export function runbookOf(
   const { results, labDifferences } = rehearsed;
   // The procedure works in the user's cluster, even if the lab cannot rehearse it.
   const isUnrehearsable = isUnavailable(namespace) && profile.controlPlane !== null;
+  // A stored result can be from a run that had the encryption keys.
+  const wasRehearsed = results.some(({ scenario }) => scenario === "deleted-namespace");
   return runbookText({
     ...procedureInput(source),
     ...(isUnrehearsable && { namespace: "my-namespace" }),
@@ -36,7 +38,9 @@ export function runbookOf(
     results,
     labDifferences: [
       ...labDifferences,
-      ...(isUnrehearsable ? [`The lab cannot rehearse a deleted namespace, because ${namespace.unavailable}.`] : []),
+      ...(isUnrehearsable && !wasRehearsed
+        ? [`The lab cannot rehearse a deleted namespace, because ${namespace.unavailable}.`]
+        : []),
     ],
     writtenAt: now,
     version,

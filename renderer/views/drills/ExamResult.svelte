@@ -46,7 +46,7 @@
     </div>
     <h3>{t.task}</h3>
     <Markdown text={debrief.task} />
-    <Solution lesson={debrief.lesson} typed={debrief.report?.typed ?? []} />
+    <Solution lesson={debrief.lesson} typed={debrief.report?.typed} />
     <NextStep name={task.name} passed={debrief.report?.passed === true} isStored={stored !== undefined} />
     {#if debrief.report !== null}<AttemptDetails report={debrief.report} />{/if}
   </Page>

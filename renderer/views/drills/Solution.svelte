@@ -4,7 +4,8 @@
   import { drillsText } from "../../text/drills.ts";
   import Markdown from "./Markdown.svelte";
 
-  const { lesson, typed }: { lesson: DrillLesson; typed: DrillReport["typed"] } = $props();
+  /** `typed` is undefined for an exam's task that was not graded. */
+  const { lesson, typed }: { lesson: DrillLesson; typed: DrillReport["typed"] | undefined } = $props();
   const t = drillsText.debrief;
 </script>
 
@@ -30,7 +31,8 @@
   {/if}
   <div data-testid="debrief-typed">
     <h3>{t.typed}</h3>
-    {#if typed.length === 0}<p class="muted">{t.noneTyped}</p>
+    {#if typed === undefined}<p class="muted">{t.notGraded}</p>
+    {:else if typed.length === 0}<p class="muted">{t.noneTyped}</p>
     {:else}
       <ol class="typed mono">
         {#each typed as { host, line, status }, at (at)}

@@ -59,6 +59,21 @@ test("an interrupted exam opens from the list of results, and so does the debrie
   expect(ui.text("debrief")).toMatch(/87 of 100 Failed: NOSPACE is active.*quorum-lab diagnose/);
 });
 
+test("a task that was not graded is not said to have had no commands", async () => {
+  const replies = resultReplies();
+  const open = async (args: { id: string }) => {
+    const stored = await replies["results.open"]!(args);
+    if (stored.kind !== "exam" || stored.details === null) return stored;
+    const debriefs = stored.details.debriefs.map((debrief) => ({ ...debrief, report: null }));
+    return { ...stored, details: { ...stored.details, debriefs } };
+  };
+  const ui = await Ui.open("drills", new StoredLab(etcdLab().state, { ...replies, "results.open": open }));
+  await ui.click("Your results");
+  await ui.click(/Exam AB-CD/);
+  await ui.click("Debrief: Clear an alarm");
+  expect(ui.text("debrief-typed")).toContain("This task was not graded, so no commands were stored.");
+});
+
 test("an earlier debrief does not open during a drill", async () => {
   const ui = await Ui.open("drills", new StoredLab(etcdLab().state, resultReplies(OPEN)));
   showResult(ui.app, "00000000a1");

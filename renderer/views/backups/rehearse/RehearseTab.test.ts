@@ -42,7 +42,7 @@ const badge = (ui: Ui): string => ui.element("scenario-nospace").querySelector("
 test("an unattended pass stays beside a failure by hand, each with its date", async () => {
   const ui = await openTab(showing(viewOf([PASSED, { ...PASSED, mode: "manual", passed: false, points: 0 }])));
   expect(badge(ui)).toBe("Passed");
-  expect(ui.text("scenario-nospace")).toMatch(/Unattended, passed.*Mar 1\d, 2026.*By hand, not passed.*Mar 1\d, 2026/);
+  expect(ui.text("scenario-nospace")).toMatch(/Unattended, passed.*2026-03-1\d.*By hand, not passed.*2026-03-1\d/);
 });
 
 test("an outdated result is listed, but gives no verdict", async () => {

@@ -61,7 +61,11 @@
       <button class="btn" aria-label={t.byHandLabel(title)} disabled={!lab.online} onclick={onhand}>{t.byHand}</button>
     {/if}
   </div>
-  <p class="muted">{whyNot === "" ? t.scenarios[scenario](namespace) : t.whyNot(inSettingsTerms(whyNot))}</p>
+  <p class="muted">
+    {whyNot === ""
+      ? t.scenarios[scenario](namespace)
+      : (results.length > 0 ? t.whyNotAgain : t.whyNot)(inSettingsTerms(whyNot))}
+  </p>
   {#if problem !== ""}<p class="small bad" role="alert">{capitalized(inSettingsTerms(problem))}</p>{/if}
   {#if busy && steps.length > 0}{@render stepList(steps)}{/if}
   {#each busy ? [] : results as result (`${result.mode} ${result.passed}`)}
