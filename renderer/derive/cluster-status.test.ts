@@ -151,6 +151,26 @@ describe("the frame around the views", () => {
     expect(say({ ...base, services, faults: [fault] })).toContain(`warn: ${words}`);
   });
 
+  test("a component that was paused before it was ready is not called down", () => {
+    const api = { name: "kube-apiserver", detail: "" };
+    const services = [
+      { ...api, host: "m1", active: "active" },
+      { ...api, host: "m2", active: "activating" },
+    ] as const;
+    const fault = {
+      id: "p",
+      kind: "component-paused",
+      host: "m2",
+      part: api.name,
+      to: "",
+      amount: 0,
+      since: 0,
+    } as const;
+    const said = say({ ...base, services, faults: [{ ...fault, text: "the API server on m2 is paused" }] });
+    expect(said).toContain("The API server on m2 is paused.");
+    expect(said).not.toContain("down");
+  });
+
   test("the status bar is not green while every scheduler is a standby", () => {
     const service = (name: string, detail: string) => ({ host: "m1", name, active: "active", detail }) as const;
     const withScheduler = (detail: string, holderAt: object | null): string =>

@@ -112,7 +112,9 @@ export function controlPlaneProblems(state: LabState, etcd: WorkingEtcd, now: nu
   const off = faults.filter(({ kind }) => kind === "powered-off").map(({ host }) => host);
   /** Only what no earlier problem has named. */
   const addDown = (name: ComponentName): void => {
-    const down = hosts(name, false).filter((host) => !off.includes(host));
+    // A reopened lab can pause a component before it is ready.
+    const named = [...off, ...faultsOf(name).flatMap(({ kind, host }) => (kind === "component-paused" ? host : []))];
+    const down = hosts(name, false).filter((host) => !named.includes(host));
     if (down.length > 0 && (name === "kubelet" || hosts(name, true).length > 0)) add("warn", [t.down(name, down)]);
   };
 

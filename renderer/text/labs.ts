@@ -145,7 +145,7 @@ export const labsText = {
   saving: "Writing the file...",
   saved: (path: string) => `Saved as ${path}.`,
   importTitle: "Open a saved lab",
-  savedLabs: (directory: string) => `Saved labs in ${directory}`,
+  savedLabs: (directory: string) => (directory === "" ? "Saved labs" : `Saved labs in ${directory}`),
   noSavedLabs: "None yet.",
   choose: "Choose a file...",
   orDrop: "or drop it on this window",

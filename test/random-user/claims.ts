@@ -11,7 +11,15 @@ type Probed = NonNullable<ReturnType<Findings["get"]>>;
 const hostsWith = (all: Findings, holds: (found: Probed) => boolean): string[] =>
   [...all].flatMap(([host, found]) => (holds(found) ? host : []));
 const hostsIn = (text: string): string[] => text.match(/\bm\d\b/g) ?? [];
-const serving = (all: Findings): string[] => hostsWith(all, ({ read }) => read === "0");
+const clusterOf = ({ status = "" }: Probed): string | undefined => /"ClusterID" : (\d+)/.exec(status)?.[1];
+
+/** A member that was restored by itself serves too, but in a cluster of its own. The largest cluster counts. */
+function serving(all: Findings): string[] {
+  const inCluster = (id: string | undefined): string[] =>
+    hostsWith(all, (found) => found.read === "0" && [undefined, id].includes(clusterOf(found)));
+  return [...all.values()].map((found) => inCluster(clusterOf(found))).sort((a, b) => b.length - a.length)[0] ?? [];
+}
+
 const hasQuorum = (all: Findings): boolean => serving(all).length > 0;
 const answering = (all: Findings): string[] => hostsWith(all, ({ metrics }) => metrics !== "");
 const leads = (all: Findings, host: string): boolean => all.get(host)?.metrics.includes("is_leader 1") === true;
@@ -92,7 +100,7 @@ export function objectionTo(headline: string, all: Findings): string | undefined
 
 /** The probes that take much CPU time run only if the headline has one of these words. */
 const COSTLY: Partial<Record<Probe, RegExp>> = {
-  status: /in term|alarm|rejects/,
+  status: /in term|serving|alarm|rejects/,
   apiserver: /cannot use etcd/,
   pods: /pod/,
   expired: /certificate/,
@@ -118,7 +126,6 @@ export async function checkHeadline(window: AppWindow): Promise<void> {
     const headline = headlineOf(window);
     const all = await probe(window, seconds, probesFor(headline, window.state));
     const objection = objectionTo(headline, all);
-    if (process.env["USER_LOG"] === "2") console.error(headline, JSON.stringify([...all]));
     if (objection === undefined) return;
     if (Date.now() > deadline)
       throw new Defect("headline", `the headline is "${headline}", but ${objection}\n${JSON.stringify([...all])}`);

@@ -28,8 +28,12 @@ export interface LabMemory {
   readonly moments: readonly Moment[];
 }
 
-export const faultsOf = ({ faults }: LabState): string[] =>
-  faults.map(({ kind, host, to, part = "", amount }) => `${kind} ${host} ${to} ${part} ${amount}`).sort();
+/** The window lists a stopped component as a fault too. */
+export const faultsOf = ({ faults, services }: LabState): string[] =>
+  [
+    ...faults.map(({ kind, host, to, part = "", amount }) => `${kind} ${host} ${to} ${part} ${amount}`),
+    ...services.flatMap(({ host, name, stoppedAt }) => (stoppedAt === undefined ? [] : `stopped ${host} ${name}`)),
+  ].sort();
 /** A later event of another kind can replace an earlier event, so only these kinds must stay. */
 const eventsOf = ({ timeline }: LabState): string[] =>
   timeline.flatMap(({ kind, host, at }) => (["fault", "leader"].includes(kind) ? `${kind} ${host} at ${at}` : []));

@@ -8,7 +8,7 @@ const PROBES = {
   /** the member's own view of its role */
   metrics: "curl -s --max-time $wait $url/metrics | grep -E '^etcd_server_(is|has)_leader '",
   status:
-    "etcdctl $tls --command-timeout=${wait}s --dial-timeout=${wait}s endpoint status -w fields | grep -E 'RaftTerm|Errors'",
+    "etcdctl $tls --command-timeout=${wait}s --dial-timeout=${wait}s endpoint status -w fields | grep -E 'ClusterID|RaftTerm|Errors'",
   /** 0 if this host's API server can use etcd */
   apiserver: "[ -d $pki ] && curl -skf --max-time $wait https://127.0.0.1:6443/readyz/etcd >/dev/null; echo $?",
   /** 0 on a node of a kubeadm cluster. The hosts of other labs have a kubeconfig too. */

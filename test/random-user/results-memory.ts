@@ -1,6 +1,7 @@
 /** What the user remembers of drills and exams: each debrief and each result that the app has shown. */
 import type { ExamView } from "../../core/contract/drills/exam.ts";
 import type { DrillReport } from "../../core/contract/drills/state.ts";
+import type { AppWindow } from "./app-window.ts";
 import { Defect } from "./defect.ts";
 import type { User } from "./user.ts";
 
@@ -17,6 +18,8 @@ export class ResultsMemory {
   /** the exams that have ended, by their result or with the app */
   private readonly exams: ExamView[] = [];
   private shownExam: ExamView | null = null;
+  /** Opening a result takes time, so each is opened once in each window. */
+  private readonly opened = new WeakMap<AppWindow, Set<string>>();
 
   async check(user: User): Promise<void> {
     const { drill, exam } = await user.window.call("drill.now", { after: -1 });
@@ -31,6 +34,12 @@ export class ResultsMemory {
     if (this.exams.length > 0) await this.checkExams(user);
   }
 
+  private isUnopened(window: AppWindow, id: string): boolean {
+    const ids = this.opened.get(window) ?? new Set();
+    this.opened.set(window, ids);
+    return ids.size < ids.add(id).size;
+  }
+
   private async checkAttempts({ window }: User): Promise<void> {
     const { drills } = await window.call("drills.list", {});
     const bestOf = (drill: string) => drills.find(({ name }) => name === drill)?.best;
@@ -41,15 +50,16 @@ export class ResultsMemory {
     for (const { drill, report } of this.attempts.values()) {
       const same = attempts.filter((each) => each.drill === drill && each.at === report.endedAt);
       demand(same.length === 1, `an attempt at ${drill} is listed ${same.length} times`);
-      const opened = await window.call("results.open", { id: same[0]!.id });
-      const stored = opened.kind === "attempt" ? opened.details?.report : undefined;
-      demand(stored !== undefined, `an attempt at ${drill} has no debrief: ${opened.problem}`);
-      demand(essentialsOf(stored) === essentialsOf(report), `the debrief of an attempt at ${drill} has changed`);
       const best = bestOf(drill);
       demand(
         attempts.some(({ at, points, passed }) => at === best?.at && points === best.points && passed === best.passed),
         `the best result of ${drill} is no real attempt`,
       );
+      if (!this.isUnopened(window, same[0]!.id)) continue;
+      const opened = await window.call("results.open", { id: same[0]!.id });
+      const stored = opened.kind === "attempt" ? opened.details?.report : undefined;
+      demand(stored !== undefined, `an attempt at ${drill} has no debrief: ${opened.problem}`);
+      demand(essentialsOf(stored) === essentialsOf(report), `the debrief of an attempt at ${drill} has changed`);
     }
   }
 
@@ -61,7 +71,9 @@ export class ResultsMemory {
         (each) => each.code === code && (result === null ? each.interrupted : each.points === result.points),
       );
       demand(at >= 0, `the exam ${code} is not listed${result === null ? ", although a task was submitted" : ""}`);
-      const opened = await window.call("results.open", { id: unmatched.splice(at, 1)[0]!.id });
+      const { id } = unmatched.splice(at, 1)[0]!;
+      if (!this.isUnopened(window, id)) continue;
+      const opened = await window.call("results.open", { id });
       const debriefs = opened.kind === "exam" ? opened.details?.debriefs : undefined;
       demand(debriefs?.length === tasks.length, `the exam ${code} lacks debriefs: ${opened.problem}`);
     }

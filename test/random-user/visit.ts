@@ -168,7 +168,7 @@ export class Visit {
     const { window } = this.user;
     if (this.user.libraryLab === undefined) return;
     await waitUntil(
-      () => window.state.faults.length === 0,
+      () => faultsOf(window.state).length === 0,
       () => "",
       { timeoutMs: 60_000 },
     ).catch(() => {
