@@ -63,7 +63,8 @@ function usualValues(field: string, command: CommandName, seen: Seen, random: Ra
     host: hosts,
     side: hosts,
     from: command.startsWith("recording.") ? moments : hosts,
-    to: command.startsWith("recording.") ? [Date.now()] : hosts,
+    // A lab with one host has no second host to name.
+    to: command.startsWith("recording.") ? [Date.now()] : [...hosts, ...(hosts.length < 2 ? ["m9"] : [])],
     at: moments,
     segment: replied(seen, "id", "recording.span"),
     zone: zones,

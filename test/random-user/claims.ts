@@ -94,7 +94,9 @@ export function objectionTo(headline: string, all: Findings): string | undefined
       return `"${sentence}" has no probe in claims.ts`;
   }
   const kubectl = [...all.values()].find((found) => found.node === "0" && found.kubectl !== "none")?.kubectl;
-  if (kubectl === "1" && !headline.startsWith("kubectl fails")) return "it does not begin with the failure of kubectl";
+  // In Raft's step mode, a request waits for the user.
+  if (kubectl === "1" && !/^kubectl fails|Step mode\./.test(headline))
+    return "it does not begin with the failure of kubectl";
   return undefined;
 }
 

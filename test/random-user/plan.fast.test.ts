@@ -8,9 +8,8 @@ import { argumentsOf } from "./arguments.ts";
 import { parseSequence, sequenceOf, sequenceText } from "./plan.ts";
 import { shortened } from "./shorten.ts";
 
-const state = { ...OLDEST_KEY_FRAME.state, members: [{ host: "m1" }, { host: "m2" }] } as unknown as LabState;
-
-test("the random user has valid arguments for every declared command", () => {
+test.for([["m1"], ["m1", "m2"]])("the random user has valid arguments for every declared command: %j", (hosts) => {
+  const state = { ...OLDEST_KEY_FRAME.state, members: hosts.map((host) => ({ host })) } as unknown as LabState;
   for (const name of COMMAND_NAMES)
     for (let seed = 0; seed < 10; seed++) {
       const args = argumentsOf(name, { state, replies: new Map() }, seededRandom(seed));

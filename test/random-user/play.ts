@@ -20,7 +20,6 @@ async function failureOf({ theme, steps }: Sequence, user: User): Promise<Failur
     for (const step of steps) {
       begun += 1;
       user.log.push(stepText(step));
-      console.error(`${new Date().toISOString().slice(14, 21)} ${user.log.slice(-6).join(" | ").slice(-300)}`);
       await visit.perform(step);
     }
     return undefined;
