@@ -85,7 +85,7 @@ const NOT_PROBED: readonly RegExp[] = [
 const TRANSIENT = /^(The cluster is starting|\d+ of \d+ members running; waiting)/;
 
 /** @returns what is wrong with the headline; undefined if nothing is */
-export function objectionTo(headline: string, all: Findings): string | undefined {
+function objectionTo(headline: string, all: Findings, isStepping: boolean): string | undefined {
   for (const sentence of headline.split(/\.(?: |$)/).filter((each) => each.trim() !== "")) {
     const claim = CLAIMS.find(([pattern]) => pattern.test(sentence));
     if (claim !== undefined && !claim[1](all, ...claim[0].exec(sentence)!.slice(1))) return `"${sentence}" is untrue`;
@@ -94,8 +94,8 @@ export function objectionTo(headline: string, all: Findings): string | undefined
       return `"${sentence}" has no probe in claims.ts`;
   }
   const kubectl = [...all.values()].find((found) => found.node === "0" && found.kubectl !== "none")?.kubectl;
-  // In Raft's step mode, a request waits for the user.
-  if (kubectl === "1" && !/^kubectl fails|Step mode\./.test(headline))
+  // In Raft's step mode, the lab sends no request, because it would add messages to those that the user delivers.
+  if (kubectl === "1" && !isStepping && !headline.startsWith("kubectl fails"))
     return "it does not begin with the failure of kubectl";
   return undefined;
 }
@@ -127,7 +127,7 @@ export async function checkHeadline(window: AppWindow): Promise<void> {
   for (let seconds = 1; ; seconds = Math.min(5, seconds + 1)) {
     const headline = headlineOf(window);
     const all = await probe(window, seconds, probesFor(headline, window.state));
-    const objection = objectionTo(headline, all);
+    const objection = objectionTo(headline, all, window.state.mail.stepping);
     if (objection === undefined) return;
     if (Date.now() > deadline)
       throw new Defect("headline", `the headline is "${headline}", but ${objection}\n${JSON.stringify([...all])}`);

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 /** Opening attempts and exams again in the Practice view. */
 import { expect, test } from "vitest";
+import type { StoredResult } from "../../../core/contract/drills/results.ts";
 import type { DrillView } from "../../../core/contract/drills/state.ts";
 import { showResult } from "../../actions/drills.ts";
 import { resultReplies } from "../../testing/drill-results.ts";
@@ -61,8 +62,8 @@ test("an interrupted exam opens from the list of results, and so does the debrie
 
 test("a task that was not graded is not said to have had no commands", async () => {
   const replies = resultReplies();
-  const open = async (args: { id: string }) => {
-    const stored = await replies["results.open"]!(args);
+  const open = (args: { id: string }) => {
+    const stored = replies["results.open"]!(args) as StoredResult;
     if (stored.kind !== "exam" || stored.details === null) return stored;
     const debriefs = stored.details.debriefs.map((debrief) => ({ ...debrief, report: null }));
     return { ...stored, details: { ...stored.details, debriefs } };
