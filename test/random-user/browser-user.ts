@@ -38,11 +38,6 @@ const GESTURES: Partial<Record<CommandName, Gesture>> = {
   "drill.hint": (page) => ifEnabled(page.getByTestId("drill-hint")),
   "drill.reveal": (page) => ifEnabled(page.getByTestId("drill-reveal")),
   "drill.giveUp": (page) => ifEnabled(page.getByTestId("drill-give-up"), page.getByTestId("drill-leave-go")),
-  async "drill.finish"(page) {
-    const finish = page.getByTestId("drill-finish");
-    const failing = await page.locator("[data-testid=drill-checks] [data-passed=false]").count();
-    return ifEnabled(finish, ...(failing > 0 ? [finish] : []));
-  },
 };
 
 export class BrowserUser extends User {
@@ -60,17 +55,6 @@ export class BrowserUser extends User {
   override async startApp(): Promise<void> {
     await this.page?.close();
     await super.startApp();
-    const page = await this.browser.newPage({ ...REDUCED_MOTION, viewport: { width: 1280, height: 800 } });
-    page.setDefaultTimeout(PATIENCE.timeoutMs);
-    page.on("pageerror", ({ message }) => this.pageErrors.push(message));
-    page.on("websocket", (socket) => {
-      socket.on("framesent", ({ payload }) => this.sent.push(JSON.parse(String(payload)) as UiFrame));
-      socket.on("framereceived", ({ payload }) => {
-        const frame = JSON.parse(String(payload)) as BackendFrame;
-        if (frame.type === "reply") this.answers.set(frame.id, frame);
-      });
-    });
-    this.page = page;
     await this.showLab();
   }
 
@@ -80,7 +64,7 @@ export class BrowserUser extends User {
   }
 
   override async send<K extends CommandName>(name: K, args: Args<K>, twice = false): Promise<Reply<K> | undefined> {
-    const controls = await GESTURES[name]?.(this.page!);
+    const controls = await (name === "drill.finish" ? this.finishControls() : GESTURES[name]?.(this.page!));
     const reply = await (controls === undefined ? super.send(name, args, twice) : this.click(name, controls));
     if (name === "labs.open") await this.showLab();
     if (this.pageErrors.length > 0) throw new Defect("internal", `the page has thrown: ${this.pageErrors.join("\n")}`);
@@ -92,11 +76,39 @@ export class BrowserUser extends User {
     await super.leave();
   }
 
+  /** In a new page, because a page remembers its lab and then ignores the URL. */
   private async showLab(): Promise<void> {
+    await this.page?.close();
+    const page = await this.browser.newPage({ ...REDUCED_MOTION, viewport: { width: 1280, height: 800 } });
+    page.setDefaultTimeout(PATIENCE.timeoutMs);
+    page.on("pageerror", ({ message }) => this.pageErrors.push(message));
+    page.on("websocket", (socket) => {
+      socket.on("framesent", ({ payload }) => this.sent.push(JSON.parse(String(payload)) as UiFrame));
+      socket.on("framereceived", ({ payload }) => {
+        const frame = JSON.parse(String(payload)) as BackendFrame;
+        if (frame.type === "reply") this.answers.set(frame.id, frame);
+      });
+    });
+    this.page = page;
     const url = new URL(this.app.url);
     url.searchParams.set("lab", this.state.lab.id!);
-    await this.page!.goto(url.href);
-    await this.page!.getByTestId(this.libraryLab === undefined ? "drill-pane" : "lab-menu").waitFor();
+    await page.goto(url.href);
+    await page.getByTestId(this.libraryLab === undefined ? "drill-pane" : "lab-menu").waitFor();
+  }
+
+  /** Finish asks only while a check fails, so no check may begin to pass between the count and the click. */
+  private async finishControls(): ReturnType<Gesture> {
+    await this.window.attempt("drill.check", {});
+    const { drill } = await this.window.call("drill.now", { after: -1 });
+    if (drill?.phase !== "open") return undefined;
+    const shown = this.page!.locator("[data-testid=drill-checks] [data-passed=true]");
+    await waitUntil(
+      async () => (await shown.count()) === drill.checks.filter(({ passed }) => passed).length,
+      () => "the page does not show the checks' results",
+      PATIENCE,
+    );
+    const finish = this.page!.getByTestId("drill-finish");
+    return ifEnabled(finish, ...(drill.checks.some(({ passed, deferred }) => !passed && !deferred) ? [finish] : []));
   }
 
   private async click<K extends CommandName>(name: K, controls: readonly Locator[]): Promise<Reply<K> | undefined> {

@@ -17,7 +17,7 @@ describe.skipIf(chromiumPath === undefined || missing.length > 0)(
 
     it.for([
       { seed: 0, clicks: ["fault.heal", "labs.save"] },
-      { seed: 2, clicks: ["drill.hint", "drill.finish", "drill.giveUp"] },
+      { seed: 2, clicks: ["drill.hint", "drill.finish"] },
     ])("acts once for each double click, and loses nothing: seed $seed", async ({ seed, clicks }) => {
       const user = new BrowserUser(browser);
       await play(sequenceOf(seed, 40), 0, () => user);
