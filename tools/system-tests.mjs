@@ -26,7 +26,7 @@ const SYSTEM_TESTS = {
   "core/contract": ["window/", "released/", "random-user/"],
   "core/drills": ["drills/", "window/drill", "platforms/drills", "rehearsal/scoring", "released/"],
   "core/etcd": MEMBER,
-  "core/hosts": ["shell/", "kube/", "guards/", "member/listening", "peers/real-etcd/lab", "platforms/"],
+  "core/hosts": ["shell/", "kube/", "keepalived/", "guards/", "member/listening", "peers/real-etcd/lab", "platforms/"],
   "core/kubernetes": ["kube/", "lessons/real-cluster"],
   "core/kubernetes/upstream": ["backup/"],
   "core/lab": ["guards/full-disk", "shell/", "member/", "window/", "peers/real-etcd/lab", "platforms/", "released/"],

@@ -58,7 +58,7 @@ install_debian() {
   apt_install etcd-server etcd-client golang-etcd-server-dev golang-go python3 python3-etcd3 xvfb libgtk-3-0 \
     desktop-file-utils libglib2.0-bin strace fio iputils-ping net-tools netcat-openbsd procps openssh-client psmisc \
     age bc bsdextrautils bzip2 curl file gettext-base gnupg haproxy iproute2 jq logrotate patch rsync wget xxd xz-utils zstd wine \
-    systemd binutils
+    systemd binutils keepalived iptables
 }
 
 # It builds the Dockerfile without a daemon.

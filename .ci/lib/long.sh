@@ -194,8 +194,17 @@ long_nights() {
 
 long_picture() {
   needs project
-  seed_range "$CI_SEED" 30
-  PICTURE_FROM=$from PICTURE_SEEDS=$count npm test -- test/kube/picture-truth.test.ts
+  seed_range "$CI_SEED" 15
+  local template
+  for template in kubeadm-vip kubeadm-workers; do
+    PICTURE_TEMPLATE=$template PICTURE_FROM=$from PICTURE_SEEDS=$count npm test -- test/kube/picture-truth.test.ts
+  done
+}
+
+long_keepalived() {
+  needs debian project
+  seed_range "$CI_SEED" 50
+  KEEPALIVED_FROM=$from KEEPALIVED_SEEDS=$count npm test -- test/keepalived/same-owners.test.ts
 }
 
 long_random_user() {

@@ -156,6 +156,7 @@ function shapeWords(
     voters,
     learners,
     workers = 0,
+    virtualIp,
     spare,
     empty,
     tls,
@@ -180,6 +181,7 @@ function shapeWords(
   return [
     parts.join(", "),
     ...counted(new Set(zones.filter((zone) => zone !== "")).size, "zone"),
+    ...(virtualIp ? ["virtual IP"] : []),
     ...(tls ? ["TLS"] : []),
     ...(auth ? ["auth"] : []),
     ...(real.length > 0 ? [realEtcdWords(real)] : etcd === "3.6" ? ["etcd 3.6"] : []),

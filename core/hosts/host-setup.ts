@@ -15,6 +15,7 @@ import { provisionHost, type HostPlan } from "./host-files.ts";
 import { migrateHost } from "./host-migration.ts";
 import { provisionZoneLabel } from "./kubelet/kubelet-files.ts";
 import type { SpawnMember } from "./member/member-process.ts";
+import type { Subnet } from "./network/subnet.ts";
 import type { HostReleases } from "./real-etcd/releases.ts";
 
 export interface SimulatedHostOptions {
@@ -26,6 +27,7 @@ export interface SimulatedHostOptions {
   readonly isNew: boolean;
   readonly pki: HostPki;
   readonly addresses: HostAddresses;
+  readonly subnet: Subnet;
   readonly clock: Clock;
   readonly etcdProgram: string;
   /** The user's own etcd, etcdctl and etcdutl, which replace the built-in ones on this host. */

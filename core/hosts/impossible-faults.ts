@@ -29,7 +29,7 @@ const needsBuiltIn = (kinds: readonly string[], reason: string): ImpossibleFault
 const withRealEtcd = (relayed: readonly LinkFaultKind[] = []): ImpossibleFaults => ({
   ...needsBuiltIn(ASKED, "the lab cannot change the disk or the clock of real etcd"),
   ...needsBuiltIn(
-    linkFaultKinds.filter((kind) => !relayed.includes(kind)),
+    linkFaultKinds.filter((kind) => kind !== "vrrp" && !relayed.includes(kind)),
     "the lab cannot intercept the messages of real etcd",
   ),
   ...needsBuiltIn(["step-mode", "slow-motion"], "the lab cannot hold the messages and timers of real etcd"),

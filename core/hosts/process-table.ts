@@ -28,7 +28,7 @@ export class HostProcessTable {
 
   /** Stops the processes that belong to no unit, such as those started from a shell. */
   async stopRemaining(graceMs: number): Promise<void> {
-    this.scripts.stopDaemons();
+    this.scripts.stopDaemons(graceMs);
     await this.member.end(graceMs);
     await this.apiservers.close(graceMs);
   }

@@ -13,6 +13,8 @@ import type { ComponentLinks } from "./control-plane/component-links.ts";
 import { ELECTED_PORTS, type ElectedName, ElectedComponent, idleNotice } from "./control-plane/elected-component.ts";
 import type { FileTree, HostTree } from "./files/host-tree.ts";
 import { isBuiltInProgram, isInstalled } from "./files/installed-programs.ts";
+import type { HostKeepalived } from "./keepalived/host-keepalived.ts";
+import { type ContainerHost, hostInside } from "./kubelet/container-host.ts";
 import type { StartInContainer } from "./kubelet/container-runtime.ts";
 import type { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
@@ -25,10 +27,7 @@ import type { RunningService, StartedAs } from "./units/service-runner.ts";
 import type { HostPlan } from "./host-files.ts";
 import type { HostClock } from "./host-clock.ts";
 
-interface StartingHost extends Pick<
-  Required<ShellHost>,
-  "hostname" | "kubernetesRelease" | "addressBook" | "signal" | "notifyReady"
-> {
+interface StartingHost extends Omit<ContainerHost, "notifyReady">, Pick<Required<ShellHost>, "notifyReady"> {
   readonly files: HostTree;
   readonly clock: HostClock;
   readonly apiservers: HostApiservers;
@@ -38,6 +37,7 @@ interface StartingHost extends Pick<
 
 interface StarterOptions {
   readonly scripts: HostScripts;
+  readonly keepalived: HostKeepalived;
   readonly addresses: HostAddresses;
   readonly clock: Clock;
   readonly etcdProgram: string;
@@ -67,7 +67,7 @@ export class ProgramStarter {
     command: readonly string[],
     environment: Readonly<Record<string, string>>,
     cwd: string,
-    log: (text: string) => void,
+    log: (text: string, tag?: string) => void,
     how: StartedAs,
   ): RunningService | undefined {
     const path = command[0] ?? "";
@@ -81,6 +81,8 @@ export class ProgramStarter {
       case "kube-controller-manager":
       case "kube-proxy":
         return this.part(command, environment, cwd, toJournal(log));
+      case "keepalived":
+        return this.options.keepalived.forUnit(command, cwd, log);
       case "containerd":
         // Containers keep running when it stops, as with the real containerd.
         return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new SimulatedProcess(pid));
@@ -125,12 +127,27 @@ export class ProgramStarter {
     });
   }
 
-  inContainer(...[command, environment, cwd, tree, onOutput]: Parameters<StartInContainer>): RunningService {
+  inContainer(...[command, environment, cwd, tree, onOutput, image]: Parameters<StartInContainer>): RunningService {
     const name = command[0]!.split("/").at(-1)!;
     if (name === "etcd") return this.options.startEtcd(command, environment, cwd, onOutput, tree);
     if (name === "kube-apiserver" || this.kubernetesOwn(name) !== undefined)
       return this.apiserver(command, environment, cwd, onOutput, tree);
-    return this.part(command, environment, cwd, onOutput, tree);
+    if (image.command === undefined) return this.part(command, environment, cwd, onOutput, tree);
+    const inside = hostInside(this.host, image, tree, () => running.pid);
+    const write = (text: string): void => onOutput(Buffer.from(text), "err");
+    const running: RunningService =
+      name === "keepalived"
+        ? this.options.keepalived.onConsole(command, cwd, write, inside)
+        : this.options.scripts.start(
+            [`/usr/bin/${name}`, ...command.slice(1)],
+            environment,
+            cwd,
+            (line) => write(`${line}\n`),
+            // so that it reports its ports
+            { user: ROOT, notifies: true },
+            inside,
+          );
+    return running;
   }
 
   /**

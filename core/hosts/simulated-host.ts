@@ -47,6 +47,8 @@ import { HostNotices } from "./host-notices.ts";
 import { HostPower } from "./host-power.ts";
 import { setUpHostFiles, type SimulatedHostOptions } from "./host-setup.ts";
 import { EtcdLauncher } from "./member/etcd-launcher.ts";
+import { HostKeepalived } from "./keepalived/host-keepalived.ts";
+import { NetworkInterface } from "./network/network-interface.ts";
 import { HostProcessTable } from "./process-table.ts";
 import { runQuorumLab } from "./quorum-lab-command.ts";
 import { runRealTool } from "./real-etcd/run-tool.ts";
@@ -62,6 +64,7 @@ export class SimulatedHost implements ShellHost {
   bootedAt: number;
   readonly address: string;
   readonly addressBook: HostAddressBook;
+  readonly network: NetworkInterface;
   readonly links: ComponentLinks;
   readonly clock: HostClock;
   readonly files: HostTree;
@@ -71,6 +74,7 @@ export class SimulatedHost implements ShellHost {
   private readonly scripts: HostScripts;
   readonly apiservers: HostApiservers;
   private readonly starter: ProgramStarter;
+  private readonly keepalived: HostKeepalived;
   /** The member's output: the journal, or its container's log. */
   readonly memberLog: Journal;
   /** undefined on systemd hosts */
@@ -107,6 +111,7 @@ export class SimulatedHost implements ShellHost {
     this.apiservers = new HostApiservers(clock, () => options.onChange());
     this.links = new ComponentLinks(hostAddressBook(options.addresses), this.apiservers, options);
     this.addressBook = { ...this.links.book, observer: this.links.sockets.observerFor("client") };
+    this.network = new NetworkInterface(own.host, own.address, this.addressBook, options.subnet, options.onChange);
     this.owners = setUpHostFiles(this.files, options);
     this.names = this.readNames();
     this.hostname = staticHostname(this.files) ?? own.host;
@@ -130,8 +135,10 @@ export class SimulatedHost implements ShellHost {
       spawnMember,
       onMemberStart: (settings) => (this.clientAccess = accessOf(own, settings, this.files)),
     });
+    this.keepalived = new HostKeepalived({ host: this, scripts: this.scripts, clock, world: options.world });
     this.starter = new ProgramStarter(this, {
       ...options,
+      keepalived: this.keepalived,
       spawnMember,
       scripts: this.scripts,
       startEtcd: (...start) => this.launcher.start(...start),
@@ -149,7 +156,7 @@ export class SimulatedHost implements ShellHost {
         ? new Journal(join(directory, "journal", `${own.host}.etcd.jsonl`), clock)
         : this.journal;
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
-    this.parts = new HostComponents(own.host, this.services, this.kubeadm);
+    this.parts = new HostComponents(own.host, this.services, this.kubeadm, this.network.routers);
     this.journal.follow((line) => {
       // A user may also run etcd as a unit on a kubeadm host.
       if (line.unit === this.etcdUnit && this.memberLog !== this.journal)
@@ -215,13 +222,16 @@ export class SimulatedHost implements ShellHost {
   /**
    * Whether the API server has created the default objects, such as the `default` namespace; it starts listening before
    * that. A Secret that it cannot decrypt is ignored.
+   * @param at a load balancer to ask instead
    */
-  async isApiserverReady(timeoutMs: number): Promise<boolean> {
+  async isApiserverReady(
+    timeoutMs: number,
+    at: Address = { host: this.address, port: this.options.own.apiserverPort },
+  ): Promise<boolean> {
     const target = {
       way: "http",
       scheme: "HTTPS",
-      host: this.address,
-      port: this.options.own.apiserverPort,
+      ...at,
       path: "/readyz?exclude=informer-sync&exclude=poststarthook/storage-readiness",
     } as const;
     return (await probeFrom(this.addressBook, this.kubernetesRelease)(target, timeoutMs)).ok;
@@ -239,6 +249,7 @@ export class SimulatedHost implements ShellHost {
       host: this.name,
       ...(this.options.plan.zone !== "" && { zone: this.options.plan.zone }),
       ...(this.wasBare && !this.member.hasRun && { spare: true }),
+      ...(this.network.addresses.length > 0 && { addresses: this.network.addresses.map(({ address }) => address) }),
       clientUrl: this.outsideUrl,
       peerUrl: peerUrlOf(this.options.own, this.options.plan.member.tls),
       ...this.member.view(),
@@ -322,6 +333,15 @@ export class SimulatedHost implements ShellHost {
     );
   }
 
+  async runKeepalived(io: ProgramIo): Promise<number> {
+    return (
+      (await asUser(ROOT, () => this.keepalived.asDaemon(io))) ??
+      this.starter.inForeground("keepalived", io, (onOutput) =>
+        this.keepalived.onConsole(["keepalived", ...io.argv], io.cwd, (text) => onOutput(Buffer.from(text), "err")),
+      )
+    );
+  }
+
   runQuorumLab(io: ProgramIo): Promise<number> {
     return runQuorumLab(io, this.files, this.owners, this.options.etcdProgram);
   }
@@ -368,9 +388,11 @@ export class SimulatedHost implements ShellHost {
     await this.kubeadm?.stopContainers(graceMs);
     this.applicationPods.run([]);
     await this.processTable.stopRemaining(graceMs);
+    this.network.setDown(true);
   }
 
   private startUp(): void {
+    this.network.setDown(false);
     this.proc.forget(true);
     asUser(ROOT, () => emptyVolatileDirectories(this.files));
     setUpKernel(this.files);
@@ -386,6 +408,7 @@ export class SimulatedHost implements ShellHost {
   /** Restores a stored power-off fault before the host's first boot. */
   set off(off: boolean) {
     this.power.off = off;
+    this.network.setDown(off);
   }
   get rebooting(): Promise<void> | undefined {
     return this.power.rebooting;

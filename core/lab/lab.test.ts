@@ -11,6 +11,7 @@ import { HOST_ADDRESSES } from "../base/probe/channel.ts";
 import { WATCHING_EVERY_MS } from "../contract/recording/state.ts";
 import { reduce } from "../contract/reduce.ts";
 import type { LabState } from "../contract/state.ts";
+import { VIP_SHAPE } from "../contract/labs/state.ts";
 import { runScript } from "../userland/script-runner.ts";
 import { CapturingTerminal } from "../userland/terminal.ts";
 import { createLab, type Lab } from "./lab.ts";
@@ -331,6 +332,14 @@ describe("a lab", () => {
     );
     const ports = ["m1", "m2"].flatMap((host) => [2379, 2381].map((port) => book.resolve({ host, port }).port));
     expect(new Set(ports).size).toBe(4);
+  });
+  it("is refused with a virtual IP if its hosts share 127.0.0.1", async () => {
+    const { lab, directory } = await make();
+    await lab.close();
+    const { hosts } = await planPorts(lab.world.hostNames(), []);
+    const file = readLabFile(directory)!;
+    writeLabFile(directory, { ...file, shape: { ...VIP_SHAPE, workers: 0 }, original: hosts, addresses: hosts });
+    await expect(make(directory)).rejects.toThrow("a virtual IP needs an address for each host");
   });
   it("stops every member when it is closed", async () => {
     const { lab, members } = await make();

@@ -9,14 +9,13 @@ import { isWildcardHost } from "../base/platform/listening.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../base/probe/channel.ts";
 import { AddressRegister } from "../base/platform/node/address-register.ts";
 import { HostNames } from "./host-names.ts";
+import { HostRouter, subnetOf } from "./host-router.ts";
 import { hostStoredAddresses } from "./host-stored-addresses.ts";
 import { translatorOf } from "../base/platform/confinement/server-process.ts";
 import { LabNetwork } from "../base/platform/confinement/lab-network.ts";
 
 /** includes "*", which some programs use for all addresses */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
-
-const subnetOf = (address: string): string => address.slice(0, address.lastIndexOf("."));
 
 /**
  * Resolves as `HostAddresses` says: loopback means the host itself, names are looked up, ports are mapped.
@@ -39,7 +38,9 @@ export function hostAddressBook(host: HostAddresses, onOutside?: (message: strin
     address === own ||
     (host.folded === true && address === "127.0.0.1") ||
     (own !== "127.0.0.1" && subnetOf(address) === subnetOf(own ?? ""));
-  const network = host.network && new LabNetwork(host.network, isLabAddress, onOutside);
+  const network =
+    host.network &&
+    new LabNetwork(host.network, isLabAddress, onOutside, (place): boolean => router?.isUnreachable(place) === true);
   const resolve = (address: Address): Address => {
     if (address.port === 0) return inLab(address);
     // With a port that the user has allowed, loopback means the computer.
@@ -47,7 +48,8 @@ export function hostAddressBook(host: HostAddresses, onOutside?: (message: strin
       return { host: address.host.includes(":") ? "::1" : "127.0.0.1", port: address.port };
     return onMachine(inLab(address));
   };
-  // The lab's subnet stands for a real network, on which a host has only its own address.
+  const router = host.routes === undefined ? undefined : new HostRouter(host, host.routes, resolve);
+  // The lab's subnet stands for a real network, on which a host has only its own addresses.
   const isLoopback = (address: string): boolean =>
     /^127(\.\d{1,3}){3}$/.test(address) &&
     (subnetOf(address) === "127.0.0" || subnetOf(address) !== subnetOf(own ?? "")) &&
@@ -59,10 +61,12 @@ export function hostAddressBook(host: HostAddresses, onOutside?: (message: strin
       stored: hostStoredAddresses({ resolve }, Object.keys(roots), new AddressRegister(register)),
     }),
     ...(network && { network }),
+    ...(router && { router }),
     names,
     listenAt(address) {
       const at = inLab(address);
-      if (at.host === own || isLoopback(at.host)) return onMachine(at);
+      if (router?.ownerOf(at.host) === host.self) return onMachine(inLab({ ...address, host: host.self }));
+      if (at.host === own || (isLoopback(at.host) && router?.isSecondary(at.host) !== true)) return onMachine(at);
       throw Object.assign(new Error(`listen EADDRNOTAVAIL: address not available ${address.host}:${address.port}`), {
         code: "EADDRNOTAVAIL",
       });

@@ -58,6 +58,8 @@ export interface ServiceControl {
   start(name: string): Promise<void>;
   stop(name: string): Promise<void>;
   restart(name: string): Promise<void>;
+  /** Runs the unit's ExecReload. @returns false if it has none */
+  reloadUnit(name: string): Promise<boolean>;
   kill(name: string, signal: NodeJS.Signals): void;
   /** @returns the links that were created or removed, as paths on the host */
   setEnabled(name: string, enabled: boolean): readonly string[];

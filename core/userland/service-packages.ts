@@ -1,6 +1,6 @@
 /**
- * Packages that install a service: haproxy, and etcd in the Debian and Red Hat layouts. Their programs are already on
- * every host.
+ * Packages that install a service: haproxy, keepalived, and etcd in the Debian and Red Hat layouts. Their programs are
+ * already on every host.
  */
 import type { ProgramIo } from "../programs/program.ts";
 import type { ShellControl } from "./commands/command.ts";
@@ -34,6 +34,23 @@ defaults
 \ttimeout client  50000
 \ttimeout server  50000
 `,
+};
+
+const KEEPALIVED: Readonly<Record<string, string>> = {
+  [`${UNITS}/keepalived.service`]: `[Unit]
+Description=Keepalive Daemon (LVS and VRRP)
+ConditionFileNotEmpty=/etc/keepalived/keepalived.conf
+
+[Service]
+Type=notify
+EnvironmentFile=-/etc/default/keepalived
+ExecStart=/usr/sbin/keepalived --dont-fork $DAEMON_ARGS
+ExecReload=/bin/kill -HUP $MAINPID
+
+[Install]
+WantedBy=multi-user.target
+`,
+  "/etc/default/keepalived": 'DAEMON_ARGS=""\n',
 };
 
 const etcdUnit = (service: string): string => `[Unit]
@@ -91,7 +108,11 @@ export interface ServicePackage {
 export function missingService(name: string, isDebian: boolean, { host }: ShellControl): ServicePackage | undefined {
   const packages = new Packages(host);
   if (name === "haproxy")
-    return packages.has(`${UNITS}/haproxy.service`) ? undefined : { unit: "haproxy", files: HAPROXY, starts: true };
+    return packages.has(`${UNITS}/haproxy.service`) ? undefined : { unit: "haproxy", files: HAPROXY, starts: isDebian };
+  if (name === "keepalived")
+    return packages.has(`${UNITS}/keepalived.service`)
+      ? undefined
+      : { unit: "keepalived", files: KEEPALIVED, prepare: "mkdir -p /etc/keepalived", starts: isDebian };
   if (name !== "etcd" && name !== "etcd-server") return undefined;
   const manifests = Object.values(host.containers?.manifestOf("etcd") ?? {});
   if (host.services.list().some((unit) => unit.name === "etcd.service") || manifests.some((path) => packages.has(path)))

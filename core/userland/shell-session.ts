@@ -207,7 +207,7 @@ async function logOut({ host, isLogin, processes, shell }: Frame, how: Logout): 
 
 const fileSystems = new WeakMap<ShellHost, HostFileSystem>();
 
-function fileSystemOf(host: ShellHost, world: ShellWorld): HostFileSystem {
+export function fileSystemOf(host: ShellHost, world: ShellWorld): HostFileSystem {
   let fs = fileSystems.get(host);
   if (fs === undefined) {
     const names = [...justBashNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"];

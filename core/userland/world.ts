@@ -6,6 +6,7 @@ import type { Daemon, Program, ProgramIo } from "../programs/program.ts";
 import type { HostAddressBook } from "../base/platform/address-book.ts";
 import type { ContainerControl } from "./containers.ts";
 import type { FaultControl, StepControl } from "./fault-control.ts";
+import type { HostNetwork } from "./host-network.ts";
 import type { JournalAccess } from "./journal-access.ts";
 import type { ServiceControl } from "./service-control.ts";
 
@@ -73,6 +74,7 @@ export interface ShellHost {
   readonly clientUrl: string;
   readonly files: HostFiles;
   readonly addressBook: HostAddressBook;
+  readonly network?: HostNetwork | undefined;
   /** The address book with which the lab observes and isolates a component. */
   bookOf?(component: "haproxy"): HostAddressBook;
   /** absent if the clock is correct */
@@ -99,6 +101,8 @@ export interface ShellHost {
   runApiserver(io: ProgramIo): Promise<number>;
   /** the same for the other downloadable Kubernetes programs */
   runPart?(program: string, io: ProgramIo): Promise<number>;
+  /** the same for `keepalived`, which may also go on as a daemon; absent in a container */
+  runKeepalived?(io: ProgramIo): Promise<number>;
   /** the same for `quorum-lab`; absent in a container */
   runQuorumLab?(io: ProgramIo): Promise<number>;
   /** sd_notify(3): the unit in which this program runs is ready. @param ports on which it listens */

@@ -90,7 +90,9 @@ export function linkActions(app: App, from: string, to: string): Action[] {
   const { lab, screen } = app;
   const isOnLink = (fault: ActiveFault): boolean => fault.host === from && fault.to === to;
   const injected = lab.directFaults.filter((fault) => isOnLink(fault) && offersUndo(app, fault.since));
-  const actions = linkFaultKinds.map((fault): Action => {
+  const hasVrrp = lab.state?.services.some(({ host, name }) => host === from && name === "keepalived") === true;
+  const kinds = linkFaultKinds.filter((kind) => kind !== "vrrp" || hasVrrp);
+  const actions = kinds.map((fault): Action => {
     const { amount, window } = linkFaults[fault];
     const common = { id: `${fault}-${from}-${to}`, short: window.menu, icon: window.icon };
     if (amount === undefined)

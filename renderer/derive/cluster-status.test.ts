@@ -142,6 +142,29 @@ describe("the frame around the views", () => {
     expect(without(/./)).toContain("No API server is running");
   });
 
+  test("the status bar reports a virtual IP with two owners, and an owner without a load balancer", () => {
+    const withOwners = (owners: string[], down = ""): string =>
+      say({
+        ...base,
+        members: base.members.map((member) => ({
+          ...member,
+          addresses: owners.includes(member.host) ? ["127.0.1.100"] : [],
+        })),
+        services: ["m1", "m2"].flatMap((host) =>
+          (["kube-apiserver", "haproxy", "keepalived"] as const).map((name) => ({
+            host,
+            name,
+            detail: "",
+            active: `${host} ${name}` === down ? "failed" : "active",
+          })),
+        ),
+      });
+    expect(withOwners(["m1"])).toBe(say(base));
+    expect(withOwners(["m1", "m2"])).toMatch(/^warn: m1 and m2 both have the virtual IP 127.0.1.100./);
+    expect(withOwners(["m1"], "m1 haproxy")).toMatch(/^bad: m1 has the virtual IP, but its load balancer is down./);
+    expect(withOwners(["m2"], "m1 haproxy")).toMatch(/^warn: The load balancer is down on m1./);
+  });
+
   test.each([
     ["component-paused", "The scheduler on m1 is paused."],
     ["controller-steps", "Step mode: watch events wait"],

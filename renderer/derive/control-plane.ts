@@ -4,6 +4,7 @@ import { isComponent, type ComponentView } from "../../core/contract/members/sta
 import type { LabState } from "../../core/contract/state.ts";
 import { headlineText as t, type ProblemText } from "../text/headline.ts";
 import { sidesOf } from "./partition.ts";
+import { virtualIpsOf } from "./virtual-ips.ts";
 
 export interface ControlPlaneProblem {
   readonly title: string;
@@ -124,6 +125,17 @@ export function controlPlaneProblems(state: LabState, etcd: WorkingEtcd, now: nu
       add("bad", [fault === undefined ? t.noneRuns(name) : t.fault(fault.text), t.without[name]]);
     }
   }
+  const virtualIps = virtualIpsOf(state);
+  // keepalived may only be installed so far.
+  if (
+    virtualIps.length === 0 &&
+    controlPlane?.kubectl?.works === false &&
+    parts.some(({ name }) => name === "keepalived")
+  )
+    add("bad", [t.noVirtualIp]);
+  for (const { owners } of hosts("haproxy", true).length > 0 ? virtualIps : [])
+    if (owners.length === 1 && hosts("haproxy", false).includes(owners[0]!) && !off.includes(owners[0]!))
+      add("bad", [t.ownerLacksBalancer(owners[0]!)]);
   const withoutEtcd = working("kube-apiserver").filter((host) => lacksEtcd(state, host, etcd));
   const answering = working("kube-apiserver").filter((host) => !withoutEtcd.includes(host));
   if (withoutEtcd.length > 0 && answering.length === 0) add("bad", [t.lacksEtcd(withoutEtcd)]);
@@ -132,6 +144,7 @@ export function controlPlaneProblems(state: LabState, etcd: WorkingEtcd, now: nu
     faults,
   ).flatMap((side) => (side.includes(etcd.leader) ? [] : side));
   if (cutOff.length > 0) add("warn", t.partition(cutOff));
+  for (const { address, owners } of virtualIps) if (owners.length > 1) add("warn", [t.contested(address, owners)]);
   if (off.length > 0) add("warn", t.poweredOff(off));
   addDown("kube-apiserver");
   for (const { text } of faultsOf("kube-apiserver")) add("warn", [t.fault(text)]);
@@ -149,7 +162,7 @@ export function controlPlaneProblems(state: LabState, etcd: WorkingEtcd, now: nu
   if (leaderless.length > 0) add("warn", t.leaderless(leaderless));
   const stale = parts.filter(({ staleCaches }) => staleCaches === true).map(({ host }) => host);
   if (stale.length > 0) add("warn", t.staleCaches(stale));
-  for (const name of ["kubelet", "haproxy", ...ELECTED] as const) addDown(name);
+  for (const name of ["kubelet", "haproxy", "keepalived", ...ELECTED] as const) addDown(name);
   if (faults.some(({ kind }) => kind === "controller-steps")) add("warn", t.stepMode);
   return problems;
 }

@@ -4,7 +4,7 @@ import { COMPONENT_LABELS } from "../../core/contract/control-plane/components.t
 import type { LeaseView, TrafficMark } from "../../core/contract/control-plane/state.ts";
 import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
 
-const names = { ...COMPONENT_LABELS, etcd: "etcd", client: "clients" } as const;
+const names = { ...COMPONENT_LABELS, keepalived: "keepalived", etcd: "etcd", client: "clients" } as const;
 const outcomes = { refused: "refused", failed: "no answer" } as const;
 const NAME_MAX = 20;
 
@@ -40,6 +40,9 @@ export const pictureText = {
     noLease: "no Lease",
     unused: "not started",
   },
+  virtualIp: (address: string, host: string, owners: readonly string[]) =>
+    `${host} has the virtual IP ${address}.${owners.length > 1 ? " Another host has the same address." : ""}`,
+  contested: (address: string) => `⚠ ${address}`,
   off: "off",
   restarted: "restarted",
   restartedInFull: "restarted by the kubelet",

@@ -2,7 +2,7 @@
 
 export const firstDeploymentText = {
   label: "First Deployment",
-  starting: "The cluster is starting: three control-plane nodes, a load balancer and two workers.",
+  starting: "The cluster is starting: three control-plane nodes, their load balancers and two workers.",
   queued: "The Deployment plays as soon as the workers are ready.",
   ready: "The cluster is ready. Create three pods, and watch which component does what.",
   played: "That was an ordinary kubectl command. Type your own, or click a component to break it.",

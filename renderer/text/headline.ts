@@ -31,6 +31,10 @@ export const headlineText = {
   } as Partial<Record<ComponentName, string>>,
   noneRuns: (part: ComponentName) => `No ${COMPONENT_LABELS[part]} is running.`,
   down: (part: ComponentName, hosts: Hosts) => `The ${COMPONENT_LABELS[part]} is down on ${list(hosts)}.`,
+  noVirtualIp: "No host has the virtual IP.",
+  contested: (address: string, owners: Hosts) =>
+    `${list(owners)} ${owners.length === 2 ? "both" : "all"} have the virtual IP ${address}.`,
+  ownerLacksBalancer: (host: string) => `${host} has the virtual IP, but its load balancer is down.`,
   fault: (text: string) => `${capitalized(text)}.`,
   partition: (hosts: Hosts): ProblemText => [`Network partition: ${are(hosts)} cut off from etcd's leader.`],
   poweredOff: (hosts: Hosts): ProblemText => [`${hosts.length === 1 ? "Host" : "Hosts"} ${are(hosts)} down.`],

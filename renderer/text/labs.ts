@@ -18,12 +18,13 @@ export const labsText = {
   again: "Try again",
   where: (directory: string) => `Library: ${directory}`,
   columns: { name: "name", shape: "contents", size: "size", used: "last used", state: "state" },
-  shapeOf: ({ voters, learners, workers = 0, spare, empty, zones = [] }: LabShape) =>
+  shapeOf: ({ voters, learners, workers = 0, virtualIp, spare, empty, zones = [] }: LabShape) =>
     [
       ...(voters > 0 ? [plural(voters, "member")] : []),
       ...(learners > 0 ? [plural(learners, "learner")] : []),
       ...(workers > 0 ? [plural(workers, "worker")] : []),
       ...(spare > 0 ? [plural(spare, empty === true ? "empty host" : "spare host")] : []),
+      ...(virtualIp ? ["a virtual IP"] : []),
     ].join(", ") + (zones.length > 0 ? ` in ${plural(new Set(zones.filter((zone) => zone !== "")).size, "zone")}` : ""),
   zones: {
     title: "Zones (optional): hosts with the same zone name can fail together, like a data center",
@@ -88,7 +89,8 @@ export const labsText = {
     "flags-3.4": ["3.4-style flags", "Flags in the unit file, no config file"],
     "from-nothing": ["Three spare hosts", "No etcd yet: you build the cluster"],
     "empty-hosts": ["Five hosts for kubeadm", "You run kubeadm init and join"],
-    "kubeadm-workers": ["Kubernetes with two workers", "kubeadm, with a load balancer"],
+    "kubeadm-vip": ["Highly available Kubernetes", "kubeadm, two workers, a virtual IP"],
+    "kubeadm-workers": ["Kubernetes with two workers", "kubeadm, with one load balancer"],
     kubeadm: ["kubeadm control plane", "Three nodes, without workers"],
     kubernetes: ["API servers as systemd units", "One process also plays the controllers"],
     "three-zones": ["Three zones", "kubeadm: one host in each zone"],

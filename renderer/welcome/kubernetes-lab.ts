@@ -1,5 +1,5 @@
-/** Opens a lab of the template `kubeadm-workers` on its picture. The window's previous lab keeps running. */
-import { type LabSummary, WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
+/** Opens a lab of the template `kubeadm-vip` on its picture. The window's previous lab keeps running. */
+import { type LabSummary, VIP_SHAPE } from "../../core/contract/labs/state.ts";
 import type { App } from "../state/app.svelte.ts";
 import { freeName } from "./free-name.ts";
 
@@ -17,7 +17,7 @@ export async function openKubernetesLab({ lab, labs, preferences, rewind, welcom
       NAME,
       all.map((one) => one.name.toLowerCase()),
     );
-    const { id } = all.find(isReusable) ?? (await lab.call("labs.create", { name, shape: WORKERS_SHAPE }));
+    const { id } = all.find(isReusable) ?? (await lab.call("labs.create", { name, shape: VIP_SHAPE }));
     await lab.call("labs.open", { id, left: "runs" });
     welcome.offerDeploymentIn(id);
     preferences.set("view", "cluster");

@@ -1,24 +1,31 @@
 /**
  * Applies random faults and workloads to a lab, and compares what the picture draws with probes: each link with a
- * connection between its ends, and each pod with crictl and the API. PICTURE_SEEDS and PICTURE_FROM choose other seeds.
+ * connection between its ends, and each pod with crictl and the API. PICTURE_SEEDS and PICTURE_FROM choose other seeds,
+ * and PICTURE_TEMPLATE=kubeadm-workers chooses the lab with one load balancer.
  */
 import { connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import type { ComponentName } from "../../core/contract/control-plane/components.ts";
 import type { Endpoint } from "../../core/contract/control-plane/endpoint.ts";
-import { WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
+import { LAB_TEMPLATES } from "../../core/contract/labs/state.ts";
 import { clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
+import { virtualIpsOf } from "../../renderer/derive/virtual-ips.ts";
 import { podsOf } from "../../renderer/views/control-plane/pods.ts";
 import { linkKey, linksOf, peerLinksOf } from "../../renderer/views/control-plane/topology.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 const FROM = Number(process.env["PICTURE_FROM"] ?? 1);
 const SEEDS = Number(process.env["PICTURE_SEEDS"] ?? 3);
+const { shape } = LAB_TEMPLATES.find(({ id }) => id === (process.env["PICTURE_TEMPLATE"] ?? "kubeadm-vip"))!;
 const WAIT = { timeout: 120_000, interval: 500 };
 const PLANES = ["m1", "m2", "m3"];
 const HOSTS = [...PLANES, "m4", "m5"];
-const PORTS: Partial<Record<Endpoint["name"], number>> = { etcd: 2379, "kube-apiserver": 6443, haproxy: 6443 };
+const PORTS: Partial<Record<Endpoint["name"], number>> = {
+  etcd: 2379,
+  "kube-apiserver": 6443,
+  haproxy: shape.virtualIp ? 8443 : 6443,
+};
 
 describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { timeout: 600_000 }, () => {
   const hosts = new EmptyHosts();
@@ -99,6 +106,9 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
       compare(`etcd ${a} ${b}`, kind === "open", both.every(Boolean));
     }
     for (const host of HOSTS) {
+      const addresses = isOn(host) ? (await typed("hostname -I", host)).trim().split(" ").slice(1) : [];
+      const labels = virtualIpsOf(now).flatMap(({ address, owners }) => (owners.includes(host) ? address : []));
+      compare(`addresses of ${host}`, labels, addresses);
       const listed = isOn(host)
         ? await typed(
             "crictl pods --namespace default | awk 'NR > 1' | grep -oE '(web|db|big)-[a-z0-9-]+' || true",
@@ -129,6 +139,7 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
     await must("fault heal");
     for (const host of PLANES) {
       await hosts.lab.machine(host).turnPart("kube-apiserver", true);
+      if (shape.virtualIp) await must(`ssh ${host} systemctl start haproxy keepalived`);
       await expect.poll(() => podsAt(host), WAIT).toBeDefined();
     }
     await expect.poll(() => typed("kubectl --request-timeout=3s get nodes | grep -c ' Ready'"), WAIT).toBe("5\n");
@@ -138,7 +149,7 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
     expect.poll(() => typed(`${command} --request-timeout=5s`), WAIT).not.toContain("(status");
 
   beforeAll(async () => {
-    await hosts.start(WORKERS_SHAPE);
+    await hosts.start(shape);
     // The lab observes only while a window is subscribed.
     hosts.lab.subscribe(() => {
       for (const { from, to } of state().controlPlane?.connections ?? [])
@@ -205,6 +216,12 @@ describe.skipIf(!isBuilt)("the picture of the control plane (npm run build)", { 
       () => `fault isolate ${pick(HOSTS)} kubelet`,
       () => `fault isolate ${pick(PLANES)} kube-scheduler`,
       () => `ssh ${pick(PLANES)} mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/`,
+      ...(shape.virtualIp
+        ? [
+            () => `ssh ${pick(PLANES)} systemctl stop ${pick(["haproxy", "keepalived"])}`,
+            () => `ssh ${pick(PLANES)} iptables -A INPUT -p vrrp -j DROP`,
+          ]
+        : []),
     ];
     const applied: string[] = [];
     for (let round = 0; round < 3; round++) {

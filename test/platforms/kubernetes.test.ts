@@ -54,6 +54,18 @@ describe.skipIf(skipReason !== "").each(systems)("on $name", ({ platform }) => {
 
   // On other systems the hosts' addresses are real.
   if (platform !== "darwin") return;
+  it("a virtual IP leads to its present owner", { timeout: 400_000 }, async () => {
+    await laptop.run("quorum-lab", "lab", "create", "vip", "--template", "kubeadm-vip", "--workers", "1");
+    const lab = new OpenLab(laptop, "vip");
+    onTestFinished(() => lab.kill());
+    await lab.connect();
+    await lab.until("kubectl get node m4", " Ready");
+    await lab.until("hostname -I", /\.100 /);
+    await lab.type("systemctl stop haproxy");
+    await lab.until("ssh m2 hostname -I", /\.100 /);
+    await lab.until("kubectl create deployment web --image nginx; kubectl get pods -o wide", /Running.* m4 /);
+  });
+
   it("a cluster for tests advertises URLs that any client can dial", async () => {
     const script = `require(process.argv[1]).startCluster({ members: 1 }).then(async (cluster) => {
       const { members } = await (await fetch(cluster.endpoints[0] + "/v3/cluster/member/list", { method: "POST", body: "{}" })).json();

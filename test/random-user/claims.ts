@@ -33,6 +33,7 @@ const runningAt = (all: Findings, label: string): string[] => {
 };
 const hasAlarm = (all: Findings, name: string): boolean =>
   hostsWith(all, ({ status }) => status.includes(`alarm:${name}`)).length > 0;
+const owners = (all: Findings): string[] => hostsWith(all, ({ addresses }) => addresses.includes(" "));
 const PART = `(${Object.values(COMPONENT_LABELS).join("|")})`;
 
 type Claim = readonly [sentence: RegExp, holds: (all: Findings, ...groups: string[]) => boolean];
@@ -59,6 +60,12 @@ const CLAIMS: readonly Claim[] = [
   [
     new RegExp(`^The ${PART} is down on (.*)$`),
     (all, part, on) => !runningAt(all, part).some((host) => on.includes(host)),
+  ],
+  [/^No host has the virtual IP$/, (all) => owners(all).length === 0],
+  [/^(.*) (?:both|all) have the virtual IP /, (all, hosts) => String(owners(all)) === String(hostsIn(hosts))],
+  [
+    /^(\w+) has the virtual IP, but its load balancer is down$/,
+    (all, host) => owners(all).includes(host) && !runningAt(all, "load balancer").includes(host),
   ],
   [/ expired on (.*)$/, (all, hosts) => hostsIn(hosts).every((host) => all.get(host)?.expired !== "0")],
   [
@@ -106,6 +113,7 @@ const COSTLY: Partial<Record<Probe, RegExp>> = {
   apiserver: /cannot use etcd/,
   pods: /pod/,
   expired: /certificate/,
+  addresses: /virtual IP/,
   kubectl: /kubectl/,
 };
 

@@ -7,11 +7,14 @@ import { type CommandEntry, TRAINING_SERVICES } from "../../core/contract/comman
 import { COMMAND_NAMES, type CommandName, entryOf, isCommandName } from "../../core/contract/commands.ts";
 import { pick } from "./arguments.ts";
 
-const THEMES = ["etcd", "kubernetes", "drill", "exam", "lesson", "rehearsal", "ha-kubernetes"] as const;
+const THEMES = ["etcd", "kubernetes", "drill", "exam", "lesson", "rehearsal", "ha-kubernetes", "virtual-ip"] as const;
 export type Theme = (typeof THEMES)[number];
 
 /** Three control planes take three times the CPU time of any other theme, so only every twelfth seed has them. */
-const themeOf = (seed: number): Theme => (seed % 12 === 1 ? "ha-kubernetes" : THEMES[seed % 6]!);
+function themeOf(seed: number): Theme {
+  if (seed % 12 !== 1) return THEMES[seed % 6]!;
+  return seed % 24 === 1 ? "ha-kubernetes" : "virtual-ip";
+}
 
 /** What a user does besides sending one command. "work" makes progress in the open drill or lesson. */
 const ACTIONS = ["type", "rewind", "reload", "restart", "kill", "work"] as const;
@@ -67,6 +70,7 @@ const GROUPS: Record<Theme, readonly Group[]> = {
   etcd: IN_LAB,
   kubernetes: IN_KUBERNETES,
   "ha-kubernetes": IN_KUBERNETES,
+  "virtual-ip": IN_KUBERNETES,
   drill: [...IN_TRAINING, [20, ["work"]], [8, ["drill.hint"]], [16, ENDS_DRILL], [14, servedBy("drills")]],
   exam: [...IN_TRAINING, [18, ["work"]], [16, ENDS_DRILL], [6, ["drill.exam.end"]], [14, servedBy("drills")]],
   lesson: [...IN_TRAINING, [32, ["work"]], [16, servedBy("lessons")]],

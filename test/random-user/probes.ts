@@ -20,6 +20,8 @@ const PROBES = {
   pods: "crictl pods | grep ' Ready ' | grep -v ' kube-system ' | wc -l",
   /** the state and the name of each process */
   processes: 'ps -eo stat,args | awk \'{ sub(".*/", "", $2); print substr($1, 1, 1) ":" $2 }\'',
+  /** the host's own address, and then its secondary addresses */
+  addresses: "hostname -I",
   /** the number of expired certificates */
   expired:
     "for c in $(find /etc/kubernetes/pki /etc/etcd -name '*.crt'); do openssl x509 -checkend 0 -noout -in $c; done | grep -c 'will expire'",

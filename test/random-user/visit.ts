@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 import { type Args, type CommandName, entryOf, type Reply } from "../../core/contract/commands.ts";
-import { type LabShape, PLAIN_SHAPE, WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
+import { type LabShape, PLAIN_SHAPE, VIP_SHAPE, WORKERS_SHAPE } from "../../core/contract/labs/state.ts";
 import { waitUntil } from "../deadline.ts";
 import { argumentsOf, pick } from "./arguments.ts";
 import { checkHeadline } from "./claims.ts";
@@ -43,6 +43,7 @@ const SHAPES: Partial<Record<Theme, LabShape>> = {
   etcd: { ...PLAIN_SHAPE, zones: ["zone-a", "zone-b", "zone-c"] },
   kubernetes: { ...WORKERS_SHAPE, voters: 1 },
   "ha-kubernetes": WORKERS_SHAPE,
+  "virtual-ip": VIP_SHAPE,
 };
 
 const ETCD_LINES = [
@@ -91,7 +92,7 @@ export class Visit {
     await user.startApp();
     const { id } = await user.window.call("labs.create", { name: theme, shape: SHAPES[theme] ?? SINGLE });
     await user.send("labs.open", { id, left: "stops" });
-    const ready = theme.endsWith("kubernetes")
+    const ready = SHAPES[theme]?.kubernetes
       ? "[ $(kubectl get nodes | grep -c 'Ready *<none>') = 2 ] && { kubectl create deployment web --image=nginx --replicas=2; kubectl rollout status deployment web --timeout=20s; }"
       : "etcdctl put /app/size large";
     const isReady = async (): Promise<boolean> =>

@@ -170,4 +170,4 @@ async function take(
 await take("lab", [], { welcome });
 await take("lab", ["--members", "5"], { backups: backupSize, diagnosis, window: failover });
 await take("lab", ["--members", "1"], { history });
-await take("kubernetes", ["--template", "kubeadm-workers"], { "control-plane": controlPlane });
+await take("kubernetes", ["--template", "kubeadm-vip"], { "control-plane": controlPlane });

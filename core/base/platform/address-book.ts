@@ -28,6 +28,20 @@ export interface AddressBook {
   readonly stored?: StoredAddresses;
   /** Limits the connections that `confinement/sockets.ts` opens. Absent outside a lab, and in the test API's clusters. */
   readonly network?: ConfinedNetwork;
+  /** Absent outside a lab. */
+  readonly router?: Router;
+}
+
+/** Knows the present owners of secondary addresses, such as a virtual IP. `resolve` leaves such an address unchanged. */
+export interface Router {
+  /** Whether the address is in the lab's subnet, and is no host's own. */
+  isSecondary(address: string): boolean;
+  /** The name of the host that this host reaches at a secondary address; undefined if it reaches none. */
+  ownerOf(address: string): string | undefined;
+  /** @param place a resolved address @returns the real address on its owner, or else `place` itself */
+  locate(place: Address): Address;
+  /** Breaks the connection when the address has moved. */
+  follow(connection: Connection, address: string): void;
 }
 
 export interface NetworkSettings {

@@ -5,8 +5,8 @@
 import type { Address, AddressBook, Connection } from "./address-book.ts";
 
 export class CutLinks {
+  isIsolated = false;
   private unreachable: ReadonlySet<string> = new Set();
-  private isIsolated = false;
   /** Open connections, with the address of the host that each one goes to. */
   private readonly connections = new Map<Connection, string>();
 

@@ -7,11 +7,11 @@ import type { Address } from "./address-book.ts";
 
 /**
  * The ports that are mapped per host: those of etcd and Kubernetes, and those that their documentation uses for
- * additional members and proxies.
+ * additional members, proxies and load balancers.
  */
 export const MAPPED_PORTS: readonly number[] = [
   2379, 2380, 2381, 6443, 10_250, 8080, 12_379, 12_380, 22_379, 22_380, 32_379, 32_380, 23_790, 23_791, 23_792, 10_248,
-  10_257, 10_259,
+  10_257, 10_259, 8443, 16_443,
 ];
 
 /** Forty blocks starting here avoid the ports above and stay below the ephemeral port range. */

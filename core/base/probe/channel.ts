@@ -68,6 +68,8 @@ export interface HostAddresses {
   readonly register?: string;
   /** `NetworkSettings` (address-book.ts); absent if the lab's programs may connect to any address */
   readonly network?: { readonly listeners: string; readonly allowed: readonly string[] };
+  /** the real path of the lab's route table (route-table.ts) */
+  readonly routes?: string;
   /** absent if the host is in no zone */
   readonly zone?: string;
   /** for an API server, which connects to etcd before it takes orders: the addresses that are cut off at its start */

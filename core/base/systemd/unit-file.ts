@@ -13,6 +13,9 @@ export interface UnitFile {
   readonly before: readonly ExecLine[];
   readonly after: readonly ExecLine[];
   readonly stop: readonly ExecLine[];
+  readonly reload: readonly ExecLine[];
+  /** ConditionFileNotEmpty=: a start is skipped unless all of these files have content */
+  readonly neededFiles: readonly string[];
   readonly type: "simple" | "exec" | "notify" | "oneshot" | "forking" | "idle";
   readonly remainAfterExit: boolean;
   readonly environment: Readonly<Record<string, string>>;
@@ -91,6 +94,8 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
     before: beside("Service.ExecStartPre"),
     after: beside("Service.ExecStartPost"),
     stop: beside("Service.ExecStop"),
+    reload: beside("Service.ExecReload"),
+    neededFiles: unit.all("Unit.ConditionFileNotEmpty").filter((path) => path.startsWith("/")),
     type,
     remainAfterExit,
     environment,

@@ -6,6 +6,7 @@ export const COMPONENT_LABELS = {
   "kube-scheduler": "scheduler",
   kubelet: "kubelet",
   haproxy: "load balancer",
+  keepalived: "keepalived daemon",
 } as const;
 
 export type ComponentName = keyof typeof COMPONENT_LABELS;

@@ -34,10 +34,12 @@ export const labShape = v.object({
   /** members that join as learners as soon as there is a leader */
   learners: finite,
   /**
-   * kubeadm only: worker nodes; absent if there are none. The first worker also runs a load balancer for the API servers,
-   * and the control-plane nodes are tainted.
+   * kubeadm only: worker nodes; absent if there are none. The control-plane nodes are then tainted. Without
+   * `virtualIp`, the first worker also runs a load balancer for the API servers.
    */
   workers: v.exactOptional(finite),
+  /** kubeadm only: every control-plane node runs a load balancer and keepalived, and clients use a virtual IP */
+  virtualIp: absentOrTrue,
   /** hosts on which etcd is not set up yet: no unit, no configuration. They have the lab's keys, unless `empty` is set */
   spare: finite,
   /** clients and peers use mTLS, with certificates from the lab's own CA */
@@ -69,14 +71,15 @@ export type LabShape = Infer<typeof labShape>;
 
 /** Applies the implied settings: kubeadm hosts always have an API server, and etcd with TLS. */
 export function normalizeShape(shape: LabShape): LabShape {
-  const { empty, zones, workers = 0, ...others } = shape;
+  const { empty, virtualIp, zones, workers = 0, ...others } = shape;
   const rest = {
     ...others,
     ...(workers !== 0 && { workers }),
     ...(zones?.some((zone) => zone !== "") === true && { zones }),
   };
   if (shape.flavour !== "kubeadm") return rest;
-  return { ...rest, kubernetes: true, tls: true, ...(empty === true && shape.voters === 0 && { empty }) };
+  const optional = shape.voters === 0 ? empty && { empty } : virtualIp && { virtualIp };
+  return { ...rest, kubernetes: true, tls: true, ...optional };
 }
 
 export const LEARNERS_MAX = 2;
@@ -120,6 +123,7 @@ export interface LabTemplate {
     | "kubernetes"
     | "kubeadm"
     | "kubeadm-workers"
+    | "kubeadm-vip"
     | "empty-hosts"
     | "three-zones"
     | "two-data-centers"
@@ -152,6 +156,9 @@ const kubeadmIn = (...zones: HostZones): LabShape => ({ ...KUBEADM_SHAPE, voters
 /** Three control-plane nodes, a load balancer and two workers. */
 export const WORKERS_SHAPE: LabShape = { ...KUBEADM_SHAPE, workers: 2 };
 
+/** The same hosts without a single point of failure. */
+export const VIP_SHAPE: LabShape = { ...WORKERS_SHAPE, virtualIp: true };
+
 /** The first is the default. */
 export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "three", shape: PLAIN_SHAPE },
@@ -162,6 +169,7 @@ export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "auth", shape: { ...PLAIN_SHAPE, auth: true } },
   { id: "flags-3.4", shape: { ...PLAIN_SHAPE, flags: "3.4" } },
   { id: "from-nothing", shape: { ...PLAIN_SHAPE, voters: 0, spare: 3 } },
+  { id: "kubeadm-vip", shape: VIP_SHAPE },
   { id: "kubeadm-workers", shape: WORKERS_SHAPE },
   { id: "kubeadm", shape: KUBEADM_SHAPE },
   { id: "kubernetes", shape: { ...PLAIN_SHAPE, tls: true, kubernetes: true } },

@@ -1,8 +1,8 @@
 /** The members of a lab, and the services on their hosts. */
 import * as v from "valibot";
 import { memberStatus, type PeerProgress, type Role } from "../../base/probe/records.ts";
-import { finite } from "../../base/schema/fields.ts";
-import { absentOrTrue } from "../../base/schema/recorded.ts";
+import { finite, listUpTo } from "../../base/schema/fields.ts";
+import { absentOrTrue, MANY } from "../../base/schema/recorded.ts";
 import type { Infer } from "../../base/schema/validate.ts";
 import { type ComponentName, isComponentName } from "../control-plane/components.ts";
 import { impossibleFaults } from "../faults/state.ts";
@@ -29,6 +29,8 @@ export const memberView = v.object({
   zone: v.exactOptional(zoneName),
   /** etcd is not set up on this host yet */
   spare: v.exactOptional(v.boolean()),
+  /** the host's secondary addresses, such as a virtual IP; absent if it has none */
+  addresses: v.exactOptional(listUpTo(v.string(), MANY)),
   /** the version of real etcd that the host runs or ran last; absent for the built-in etcd */
   real: v.exactOptional(v.string()),
   /** member ID in hex; "" until known */

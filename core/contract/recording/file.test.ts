@@ -129,7 +129,7 @@ describe("a recording file", () => {
     expect(lines).toHaveLength(1 + 2 * 11);
     expect(lines[0]).toMatchObject({
       format: "quorum-lab-recording",
-      version: 3,
+      version: 4,
       lab: "practice",
       note: "look at 0:12",
     });
@@ -184,8 +184,8 @@ describe("a recording file", () => {
       offset: 0,
       found: expect.stringMatching(/^50 4b 03 04/) as string,
     });
-    expect((await refusal(await pack('{"format":"quorum-lab-recording","version":4}\n'))).found).toBe(
-      "version 4; this program reads versions 1 to 3",
+    expect((await refusal(await pack('{"format":"quorum-lab-recording","version":5}\n'))).found).toBe(
+      "version 5; this program reads versions 1 to 4",
     );
     expect((await refusal(await pack('{"format":"diary","version":1}\n'))).found).toBe(
       "header.format: expected the name of Quorum Lab's recording format",

@@ -19,8 +19,8 @@ import {
 } from "./state.ts";
 
 const FORMAT = "quorum-lab-recording";
-/** In version 2, the store's keys follow the segments. Version 3 has the changes of the control plane. */
-const VERSION = 3;
+/** In version 2, the store's keys follow the segments. Version 3 has the changes of the control plane. Version 4 has keepalived. */
+const VERSION = 4;
 /** Limit on the total uncompressed size of the key parts, which the UI must hold in memory. */
 const KEYS_BYTES_MAX = 256 * 1024 * 1024;
 const SEGMENTS_MAX = 100_000;

@@ -44,6 +44,10 @@ export interface LabControl {
   reboot(hosts: readonly string[]): Promise<readonly string[]>;
   /** @returns a function that powers the host on again, and returns whether it was still off */
   powerOff(host: string): Promise<() => boolean>;
+  /** @returns a function that starts it again */
+  stopLoadBalancer(host: string): Promise<() => Promise<void>>;
+  /** The host that `from` reaches at a secondary address; undefined if it reaches none. */
+  ownerOf(address: string, from: string): string | undefined;
   readonly zones: ZoneControl;
   /** Returns every etcd that runs in the lab, whatever its cluster. */
   members(): readonly RunningMember[];

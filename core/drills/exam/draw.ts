@@ -26,18 +26,22 @@ const ADDED_IN_0_6 = [
   "off-for-a-year",
   "workload-fills-etcd",
 ];
+const ADDED_IN_0_7 = ["movable-endpoint"];
 /** For each release, the built-in drills that were added since. Class files store exam codes drawn without them. */
 const ADDED_SINCE: Readonly<Record<string, readonly string[]>> = {
-  "0.3.0": ["member-does-not-start", "power-loss", ...ADDED_IN_0_5, ...ADDED_IN_0_6],
-  "0.4.0": [...ADDED_IN_0_5, ...ADDED_IN_0_6],
-  "0.5.0": ADDED_IN_0_6,
+  "0.3.0": ["member-does-not-start", "power-loss", ...ADDED_IN_0_5, ...ADDED_IN_0_6, ...ADDED_IN_0_7],
+  "0.4.0": [...ADDED_IN_0_5, ...ADDED_IN_0_6, ...ADDED_IN_0_7],
+  "0.5.0": [...ADDED_IN_0_6, ...ADDED_IN_0_7],
+  "0.6.0": ADDED_IN_0_7,
 };
 /**
- * Only these seeds draw from the drills that were added since 0.5.0, and no earlier release picked any of them. Stored
- * codes need this range: a fingerprint also matches the tasks of a wrong pool once in 511 codes, so the seed must say
+ * Only these seeds draw from the drills that were added since 0.6.0, and no earlier release picked any of them. Stored
+ * codes need these ranges: a fingerprint also matches the tasks of a wrong pool once in 511 codes, so the seed must say
  * which pool to try first. The seeds still fit into a code of ten characters.
  */
-const NEW_SEEDS = { first: 1_300_000, count: 40_000 };
+const NEW_SEEDS = { first: 1_260_000, count: 40_000 };
+/** The seeds that 0.6.0 picked. */
+const SEEDS_OF_0_6 = { first: 1_300_000, count: 40_000 };
 
 /** The seed of an exam for which the user chose none. It draws from all drills. */
 export function examSeedOf(randomNumber: number): number {
@@ -47,8 +51,10 @@ export function examSeedOf(randomNumber: number): number {
 function poolOf(drills: readonly Candidate[], seed: number): readonly Candidate[] {
   // a teacher's own directory may use the name of a new built-in drill
   const isBuiltIn = ADDED_IN_0_5.every((added) => drills.some(({ name }) => name === added));
-  const isNewSeed = seed >= NEW_SEEDS.first && seed < NEW_SEEDS.first + NEW_SEEDS.count;
-  return isBuiltIn && !isNewSeed ? drills.filter(({ name }) => !ADDED_IN_0_6.includes(name)) : drills;
+  const isIn = ({ first, count }: typeof NEW_SEEDS): boolean => seed >= first && seed < first + count;
+  if (!isBuiltIn || isIn(NEW_SEEDS)) return drills;
+  const added = ADDED_SINCE[isIn(SEEDS_OF_0_6) ? "0.6.0" : "0.5.0"]!;
+  return drills.filter(({ name }) => !added.includes(name));
 }
 
 /** The built-in drills, or those of `--drills`, without the drills that classes have added. */

@@ -131,6 +131,14 @@ describe("an exam code", () => {
     ]);
   });
 
+  it.each([
+    ["YZTA0-VMJY2", "cluster-id-mismatch 913450, member-does-not-start 349173, external-etcd 985002"],
+    ["Z0D8A-5TJQ5", "power-loss 839964, kubeadm-ha 47522, grow-control-plane 378126"],
+  ])("%s of release 0.6.0 keeps its tasks and their seeds, and so does its seed alone", (code, tasks) => {
+    for (const fingerprint of [parseExamCode(code)!.fingerprint, undefined])
+      expect(tasksOf({ ...parseExamCode(code)!, fingerprint })).toBe(tasks);
+  });
+
   it("of release 0.5.0 keeps its tasks even if its seed now draws from all drills", () => {
     expect(tasksOf(parseExamCode("YZTEF-W6JX4")!)).toBe(
       "stuck-namespace 988931, restore-three-members 293120, who-deleted-it 140698",

@@ -104,7 +104,15 @@ describe("a drill directory", () => {
     ],
     [
       { "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {host: 3}") },
-      "drill.md:4: needs has no field host; its fields are hosts, members, tls, kubernetes",
+      "drill.md:4: needs has no field host; its fields are hosts, members, workers, virtual-ip, tls, kubernetes",
+    ],
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {workers: 2}") },
+      "drill.md:4: needs: workers and virtual-ip require the kubeadm flavor, at least one member, and no further hosts",
+    ],
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {workers: many}") },
+      "drill.md:4: needs: workers must be an integer from 0 to 8",
     ],
     [
       { "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {kinds: [fire]}") },

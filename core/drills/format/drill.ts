@@ -47,6 +47,10 @@ export type DrillFlavour = "systemd" | "kubeadm";
 export interface DrillNeeds {
   readonly hosts: number;
   readonly members: number;
+  /** the last hosts, with a load balancer; absent if there are none */
+  readonly workers?: number;
+  /** the control-plane nodes run the load balancers, behind a virtual IP */
+  readonly virtualIp?: true;
   readonly tls: boolean;
   readonly kubernetes: boolean;
   readonly kubernetesVersion: LabKubernetes;

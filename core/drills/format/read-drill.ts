@@ -70,7 +70,7 @@ const FRONT = [
   "skip-health",
 ];
 const KNOWN_FILE = /^(drill\.md|checks\.yaml|before\.sh|setup\.sh|reference\.sh|(correct|wrong)-\d+\.sh)$/;
-const NEEDS = ["hosts", "members", "tls", "kubernetes"];
+const NEEDS = ["hosts", "members", "workers", "virtual-ip", "tls", "kubernetes"];
 const HOSTS_MAX = 9;
 const WRITES = 10;
 
@@ -245,9 +245,14 @@ function needs(head: Front["values"], inField: (field: string, message: string) 
   const flavour = head.flavour === "kubeadm" ? "kubeadm" : "systemd";
   const given = (typeof value === "object" && value !== null ? value : {}) as Record<string, unknown>;
   const members = given.members ?? 3;
-  const hosts = given.hosts ?? (typeof members === "number" ? Math.max(members, 1) : 3);
   const whole = (one: unknown, from: number, to: number): one is number =>
     Number.isInteger(one) && (one as number) >= from && (one as number) <= to;
+  const workers = whole(given.workers, 0, HOSTS_MAX) ? given.workers : 0;
+  if (workers !== (given.workers ?? 0)) say(`needs: workers must be an integer from 0 to ${HOSTS_MAX - 1}`);
+  const hosts = given.hosts ?? (typeof members === "number" ? Math.max(members + workers, 1) : 3);
+  const virtualIp = given["virtual-ip"] === true;
+  if ((workers > 0 || virtualIp) && (flavour !== "kubeadm" || members === 0 || hosts !== Number(members) + workers))
+    say("needs: workers and virtual-ip require the kubeadm flavor, at least one member, and no further hosts");
   if (!whole(hosts, 1, HOSTS_MAX)) say(`needs: hosts must be an integer from 1 to ${HOSTS_MAX}`);
   if (!whole(members, 0, HOSTS_MAX) || (whole(hosts, 1, HOSTS_MAX) && members > hosts))
     say("needs: members must be an integer from 0 to the number of hosts");
@@ -262,6 +267,8 @@ function needs(head: Front["values"], inField: (field: string, message: string) 
   return {
     hosts: hostCount,
     members: whole(members, 0, HOSTS_MAX) ? members : 3,
+    ...(workers > 0 && { workers }),
+    ...(flag("virtual-ip") && virtualIp && { virtualIp }),
     tls: flag("tls"),
     kubernetes: flag("kubernetes"),
     kubernetesVersion: kubernetesNamed(head["kubernetes-version"]) ?? UNNAMED_KUBERNETES,

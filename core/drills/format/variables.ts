@@ -2,6 +2,7 @@
  * A drill's variables. Their values are derived from a seed in order of declaration, and replace {{name}} in every
  * file. The built-in address variables ({{m1.client}}, {{m2.peer}}, {{cluster}}) are known only once the lab exists.
  */
+import { virtualEndpoint } from "../../hosts/apiserver/load-balancer.ts";
 import { plainLine } from "../../base/text/plain-line.ts";
 import { type Random, seededRandom } from "../../base/platform/random.ts";
 
@@ -143,6 +144,7 @@ export function addressVariables(places: readonly HostAddresses[], founders: num
   }
   const cluster = (some: readonly HostAddresses[]): string => some.map((one) => `${one.host}=${one.peerUrl}`).join(",");
   values.cluster = cluster(places.slice(0, founders));
+  if (places[0] !== undefined) values["virtual-ip"] = virtualEndpoint(places[0].address).host;
   values["all-cluster"] = cluster(places);
   values.endpoints = places
     .slice(0, founders)

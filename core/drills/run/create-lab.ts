@@ -7,7 +7,17 @@ export function createDrillLab(
   options: DrillRunOptions,
   hooks: Required<Pick<LabOptions, "programs" | "onCommand">> & Pick<LabOptions, "onTerminalOutput">,
 ): Promise<Lab> {
-  const { hosts, members, tls, kubernetes, kubernetesVersion, flavour, zones } = options.library.needs(options.name);
+  const {
+    hosts,
+    members,
+    workers = 0,
+    virtualIp,
+    tls,
+    kubernetes,
+    kubernetesVersion,
+    flavour,
+    zones,
+  } = options.library.needs(options.name);
   options.onStep?.("hosts");
   return createLab({
     directory: options.directory,
@@ -18,7 +28,9 @@ export function createDrillLab(
     members: hosts,
     shape: {
       ...PLAIN_SHAPE,
-      voters: hosts,
+      voters: hosts - workers,
+      workers,
+      ...(virtualIp && { virtualIp }),
       tls,
       etcd: defaultEtcd(flavour),
       flavour,

@@ -43,6 +43,12 @@ export function labControl(lab: Lab, inspector: LabInspector): LabControl {
   return {
     reboot: (hosts) => rebootHosts(hosts.map((host) => lab.machine(host))),
     powerOff: (host) => powerOff(lab, host),
+    stopLoadBalancer: async (host) => {
+      const { parts } = lab.machine(host);
+      await parts.turn("haproxy", false);
+      return () => parts.turn("haproxy", true);
+    },
+    ownerOf: (address, from) => lab.machine(from).addressBook.router?.ownerOf(address),
     zones: zoneControl(lab),
     members: () => runningMembers(lab.hosts),
     acceptsWrite: (host) => inspector.acceptsWrite(host),

@@ -5,11 +5,12 @@
  */
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { join, posix } from "node:path";
+import type { Address } from "../../base/platform/address-book.ts";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { CertificateAuthority, newPrivateKey, newRsaKeySync, validity } from "../../base/tls/certificate-authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
-import { endpointOn } from "./load-balancer.ts";
+import { endpointText } from "./load-balancer.ts";
 import { CA_DAYS, readHostCa, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { existsSync, mkdirSync, readFileSync, replaceFile } from "../../base/platform/confinement/fs.ts";
@@ -81,7 +82,7 @@ export class KubernetesPki {
    * @param etcd the CA that the host's etcd trusts; undefined for plaintext
    * @param adminGroup the group of admin.conf
    * @param isKubeletClientAdmin whether the API server's kubelet client certificate is in that group too
-   * @param balancer the host of the load balancer, which admin.conf then names; undefined if there is none
+   * @param endpoint the address of the load balancer, which admin.conf then names; undefined if there is none
    */
   furnish(
     tree: HostFiles,
@@ -89,7 +90,7 @@ export class KubernetesPki {
     etcd: LabPki | undefined,
     adminGroup: string,
     isKubeletClientAdmin: boolean,
-    balancer: string | undefined,
+    endpoint: Address | undefined,
   ): void {
     const { ca, frontProxy, serviceAccountKey } = this.open();
     mkdirSync(tree.real(PKI_DIRECTORY), { recursive: true });
@@ -104,7 +105,7 @@ export class KubernetesPki {
       createPublicKey(serviceAccountKey).export({ type: "spki", format: "pem" }).toString(),
     );
     const hosts = [...namesOf(host.host), ...SERVICE_NAMES, "localhost", SERVICE_ADDRESS, host.address, "127.0.0.1"];
-    if (balancer !== undefined) hosts.push(balancer);
+    if (endpoint !== undefined) hosts.push(endpoint.host);
     this.write(tree, ca, KUBE_PKI.apiserverCert, KUBE_PKI.apiserverKey, {
       name: "kube-apiserver",
       organizations: [],
@@ -128,7 +129,7 @@ export class KubernetesPki {
     etcd?.issueClient(tree, KUBE_PKI.etcdClientCert, KUBE_PKI.etcdClientKey, "kube-apiserver-etcd-client");
     const admin = kubeconfigText("kubernetes", ADMIN, {
       ...this.accessFor(host, { name: ADMIN, organizations: [adminGroup] }),
-      ...(balancer !== undefined && { server: `https://${endpointOn(balancer)}` }),
+      ...(endpoint !== undefined && { server: `https://${endpointText(endpoint)}` }),
     });
     for (const path of [ADMIN_CONFIG, ROOT_CONFIG]) put(tree, path, admin, 0o600);
   }

@@ -29,7 +29,9 @@ export class ComponentLinks {
     this.hostCuts = new CutLinks(book);
     this.book = { ...book, dialled: this.hostCuts.dialled };
     this.channels = componentChannels(options.onComponentFact);
-    this.sockets = new SocketOwners(options.clock, options.onUnanswered);
+    this.sockets = new SocketOwners(options.clock, (request) =>
+      options.onUnanswered({ ...request, to: book.router?.locate(request.to) ?? request.to }),
+    );
     this.cuts = new Map(COMPONENT_NAMES.map((name) => [name, new CutLinks(book)]));
   }
 
@@ -55,6 +57,10 @@ export class ComponentLinks {
   isolate(component: ComponentName, on: boolean): void {
     if (component === "kube-apiserver") this.apiservers.send({ type: "isolate", on });
     else this.cuts.get(component)!.isolate(on);
+  }
+
+  isIsolated(component: ComponentName): boolean {
+    return this.cuts.get(component)!.isIsolated;
   }
 
   /** Sends an order to the components that it concerns, wherever they run. */

@@ -9,12 +9,13 @@ import { UNIT_DIRECTORY } from "../host-files.ts";
 import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";
 import type { Manifests } from "../kubelet/manifests.ts";
 import { type JournalLine, UnitError } from "../../userland/world.ts";
+import type { VrrpRouter } from "../network/network-interface.ts";
 import type { LoadedUnit, ServiceManager } from "../units/service-manager.ts";
 
-const PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
+const PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "haproxy", "keepalived"] as const;
 type PodName = (typeof PODS)[number];
 /** Packaged units that the UI shows, unlike cron and similar ones. */
-const PACKAGED = ["kubelet.service", "haproxy.service"];
+const PACKAGED = ["kubelet.service", "haproxy.service", "keepalived.service"];
 const REASON_CHARS = 200;
 const ACQUIRED = "successfully acquired lease";
 
@@ -40,14 +41,20 @@ export class HostComponents {
     private readonly host: string,
     private readonly services: ServiceManager,
     private readonly pods: { readonly runtime: ContainerRuntime; readonly manifests: Manifests } | undefined,
+    private readonly routers: ReadonlySet<VrrpRouter>,
   ) {}
 
   views(): ServiceView[] {
     const units = this.services
       .loaded()
       .filter(({ file, name }) => file.startsWith(`${UNIT_DIRECTORY}/`) || PACKAGED.includes(name));
-    const views = [...units.map((unit) => this.unitView(unit)), ...PODS.flatMap((pod) => this.podView(pod) ?? [])];
-    return views.map((view) => {
+    const pods = PODS.flatMap((pod) => (this.isPod(pod) && this.podView(pod)) || []);
+    const unitViews = units.map((unit) => this.unitView(unit));
+    // A package may be installed beside a static pod that does its work.
+    const isReplaced = ({ name }: ServiceView): boolean =>
+      !name.startsWith("kube") && pods.some((pod) => pod.name === name);
+    return [...unitViews.filter((view) => !isReplaced(view)), ...pods].map((plain) => {
+      const view = this.withVrrpState(plain);
       if (this.stopped.has(view.name) && !this.isRestoring && this.isTurnedOn(view)) this.stopped.delete(view.name);
       const stoppedAt = this.stopped.get(view.name);
       return stoppedAt === undefined ? view : { ...view, stoppedAt };
@@ -89,6 +96,20 @@ export class HostComponents {
     else if (wasOn && now !== undefined) this.stopped.set(part, now);
   }
 
+  /** HAProxy and keepalived are units, unless they have a manifest and their unit does not run. */
+  private isPod(part: ComponentName): boolean {
+    if (part.startsWith("kube")) return part !== "kubelet";
+    const unit = `${part}.service`;
+    if (!this.services.has(unit)) return true;
+    return this.pods?.manifests.find(part) !== undefined && this.services.status(unit).activity !== "active";
+  }
+
+  private withVrrpState(view: ServiceView): ServiceView {
+    if (view.name !== "keepalived" || view.active !== "active") return view;
+    const states = [...this.routers].map(({ state }) => state);
+    return { ...view, detail: states.includes("MASTER") ? "MASTER" : (states[0] ?? view.detail) };
+  }
+
   /** A static pod runs for a moment after its manifest was moved away. */
   private isTurnedOn({ name, pod, active }: ServiceView): boolean {
     if (pod === true) return this.pods?.manifests.find(name)?.isWatched === true;
@@ -96,7 +117,7 @@ export class HostComponents {
   }
 
   private async startOrStop(part: ComponentName, on: boolean): Promise<void> {
-    const manifests = (PODS as readonly string[]).includes(part) ? this.pods?.manifests : undefined;
+    const manifests = this.isPod(part) ? this.pods?.manifests : undefined;
     if (manifests === undefined) return on ? this.services.start(part) : this.services.stop(part);
     if (manifests.find(part) === undefined) throw new UnitError(1, `${part} has no manifest on this host`);
     if (on) manifests.bringBack(part);

@@ -1,8 +1,4 @@
-/**
- * The container runtime as the shell sees it: crictl's rows, container logs, and the host as seen from inside a
- * container.
- */
-import type { HostAddressBook } from "../../base/platform/address-book.ts";
+/** The container runtime as the shell sees it: crictl's rows, container logs, and commands in a container. */
 import {
   ContainerError,
   type ContainerControl,
@@ -12,33 +8,12 @@ import {
   type ManifestPaths,
   type PodRow,
 } from "../../userland/containers.ts";
-import type { ProgramIo } from "../../programs/program.ts";
-import { type ProcessRow, type ServiceControl, type ShellHost, UnitError } from "../../userland/world.ts";
+import type { ShellHost } from "../../userland/world.ts";
 import { type ApplicationPods, podLabels } from "./application-pods.ts";
+import { type ContainerHost, hostInside } from "./container-host.ts";
 import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.ts";
-import { environmentOf, imageNamed, preloadedImages } from "./images.ts";
+import { imageNamed, preloadedImages } from "./images.ts";
 import type { Manifests } from "./manifests.ts";
-import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
-import { hasChange } from "../../base/platform/kubernetes-changes/index.ts";
-import { KUBERNETES_VARIABLE } from "../../base/platform/kubernetes-versions.ts";
-
-/** What a container shares with its host: the network, and its own rows of the process table. */
-export interface ContainerHost extends Pick<
-  ShellHost,
-  "versionOf" | "kubernetesRelease" | "bootedAt" | "hostname" | "clock" | "runRealTool"
-> {
-  readonly name: string;
-  readonly address: string;
-  readonly addressBook: HostAddressBook;
-  readonly clientUrl: string;
-  readonly memberFiles: ShellHost["memberFiles"];
-  readonly etcdFiles: ShellHost["etcdFiles"];
-  runEtcd: ShellHost["runEtcd"];
-  runApiserver: ShellHost["runApiserver"];
-  dataDirectory(): string;
-  processes(): readonly ProcessRow[];
-  signal(pid: number, signal: NodeJS.Signals): boolean;
-}
 
 export class RuntimeContainerControl implements ContainerControl {
   private readonly insides = new WeakMap<Container, ShellHost>();
@@ -208,94 +183,11 @@ export class RuntimeContainerControl implements ContainerControl {
       );
     }
     let inside = this.insides.get(container);
-    if (inside === undefined) this.insides.set(container, (inside = this.makeInside(container)));
+    inside ??= hostInside(this.host, container.image, container.tree, () => container.process.pid);
+    this.insides.set(container, inside);
     return inside;
   }
-
-  private makeInside(container: Container): ShellHost {
-    const { host } = this;
-    const environment = environmentOf(container.image, host.runRealTool !== undefined);
-    const own = (pid: number): boolean => pid === container.process.pid;
-    const { programs } = container.image;
-    // The host's release decides, not the tag, because the etcd image of a 1.32 lab has a 3.6 tag too.
-    const hasNoShell = programs.length > 0 && hasChange(host.kubernetesRelease, "imagesWithoutShell");
-    return {
-      name: host.name,
-      hostname: host.hostname,
-      address: host.address,
-      bootedAt: host.bootedAt,
-      get clientUrl() {
-        return host.clientUrl;
-      },
-      get memberFiles() {
-        return host.memberFiles;
-      },
-      get etcdFiles() {
-        return host.etcdFiles;
-      },
-      files: container.tree,
-      imagePrograms: hasNoShell ? programs : undefined,
-      addressBook: host.addressBook,
-      clock: host.clock,
-      services: noServices,
-      journal: { add: () => undefined, read: () => Promise.resolve([]), follow: () => () => undefined },
-      versionOf: (program) => environment[VERSION_VARIABLE] ?? host.versionOf(program),
-      kubernetesRelease: environment[KUBERNETES_VARIABLE] ?? host.kubernetesRelease,
-      runEtcd: (io) =>
-        onlyAsks(io) ? host.runEtcd({ ...io, env: { ...environment, ...io.env } }) : noSecond("etcd", io),
-      runRealTool: host.runRealTool,
-      runApiserver: (io) => (onlyAsks(io) ? host.runApiserver(io) : noSecond("kube-apiserver", io)),
-      processes: () => host.processes().filter((row) => own(row.pid)),
-      signal: (pid, signal) => own(pid) && host.signal(pid, signal),
-      dataDirectory: () => host.dataDirectory(),
-    };
-  }
 }
-
-/** Whether the command only prints information and starts no server, like `etcd --version`. */
-function onlyAsks({ argv }: ProgramIo): boolean {
-  return argv.some((word) => /^--?(?:version|help|h)$/.test(word));
-}
-
-function noSecond(program: string, io: ProgramIo): Promise<number> {
-  io.stderr.write(`lab: cannot start a second ${program} in a container: set its flags in the manifest instead\n`);
-  return Promise.resolve(1);
-}
-
-const missing = (name: string): UnitError =>
-  new UnitError(5, `Unit ${name.includes(".") ? name : `${name}.service`} not found.`);
-const refuse = (name: string): Promise<void> => Promise.reject(missing(name));
-
-/** A container has no systemd. */
-const noServices: ServiceControl = {
-  list: () => [],
-  status: (name) => {
-    throw missing(name);
-  },
-  start: refuse,
-  stop: refuse,
-  restart: refuse,
-  kill: (name) => {
-    throw missing(name);
-  },
-  setEnabled: (name) => {
-    throw missing(name);
-  },
-  setMasked: (name) => {
-    throw missing(name);
-  },
-  verify: (file) => {
-    throw missing(file);
-  },
-  reload: () => undefined,
-  resetFailed: () => undefined,
-  text: (name) => {
-    throw missing(name);
-  },
-  files: (name) => {
-    throw missing(name);
-  },
-};
 
 function podOf(sandbox: Sandbox): PodRow {
   const { id, pod, attempt, ready, createdAt } = sandbox;

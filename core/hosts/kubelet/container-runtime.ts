@@ -11,7 +11,7 @@ import { ContainerError } from "../../userland/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { ContainerLog } from "./container-log.ts";
-import { environmentOf, type Image, substitutionNote } from "./images.ts";
+import { environmentOf, type Image, simulationNote, substitutionNote } from "./images.ts";
 import { MountedTree } from "./mounted-tree.ts";
 import { SimulatedProcess } from "./simulated-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
@@ -78,6 +78,7 @@ export type StartInContainer = (
   cwd: string,
   tree: FileTree,
   onOutput: (data: Buffer, stream: "out" | "err") => void,
+  image: Image,
 ) => RunningService | undefined;
 
 export interface RuntimeOptions {
@@ -179,13 +180,14 @@ export class ContainerRuntime {
         { recursive: true },
       );
     const logPath = `${logDirectory}/${attempt}.log`;
-    const program = spec.command[0]?.split("/").at(-1) ?? "";
-    const simulated = image.programs.length === 0;
+    const command = commandOf(spec, image);
+    const program = command[0]?.split("/").at(-1) ?? "";
+    const simulated = image.programs.length === 0 || (image.command !== undefined && !pod.hostNetwork);
     const failed = (error: StartError): StartError => {
       rmSync(join(layer, ".."), { recursive: true, force: true });
       return error;
     };
-    if (!simulated && spec.command.length === 0)
+    if (!simulated && command.length === 0)
       throw failed(
         new StartError(
           "CreateContainerError",
@@ -209,19 +211,19 @@ export class ContainerRuntime {
     const running = simulated
       ? new SimulatedProcess()
       : this.options.startProgram(
-          spec.command,
+          command,
           { ...environmentOf(image, this.options.hasRealEtcd === true), ...spec.env },
           spec.workingDir,
           own,
           (data, stream) => log.take(Buffer.from(own.shownText(data.toString("utf8"))), stream),
+          image,
         );
     if (running === undefined)
       throw failed(
         new StartError("RunContainerError", `failed to create containerd task: ${program} cannot be started here`),
       );
     started.pid = running.pid;
-    if (simulated)
-      log.add("stdout", `lab: image ${image.name} is not available: this container is simulated and runs nothing`);
+    if (simulated) log.add("stdout", simulationNote(image));
     const substitution = this.options.hasRealEtcd === true ? undefined : substitutionNote(image);
     if (substitution !== undefined) log.add("stderr", substitution);
     let sawEnd: () => void;
@@ -343,6 +345,12 @@ export class ContainerRuntime {
       symlinkSync(`../pods/${container.logPath.slice(POD_LOGS.length + 1)}`, this.linkPath(container));
     });
   }
+}
+
+/** A manifest that gives only flags keeps the image's program. */
+function commandOf({ command }: ContainerSpec, image: Image): readonly string[] {
+  if (image.command === undefined || command[0]?.startsWith("-") === false) return command;
+  return command.length === 0 ? image.command : [image.command[0]!, ...command];
 }
 
 function newId(): string {

@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { ETCD_RELEASES, isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import { KUBERNETES_VARIABLE } from "../../base/platform/kubernetes-versions.ts";
 import { badName, notPulled, referenceOf } from "../../kubernetes/controllers/simulated/images.ts";
+import { noticeText } from "../../kubernetes/settings/notices.ts";
 import { companionsOf } from "../../programs/kubeadm/images.ts";
 
 /**
@@ -48,7 +49,15 @@ export interface Image {
   readonly id: string;
   readonly bytes: number;
   readonly programs: readonly string[];
+  /** the default command. Only the images of load balancers have one, and they also have a shell. */
+  readonly command?: readonly string[];
 }
+
+/** The images of kubeadm's guide to high availability, by the last part of their names. Each tag runs the lab's program. */
+const BALANCERS: Readonly<Record<string, readonly string[]>> = {
+  haproxy: ["haproxy", "-W", "-db", "-f", "/usr/local/etc/haproxy/haproxy.cfg"],
+  keepalived: ["keepalived", "-f", "/usr/local/etc/keepalived/keepalived.conf", "--dont-fork", "--log-console"],
+};
 
 /** An image cannot be pulled. The message is containerd's. */
 export class ImageError extends Error {
@@ -69,7 +78,18 @@ export function imageNamed(given: string): Image {
   const name = `${repository}:${tag}`;
   const id = `sha256:${createHash("sha256").update(name).digest("hex")}`;
   const below = /^registry\.k8s\.io\/(.+)$/.exec(repository)?.[1];
-  if (below === undefined) return { name, repository, tag, id, bytes: 71_005_258, programs: [] };
+  if (below === undefined) {
+    const [program, command] = Object.entries(BALANCERS).find(([each]) => repository.endsWith(`/${each}`)) ?? [];
+    return {
+      name,
+      repository,
+      tag,
+      id,
+      bytes: 71_005_258,
+      programs: program ? [program] : [],
+      ...(command && { command }),
+    };
+  }
   const known = KUBERNETES[below];
   if (known === undefined || !known.tags.test(tag)) {
     throw new ImageError("ErrImagePull", `rpc error: code = NotFound desc = ${notPulled(name)}`);
@@ -90,6 +110,19 @@ export function environmentOf({ programs, tag }: Image, hasRealEtcd: boolean): R
 
 /** A tag older than the supported versions runs the oldest supported one. */
 const etcdVersionOf = (tag: string): string => (isEtcdMinor(minorOf(tag)) ? tag.split("-")[0]! : ETCD_RELEASES["3.6"]);
+
+/** The log line of a container that runs nothing. */
+export function simulationNote({ name, repository, command }: Image): string {
+  if (repository.endsWith("/kube-vip"))
+    return noticeText(
+      "kubelet",
+      `the image ${name}`,
+      "kube-vip is not implemented, so no host gets its address. Use keepalived",
+    );
+  if (command !== undefined)
+    return noticeText("kubelet", `the image ${name}`, "only a static pod with hostNetwork: true runs its program");
+  return `lab: image ${name} is not available: this container is simulated and runs nothing`;
+}
 
 /** The log line for a container that runs a different version than its tag names; otherwise undefined. */
 export function substitutionNote({ programs, tag }: Image): string | undefined {

@@ -4,7 +4,9 @@
  */
 import { posix } from "node:path";
 import type { HostFiles } from "../../userland/world.ts";
-import { HAPROXY_CONFIG, haproxyConfig } from "../apiserver/load-balancer.ts";
+import { HAPROXY_CONFIG, haproxyConfig, keepalivedConfig } from "../apiserver/load-balancer.ts";
+import { KEEPALIVED_CONFIG } from "../keepalived/options.ts";
+import type { Address } from "../../base/platform/address-book.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
@@ -145,8 +147,13 @@ export function provisionKubeconfigs(
 }
 
 /** Writes HAProxy's configuration, which the installation of its package keeps. */
-export function provisionLoadBalancer(tree: HostFiles, controlPlanes: readonly string[]): void {
-  put(tree, HAPROXY_CONFIG, haproxyConfig(controlPlanes));
+export function provisionLoadBalancer(tree: HostFiles, endpoint: Address, controlPlanes: readonly string[]): void {
+  put(tree, HAPROXY_CONFIG, haproxyConfig(endpoint, controlPlanes));
+}
+
+/** @param rank the host's position among the control-plane nodes */
+export function provisionKeepalived(tree: HostFiles, endpoint: Address, rank: number): void {
+  put(tree, KEEPALIVED_CONFIG, keepalivedConfig(endpoint, rank));
 }
 
 function put(tree: HostFiles, name: string, text: string, mode = 0o644): void {

@@ -2,7 +2,7 @@
 import { ETCD_RELEASES } from "../../base/platform/etcd-versions.ts";
 import { type Argument, DEFAULT_CLUSTER, defaultNode, type Plan } from "../../programs/kubeadm/configuration.ts";
 import { type HostAddress, metricsPort, sidePort } from "../addresses.ts";
-import { endpointOn } from "../apiserver/load-balancer.ts";
+import { endpointText } from "../apiserver/load-balancer.ts";
 import type { MemberPlan } from "../member/member-files.ts";
 
 const argumentsOf = (flags: Readonly<Record<string, string | number>>): { extraArgs: Argument[] } => ({
@@ -10,7 +10,7 @@ const argumentsOf = (flags: Readonly<Record<string, string | number>>): { extraA
 });
 
 /** All members are bootstrapped together. If hosts share an address, each has its own ports. */
-export function preparedPlan({ own, cluster, state, etcd, real, kubernetes, balancer }: MemberPlan): Plan {
+export function preparedPlan({ own, cluster, state, etcd, real, kubernetes, endpoint }: MemberPlan): Plan {
   const url = (host: HostAddress, port: number): string => `https://${host.address}:${port}`;
   const [client, local, peer] = [
     url(own, own.clientPort),
@@ -32,7 +32,7 @@ export function preparedPlan({ own, cluster, state, etcd, real, kubernetes, bala
     cluster: {
       ...DEFAULT_CLUSTER,
       kubernetesVersion: kubernetes,
-      ...(balancer !== undefined && { controlPlaneEndpoint: endpointOn(balancer) }),
+      ...(endpoint !== undefined && { controlPlaneEndpoint: endpointText(endpoint) }),
       etcd: {
         local: {
           ...DEFAULT_CLUSTER.etcd.local!,

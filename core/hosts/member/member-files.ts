@@ -1,4 +1,5 @@
 /** Generates a new host's files for its member: etcd's configuration, its unit, and the login shell's exports. */
+import type { Address } from "../../base/platform/address-book.ts";
 import { type HostAddress } from "../addresses.ts";
 import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../contract/labs/state.ts";
 import { PKI } from "./lab-pki.ts";
@@ -23,8 +24,8 @@ export interface MemberPlan {
   readonly kubernetes: string;
   /** the number of learners in the lab */
   readonly learners: number;
-  /** the host of the API servers' load balancer, in a lab with workers */
-  readonly balancer?: string;
+  /** the address of the API servers' load balancer; absent if the lab has none */
+  readonly endpoint?: Address;
 }
 
 export function clientUrlOf(host: HostAddress, tls = false): string {

@@ -33,15 +33,17 @@ export class HostScripts {
 
   constructor(private readonly options: HostScriptsOptions) {}
 
+  /** @param inside the host as a container sees it */
   start(
     command: readonly string[],
     environment: Readonly<Record<string, string>>,
     cwd: string,
     log: (text: string) => void,
     how: StartedAs,
+    inside?: ShellHost,
   ): RunningService {
     if (/(^|\/)crond?$/.test(command[0] ?? "")) return this.cron(command, log);
-    return this.script(command, command.join(" "), environment, cwd, log, how);
+    return this.script(command, command.join(" "), environment, cwd, log, how, inside);
   }
 
   /** Runs any other kind of service, and assigns it a PID. */
@@ -54,8 +56,9 @@ export class HostScripts {
     return this.adopt(new DaemonProcess(this.pid(), daemon), daemon.command, user, daemon.ports).pid!;
   }
 
-  stopDaemons(): void {
-    for (const { service } of this.rows.values()) if (service instanceof DaemonProcess) service.stop();
+  stopDaemons(graceMs: number): void {
+    for (const { service, command } of this.rows.values())
+      if (service instanceof DaemonProcess || /^keepalived\b/.test(command)) service.stop(graceMs);
   }
 
   processes(): readonly ProcessRow[] {
@@ -82,8 +85,9 @@ export class HostScripts {
     cwd: string,
     log: (text: string) => void,
     how: StartedAs,
+    host = this.options.host,
   ): RunningService {
-    const { host, world } = this.options;
+    const { world } = this.options;
     return this.adopt(
       new ScriptService({ world: world(), host, command, environment, cwd, ...how, pid: this.pid(), log }),
       shown,
@@ -106,7 +110,9 @@ export class HostScripts {
   }
 
   private pid(): number {
-    return SERVICE_PIDS.first + (this.count++ % SERVICE_PIDS.count);
+    const pid = SERVICE_PIDS.first + (this.count++ % SERVICE_PIDS.count);
+    // A script that runs every second uses up the range in about a day.
+    return this.rows.has(pid) ? this.pid() : pid;
   }
 
   private adopt(service: RunningService, command: string, user: string, ports: readonly number[] = []): RunningService {

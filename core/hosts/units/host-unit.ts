@@ -26,6 +26,8 @@ export interface HostUnit {
   status(): Omit<UnitStatus, "enabled" | "stale" | "fileState" | "triggeredBy">;
   start(): Promise<void>;
   stop(): Promise<void>;
+  /** @returns false if it has no ExecReload */
+  reload?(): Promise<boolean>;
   /** @returns false if it has no process */
   kill(signal: NodeJS.Signals): boolean;
   resetFailed(): void;

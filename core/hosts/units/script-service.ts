@@ -4,6 +4,7 @@
  */
 import { TerminalFlowControl } from "../../userland/terminal-flow-control.ts";
 import { isExecutableMode } from "../../userland/executable.ts";
+import type { HostFileSystem } from "../../userland/host-file-system.ts";
 import { quote } from "../../userland/shell/quote.ts";
 import { ShellSession } from "../../userland/shell-session.ts";
 import { noInput, type ShellTerminal } from "../../userland/terminal.ts";
@@ -129,14 +130,17 @@ export class ScriptService implements RunningService {
   }
 
   private async missing(path: string): Promise<string | undefined> {
-    const fs = this.session.fileSystem;
-    // Programs that distributions install in other bin directories are in /usr/bin here.
-    const places = [path, path.replace(/^\/(usr\/)?(local\/)?s?bin\//, "/usr/bin/")];
-    for (const place of places) {
-      if (!(await fs.exists(place))) continue;
-      const { mode, isDirectory } = await fs.stat(place);
-      return isDirectory || !isExecutableMode(mode) ? "Permission denied" : undefined;
-    }
-    return "No such file or directory";
+    const { fileSystem } = this.session;
+    const found = await findProgram(fileSystem, path);
+    if (found === undefined) return "No such file or directory";
+    const { mode, isDirectory } = await fileSystem.stat(found);
+    return isDirectory || !isExecutableMode(mode) ? "Permission denied" : undefined;
   }
+}
+
+/** Programs that distributions install in other bin directories are in /usr/bin here. */
+export async function findProgram(fileSystem: HostFileSystem, path: string): Promise<string | undefined> {
+  for (const place of [path, path.replace(/^\/(usr\/)?(local\/)?s?bin\//, "/usr/bin/")])
+    if (await fileSystem.exists(place)) return place;
+  return undefined;
 }

@@ -29,7 +29,7 @@ export interface ServiceManagerOptions {
   readonly journal: Journal;
   readonly clock: Clock;
   readonly startProgram: StartProgram;
-  /** Called after every change of any unit. */
+  /** Called after every change of any unit, and after a unit was unloaded. */
   readonly onChange: (unit: LoadedUnit, previous: UnitActivity) => void;
   /** for %H in units */
   readonly hostName?: () => string;
@@ -137,6 +137,10 @@ export class ServiceManager implements ServiceControl {
     await this.start(name);
   }
 
+  async reloadUnit(name: string): Promise<boolean> {
+    return (await this.find(name).reload?.()) === true;
+  }
+
   kill(name: string, signal: NodeJS.Signals): void {
     const unit = this.find(name);
     if (!unit.kill(signal)) throw new UnitError(1, `Failed to kill unit ${unit.name}: No main process to kill`);
@@ -232,7 +236,11 @@ export class ServiceManager implements ServiceControl {
       if (unit !== undefined) unit.load(source);
       else this.units.set(name, this.make(name, source));
     }
-    for (const [name, unit] of this.units) if (!names.includes(name) && !unit.busy) this.units.delete(name);
+    for (const [name, unit] of this.units) {
+      if (names.includes(name) || unit.busy) continue;
+      this.units.delete(name);
+      this.options.onChange(unit.status(), unit.status().activity);
+    }
     // A timer's unit may have been loaded after the timer.
     for (const unit of this.units.values()) if (unit instanceof TimerUnit) unit.unitTurned();
   }

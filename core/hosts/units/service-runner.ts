@@ -39,6 +39,6 @@ export type StartProgram = (
   command: readonly string[],
   environment: Readonly<Record<string, string>>,
   workingDirectory: string,
-  log: (text: string) => void,
+  log: (text: string, tag?: string) => void,
   how: StartedAs,
 ) => RunningService | undefined;

@@ -3,6 +3,7 @@
  * as systemd.
  */
 import type { Timer } from "../../base/platform/clock.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { type ExecLine, expandWords, parseUnit, type UnitFile } from "../../base/systemd/unit-file.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-unit.ts";
@@ -118,6 +119,11 @@ export class ServiceUnit implements HostUnit {
     }
     if (this.activity === "active") return;
     if (!this.busy) {
+      const empty = this.file.neededFiles.find((path) => !statAt(this.place.tree, path)?.size);
+      if (empty !== undefined)
+        return this.note(
+          `${this.name} - ${this.description} was skipped because of an unmet condition check (ConditionFileNotEmpty=${empty}).`,
+        );
       this.restartCount = 0;
       this.restartTimer?.cancel();
       this.restartTimer = undefined;
@@ -153,6 +159,20 @@ export class ServiceUnit implements HostUnit {
     // Let its exit handler run first, if it has not yet.
     await Promise.resolve();
     await this.job;
+  }
+
+  async reload(): Promise<boolean> {
+    if (this.file.reload.length === 0) return false;
+    if (this.activity !== "active") throw new UnitError(1, `${this.name} is not active, cannot reload.`);
+    this.note(`Reloading ${this.name} - ${this.description}...`);
+    for (const line of this.file.reload) {
+      const end = await this.aside(line);
+      if (isClean(end, "command") || line.optional) continue;
+      this.note(`${this.name}: Control process exited, ${exitText(end)}`);
+      throw this.failure();
+    }
+    this.note(`Reloaded ${this.name} - ${this.description}.`);
+    return true;
   }
 
   kill(signal: NodeJS.Signals): boolean {
@@ -369,8 +389,8 @@ export class ServiceUnit implements HostUnit {
   ): RunningService | ServiceExit {
     // A program may write output before the start call returns.
     const started: { running?: RunningService } = {};
-    const log = (text: string): void =>
-      this.place.journal.add(this.name, started.running?.pid ?? 0, this.place.tree.shownText(text), tagOf(command));
+    const log = (text: string, tag = tagOf(command)): void =>
+      this.place.journal.add(this.name, started.running?.pid ?? 0, this.place.tree.shownText(text), tag);
     this.user = this.file.user;
     const failed = ({ code, what, why }: FailedStep): ServiceExit => {
       this.note(`${this.name}: Failed to ${what}: ${why}`);

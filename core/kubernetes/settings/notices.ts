@@ -9,7 +9,9 @@ export function noticeText(program: string, what: string, reason: string): strin
 
 /** @returns the notice in a line of a component's log, without "lab: " */
 export function noticeIn(line: string): string | undefined {
-  return line.includes("lab: ") ? /(?:^|\] )lab: (.+ has no effect in the lab's kube.+)$/.exec(line)?.[1] : undefined;
+  return line.includes("lab: ")
+    ? /(?:^|\] )lab: (.+ has no effect in the lab's (?:kube|keepalived).+)$/.exec(line)?.[1]
+    : undefined;
 }
 
 /** Whether the value asks for something other than what the lab does. */

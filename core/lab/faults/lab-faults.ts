@@ -249,7 +249,7 @@ export class LabFaults implements FaultControl {
   private reread({ host, part, kind }: ActiveFault): void {
     // it reads its certificate only at startup, and its supervisor restarts it
     if (kind === "apiserver-expired") this.parts.machine(host).apiservers.kill();
-    if (part !== "kubelet" && part !== "haproxy") return;
+    if (part !== "kubelet" && part !== "haproxy" && part !== "keepalived") return;
     const { off, services } = this.parts.machine(host);
     if (off) return;
     services.resetFailed(part);
@@ -521,7 +521,9 @@ export class LabFaults implements FaultControl {
     );
     const deaf = new Set(this.parts.hosts.filter((host) => !host.member.hears).map((host) => host.name));
     for (const host of this.parts.hosts) {
-      const unreachable = [...this.board.cutFrom(host.name)].map((name) => this.parts.machine(name).address);
+      const cutOff = this.board.cutFrom(host.name);
+      host.network.cutFrom(cutOff);
+      const unreachable = [...cutOff].map((name) => this.parts.machine(name).address);
       // The hosts of some stored labs share one address, and a host always reaches itself.
       host.links.cutFrom(unreachable.filter((address) => address !== host.address));
       const faults = this.board.membersFaults(host.name, ids, deaf);

@@ -15,6 +15,7 @@ const SLIPS: Readonly<Record<ComponentName, readonly [file: string, right: RegEx
   "kube-scheduler": [manifestPath("kube-scheduler"), /--leader-elect=/, "--leader-election="],
   kubelet: ["/var/lib/kubelet/config.yaml", /(clientCAFile: \S+)\.crt/, "$1.cert"],
   haproxy: ["/etc/haproxy/haproxy.cfg", /^(\s*server\s+\S+\s+\S+):6443\b/gm, "$1:6433"],
+  keepalived: ["/etc/keepalived/keepalived.conf", /virtual_router_id\s+(?!15\b)\d+/, "virtual_router_id 15"],
 };
 
 /** Plans the change without making it. @throws CommandError "failed" */

@@ -158,7 +158,7 @@ describe("the library", () => {
       { id: "broken", shape: null, problem: expect.stringContaining("cannot be read") },
     ]);
   });
-  it.each([1, 2, 3, 4, 5, 6])("reads version %i, and writes version 6 with every field, known or not", (version) => {
+  it.each([1, 2, 3, 4, 5, 6, 7])("reads version %i, and writes version 7 with every field, known or not", (version) => {
     const id = catalog.create("a", shape);
     const path = join(catalog.directoryOf(id), "lab.json");
     const address = { host: "m1", address: "127.0.1.1", clientPort: 1, peerPort: 2, apiserverPort: 3, note: "a" };
@@ -170,7 +170,7 @@ describe("the library", () => {
     };
     writeFileSync(path, JSON.stringify({ ...file, version }));
     catalog.rename(id, "b");
-    expect(JSON.parse(readFileSync(path, "utf8"))).toEqual({ ...file, version: 6, name: "b" });
+    expect(JSON.parse(readFileSync(path, "utf8"))).toEqual({ ...file, version: 7, name: "b" });
   });
   it("keeps a stored lab that names no Kubernetes version on 1.32", () => {
     const id = catalog.create("a", { ...shape, kubernetes: true });
@@ -181,7 +181,7 @@ describe("the library", () => {
       JSON.stringify({ ...file, version: 2, shape: { ...file.shape, kubernetesVersion: undefined } }),
     );
     catalog.rename(id, "b");
-    expect(JSON.parse(readFileSync(path, "utf8"))).toMatchObject({ version: 6, shape: { kubernetesVersion: "1.32" } });
+    expect(JSON.parse(readFileSync(path, "utf8"))).toMatchObject({ version: 7, shape: { kubernetesVersion: "1.32" } });
   });
   it.each([
     [
@@ -193,7 +193,7 @@ describe("the library", () => {
       "addresses[0].address: expected an address on loopback",
     ],
     [{ shape: { ...shape, voters: 99 } }, "an invalid shape"],
-    [{ version: 7 }, "was written by a later release of Quorum Lab: its format version is 7"],
+    [{ version: 8 }, "was written by a later release of Quorum Lab: its format version is 8"],
     [{ shape: { ...shape, kubernetesVersion: "1.30" } }, "shape.kubernetesVersion: expected one of 1.36, 1.32"],
     [{ shape: { ...shape, workers: "2" } }, "shape.workers: expected a number"],
     [{ shape: { ...shape, workers: 0.5 } }, "host counts must be non-negative integers"],
@@ -201,7 +201,7 @@ describe("the library", () => {
     [{ shape: { ...shape, zones: "abc" } }, "shape.zones: expected a list"],
     [{ shape: { ...shape, zones: ["a", "b", 3] } }, "shape.zones[2]: expected a string"],
     [{ shape: { ...shape, zones: ["a", "b", "c\u009b\n"] } }, 'invalid zone "c?\\n"'],
-    [{ version: "1" }, "lab.json cannot be read: version: expected an integer from 1 to 6"],
+    [{ version: "1" }, "lab.json cannot be read: version: expected an integer from 1 to 7"],
     [{ name: "a/b" }, "has an invalid lab name"],
     [{ shape: undefined }, "has no hosts"],
     [

@@ -22,7 +22,7 @@ import {
 
 const FILE = "lab.json";
 /** The format version of a lab's whole directory: increment it when any file's format changes. */
-const VERSION = 6;
+const VERSION = 7;
 
 const port = integer(1, 65_535);
 /** The file may be untrusted. Host names become directories, and the lab listens on the addresses. */

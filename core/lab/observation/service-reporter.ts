@@ -7,6 +7,8 @@ import { ComponentEvents, STEADY_MS } from "./component-events.ts";
 
 export class ServiceReporter {
   private readonly notes = new ComponentEvents();
+  /** by host: the secondary addresses that were last reported */
+  private readonly addresses = new Map<string, readonly string[]>();
   private soon: Timer | undefined;
   private steady: Timer | undefined;
   private ended = false;
@@ -29,6 +31,15 @@ export class ServiceReporter {
     this.steady?.cancel();
   }
 
+  private noteAddresses({ name: host, network }: SimulatedHost): void {
+    const [before, now] = [this.addresses.get(host) ?? [], network.addresses.map(({ address }) => address)];
+    this.addresses.set(host, now);
+    for (const address of before.filter((old) => !now.includes(old)))
+      this.seen.note({ host, kind: "service", text: `the address ${address} was removed`, tone: "warn" });
+    for (const address of now.filter((own) => !before.includes(own)))
+      this.seen.note({ host, kind: "service", text: `the address ${address} was added`, tone: "good" });
+  }
+
   private report(): void {
     this.soon = undefined;
     const services = this.hosts
@@ -37,6 +48,7 @@ export class ServiceReporter {
         one.name === "kube-apiserver" && this.hasStaleCaches(one.host) ? { ...one, staleCaches: true } : one,
       );
     for (const note of this.notes.of(services, this.clock.monotonic())) this.seen.note(note);
+    for (const host of this.hosts) this.noteAddresses(host);
     this.steady?.cancel();
     if (this.notes.waits) this.steady = this.clock.after(STEADY_MS, () => this.reportSoon());
     this.seen.feed.setServices(services);

@@ -10,7 +10,7 @@ import { Permission_Type } from "../../base/proto/gen/authpb.ts";
 import { AuthService, ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { APP_PREFIX, LAB_USERS } from "../../contract/labs/state.ts";
-import { endpointOn } from "../../hosts/apiserver/load-balancer.ts";
+import { endpointOn, endpointText } from "../../hosts/apiserver/load-balancer.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { runScript } from "../../userland/script-runner.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
@@ -20,8 +20,9 @@ import { TEMPLATE_CONFIG } from "../../programs/kubeadm/configuration.ts";
 export interface ClusterBootstrapOptions {
   readonly voters: readonly SimulatedHost[];
   readonly learners: readonly SimulatedHost[];
-  /** the first also runs the load balancer */
+  /** without a virtual IP, the first also runs the load balancer */
   readonly workers: readonly SimulatedHost[];
+  readonly hasVirtualIp: boolean;
   readonly auth: boolean;
   readonly world: ShellWorld;
   readonly client: () => Client;
@@ -68,9 +69,14 @@ export class ClusterBootstrap {
 
   /** Retries until it succeeds or the lab closes, because a lab may be opened without quorum. */
   private async run(): Promise<boolean> {
+    const { voters, learners, hasVirtualIp } = this.options;
     let reported = "";
+    let balancers = hasVirtualIp ? [...voters, ...learners] : [];
     while (!this.over) {
       try {
+        // First, because keepalived listens for some seconds before it takes the address.
+        for (const host of balancers) await this.script(host, "apt-get install -y haproxy keepalived");
+        balancers = [];
         if (await this.leaderIsThere()) {
           for (const host of this.options.learners) await this.join(host);
           if (this.options.auth) await this.turnAuthOn();
@@ -125,8 +131,11 @@ export class ClusterBootstrap {
     const [first, ...others] = hosts;
     if (first === undefined) return;
     const [balancer] = workers;
-    const endpoint = endpointOn(balancer?.name ?? first.address);
-    if (balancer !== undefined) {
+    const address = first.memberPlan.endpoint ?? endpointOn(first.address);
+    const endpoint = endpointText(address);
+    if (this.options.hasVirtualIp) {
+      while (!this.over && !(await first.isApiserverReady(CALL_MS, address))) await this.pause(POLL_MS);
+    } else if (balancer !== undefined) {
       // HAProxy would mark an API server that is still starting as down, until its next check.
       for (const host of hosts) await this.awaitApiserver(host);
       await this.script(balancer, "apt-get install -y haproxy");

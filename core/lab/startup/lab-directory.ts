@@ -70,6 +70,11 @@ export class LabDirectory {
       const count = countHosts(shape);
       const names = opened?.addresses.map((one) => one.host) ?? Array.from({ length: count }, (_, at) => `m${at + 1}`);
       plan = await (options.realEtcd?.length ? planForRealEtcd : planFor)(names, opened, options);
+      if (shape.virtualIp === true && blockOf(plan.hosts) === undefined)
+        throw new LabDirectoryError(
+          "lab-locked",
+          "a virtual IP needs an address for each host, but this lab's hosts have to share 127.0.0.1: use the template kubeadm-workers",
+        );
       const file: LabFile = {
         name: known?.name ?? options.name,
         createdAt,

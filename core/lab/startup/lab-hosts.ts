@@ -7,15 +7,18 @@ import { join } from "node:path";
 import { configureNetwork } from "../../hosts/kubelet/pod-network.ts";
 import { type HostAddress, hostAddresses, namesOf } from "../../hosts/addresses.ts";
 import { KubernetesPki } from "../../hosts/apiserver/kubernetes-pki.ts";
+import { endpointOn, virtualEndpoint } from "../../hosts/apiserver/load-balancer.ts";
 import type { UnansweredRequest } from "../../hosts/control-plane/socket-owners.ts";
 import type { HostTree } from "../../hosts/files/host-tree.ts";
 import type { HostPlan } from "../../hosts/host-files.ts";
 import {
+  provisionKeepalived,
   provisionKubeconfigs,
   provisionKubelet,
   provisionLoadBalancer,
   provisionManifests,
 } from "../../hosts/kubelet/kubelet-files.ts";
+import { Subnet } from "../../hosts/network/subnet.ts";
 import { type HostPki, SimulatedHost } from "../../hosts/simulated-host.ts";
 import { LabPki } from "../../hosts/member/lab-pki.ts";
 import type { SpawnMember } from "../../hosts/member/member-process.ts";
@@ -23,6 +26,7 @@ import type { HostFiles, ShellWorld } from "../../userland/world.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { AddressRegister, REGISTER_FILE } from "../../base/platform/node/address-register.ts";
 import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import { RouteTable } from "../../base/platform/route-table.ts";
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { MemberMessage } from "../../base/probe/channel.ts";
 import type { ComponentFact, ReportingComponent } from "../../base/probe/component-channel.ts";
@@ -128,18 +132,18 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
     const hasOwnBinding = isBound && hasChange(member.kubernetes, "kubeletApiAdminBinding");
     if (worker) kubernetes.furnishWorker(tree);
     else
-      kubernetes.furnish(tree, own, etcd, isBound ? CLUSTER_ADMINS : "system:masters", !hasOwnBinding, member.balancer);
+      kubernetes.furnish(tree, own, etcd, isBound ? CLUSTER_ADMINS : "system:masters", !hasOwnBinding, member.endpoint);
     if (flavour !== "kubeadm") return;
     const role = worker ? "worker" : own.host === plan[0]!.host ? "init" : "control-plane";
     provisionKubeconfigs(tree, member, role, (identity) => kubernetes.accessFor(own, identity), now());
     provisionKubelet(tree, member);
     configureNetwork(tree, "lab");
     if (!spare) provisionManifests(tree, member);
-    if (own.host === member.balancer)
-      provisionLoadBalancer(
-        tree,
-        plan.slice(0, shape.voters + shape.learners).map(({ host }) => host),
-      );
+    const { endpoint } = member;
+    const controlPlanes = plan.slice(0, shape.voters + shape.learners).map(({ host }) => host);
+    const hasKeepalived = shape.virtualIp === true && !spare;
+    if (hasKeepalived || own.host === endpoint?.host) provisionLoadBalancer(tree, endpoint!, controlPlanes);
+    if (hasKeepalived) provisionKeepalived(tree, endpoint!, controlPlanes.indexOf(own.host));
   };
   const pki: HostPki = {
     etcdFiles: etcd?.paths,
@@ -149,6 +153,10 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(directory), "hosts", host)]));
   const register = join(realpathSync.native(directory), REGISTER_FILE);
   new AddressRegister(register).create(move !== undefined);
+  const routes = join(realpathSync.native(directory), "run", "routes");
+  const table = new RouteTable(routes);
+  table.reset();
+  const subnet = new Subnet(table);
   const hosts = plan.map((own): SimulatedHost => {
     const { zone } = planOf(own);
     const host: SimulatedHost = new SimulatedHost({
@@ -161,10 +169,12 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
         ...hostAddresses(own.host, plan, original),
         roots,
         register,
+        routes,
         ...(options.network && { network: options.network }),
         folded: options.folded,
         ...(zone !== "" && { zone }),
       },
+      subnet,
       clock,
       etcdProgram,
       realEtcd: releasesOf(own.host, options.realEtcd),
@@ -218,7 +228,7 @@ function addParts(tree: HostTree, { member }: HostPlan): void {
   if (isControlPlane) provisionManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
 }
 
-function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: HostsOptions): HostPlan {
+function hostPlan(own: HostAddress, { plan, original, shape, founders: count, realEtcd }: HostsOptions): HostPlan {
   const { voters, learners, workers = 0, tls, auth, etcd, flags, flavour, kubernetes } = shape;
   const at = plan.indexOf(own);
   const members = voters + learners;
@@ -228,6 +238,10 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: 
   const cluster = joins ? plan.slice(0, at + 1) : founders.includes(own) ? founders : [own];
   const real = releasesOf(own.host, realEtcd)?.installed.version;
   const release = INSTALLED_RELEASES[shape.kubernetesVersion];
+  const endpoint =
+    shape.virtualIp === true
+      ? virtualEndpoint((original[0] ?? own).address)
+      : workers > 0 && endpointOn(plan[members]!.host);
   return {
     all: plan,
     spare: at >= members,
@@ -247,7 +261,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: 
       kubernetes: release,
       flags,
       learners,
-      ...(workers > 0 && { balancer: plan[members]!.host }),
+      ...(endpoint !== false && { endpoint }),
     },
   };
 }

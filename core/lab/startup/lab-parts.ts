@@ -389,6 +389,7 @@ function bootstrapOf(
     voters: hosts.all.slice(0, voters),
     learners: hosts.all.slice(voters, voters + learners),
     workers: hosts.all.slice(voters + learners, voters + learners + workers),
+    hasVirtualIp: directory.shape.virtualIp === true,
     auth,
     world,
     client: () => keys.connection,

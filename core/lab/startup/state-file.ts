@@ -43,6 +43,12 @@ const unit = v.object({
   outcome: text,
 });
 
+const secondaryAddress = v.object({
+  address: v.pipe(v.string(), v.ipv4("an IPv4 address")),
+  prefix: integer(0, 32),
+  label: matching(/^[\w.:-]{1,15}$/, "an interface's label"),
+});
+
 /** The return type is inferred, because `StoredState` derives from it. @param names the lab's host names */
 function schemaFor(names: readonly string[]) {
   const host = v.picklist(names);
@@ -73,6 +79,8 @@ function schemaFor(names: readonly string[]) {
     containers: listUpTo(text, ENTRIES_MAX),
     /** the number of application pods that were running then */
     pods: v.optional(integer(0, Number.MAX_SAFE_INTEGER), 0),
+    /** secondary addresses, except those that keepalived will add again */
+    addresses: v.optional(listUpTo(secondaryAddress, ENTRIES_MAX), []),
     /** components that were stopped in a window, with the wall time in ms */
     stopped: v.optional(listUpTo(v.object({ part: v.picklist(COMPONENT_NAMES), since: finite }), ENTRIES_MAX), []),
   });

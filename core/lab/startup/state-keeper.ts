@@ -98,6 +98,7 @@ export class StateKeeper {
 
   private bootHost(host: SimulatedHost): void {
     const state = this.storedOf(host);
+    for (const address of state?.addresses ?? []) host.network.add(address);
     const later = state?.units.filter(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active") ?? [];
     if (state === undefined || later.length === 0 || state.containers.length + state.pods === 0)
       return host.boot(state?.units);
@@ -174,8 +175,9 @@ export class StateKeeper {
       );
     const stateOf = (host: SimulatedHost): HostState => {
       const stopped = host.parts.stops();
+      const addresses = host.off ? [] : host.network.unmanaged;
       const kept = [...this.steps].find((step) => step.kept?.name === host.name)?.kept;
-      if (kept !== undefined) return { ...kept, stopped };
+      if (kept !== undefined) return { ...kept, addresses, stopped };
       const units = host.off ? [] : host.services.states();
       const isUnattended =
         units.some(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active") ||
@@ -186,6 +188,7 @@ export class StateKeeper {
         units,
         containers: isUnattended ? runningContainers(host) : [],
         pods: isUnattended ? host.applicationPods.all.length : 0,
+        addresses,
         stopped,
       };
     };
@@ -196,8 +199,8 @@ export class StateKeeper {
       hosts: hosts.all
         .map(stateOf)
         .filter(
-          ({ memberId, units, containers, pods, stopped }) =>
-            memberId !== "" || units.length + containers.length + pods + stopped.length > 0,
+          ({ memberId, units, containers, pods, addresses, stopped }) =>
+            memberId !== "" || units.length + containers.length + pods + addresses.length + stopped.length > 0,
         ),
     };
   }

@@ -1,7 +1,7 @@
 /** The layout of a running lab: all that the prediction knows. */
 import type { Zone } from "../../contract/zones/state.ts";
 
-/** A port of a lab's host. */
+/** A port of a lab's host, or of a virtual IP, whose `host` is the address. */
 export interface Place {
   readonly host: string;
   readonly port: number;
@@ -59,6 +59,14 @@ export interface ApiClient {
   readonly works: boolean;
 }
 
+/** A secondary address that a host has, or that keepalived manages. */
+export interface VirtualIp {
+  readonly address: string;
+  readonly owners: readonly string[];
+  /** the hosts whose keepalived is ready to take over */
+  readonly backups: readonly { readonly host: string; readonly priority: number }[];
+}
+
 export type Link = readonly [string, string];
 
 export interface Layout {
@@ -77,6 +85,7 @@ export interface Layout {
   /** those that run */
   readonly apiservers: readonly Apiserver[];
   readonly balancers: readonly Balancer[];
+  readonly virtualIps: readonly VirtualIp[];
   readonly clients: readonly ApiClient[];
   /** The ports of all running programs. The prediction knows nothing of those that are not listed above. */
   readonly listening: readonly Place[];

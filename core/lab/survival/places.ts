@@ -8,6 +8,7 @@ export const portsOf = (host: SimulatedHost): number[] => host.processes().flatM
 export function targetAt(hosts: readonly SimulatedHost[], from: SimulatedHost, address: Address): Target {
   const real = from.addressBook.resolve(address);
   const named = from.addressBook.resolve({ host: address.host, port: 0 }).host;
+  if (from.addressBook.router?.isSecondary(named) === true) return { host: named, port: address.port };
   // If the system has only one loopback address, the hosts may share it, and their ports tell them apart.
   const candidates = hosts.filter((host) => host.address === named);
   for (const host of candidates) {

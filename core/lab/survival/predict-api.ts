@@ -16,6 +16,7 @@ import {
   type Target,
 } from "./layout.ts";
 import { type Loss, predictMember } from "./predict-etcd.ts";
+import { predictOwners } from "./virtual-ips.ts";
 import { continues, hostsOf, listed, located, partial, stops, unknown } from "./wording.ts";
 
 /** What a program gets from an address. */
@@ -36,6 +37,7 @@ function follow(from: string, target: Target, loss: Loss, hops: number): Route {
   if (hops > HOPS_MAX) return stops("the load balancers form a loop");
   const { layout, lost } = loss;
   const { host, port } = target;
+  if (!layout.hosts.includes(host)) return throughVirtualIp(from, target, loss, hops);
   const balancer = layout.balancers.find((one) => isSamePlace(one, target));
   const apiserver = layout.apiservers.find((one) => isSamePlace(one, target));
   if (lost.has(host)) {
@@ -58,6 +60,28 @@ function follow(from: string, target: Target, loss: Loss, hops: number): Route {
   return layout.listening.some((one) => isSamePlace(one, target))
     ? unknown(`the lab cannot follow requests through the program at ${host}:${port}`)
     : refused(`nothing listens at ${host}:${port}`);
+}
+
+function throughVirtualIp(from: string, { host: address, port }: Place, loss: Loss, hops: number): Route {
+  const virtualIp = loss.layout.virtualIps.find((one) => one.address === address);
+  const owners = virtualIp === undefined ? [] : predictOwners(virtualIp, from, loss);
+  const before = virtualIp?.owners ?? [];
+  if (owners.length === 0)
+    return refused(
+      before.length === 0
+        ? `no host has the virtual IP ${address}`
+        : `the virtual IP is on ${listed(before)}, and no other host takes it over`,
+    );
+  const routes = owners.map((host) => follow(from, { host, port }, loss, hops));
+  const [first] = routes as [Route];
+  if (routes.some(({ outcome }) => outcome !== first.outcome))
+    return unknown(`it depends on whether ${listed(owners, "or")} gets the virtual IP`);
+  const verb = owners.every((host) => before.includes(host)) ? "stays on" : "moves to";
+  const where = `the virtual IP ${verb} ${listed(owners, "or")}`;
+  return {
+    ...first,
+    reason: owners.length > 1 && first.outcome === "continues" ? where : `${where}, and ${first.reason}`,
+  };
 }
 
 /** The effect of spreading requests over routes, of which there is at least one. */
@@ -156,7 +180,9 @@ export function predictApi(loss: Loss): Effect {
     const failing = clients.filter(({ reason }) => reason === effect.reason);
     return failing.length === clients.length ? effect : partial(`for clients on ${hostsOf(failing)}, ${effect.reason}`);
   }
-  const balanced = clients.find(({ target }) => layout.balancers.some((one) => isSamePlace(one, target!)));
+  const balanced = clients.find(
+    ({ target }) => !layout.hosts.includes(target!.host) || layout.balancers.some((one) => isSamePlace(one, target!)),
+  );
   const targets = clients.map(({ target }) => target!);
   return continues(balanced?.reason ?? `the remaining clients use ${located("API server", targets)}`);
 }

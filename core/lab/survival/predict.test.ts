@@ -40,12 +40,14 @@ const plain = (rest: Partial<Layout> = {}): Layout => ({
   hasKubernetes: false,
   apiservers: [],
   balancers: [],
+  virtualIps: [],
   clients: [],
   listening: [],
   ...rest,
 });
 const stacked = (rest: Partial<Layout> = {}): Layout =>
   plain({
+    hosts: [...THREE, "m4"],
     hasKubernetes: true,
     apiservers: THREE.map((host) => apiserver(host)),
     clients: THREE.map((host) => client(host)),

@@ -45,7 +45,8 @@ export function readApiservers(hosts: readonly SimulatedHost[], faults: readonly
 }
 
 /** @returns why the configuration that haproxy has loaded is not known, if it is not */
-function proxiesOf({ files }: SimulatedHost, { command, startedAt }: ProcessRow): readonly Proxy[] | string {
+function proxiesOf(host: SimulatedHost, { pid, command, startedAt }: ProcessRow): readonly Proxy[] | string {
+  const files = host.kubeadm?.runtime.containers.find(({ process }) => process.pid === pid)?.tree ?? host.files;
   const path = / -f (\S+)/.exec(command)?.[1] ?? "";
   const stat = path.startsWith("/") ? statAt(files, path) : undefined;
   if (stat?.isFile() !== true) return "has a configuration file that the lab cannot find";

@@ -14,6 +14,7 @@ import { predict } from "./predict.ts";
 import { probeEtcd } from "./probe-etcd.ts";
 import { readClusters } from "./read-clusters.ts";
 import { readApiservers, readBalancers } from "./read-servers.ts";
+import { readVirtualIps } from "./virtual-ips.ts";
 
 /** Connections are closed when no window has asked for this long. */
 const IDLE_MS = 60_000;
@@ -86,6 +87,7 @@ export class Survival {
       hasKubernetes: hosts.some(hasApiserver),
       apiservers,
       balancers: readBalancers(hosts, faults),
+      virtualIps: readVirtualIps(hosts),
       clients: clients.map(({ host, target, answer }) => ({ host, target, works: answer.outcome === "continues" })),
       listening: hosts.flatMap((host) => portsOf(host).map((port) => ({ host: host.name, port }))),
     };

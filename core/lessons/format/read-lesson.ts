@@ -107,7 +107,7 @@ function readHead(
 function readNeeds(front: Fields): LessonNeeds {
   const flavour = front.oneOf("flavour", ["systemd", "kubeadm"]) ?? "systemd";
   const fields = front.map("needs");
-  fields.only(["members", "hosts", "learners", "workers", "spare", "tls", "kubernetes"]);
+  fields.only(["members", "hosts", "learners", "workers", "virtual-ip", "spare", "tls", "kubernetes"]);
   const members = fields.integer("members", 3, 1, HOSTS_MAX);
   const learners = fields.integer("learners", 0, 0, LEARNERS_MAX);
   const hosts = fields.has("hosts") ? fields.integer("hosts", members, members, HOSTS_MAX) : members + learners;
@@ -121,6 +121,7 @@ function readNeeds(front: Fields): LessonNeeds {
     voters: hosts - learners,
     learners,
     workers,
+    ...(fields.flag("virtual-ip") && { virtualIp: true }),
     spare,
     tls: fields.flag("tls"),
     kubernetes: fields.flag("kubernetes"),
@@ -129,6 +130,8 @@ function readNeeds(front: Fields): LessonNeeds {
     flavour,
     ...(zones && { zones }),
   });
+  if (fields.flag("virtual-ip") && flavour !== "kubeadm")
+    fields.fail("virtual-ip", "virtual-ip requires the kubeadm flavor");
   if (shapeProblem(shape) !== "") front.fail("needs", shapeProblem(shape));
   return { shape, members, hosts: Array.from({ length: count }, (_, at) => `m${at + 1}`) };
 }

@@ -52,7 +52,8 @@ export class Situation {
 
   private whyDown(host: string): string {
     const has = (kind: FaultKind): boolean => this.faults.some((fault) => fault.kind === kind && fault.host === host);
-    if (has("powered-off")) return `${host} is powered off, but the lesson needs it. Power it on to go on.`;
+    if (has("powered-off"))
+      return `${host} is powered off, but the lesson needs it. Run \`fault undo off:${host}\` to go on.`;
     if (has("paused")) return `etcd on ${host} is paused, but the lesson needs it. Resume it to go on.`;
     return `etcd on ${host} is not running, but the lesson needs it. Start it again to go on.`;
   }

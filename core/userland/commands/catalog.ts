@@ -78,6 +78,7 @@ export { commands as iptables } from "./network/iptables.ts";
 export { commands as join } from "./text/join.ts";
 export { commands as journalctl } from "./systemd/journalctl.ts";
 export { commands as jq } from "./text/jq.ts";
+export { commands as keepalived } from "./network/keepalived.ts";
 export { commands as killall } from "./processes/killall.ts";
 export { commands as kubeApiserver } from "./control-plane/kube-apiserver.ts";
 export { commands as kubeControllerManager } from "./control-plane/kube-controller-manager.ts";

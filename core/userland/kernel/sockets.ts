@@ -21,11 +21,16 @@ export interface Socket {
 /** The first listening file descriptor of a typical Go program. */
 const FIRST_FD = 7;
 const ESTABLISHED = "01";
+/** These programs usually listen on the wildcard address. */
+const ON_ALL_ADDRESSES = /^(\S*\/)?(haproxy|kube-apiserver|kubelet)( |$)/;
 
 export function listenersOf(host: ShellHost): Socket[] {
   return host.processes().flatMap((process) => {
     const [, address, port] = /--listen-metrics-urls[= ]https?:\/\/([\d.]+):(\d+)/.exec(process.command) ?? [];
-    const places = (process.ports ?? []).map((one) => ({ host: host.address, port: one }));
+    const secondary = ON_ALL_ADDRESSES.test(process.command) ? (host.network?.addresses ?? []) : [];
+    const places = [host, ...secondary].flatMap((own) =>
+      (process.ports ?? []).map((one) => ({ host: own.address, port: one })),
+    );
     if (address !== undefined) places.push({ host: address, port: Number(port) });
     return places.map((local, at) => ({ process, fd: FIRST_FD + at, local, peer: undefined, received: 0, sent: 0 }));
   });

@@ -116,6 +116,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
         start: (unit) => turn(unit, "active"),
         stop: (unit) => turn(unit, "inactive"),
         restart: (unit) => turn(unit, "active"),
+        reloadUnit: () => Promise.resolve(false),
         kill: () => undefined,
         setEnabled: () => [],
         setMasked: () => false,

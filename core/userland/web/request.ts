@@ -149,7 +149,7 @@ function failure(error: NodeJS.ErrnoException, host: string, port: number): WebE
     return error.isName
       ? new WebError(6, `Could not resolve host: ${host}. ${error.advice}`)
       : new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: ${error.advice}`);
-  if (code === "ECONNREFUSED")
+  if (code === "ECONNREFUSED" || code === "EHOSTUNREACH")
     return new WebError(7, `Failed to connect to ${host} port ${port} after 0 ms: Could not connect to server`);
   if (VERIFY[code] !== undefined) return new WebError(60, `SSL certificate problem: ${VERIFY[code]}`);
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID")

@@ -17,6 +17,7 @@
   import StoryMarks from "./StoryMarks.svelte";
   import { type HostColumn, keyOf, linksOf, peerLinksOf } from "./topology.ts";
   import Traffic from "./Traffic.svelte";
+  import VirtualIps from "./VirtualIps.svelte";
 
   interface Props {
     readonly labState: LabState;
@@ -80,6 +81,7 @@
             />
           {/each}
         </ul>
+        <VirtualIps {layout} {labState} />
         {#if work !== undefined && layout.tray !== undefined && layout.stored !== undefined}
           <Pods {layout} tray={layout.tray} nodes={work.stored.nodes} {pods} {isStale} {off} />
           <Stored

@@ -47,8 +47,12 @@ const SHAPES: Readonly<Record<ProgramName, { readonly layer: Layer; readonly wid
   kubelet: { layer: Layer.clients, width: 54 },
   haproxy: { layer: Layer.balancers, width: 90 },
   "kube-apiserver": { layer: Layer.servers, width: 140 },
+  keepalived: { layer: Layer.servers, width: 90 },
   etcd: { layer: Layer.etcd, width: 88 },
 };
+const BESIDE_API_SERVER: readonly ProgramName[] = ["haproxy", "keepalived"];
+/** With this width, three control planes with load balancers and two workers fit beside a lesson at 1280 by 800. */
+const FLANKED_API_SERVER_WIDTH = 104;
 const HEIGHTS = [46, 32, 34, 38] as const;
 /** The least space for the lines between two layers. Lines that cross other hosts need more than those within a host. */
 const BANDS = { narrow: 24, wide: 34 } as const;
@@ -86,14 +90,19 @@ export interface LayoutOptions {
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
 
+function boxWidth(name: ProgramName, programs: readonly ProgramName[]): number {
+  const isFlanked = name === "kube-apiserver" && BESIDE_API_SERVER.some((beside) => programs.includes(beside));
+  return isFlanked ? FLANKED_API_SERVER_WIDTH : SHAPES[name].width;
+}
+
 /** The column's least width, and the center of each program in it. */
 function arrangeColumn(
   programs: readonly ProgramName[],
   hasPods: boolean,
 ): { width: number; centers: Map<ProgramName, number> } {
   // The lines to an API server pass the load balancers' layer, so a load balancer must not be above one.
-  const isAside = programs.includes("haproxy") && programs.includes("kube-apiserver");
-  const stacked = programs.filter((name) => !isAside || name !== "haproxy");
+  const aside = programs.includes("kube-apiserver") ? BESIDE_API_SERVER.filter((name) => programs.includes(name)) : [];
+  const stacked = programs.filter((name) => !aside.includes(name));
   const rows = Object.values(Layer).map((layer) => stacked.filter((name) => SHAPES[name].layer === layer));
   const widths = rows.map((row) => sum(row.map((name) => SHAPES[name].width + BOX_GAP)) - BOX_GAP);
   const inner = Math.max(hasPods && programs.includes("kubelet") ? NODE_WIDTH : EMPTY_WIDTH, ...widths);
@@ -105,10 +114,14 @@ function arrangeColumn(
       left += SHAPES[name].width + BOX_GAP;
     }
   });
-  if (!isAside) return { width: inner + 2 * PADDING, centers };
-  const left = PADDING + (inner + SHAPES["kube-apiserver"].width) / 2;
-  centers.set("haproxy", left + SHAPES.haproxy.width / 2);
-  return { width: Math.max(PADDING + inner, left + SHAPES.haproxy.width) + PADDING, centers };
+  if (aside.length === 0) return { width: inner + 2 * PADDING, centers };
+  // The API server and etcd move to the left edge, so that the column grows as little as possible.
+  const server = FLANKED_API_SERVER_WIDTH;
+  const width = Math.max(inner, server + BOX_GAP + SHAPES.haproxy.width);
+  for (const [name, center] of centers)
+    centers.set(name, SHAPES[name].layer === Layer.clients ? center + (width - inner) / 2 : PADDING + server / 2);
+  for (const name of aside) centers.set(name, PADDING + width - SHAPES[name].width / 2);
+  return { width: width + 2 * PADDING, centers };
 }
 
 /** The names of the groups of hosts, from left to right; none in a lab without zones. */
@@ -191,9 +204,9 @@ export function layOut(
   }
 
   const boxes = new Map<string, Box>();
-  const place = (endpoint: Endpoint, center: number): Box => {
-    const { layer, width: narrow } = SHAPES[endpoint.name];
-    const wide = narrow * Math.min(STRETCH_MAX.boxes, wider);
+  const place = (endpoint: Endpoint, center: number, programs: readonly ProgramName[] = []): Box => {
+    const { layer } = SHAPES[endpoint.name];
+    const wide = boxWidth(endpoint.name, programs) * Math.min(STRETCH_MAX.boxes, wider);
     const box = { endpoint, layer, x: center - wide / 2, y: tops.get(layer)!, width: wide, height: HEIGHTS[layer] };
     boxes.set(keyOf(endpoint), box);
     return box;
@@ -203,7 +216,7 @@ export function layOut(
     const column = arrangeColumn(programs, hasPods);
     const left = x + (HOST_GAP + (zone === columns[at - 1]?.zone ? 0 : padding)) * wider;
     x = left + (column.width + (zone === columns[at + 1]?.zone ? 0 : padding)) * wider;
-    const own = programs.map((name) => place({ host, name }, left + column.centers.get(name)! * wider));
+    const own = programs.map((name) => place({ host, name }, left + column.centers.get(name)! * wider, programs));
     const bottoms = own.map((box) => box.y + box.height + (box.layer === Layer.etcd ? FOOT.etcd : FOOT.box));
     const bottom = Math.max(tops.get(Layer.clients)! + HEIGHTS[0] + FOOT.box, ...bottoms);
     const podArea = {

@@ -25,6 +25,8 @@ const t = pictureText.states;
 /** The state names a pause, the links show a cut, and the host's frame says that it is off. */
 const SHOWN_ELSEWHERE: readonly ActiveFault["kind"][] = ["paused", "cut", "powered-off"];
 
+const VRRP_TONES: Readonly<Record<string, ProgramStatus["tone"]>> = { MASTER: "good", BACKUP: "idle" };
+
 function etcdStatus(state: LabState, cluster: ClusterStatus | null, host: string): ProgramStatus {
   const member = state.members.find((one) => one.host === host);
   if (member === undefined) return { tone: "idle", state: "", leads: false, faults: "" };
@@ -87,6 +89,8 @@ export function statusOf(
   const isolated = faults.find(({ kind }) => kind === "component-isolated");
   if (isolated !== undefined) return status("warn", t.isolated, isolated);
   if (service.active === "activating") return status("warn", t.starting);
+  // VRRP's own names, as in keepalived's log
+  if (name === "keepalived") return status(VRRP_TONES[service.detail] ?? "warn", service.detail);
   if (name === "kube-apiserver" && waitsForEtcd(state, cluster, endpoint)) return status("warn", t.noEtcd);
   if (own?.staleCaches === true) return status("warn", t.staleCaches);
   const lease = leaseOf(state.controlPlane?.leases ?? [], endpoint);

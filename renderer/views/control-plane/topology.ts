@@ -36,7 +36,15 @@ export interface PeerLink {
   readonly kind: "open" | "cut" | "down";
 }
 
-const ORDER = ["kube-controller-manager", "kube-scheduler", "kubelet", "haproxy", "kube-apiserver", "etcd"] as const;
+const ORDER = [
+  "kube-controller-manager",
+  "kube-scheduler",
+  "kubelet",
+  "haproxy",
+  "kube-apiserver",
+  "keepalived",
+  "etcd",
+] as const;
 
 /** Clients come and go, so all of them share one box. */
 export const CLIENTS: Endpoint = { host: "", name: "client" };

@@ -69,7 +69,7 @@
           </button>
           <button
             class="btn"
-            onclick={() => (screen.dialog = { kind: "labs", page: { name: "create", template: "kubeadm-workers" } })}
+            onclick={() => (screen.dialog = { kind: "labs", page: { name: "create", template: "kubeadm-vip" } })}
           >
             {t.newLab}
           </button>

@@ -99,6 +99,8 @@ export const TRACKS: Readonly<Record<TrackId, Track>> = {
           ...drills("ha-from-empty", "ha-with-tls"),
           ...lessons("control-plane"),
           ...drills("kubeadm-ha", "grow-control-plane", "external-etcd", "broken-load-balancer"),
+          ...lessons("virtual-ip"),
+          ...drills("movable-endpoint"),
         ],
       },
       {

@@ -40,11 +40,13 @@ export class LabNetwork implements ConfinedNetwork {
   /**
    * @param isLabAddress whether a real IP address is in the lab's network
    * @param onOutside called once for each address outside the lab that is refused
+   * @param isUnreachable whether a real address is in the lab, but no running host has it
    */
   constructor(
     settings: NetworkSettings,
     private readonly isLabAddress: (address: string) => boolean,
     private readonly onOutside?: (message: string) => void,
+    private readonly isUnreachable: (place: Address) => boolean = () => false,
   ) {
     this.listeners = new Listeners(settings.listeners);
     this.allowed = new Set(settings.allowed);
@@ -63,9 +65,10 @@ export class LabNetwork implements ConfinedNetwork {
     const { host, port } = place;
     const isAddress = isIP(host) !== 0;
     if (isAddress && this.listeners.has(place)) return undefined;
-    if (isAddress && this.isLabAddress(host)) {
-      const details = { code: "ECONNREFUSED", syscall: "connect", address: host, port };
-      return Object.assign(new Error(`connect ECONNREFUSED ${host}:${port}`), details);
+    const code = isAddress && (this.isUnreachable(place) ? "EHOSTUNREACH" : this.isLabAddress(host) && "ECONNREFUSED");
+    if (code !== false) {
+      const details = { code, syscall: "connect", address: host, port };
+      return Object.assign(new Error(`connect ${code} ${host}:${port}`), details);
     }
     // A name without a domain is most likely a mistyped name of a host.
     if (/^[a-z][\w-]*$/i.test(host)) return unknownName(host);

@@ -44,7 +44,7 @@ export class Listeners {
 }
 
 /** A failing or deleted disk must not crash a server. Without its record, a listener is only unreachable. */
-function unlessDiskFails<T>(work: () => T): T | undefined {
+export function unlessDiskFails<T>(work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {

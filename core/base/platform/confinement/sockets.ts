@@ -29,12 +29,22 @@ export function destination(book: AddressBook, address: Address): Destination {
 }
 
 /** A refused connection fails as an unknown name does: with an "error" event, before a packet is sent. */
-function confinedTcp<Options extends Pick<tls.ConnectionOptions, "host" | "port">>(options: Options): Options {
+function openTcp<Options extends Pick<tls.ConnectionOptions, "host" | "port">, Socket extends net.Socket>(
+  options: Options,
+  open: (options: Options) => Socket,
+): Socket {
   const { book, host, port } = options as Options & WithBook;
-  const refusal = book.network?.refusal({ host: host || "localhost", port: Number(port) });
-  if (refusal === undefined) return options;
-  const lookup: net.LookupFunction = (_name, _options, done) => void setImmediate(done, refusal, []);
-  return { ...options, host: "refused.invalid", lookup };
+  const named = { host: host || "localhost", port: Number(port) };
+  const place = book.router?.locate(named) ?? named;
+  const refusal = book.network?.refusal(place);
+  if (refusal !== undefined) {
+    const lookup: net.LookupFunction = (_name, _options, done) => void setImmediate(done, refusal, []);
+    return open({ ...options, host: "refused.invalid", lookup });
+  }
+  if (place === named) return open(options);
+  const socket = open({ ...options, ...place });
+  book.router!.follow(socket, named.host);
+  return socket;
 }
 
 /** Lets the lab's programs connect to this server whenever it listens. Call it before `listen`. */
@@ -75,7 +85,7 @@ function confinedSocket(path: string, call: string): string {
 /** A refused path or address is reported as an "error" event, like any other failure to connect. */
 export function connect(options: ConnectOptions): net.Socket {
   if (!("path" in options) || typeof options.path !== "string")
-    return net.connect(confinedTcp(options as net.TcpNetConnectOpts));
+    return openTcp(options as net.TcpNetConnectOpts, (routed) => net.connect(routed));
   let path: string;
   try {
     path = confinedSocket(options.path, "connect");
@@ -89,7 +99,7 @@ export function connect(options: ConnectOptions): net.Socket {
 export function connectTls(options: TlsOptions): tls.TLSSocket {
   const { path } = options;
   if (typeof path === "string") return tls.connect({ ...options, path: confinedSocket(path, "connect") });
-  return tls.connect(options.socket === undefined ? confinedTcp(options) : options);
+  return options.socket === undefined ? openTcp(options, (routed) => tls.connect(routed)) : tls.connect(options);
 }
 
 /** The request options of `node:http` that select a Unix socket. @throws EACCES, ENAMETOOLONG */

@@ -7,3 +7,4 @@ export { fault as jitter } from "./jitter.ts";
 export { fault as loss } from "./loss.ts";
 export { fault as reorder } from "./reorder.ts";
 export { fault as stall } from "./stall.ts";
+export { fault as vrrp } from "./vrrp.ts";

@@ -15,6 +15,7 @@ export { kind as "drained" } from "./drained.ts";
 export { kind as "elected-without" } from "./elected-without.ts";
 export { kind as "encrypted" } from "./encrypted.ts";
 export { kind as "encryption-config" } from "./encryption-config.ts";
+export { kind as "endpoint-failover" } from "./endpoint-failover.ts";
 export { kind as "etcd-boots" } from "./etcd-boots.ts";
 export { kind as "etcd-user" } from "./etcd-user.ts";
 export { kind as "events-etcd" } from "./events-etcd.ts";

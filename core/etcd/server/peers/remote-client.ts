@@ -153,6 +153,8 @@ function dialErrorText(error: NodeJS.ErrnoException, host: string): string {
   switch (error.code) {
     case "ECONNREFUSED":
       return `dial tcp ${host}: connect: connection refused`;
+    case "EHOSTUNREACH":
+      return `dial tcp ${host}: connect: no route to host`;
     case "ECONNRESET":
       return error.message === "socket hang up" ? "EOF" : `read tcp ${host}: read: connection reset by peer`;
     case "ENOTFOUND":

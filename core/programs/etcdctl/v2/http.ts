@@ -205,7 +205,8 @@ function dialErrorText({
   address,
   port,
 }: NodeJS.ErrnoException & { address?: string; port?: number }): string {
-  if (code === "ECONNREFUSED" && address !== undefined)
-    return `dial tcp ${address.includes(":") ? `[${address}]` : address}:${port ?? ""}: connect: connection refused`;
+  const reason = code === "ECONNREFUSED" ? "connection refused" : code === "EHOSTUNREACH" && "no route to host";
+  if (reason !== false && address !== undefined)
+    return `dial tcp ${address.includes(":") ? `[${address}]` : address}:${port ?? ""}: connect: ${reason}`;
   return message;
 }

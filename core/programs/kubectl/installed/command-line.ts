@@ -69,10 +69,11 @@ export function delegateCommand(verb: string, argv: readonly string[], io: Progr
 /** The server's real address. */
 export function serverPlace({ server }: Target, book: AddressBook): Address {
   const { hostname, port, protocol } = new URL(server);
-  return book.resolve({
+  const place = book.resolve({
     host: hostname.replace(/^\[|\]$/g, ""),
     port: Number(port) || (protocol === "https:" ? 443 : 80),
   });
+  return book.router?.locate(place) ?? place;
 }
 
 const wordOf = ([name, value]: Flag): string => `--${name}=${value}`;

@@ -17,6 +17,7 @@ const KNOWN: readonly (readonly [RegExp, Failure["kind"], string])[] = [
   [/auth token/, "auth", "Check that all endpoints are in one cluster, and have the same --auth-token flag."],
   [/no such host/, "network", "Correct the host name, or this computer's DNS."],
   [/connection refused/, "network", "Start the member, or see its log and its --listen-client-urls."],
+  [/no route to host/, "network", "Check that the member's host is running, and that the address is right."],
 ];
 const NO_ANSWER =
   "Check that the member runs and that no firewall blocks its port. One that starts without a quorum does not answer.";

@@ -67,6 +67,7 @@ export async function fetchMetrics(
     if (timedOut) return { unavailable: "timed out" };
     const { message, code } = error as NodeJS.ErrnoException;
     if (code === "ECONNREFUSED") return { unavailable: "connection refused" };
+    if (code === "EHOSTUNREACH") return { unavailable: "no route to host" };
     return {
       unavailable: NOT_HTTP.test(message) ? "the port does not answer HTTP requests; it may serve only gRPC" : message,
     };

@@ -1,10 +1,13 @@
 /**
- * ip: shows a host's two interfaces and its routes, from which scripts read its address. It is read-only; use tc and
- * iptables to inject network faults.
+ * ip: shows a host's two interfaces and its routes, from which scripts read its address. It changes only secondary
+ * addresses; use tc and iptables to inject network faults.
  */
 import { isIPv4 } from "node:net";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
+import type { SecondaryAddress } from "../../host-network.ts";
+import type { ShellHost } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
+import { changeAddress } from "./ip-address.ts";
 
 interface Interface {
   readonly name: string;
@@ -13,11 +16,13 @@ interface Interface {
   readonly state: string;
   readonly link: string;
   readonly mac: string;
-  readonly address: string;
+  readonly addresses: readonly SecondaryAddress[];
   readonly scope: "host" | "global";
 }
 
-function interfacesOf(address: string): readonly Interface[] {
+const PREFIX = 8;
+
+function interfacesOf({ address, network }: ShellHost): readonly Interface[] {
   const mac = ["02", "00", ...address.split(".").map((part) => Number(part).toString(16).padStart(2, "0"))].join(":");
   const none = "00:00:00:00:00:00";
   return [
@@ -28,7 +33,7 @@ function interfacesOf(address: string): readonly Interface[] {
       state: "UNKNOWN",
       link: `loopback ${none} brd ${none}`,
       mac: none,
-      address: "127.0.0.1",
+      addresses: [{ address: "127.0.0.1", prefix: PREFIX, label: "lo" }],
       scope: "host",
     },
     {
@@ -38,7 +43,7 @@ function interfacesOf(address: string): readonly Interface[] {
       state: "UP",
       link: `ether ${mac} brd ff:ff:ff:ff:ff:ff`,
       mac,
-      address,
+      addresses: [{ address, prefix: PREFIX, label: "eth0" }, ...(network?.addresses ?? [])],
       scope: "global",
     },
   ];
@@ -56,13 +61,15 @@ const headOf = ({ name, flags, queue, state }: Interface, number: number, mode: 
 
 function addressLines(one: Interface, number: number, { brief, oneLine, family }: Form): string[] {
   if (family === "6") return [];
-  if (brief) return [`${briefly(one)}${one.address}/8 `];
-  const [inet, life] = [
-    `    inet ${one.address}/8 scope ${one.scope} ${one.name}`,
-    "       valid_lft forever preferred_lft forever",
-  ];
-  if (oneLine) return [`${number}: ${one.name}${inet}\\${life}`];
-  return [headOf(one, number, ""), ...(family === "4" ? [] : [`    link/${one.link}`]), inet, life];
+  if (brief) return [briefly(one) + one.addresses.map(({ address, prefix }) => `${address}/${prefix} `).join("")];
+  const life = "       valid_lft forever preferred_lft forever";
+  const inets = one.addresses.map(({ address, prefix, label }, at) => {
+    const rank = at > 0 && prefix === PREFIX ? "secondary " : "";
+    return `    inet ${address}/${prefix} scope ${one.scope} ${rank}${label}`;
+  });
+  if (oneLine) return inets.map((inet) => `${number}: ${one.name}${inet}\\${life}`);
+  const link = family === "4" ? [] : [`    link/${one.link}`];
+  return [headOf(one, number, ""), ...link, ...inets.flatMap((inet) => [inet, life])];
 }
 
 function linkLines(one: Interface, number: number, { brief, oneLine }: Form): string[] {
@@ -90,7 +97,7 @@ function routeLines(address: string, [verb, target = ""]: readonly string[], { o
 
 /** For `ip -json`: the fields that scripts use. */
 function interfaceObject(
-  { name, flags, queue, state, link, mac, address, scope }: Interface,
+  { name, flags, queue, state, link, mac, addresses, scope }: Interface,
   ifindex: number,
   withAddress: boolean,
 ): object {
@@ -101,10 +108,16 @@ function interfaceObject(
     mtu: Number(queue.split(" ")[1]),
     operstate: state,
   };
-  const addresses = withAddress && {
-    addr_info: [{ family: "inet", local: address, prefixlen: 8, scope, label: name }],
+  const info = withAddress && {
+    addr_info: addresses.map(({ address, prefix, label }) => ({
+      family: "inet",
+      local: address,
+      prefixlen: prefix,
+      scope,
+      label,
+    })),
   };
-  return { ...own, link_type: link.split(" ")[0], address: mac, ...addresses };
+  return { ...own, link_type: link.split(" ")[0], address: mac, ...info };
 }
 
 function routeObject(line: string): object {
@@ -120,7 +133,8 @@ function routeObject(line: string): object {
   };
 }
 
-const ip: ShellCommand = async (io, { host }) => {
+const ip: ShellCommand = async (io, shell) => {
+  const { host } = shell;
   const refuse = (text: string): number => {
     io.stderr.write(`${text}\n`);
     return 1;
@@ -137,8 +151,10 @@ const ip: ShellCommand = async (io, { host }) => {
   // keywords may be abbreviated
   const object = ["address", "link", "route"].find((one) => one.startsWith(given));
   const shows = ["show", "list", "ls"].some((one) => one.startsWith(verb)) && !(object === "link" && verb === "s");
+  const change = (["add", "delete"] as const).find((one) => one.startsWith(verb));
+  if (object === "address" && change !== undefined) return changeAddress(io, shell, change, rest);
   if (object === undefined || !(shows || (object === "route" && verb === "get")))
-    return refuse("ip: the lab supports only ip address, ip link and ip route, all read-only");
+    return refuse("ip: the lab supports only showing addresses, links and routes, and ip address add and del");
   // ip resolves no host names
   if (
     verb === "get" &&
@@ -154,7 +170,7 @@ const ip: ShellCommand = async (io, { host }) => {
     const routes = routeLines(host.address, [verb, ...rest], form);
     lines = has(/^--?j/) ? asJson(routes.map(routeObject)) : routes;
   } else {
-    const all = interfacesOf(host.address);
+    const all = interfacesOf(host);
     const name =
       after("dev") ?? rest.find((word, at) => !/^(scope|up|primary)$/.test(word) && rest[at - 1] !== "scope");
     if (name !== undefined && !all.some((one) => one.name === name)) return refuse(`Device "${name}" does not exist.`);

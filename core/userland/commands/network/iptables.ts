@@ -1,8 +1,11 @@
-/** iptables: a DROP rule between hosts cuts the lab's link between them. Rules with any other meaning are rejected. */
+/**
+ * iptables: a DROP rule between hosts cuts the lab's link between them, or drops only its VRRP advertisements. Rules with
+ * any other meaning are rejected.
+ */
 import { resolveHost } from "../../resolve-host.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { Arguments, ToolError } from "../../tools/text/getopt.ts";
-import { addRule, dropped, type LinkRule, removeRules, rulesOf } from "./link-rules.ts";
+import { addRule, dropped, droppedVrrp, type LinkRule, removeRules, rulesOf, VRRP_GROUP } from "./link-rules.ts";
 import { withUsage } from "../shared/help.ts";
 
 const OPTIONS =
@@ -17,6 +20,7 @@ interface Rule {
   readonly text: string;
   readonly address: string | undefined;
   readonly port: string;
+  readonly isVrrp: boolean;
 }
 
 /** One rule per address. @throws Refusal */
@@ -32,29 +36,33 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
   if (words.includes("!")) throw new ToolError("the lab does not support negation (!) in rules");
   const match = options.values("match").find((one) => !/^(tcp|comment|multiport)$/.test(one));
   if (match !== undefined) throw new ToolError(`the lab does not support the match ${match}`);
-  const protocol = options.value("protocol") ?? "all";
-  if (protocol !== "tcp" && protocol !== "all")
-    throw new ToolError(`the lab supports only the protocol tcp, not ${protocol}`);
+  const protocol = options.value("protocol")?.replace(/^112$/, "vrrp") ?? "all";
+  if (!/^(tcp|vrrp|all)$/.test(protocol))
+    throw new ToolError(`the lab supports only the protocols tcp and vrrp, not ${protocol}`);
+  const isToGroup = protocol !== "tcp" && options.value("destination")?.replace(/\/32$/, "") === VRRP_GROUP;
+  const addressOf = (side: "source" | "destination"): string | undefined =>
+    isToGroup && side === "destination" ? undefined : options.value(side);
   const [far, near] = chain === "INPUT" ? (["source", "destination"] as const) : (["destination", "source"] as const);
-  const here = options.value(near);
+  const here = addressOf(near);
   if (here !== undefined && shell.world.host(here.replace(/\/32$/, ""))?.name !== shell.host.name)
     throw new ToolError(`${here} is not this host`);
   const face = options.value("in-interface") ?? options.value("out-interface") ?? "eth0";
   if (face !== "eth0") throw new ToolError(`the lab supports only the interface eth0, not ${face}`);
   const port = options.value("dport") ?? options.value("sport") ?? "";
   const side = options.value("dport") === undefined ? "--sport" : "--dport";
-  const addresses = options.value(far)?.split(",") ?? [undefined];
+  const addresses = addressOf(far)?.split(",") ?? [undefined];
   return addresses.map((given) => {
     const address =
       given === undefined ? undefined : (resolveHost(shell, given.replace(/\/32$/, ""))?.address ?? given);
     const parts = [
       `-A ${chain}`,
       ...(address === undefined ? [] : [`${chain === "INPUT" ? "-s" : "-d"} ${address}/32`]),
-      ...(protocol === "tcp" ? ["-p tcp"] : []),
+      ...(isToGroup ? [`-d ${VRRP_GROUP}/32`] : []),
+      ...(protocol === "all" ? [] : [`-p ${protocol}`]),
       ...(port === "" ? [] : [`-m tcp ${side} ${port}`]),
       "-j DROP",
     ];
-    return { text: parts.join(" "), address, port };
+    return { text: parts.join(" "), address, port, isVrrp: isToGroup || protocol === "vrrp" };
   });
 }
 
@@ -66,7 +74,8 @@ function row({ text }: LinkRule, numeric: boolean): string {
   const anywhere = numeric ? "0.0.0.0/0" : "anywhere";
   const [from, to] = ["-s", "-d"].map((flag) => new RegExp(` ${flag} ([^ /]+)`).exec(text)?.[1] ?? anywhere);
   const [, side, port] = /--([ds])port (\S+)/.exec(text) ?? [];
-  return `DROP       ${text.includes("-p tcp") ? "tcp" : "all"}  --  ${from!.padEnd(20)} ${to!.padEnd(20)}${side === undefined ? "" : ` tcp ${side}pt:${port!}`}\n`;
+  const protocol = / -p (\S+)/.exec(text)?.[1] ?? "all";
+  return `DROP       ${(numeric ? protocol.replace("vrrp", "112") : protocol).padEnd(4)} --  ${from!.padEnd(20)} ${to!.padEnd(20)}${side === undefined ? "" : ` tcp ${side}pt:${port!}`}\n`;
 }
 
 function listed(shell: ShellControl, chain: string | undefined, options: Arguments): string {
@@ -126,14 +135,11 @@ function perform(shell: ShellControl, options: Arguments): string {
     options.value("check"),
   ];
   if (added !== undefined) {
-    for (const { text, address, port } of rulesFor(shell, added, options))
-      addRule(
-        shell,
-        "iptables",
-        text,
-        dropped(shell, { addresses: address === undefined ? [] : [address], port }),
-        options.has("insert"),
-      );
+    for (const { text, address, port, isVrrp } of rulesFor(shell, added, options)) {
+      const addresses = address === undefined ? [] : [address];
+      const links = isVrrp ? droppedVrrp(shell, addresses, added === "INPUT") : dropped(shell, { addresses, port });
+      addRule(shell, "iptables", text, links, options.has("insert"));
+    }
   } else if (deleted !== undefined) removeRules(shell.world.faults, found(shell, deleted, options));
   else if (checked !== undefined) found(shell, checked, options);
   else

@@ -79,13 +79,15 @@ function othersAt({ host, world }: ShellControl, addresses: readonly string[]): 
 }
 
 /** The match conditions of a packet filter rule. */
-export interface Match {
+interface Match {
   readonly addresses: readonly string[];
   /** "" for any port */
   readonly port: string;
 }
 
 const PEER_PORT = "2380";
+/** The multicast address of VRRP. */
+export const VRRP_GROUP = "224.0.0.18";
 
 /**
  * Dropping one direction also cuts the other, because a connection needs replies.
@@ -97,6 +99,17 @@ export function dropped(shell: ShellControl, { addresses, port }: Match): Link[]
   const own = shell.host.name;
   const cut = (from: string, to: string): Link => ({ from, to, kind: "cut", amount: 0 });
   return othersAt(shell, addresses).flatMap((other) => [cut(own, other), cut(other, own)]);
+}
+
+/** An advertisement has no reply, so the rule affects one direction. @throws Refusal */
+export function droppedVrrp(shell: ShellControl, addresses: readonly string[], isIncoming: boolean): Link[] {
+  const own = shell.host.name;
+  return othersAt(shell, addresses).map((other) => ({
+    from: isIncoming ? other : own,
+    to: isIncoming ? own : other,
+    kind: "vrrp",
+    amount: 0,
+  }));
 }
 
 /** Faults on the links to all other hosts, like those of an egress qdisc. */

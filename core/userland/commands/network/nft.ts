@@ -4,20 +4,23 @@
  */
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { ToolError } from "../../tools/text/getopt.ts";
-import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } from "./link-rules.ts";
+import { addRule, dropped, droppedVrrp, type Link, type LinkRule, removeRules, rulesOf } from "./link-rules.ts";
 
 const FAMILIES: ReadonlySet<string> = new Set(["ip", "ip6", "inet", "arp", "bridge", "netdev"]);
 
-/** @param words the arguments after the chain @throws Refusal */
-function matchOf(words: readonly string[]): Match {
+/** @param chain its name stands for its hook @throws Refusal */
+function linksOf(shell: ShellControl, [chain = "", ...words]: readonly string[]): Link[] {
   const text = words.join(" ").replace(/\bcounter( packets \d+ bytes \d+)?\b|\b[io]if(name)? "?eth0"?/g, "");
   const [, address = "", port = "", rest = ""] =
     /^\s*(?:ip [sd]addr (\{[^}]*\}|\S+))?\s*(?:tcp [sd]port (\S+))?\s*(.*?)\s*$/.exec(text) ?? [];
+  const addresses = address.split(/[{},\s]+/).filter((one) => one !== "");
+  if (port === "" && /^(ip protocol|meta l4proto) (vrrp|112)\s+drop$/.test(rest))
+    return droppedVrrp(shell, addresses, !/^out/i.test(chain));
   if (rest !== "drop")
     throw new ToolError(
       `the lab supports only rules such as \`ip saddr ADDRESS drop\` and \`tcp dport 2380 drop\`, not ${words.join(" ")}`,
     );
-  return { addresses: address.split(/[{},\s]+/).filter((one) => one !== ""), port };
+  return dropped(shell, { addresses, port });
 }
 
 /** Rules are stored with their table and chain as a prefix. */
@@ -54,7 +57,7 @@ function perform(shell: ShellControl, [verb = "", object = "", ...rest]: readonl
   if ((verb === "flush" || verb === "delete" || verb === "destroy") && known)
     removeRules(shell.world.faults, below(rules, place));
   else if ((verb === "add" || verb === "insert") && object === "rule")
-    addRule(shell, "nft", words.join(" "), dropped(shell, matchOf(words.slice(3))), verb === "insert");
+    addRule(shell, "nft", words.join(" "), linksOf(shell, words.slice(2)), verb === "insert");
   else if (verb === "delete" && object === "rule") {
     const gone = below(rules, place).filter(({ number }) => words[3] === "handle" && String(number) === words[4]);
     if (gone.length === 0) throw new ToolError("Error: Could not process rule: No such file or directory");

@@ -3,7 +3,7 @@
  * loss, duplication and partitions.
  */
 import { setImmediate } from "node:timers/promises";
-import { resolveHost } from "../../resolve-host.ts";
+import { reach } from "../../resolve-host.ts";
 import { pause } from "../../../base/platform/pause.ts";
 import type { Commands } from "../command.ts";
 import { roundTrips } from "../shared/fault-effects.ts";
@@ -58,8 +58,10 @@ async function ping(call: Tool): Promise<number> {
   const [name] = call.words;
   if (name === undefined) throw new ToolError("usage error: Destination address required");
   const isLoopback = name === "localhost" || name === "127.0.0.1";
-  const target = isLoopback ? shell.host : resolveHost(shell, name);
-  if (target === undefined) {
+  const reached = (): ReturnType<typeof reach> =>
+    isLoopback ? { address: "127.0.0.1", host: shell.host } : reach(shell, name);
+  const { address } = reached() ?? {};
+  if (address === undefined) {
     call.fail(`${name}: Name or service not known`);
     return 2;
   }
@@ -73,8 +75,8 @@ async function ping(call: Tool): Promise<number> {
     Math.max(INTERVAL_MS_MIN, numberOf(call, "i", call.has("f") || call.has("A") ? 0 : 1) * 1000),
     numberOf(call, "W", LINGER_SECONDS) * 1000,
   ];
-  const address = isLoopback ? "127.0.0.1" : target.address;
-  const from = call.has("n") || name === address ? address : `${isLoopback ? name : target.name} (${address})`;
+  const shownName = isLoopback ? name : (shell.world.host(address)?.name ?? name);
+  const from = call.has("n") || name === address ? address : `${shownName} (${address})`;
 
   const end = new AbortController();
   const signal = AbortSignal.any([io.signal, end.signal]);
@@ -87,8 +89,9 @@ async function ping(call: Tool): Promise<number> {
   const times: number[] = [];
   let [sent, doubles, errors, slowest, sending, answered] = [0, 0, 0, 0, 0, 0];
   const send = async (sequence: number): Promise<void> => {
-    if (target.off === true) {
-      // the host is down, so neighbor discovery fails
+    const target = reached()?.host;
+    if (target === undefined) {
+      // no running host has the address, so neighbor discovery fails
       errors++;
       report(`From ${shell.host.address} icmp_seq=${sequence} Destination Host Unreachable`);
     } else {

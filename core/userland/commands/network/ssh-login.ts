@@ -2,7 +2,7 @@
 import { currentUser, ROOT, type User } from "../../../base/platform/permissions/user.ts";
 import { Accounts } from "../../accounts.ts";
 import { configLines } from "../../config-lines.ts";
-import { resolveHost } from "../../resolve-host.ts";
+import { reach } from "../../resolve-host.ts";
 import { quote } from "../../shell/quote.ts";
 import { matches } from "../../../base/text/patterns.ts";
 import type { ShellHost } from "../../world.ts";
@@ -40,9 +40,10 @@ function configured(shell: ShellControl, name: string, keyword: string): string 
 export function logIn(shell: ShellControl, target: string, options: LoginOptions): Login | string {
   const at = target.lastIndexOf("@");
   const name = target.slice(at + 1);
-  const host = resolveHost(shell, configured(shell, name, "hostname")?.replaceAll("%h", name) ?? name);
-  if (host === undefined) return `ssh: Could not resolve hostname ${name}: Name or service not known`;
-  if (host.off === true) return `ssh: connect to host ${host.name} port ${options.port ?? "22"}: No route to host`;
+  const reached = reach(shell, configured(shell, name, "hostname")?.replaceAll("%h", name) ?? name);
+  if (reached === undefined) return `ssh: Could not resolve hostname ${name}: Name or service not known`;
+  const { host } = reached;
+  if (host === undefined) return `ssh: connect to host ${name} port ${options.port ?? "22"}: No route to host`;
   const wanted = options.user ?? (at > 0 ? target.slice(0, at) : configured(shell, name, "user")) ?? ROOT.name;
   if (wanted === ROOT.name) return { host, user: ROOT };
   const accounts = new Accounts(host.files);

@@ -51,15 +51,23 @@ export function isCut(place: Place, other: string): boolean {
 
 /** @returns the added round-trip time in ms for each reply: none if the packet is lost, several if it is duplicated */
 export function roundTrips(place: Place, other: string): number[] {
-  if (isCut(place, other)) return [];
-  const way = (link: string, before: number): number[] => {
-    const amount = (kind: string): number => amountOf(place, `${kind}:${link}`) ?? 0;
-    const copies = Math.random() < amount("loss") ? 0 : Math.random() < amount("duplicate") ? 2 : 1;
-    return Array.from({ length: copies }, () => {
-      const due = before + amount("delay") + Math.random() * amount("jitter");
-      return due + stallWaitMs(amount("stall"), Date.now() + due);
-    });
-  };
   const own = place.host.name;
-  return way(`${own}>${other}`, 0).flatMap((there) => way(`${other}>${own}`, there));
+  return arrivals(place, `${own}>${other}`, 0).flatMap((there) => arrivals(place, `${other}>${own}`, there));
+}
+
+/** Like `roundTrips`, for a VRRP advertisement, which has no reply. */
+export function advertisementDelays(place: Place, other: string): number[] {
+  const link = `${place.host.name}>${other}`;
+  return amountOf(place, `vrrp:${link}`) === undefined ? arrivals(place, link, 0) : [];
+}
+
+/** @param before ms from now until the packet is sent @returns ms from now until each copy arrives */
+function arrivals(place: Place, link: string, before: number): number[] {
+  if (amountOf(place, `cut:${link}`) !== undefined) return [];
+  const amount = (kind: string): number => amountOf(place, `${kind}:${link}`) ?? 0;
+  const copies = Math.random() < amount("loss") ? 0 : Math.random() < amount("duplicate") ? 2 : 1;
+  return Array.from({ length: copies }, () => {
+    const due = before + amount("delay") + Math.random() * amount("jitter");
+    return due + stallWaitMs(amount("stall"), Date.now() + due);
+  });
 }

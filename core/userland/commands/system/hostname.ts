@@ -19,7 +19,8 @@ async function hostname(call: Tool): Promise<void> {
     return;
   }
   const [whole = host.hostname, ...aliases] = lineOf(readHostsFile(host.files), host.hostname)?.names ?? [];
-  if (call.has("i") || call.has("I")) call.write(`${host.address}\n`);
+  const secondary = call.has("I") ? (host.network?.addresses ?? []) : [];
+  if (call.has("i") || call.has("I")) call.write(`${[host, ...secondary].map(({ address }) => address).join(" ")}\n`);
   else if (call.has("f") || call.has("A")) call.write(`${whole}\n`);
   else if (call.has("d")) call.write(whole.includes(".") ? `${whole.slice(whole.indexOf(".") + 1)}\n` : "");
   else if (call.has("a")) call.write(aliases.length > 0 ? `${aliases.join(" ")}\n` : "");

@@ -1,5 +1,5 @@
 /**
- * Shared by apt, yum and related commands. Only the Kubernetes, etcd and haproxy packages can be installed; for any
+ * Shared by apt, yum and related commands. Only the Kubernetes, etcd, haproxy and keepalived packages can be installed; for any
  * other package, the host reports whether it is already present.
  */
 import { MACHINE } from "../../kernel/machine.ts";
@@ -18,6 +18,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   netcat: "nc",
   "netcat-openbsd": "nc",
   procps: "ps",
+  psmisc: "killall",
   "openssh-client": "ssh",
   "kubernetes-client": "kubectl",
   "cri-tools": "crictl",
@@ -107,7 +108,7 @@ export async function manage(io: ProgramIo, shell: ShellControl, isDebian: boole
     return 0;
   }
   shell.remark(
-    "the lab has packages only for Kubernetes, etcd and haproxy; all other available tools are already installed. Download etcd releases from their GitHub URLs with curl or wget",
+    "the lab has packages only for Kubernetes, etcd, haproxy and keepalived; all other available tools are already installed. Download etcd releases from their GitHub URLs with curl or wget",
   );
   return verb === "update" || verb === "upgrade" ? 0 : 100;
 }

@@ -92,8 +92,9 @@ function jobVerb({ io, host, options, verb, names }: Invocation): Outcome {
         if (host.services.status(name).activity === "active") await act(host, "restart", name, io);
       });
     case "reload":
-      return eachUnit(io, verb, names, (name) => {
+      return eachUnit(io, verb, names, async (name) => {
         const unit = host.services.status(name);
+        if (await host.services.reloadUnit(name)) return undefined;
         // HAProxy's own reload also starts a new process, which reads the configuration.
         if (unit.name === "haproxy.service" && unit.activity === "active") return act(host, "restart", name, io);
         throw new UnitError(3, `Job type reload is not applicable for unit ${unit.name}.`);
@@ -301,7 +302,8 @@ export async function act(host: ShellHost, verb: string, name: string, io: Progr
   if (unit.stale) io.stderr.write(staleWarning(unit));
   if (verb === "start") await host.services.start(name);
   else if (verb === "stop") await host.services.stop(name);
-  else await host.services.restart(name);
+  else if (verb === "restart" || unit.activity !== "active" || !(await host.services.reloadUnit(name)))
+    await host.services.restart(name);
 }
 
 function queryState(io: ProgramIo, host: ShellHost, verb: string, names: readonly string[], quiet: boolean): number {

@@ -55,7 +55,7 @@ export class Backend {
         if (this.down.size === this.proxy.servers.length)
           this.log(`backend '${this.proxy.name}' has no server available!`);
       }
-      await pause(check.everyMs, undefined, { signal }).catch(() => undefined);
+      await pause(this.down.has(server) ? check.downMs : check.everyMs, undefined, { signal }).catch(() => undefined);
       await suspension.resumed();
     }
   }

@@ -27,6 +27,8 @@ export interface Server {
         readonly tls: boolean;
         readonly port: number;
         readonly everyMs: number;
+        /** while the server is down */
+        readonly downMs: number;
         readonly rise: number;
         readonly fall: number;
       }
@@ -110,6 +112,7 @@ function serverOf(proxy: Proxy, [name = "", address = "", ...own]: readonly stri
     tls: output.has("check-ssl") || output.has("ssl"),
     port: number("port", place.port),
     everyMs: timeOf(output.get("inter") ?? "2s"),
+    downMs: timeOf(output.get("downinter") ?? output.get("inter") ?? "2s"),
     rise: number("rise", 2),
     fall: number("fall", 3),
   };

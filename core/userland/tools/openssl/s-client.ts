@@ -71,6 +71,7 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
 
 function errorLine(error: NodeJS.ErrnoException): string {
   if (error.code === "ECONNREFUSED") return "connect:errno=111";
+  if (error.code === "EHOSTUNREACH") return "connect:errno=113";
   if (isPlainTextAnswer(error)) return "error:0A00010B:SSL routines:ssl3_get_record:wrong version number";
   return opensslAlert(error)?.line ?? error.message;
 }
