@@ -1,5 +1,5 @@
 /**
- * Pastes the reference solutions of two drills on real kubeadm hosts, and observes what the cluster does afterward.
+ * Pastes the reference solutions of three drills on real kubeadm hosts, and observes what the cluster does afterward.
  * The drills' setup scripts need the lab, so each test prepares the same situation by other means.
  */
 import { X509Certificate } from "node:crypto";
@@ -7,6 +7,7 @@ import { expect, it } from "vitest";
 import { expiredCopy } from "../../core/base/tls/expired-copy.ts";
 import { solutionOf } from "../../core/drills/format/drill.ts";
 import { solutionSteps } from "../../core/drills/format/solution-steps.ts";
+import { endpointOn, haproxyConfig } from "../../core/hosts/apiserver/load-balancer.ts";
 import { library } from "../drills/verify-solution.ts";
 import { INTERACTIVE_BASH, OpenShell } from "../rehearsal/runbook-harness/open-shell.ts";
 import { describeOnRealHosts, type RealHosts } from "./real-hosts.ts";
@@ -179,4 +180,46 @@ describeOnRealHosts(
     );
   },
   { controlPlanes: ["cp1"], workers: ["w1"], emptyHosts: ["cp2", "cp3", "w2"], endpoint: "" },
+);
+
+describeOnRealHosts(
+  "the reference solution of movable-endpoint",
+  (hosts) => {
+    it(
+      "keeps kubectl and the workers working without HAProxy on w1, and without w1",
+      { timeout: LIMIT_MS },
+      async () => {
+        const names = ["cp1", "cp2", "cp3", "w1", "w2"];
+        const config = haproxyConfig(endpointOn("w1"), names.slice(0, 3));
+        for (const host of ["w1", "w2"]) await hosts.run(host, "systemctl unmask haproxy && systemctl enable haproxy");
+        await hosts.run("w1", `echo ${btoa(config)} | base64 -d > /etc/haproxy/haproxy.cfg; systemctl restart haproxy`);
+        for (const host of names)
+          await hosts.run(host, `sed -i 's/.* ${NAME}$/${hosts.address("w1")} ${NAME}/' /etc/hosts`);
+        // The computer's load balancer must not keep a kubelet's connection alive.
+        for (const host of ["w1", "w2"]) await hosts.run(host, "systemctl restart kubelet");
+
+        const { output, failed } = await pasteReference(hosts, "movable-endpoint", names);
+        expect(failed).toEqual([]);
+        expect(output.match(/ 10\.77\.0\.100\/32/g)).toHaveLength(1);
+
+        const hasAddress = (host: string): Promise<string> => hosts.until(host, "ip address | grep -w 10.77.0.100");
+        const recovers = async (workers: readonly string[]): Promise<void> => {
+          const since = new Date().toISOString();
+          await hasAddress("w2");
+          for (const worker of workers) {
+            const renewal = `kubectl --request-timeout=2s -n kube-node-lease get lease ${worker} -o jsonpath={.spec.renewTime}`;
+            await hosts.until("cp1", `[[ $(${renewal}) > ${since} ]]`);
+          }
+          process.stdout.write(`recovered in ${(Date.now() - Date.parse(since)) / 1000} s\n`);
+        };
+        await hosts.run("w1", "systemctl stop haproxy");
+        await recovers(["w1", "w2"]);
+        await hosts.run("w1", "systemctl start haproxy");
+        await hasAddress("w1");
+        await hosts.powerOff("w1");
+        await recovers(["w2"]);
+      },
+    );
+  },
+  { controlPlanes: ["cp1", "cp2", "cp3"], workers: ["w1", "w2"], emptyHosts: [], endpoint: `${NAME}:6443` },
 );
