@@ -1,6 +1,6 @@
 module quorum-lab/real-cfssl
 
-go 1.26
+go 1.27.0
 
 require (
 	github.com/cloudflare/cfssl v1.6.5 // indirect

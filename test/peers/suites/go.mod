@@ -1,5 +1,5 @@
 module quorum-lab/etcd-suites
 
-go 1.26.0
+go 1.27.0
 
 require go.etcd.io/etcd/tests/v3 v3.7.4

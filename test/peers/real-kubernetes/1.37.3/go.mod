@@ -1,6 +1,6 @@
 module quorum-lab/real-kubernetes
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/Azure/go-ansiterm v0.0.0-20250102033503-faa5f7b0171c // indirect
