@@ -41,7 +41,7 @@ async function openApp(): Promise<void> {
 async function watchParent(): Promise<void> {
   const reason = await watchWindow(process, new Promise((resolve) => process.once("disconnect", resolve)));
   if (reason !== undefined) process.exitCode = await useBrowser(reason, __filename, args.slice(1));
-  else if (process.connected) process.disconnect();
+  else if (process.connected) process.disconnect?.();
 }
 
 const program = programFor(args, existsSync);

@@ -3,14 +3,11 @@
  * the user's computer, because those of the build do not fit Electron's V8.
  */
 import { mkdirSync } from "node:fs";
-import Module from "node:module";
+import { enableCompileCache } from "node:module";
 import { join } from "node:path";
 import { app } from "electron";
 import { userDataDirectory } from "../core/cli/directories.ts";
 import { chromiumDirectory } from "./chromium-data.ts";
-
-/** Electron's Node.js has this function, but the types are those of Node.js 20. */
-const { enableCompileCache } = Module as unknown as { readonly enableCompileCache: (directory: string) => unknown };
 
 const directory = join(chromiumDirectory(app.getPath("userData"), userDataDirectory()), "Program Cache");
 try {

@@ -16,7 +16,7 @@ export default defineConfig({
   build: {
     outDir: fileURLToPath(new URL("../dist/window", import.meta.url)),
     emptyOutDir: true,
-    target: "es2023",
+    target: "es2024",
     sourcemap: false,
     // The policy allows no inline script and no data: script.
     assetsInlineLimit: 0,

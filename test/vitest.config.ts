@@ -64,6 +64,6 @@ export default defineConfig({
     // Many polls start a program or search a page, which takes CPU time from what they wait for.
     expect: { poll: { timeout: 30_000, interval: 100 } },
     // Runs share their compiled modules.
-    experimental: { fsModuleCache: true },
+    fsModuleCache: true,
   },
 });

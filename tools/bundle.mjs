@@ -23,7 +23,7 @@ export const common = {
   bundle: true,
   loader: { ".sh": "text" },
   platform: "node",
-  target: "node20",
+  target: "node26",
   minifySyntax: true,
   legalComments: "none",
   logLevel: "warning",

@@ -39,7 +39,7 @@ await build({
   loader: { ".sh": "text" },
   platform: "node",
   format: "esm",
-  target: "node20",
+  target: "node26",
   sourcemap: "inline",
   packages: "external",
   logLevel: "warning",

@@ -13,14 +13,8 @@ import { join, relative, resolve } from "node:path";
 import { project } from "./freshness.mjs";
 import { modulesOf, systemTestsOf } from "./system-tests.mjs";
 
-/**
- * Tests run much code a few times and create short-lived objects. A larger young generation saves a tenth of their
- * time, and optimizing functions later saves another tenth. Later versions of V8 reject the second flag.
- */
-const NODE_FLAGS = [
-  "--max-semi-space-size=64",
-  ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : []),
-];
+/** Tests create many short-lived objects, and a larger young generation saves a tenth of their time. */
+const NODE_FLAGS = ["--max-semi-space-size=64"];
 const DEFAULT_SUITES = ["static", "fast", "renderer", "smoke"];
 const VITEST = join(project, "node_modules", "vitest", "vitest.mjs");
 

@@ -146,12 +146,4 @@ install_real_hosts() {
   node tools/run-ts.mjs test/real-hosts/programs.ts
 }
 
-# with_node MAJOR: puts that version of Node on PATH, but not its dependencies, which would shadow reference programs.
-with_node() {
-  [[ $(node --version) != v$1.* ]] || return 0
-  from_conda "node-$1" "nodejs=$1"
-  cached "node-$1-link" link_program "$prefix/bin/node"
-  PATH=$prefix:$PATH
-}
-
 install_everything() { needs debian browser kubectl kubernetes promtool electron project etcd; }

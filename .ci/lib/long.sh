@@ -219,12 +219,6 @@ long_simulation() {
   npm run simulate -- --from "$from" --seeds "$count"
 }
 
-test_on_node_26() {
-  needs debian project
-  with_node 26
-  npm test -- core/ test/shell/{playbook.smoke,same-as-bash}.test.ts
-}
-
 # Only the installers that are made without a download.
 test_installers() {
   needs everything buildah

@@ -23,7 +23,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: mkdir out && npm pack --pack-destination out
       - working-directory: out
@@ -57,7 +57,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm run installers -- ${{ matrix.kinds }}
       - uses: actions/download-artifact@v7
@@ -98,7 +98,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: echo "VERSION=$(node -p 'require("./package.json").version')" >>"$GITHUB_ENV"
       - run: npm ci
       - run: npm run installers -- cli

@@ -31,11 +31,11 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       # Its cache saves most of the time that the reference programs take to build.
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          go-version: "1.27"
           cache-dependency-path: test/peers/**/go.sum
       - uses: mamba-org/setup-micromamba@v3
       # Some tests run in a user and network namespace of their own. Only Ubuntu has this setting.

@@ -14,7 +14,7 @@ jobs:
     uses: ./.github/workflows/stages.yml
     with:
       script: .ci/run
-      stages: '["scripts", "node-20", "node-24"]'
+      stages: '["scripts", "test", "e2e"]'
 
   # The README's command, on a computer without the reference programs.
   npm-test:
@@ -24,6 +24,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm test

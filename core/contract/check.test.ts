@@ -55,9 +55,9 @@ describe("arguments of commands", () => {
     }
   });
 
-  test("returns a result and never throws, for any input from a window", () => {
-    fc.assert(fc.property(fc.anything(), (value) => void checkFrame(value)));
-    fc.assert(
+  test("returns a result and never throws, for any input from a window", async () => {
+    await fc.assert(fc.property(fc.anything(), (value) => void checkFrame(value)));
+    await fc.assert(
       fc.property(
         fc.constantFrom("keys.put", "fault.link", "terminal.open", "keys.list"),
         fc.anything(),

@@ -139,10 +139,10 @@ describe("other state", () => {
   });
 });
 
-test("a log stays valid for a recording, however its entries are repeated and batched", () => {
+test("a log stays valid for a recording, however its entries are repeated and batched", async () => {
   const entryAt = (index: number): LogEntryView => ({ index, term: 1, operation: "put", key: "", bytes: 0, at: 0 });
   const log = { type: "log", host: "m1", truncatedFrom: 0, firstIndex: 0, durableIndex: 0 } as const;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.array(fc.integer({ min: 1, max: 20 })), { minLength: 1 }), (batches) => {
       const state = batches.reduce((now, batch) => reduce(now, { ...log, appended: batch.map(entryAt) }), empty);
       const indexes = [...new Set(batches.flat())].sort((a, b) => a - b);

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 /** Editing a key changes only what the user has changed. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Args } from "../../core/contract/commands.ts";
 import type { KeyDetail } from "../../core/contract/keys/state.ts";
@@ -39,7 +39,7 @@ async function edit(found: KeyDetail | null, current: KeyDetail | null, change: 
   return { ui, puts };
 }
 
-test("any bytes survive a text area", () => {
+test("any bytes survive a text area", async () => {
   const pieces = fc.constantFrom(
     "a",
     "\r",
@@ -53,7 +53,7 @@ test("any bytes survive a text area", () => {
     "\xef\xbb\xbf",
     "\t",
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(pieces), (parts) => {
       const { text, encoding } = editableOf(btoa(parts.join("")));
       expect(valueOf({ text: text.replace(/\r\n?/g, "\n"), encoding })).toBe(btoa(parts.join("")));

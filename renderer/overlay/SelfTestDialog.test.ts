@@ -11,7 +11,7 @@ const running: SelfTestReport = {
   result: "running",
   version: "1.0.0",
   commit: "",
-  node: "20.19.0",
+  node: "26.15.1",
   electron: null,
   platform: { os: "linux", release: "6.1", arch: "x64", cpus: 2 },
   seconds: 0,

@@ -51,7 +51,7 @@ async function buildTemplate(): Promise<string> {
     css: { postcss: {} },
     build: {
       write: false,
-      target: "es2023",
+      target: "es2024",
       cssCodeSplit: false,
       modulePreload: false,
       reportCompressedSize: false,

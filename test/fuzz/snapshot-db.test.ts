@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, it } from "vitest";
 import { AlarmStore } from "../../core/etcd/apply/alarm-store.ts";
 import { ConsistentIndex } from "../../core/etcd/apply/consistent-index.ts";
@@ -191,7 +191,7 @@ describe("a snapshot with invalid records", () => {
 
   it("is loaded by a member, or rejected", { timeout: FUZZ_TIMEOUT_MS }, () =>
     fc.assert(
-      fc.asyncProperty(lies, async (what) => {
+      fc.property(lies, async (what) => {
         const { backend } = await lying(what);
         const attempts: (() => unknown)[] = [
           () => new Cluster({ clusterId: 1n, localId: 0x1234n, maxLearners: 1 }, backend).members(),
@@ -224,14 +224,14 @@ describe("a snapshot with invalid records", () => {
           await backend.close();
         }
       }),
-      { numRuns: RUNS, seed: SEED, interruptAfterTimeLimit: FUZZ_TIMEOUT_MS / 2, markInterruptAsFailure: false },
+      { numRuns: RUNS, seed: SEED, plugins: [fc.interruptAfterTimeLimit(FUZZ_TIMEOUT_MS / 2)] },
     ),
   );
 
   it("is shown and restored by etcdutl, or refused", { timeout: FUZZ_TIMEOUT_MS }, async () => {
     let count = 0;
     await fc.assert(
-      fc.asyncProperty(lies, fc.boolean(), async (what, bumps) => {
+      fc.property(lies, fc.boolean(), async (what, bumps) => {
         const { disk, backend } = await lying(what);
         // as in a member's snapshot: without the file's preallocated space
         const size = backend.size();
@@ -262,8 +262,7 @@ describe("a snapshot with invalid records", () => {
         examples: [[[{ bucket: "key", at: 7, key: Uint8Array.of(0), change: { kind: "cut", by: 0 } }], false]],
         numRuns: Math.ceil(RUNS / 4),
         seed: SEED,
-        interruptAfterTimeLimit: FUZZ_TIMEOUT_MS / 2,
-        markInterruptAsFailure: false,
+        plugins: [fc.interruptAfterTimeLimit(FUZZ_TIMEOUT_MS / 2)],
       },
     );
   });

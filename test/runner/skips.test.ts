@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { reasonToSkip } from "./skips.ts";
 
 describe("a test that is left to the nightly run", () => {
-  it.each(["drills", "installers", "node-26"])("may be skipped if its title names the stage %s", (stage) => {
+  it.each(["drills", "installers", "real-hosts"])("may be skipped if its title names the stage %s", (stage) => {
     expect(reasonToSkip("test/a.test.ts", `some cases [nightly: ${stage}]`)).toBe(`.ci/nightly ${stage} runs it`);
   });
 

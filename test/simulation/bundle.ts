@@ -51,7 +51,7 @@ export async function bundleWorker(bug?: Bug): Promise<string> {
     bundle: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     sourcemap: "inline",
     packages: "external",
     logLevel: "warning",

@@ -1,7 +1,6 @@
 /**
- * Electron's fuses in the packed app (item 19 of its security checklist). Each fuse that @electron/fuses 1.8
- * knows is set, because the defaults change between versions. The ninth, for WebAssembly's trap handlers, keeps its
- * harmless default: version 2 of that package needs Node.js 22.
+ * Electron's fuses in the packed app (item 19 of its security checklist). Each fuse is set, because the
+ * defaults change between versions.
  */
 import { FuseV1Options, FuseVersion } from "@electron/fuses";
 
@@ -19,4 +18,6 @@ export const FUSES = {
   // it protects nothing without a developer's signature, and most of the code is outside the archive
   [FuseV1Options.EnableEmbeddedAsarIntegrityValidation]: false,
   [FuseV1Options.LoadBrowserProcessSpecificV8Snapshot]: false,
+  // without them, WebAssembly checks each access to memory
+  [FuseV1Options.WasmTrapHandlers]: true,
 };

@@ -18,7 +18,7 @@ export const ARCHITECTURES = {
 
 /** The parts of glibc and of GCC's runtime. The builder's copies would need the builder's release of glibc. */
 const ON_EVERY_HOST = /^(ld-linux-[\w-]+|lib(c|m|dl|rt|pthread|gcc_s|stdc\+\+))\.so\.\d+$/;
-const ADVICE = "Build the archive with Node.js 24 from nodejs.org or conda-forge.";
+const ADVICE = "Build the archive with Node.js 26 from nodejs.org or conda-forge.";
 
 function run(program, ...args) {
   try {

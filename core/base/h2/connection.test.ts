@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Connection } from "./connection.ts";
 import { ErrorCode, Flag, Frame, PREFACE } from "./protocol.ts";
@@ -18,7 +18,7 @@ describe("a request", () => {
     });
   });
 
-  it("is parsed the same wherever the input is split", () => {
+  it("is parsed the same wherever the input is split", async () => {
     const whole = Buffer.concat([
       HELLO,
       headersOf(1, false),
@@ -27,7 +27,7 @@ describe("a request", () => {
       dataOf(1, "", true),
       headersOf(3, true),
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(whole.length), { maxLength: 60 }), (cuts) => {
         const server = new Recorded({}, false);
         const places = [0, ...cuts.sort((a, b) => a - b), whole.length];
@@ -341,8 +341,8 @@ describe("random input", () => {
     { maxLength: 40 },
   );
 
-  it("random frames get a response or close the connection, with no exception or invalid output", () => {
-    fc.assert(
+  it("random frames get a response or close the connection, with no exception or invalid output", async () => {
+    await fc.assert(
       fc.property(frames, (many) => {
         const server = new Recorded();
         for (const { type, flags, id, payload } of many) {
@@ -358,8 +358,8 @@ describe("random input", () => {
     );
   });
 
-  it("random bytes close the connection or leave it waiting for more", () => {
-    fc.assert(
+  it("random bytes close the connection or leave it waiting for more", async () => {
+    await fc.assert(
       fc.property(fc.boolean(), fc.array(fc.uint8Array({ maxLength: 100 }), { maxLength: 10 }), (greeted, pieces) => {
         const server = new Recorded({}, greeted);
         for (const piece of pieces) server.feed(Buffer.from(piece));
@@ -394,8 +394,8 @@ describe("a connected client and server", () => {
     return { client, server, carry, heard };
   }
 
-  it("transfer bodies in both directions, for any sizes and windows", () => {
-    fc.assert(
+  it("transfer bodies in both directions, for any sizes and windows", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(200_000), fc.nat(200_000)), { minLength: 1, maxLength: 5 }),
         fc.integer({ min: 40_000, max: 65_535 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HpackDecoder } from "./hpack-decoder.ts";
 import { HpackEncoder } from "./hpack-encoder.ts";
@@ -146,8 +146,8 @@ const step = fc.record({
 });
 
 describe("the decoder", () => {
-  it("agrees with a plain model on any sequence of representations", () => {
-    fc.assert(
+  it("agrees with a plain model on any sequence of representations", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(step, { maxLength: 12 }), { maxLength: 12 }), (blocks) => {
         const decoder = new HpackDecoder(1 << 20);
         let table: Pair[] = [];
@@ -193,8 +193,8 @@ describe("the decoder", () => {
     );
   });
 
-  it("returns a header list or a compression error for any input, within its limits", () => {
-    fc.assert(
+  it("returns a header list or a compression error for any input, within its limits", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 80 }), { maxLength: 8 }), (blocks) => {
         const decoder = new HpackDecoder(500);
         for (const bytes of blocks) {
@@ -252,7 +252,7 @@ const pair = fc.tuple(
 );
 
 describe("the encoder", () => {
-  it("round-trips through the decoder, for any fields and table sizes", () => {
+  it("round-trips through the decoder, for any fields and table sizes", async () => {
     const blocks = fc.array(
       fc.record({
         fields: fc.array(pair, { maxLength: 10 }),
@@ -261,7 +261,7 @@ describe("the encoder", () => {
       }),
       { maxLength: 30 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(blocks, (many) => {
         const encoder = new HpackEncoder();
         const decoder = new HpackDecoder(1 << 20);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodedBytesMax, decodeHuffman, encodeHuffman, huffmanBytes } from "./huffman.ts";
 
@@ -31,8 +31,8 @@ describe("HPACK's Huffman code", () => {
     expect(decode(Buffer.from(hex, "hex"))).toBe(text);
   });
 
-  it("round-trips any byte string", () => {
-    fc.assert(
+  it("round-trips any byte string", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const text = Buffer.from(bytes).toString("latin1");
         expect(decode(encode(text))).toBe(text);
@@ -50,8 +50,8 @@ describe("HPACK's Huffman code", () => {
     expect(decode(Buffer.alloc(0))).toBe("");
   });
 
-  it("handles arbitrary input, and accepts only the canonical encoding", () => {
-    fc.assert(
+  it("handles arbitrary input, and accepts only the canonical encoding", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         const text = decode(Buffer.from(bytes));
         if (text !== undefined) expect(encode(text)).toEqual(Buffer.from(bytes));

@@ -2,12 +2,12 @@ import { assert, integer, oneof, property, record, constantFrom, array } from "f
 import { expect, it } from "vitest";
 import { AscendingMap } from "./ascending-map.ts";
 
-it("behaves like a Map for any order of operations", () => {
+it("behaves like a Map for any order of operations", async () => {
   const step = record({
     act: constantFrom("set", "set", "next", "next", "delete", "oldest", "clear"),
     key: oneof(integer({ min: 0, max: 30 }), integer({ min: 0, max: 2 ** 48 })),
   });
-  assert(
+  await assert(
     property(array(step, { maxLength: 200 }), (steps) => {
       const map = new AscendingMap<string>();
       const model = new Map<number, string>();

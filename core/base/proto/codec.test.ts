@@ -1,7 +1,7 @@
 /** Compares the generated codecs with protobufjs: they must encode the same bytes and decode the same message. */
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import protobuf from "protobufjs";
 import { describe, expect, test } from "vitest";
 import * as etcdserverpb from "./gen/etcdserverpb.ts";
@@ -127,7 +127,7 @@ function withoutDefaults(
 
 test("a response encoded in parts has the same bytes and the same JSON", async () => {
   for (const codec of codecs(etcdserverpb).filter(({ name }) => name.endsWith("Response"))) {
-    const same = fc.asyncProperty(arbitraryMessage(codec, 3), fc.nat({ max: 60 }), async (message, bytesPerTurn) => {
+    const same = fc.property(arbitraryMessage(codec, 3), fc.nat({ max: 60 }), async (message, bytesPerTurn) => {
       expect(await encodeIncrementally(codec, message, () => Promise.resolve(), bytesPerTurn)).toEqual(
         codec.encode(message),
       );
@@ -139,9 +139,9 @@ test("a response encoded in parts has the same bytes and the same JSON", async (
 
 describe("generated codecs", () => {
   for (const codec of all) {
-    test(`${codec.name} encodes the same bytes as protobufjs and round-trips`, () => {
+    test(`${codec.name} encodes the same bytes as protobufjs and round-trips`, async () => {
       const type = oracle.lookupType(codec.name);
-      fc.assert(
+      await fc.assert(
         fc.property(arbitraryMessage(codec, 2), (message) => {
           const bytes = codec.encode(message);
           expect(bytes.length).toBe(codec.size(message));
@@ -212,8 +212,8 @@ describe("varints", () => {
     expect(() => new Reader(Buffer.alloc(11, 0xff)).big(11)).toThrow("integer overflow");
   });
 
-  test("negative numbers take ten bytes and round-trip", () => {
-    fc.assert(
+  test("negative numbers take ten bytes and round-trip", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -(2 ** 53) + 1, max: -1 }), (value) => {
         const buffer = Buffer.alloc(10);
         const writer = new Writer(buffer);
@@ -225,8 +225,8 @@ describe("varints", () => {
     );
   });
 
-  test("64-bit bigints of any size round-trip", () => {
-    fc.assert(
+  test("64-bit bigints of any size round-trip", async () => {
+    await fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 64n - 1n), (value) => {
         const buffer = Buffer.alloc(10);
         const writer = new Writer(buffer);

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Code, StatusError } from "./errors.ts";
 import { decodeStatusMessage, Deframer, encodeStatusMessage, formatTimeout, frame, parseTimeout } from "./grpc.ts";
 
 describe("messages in a byte stream", () => {
-  it("round-trip wherever the stream is split", () => {
-    fc.assert(
+  it("round-trip wherever the stream is split", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }),
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1 }),
@@ -25,8 +25,8 @@ describe("messages in a byte stream", () => {
     );
   });
 
-  it("stay valid after their chunks are reused, if an allocator is given", () => {
-    fc.assert(
+  it("stay valid after their chunks are reused, if an allocator is given", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }),
         fc.integer({ min: 1, max: 100 }),
@@ -67,17 +67,17 @@ describe("headers", () => {
     expect(["", "S", "1", "1x", "123456789S", "-1S", "1.5S"].map(parseTimeout)).toEqual(Array(7).fill(undefined));
   });
 
-  it("an encoded timeout never decodes to a shorter one", () => {
-    fc.assert(
+  it("an encoded timeout never decodes to a shorter one", async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0.001, max: 1e10, noNaN: true }), (ms) => {
         expect(parseTimeout(formatTimeout(ms))).toBeGreaterThanOrEqual(ms - 1e-9 * ms);
       }),
     );
   });
 
-  it("status messages survive percent-encoding, and invalid escapes are kept as is", () => {
+  it("status messages survive percent-encoding, and invalid escapes are kept as is", async () => {
     expect(encodeStatusMessage("50% é\n")).toBe("50%25 %C3%A9%0A");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => decodeStatusMessage(encodeStatusMessage(text)) === text),
     );
     expect(decodeStatusMessage("100%zz%4")).toBe("100%zz%4");

@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { prefixEnd } from "./prefix-end.ts";
 
-it("a key is in a prefix's range exactly if it starts with the prefix", () => {
+it("a key is in a prefix's range exactly if it starts with the prefix", async () => {
   const bytes = fc
     .uint8Array({ maxLength: 4 })
     .map((array) => Buffer.from(array.map((byte) => (byte % 3 === 0 ? 0xff : byte))));
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, bytes, (prefix, key) => {
       const end = prefixEnd(prefix);
       const isOpen = end.equals(Buffer.from([0]));

@@ -185,19 +185,17 @@ export function causeOf(
   const wasOver = (earlier: TimelineEvent): boolean =>
     event.what !== "part-leads" &&
     timeline.some((later) => later.at >= earlier.at && later.at < event.at - LINGERS_MS && ends(later, earlier));
-  return (
-    timeline
-      .filter(
-        (earlier) =>
-          earlier.at <= latest(earlier) &&
-          earlier.at >= event.at - LOOK_BACK_MS &&
-          earlier.id !== event.id &&
-          perHost(earlier).some(match),
-      )
-      // batches from different members overlap, so the list is not in chronological order
-      .sort((a, b) => a.at - b.at)
-      .findLast((earlier) => perHost(earlier).some((part) => match(part) && !wasOver(part)))
-  );
+  return timeline
+    .filter(
+      (earlier) =>
+        earlier.at <= latest(earlier) &&
+        earlier.at >= event.at - LOOK_BACK_MS &&
+        earlier.id !== event.id &&
+        perHost(earlier).some(match),
+    )
+    // batches from different members overlap, so the list is not in chronological order
+    .sort((a, b) => a.at - b.at)
+    .findLast((earlier) => perHost(earlier).some((part) => match(part) && !wasOver(part)));
 }
 
 /** The chain of causes, direct cause first. */

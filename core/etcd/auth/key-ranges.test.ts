@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { isValidRange, KeyRanges, rangeOf } from "./key-ranges.ts";
 
@@ -48,12 +48,12 @@ describe("ranges", () => {
     expect(covers(ranges(), "a", "b")).toBe(false);
   });
 
-  it("agree with a key-by-key check on a small key space", () => {
+  it("agree with a key-by-key check on a small key space", async () => {
     const letter = fc.integer({ min: 0, max: 7 }).map((n) => String.fromCharCode(97 + n));
     const range = fc
       .tuple(letter, fc.oneof(letter, fc.constant(""), fc.constant("\0")))
       .filter(([key, end]) => isValidRange(bytes(key), bytes(end)));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(range, { maxLength: 6 }), range, (held, [key, end]) => {
         // one-letter keys, with the unbounded end after all of them
         const within = (at: number, [k, e]: readonly [string, string]): boolean => {

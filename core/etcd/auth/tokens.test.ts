@@ -1,4 +1,4 @@
-import { generateKeyPairSync, type KeyPairKeyObjectResult } from "node:crypto";
+import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
@@ -8,7 +8,7 @@ import { SimpleTokens } from "./simple-tokens.ts";
 const pem = ({
   publicKey,
   privateKey,
-}: KeyPairKeyObjectResult): { readonly publicKey: string; readonly privateKey: string } => ({
+}: Record<"publicKey" | "privateKey", KeyObject>): { readonly publicKey: string; readonly privateKey: string } => ({
   publicKey: publicKey.export({ type: "spki", format: "pem" }).toString(),
   privateKey: privateKey.export({ type: "pkcs8", format: "pem" }).toString(),
 });

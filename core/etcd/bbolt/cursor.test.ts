@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
@@ -9,14 +9,14 @@ import { Database } from "./database.ts";
 const name = Buffer.from("b");
 const keyOf = (number: number): string => String(number).padStart(4, "0");
 
-async function withBucket(numbers: readonly number[], use: (bucket: Bucket) => void): Promise<void> {
+async function withBucket(numbers: readonly number[], use: (bucket: Bucket) => Promise<void> | void): Promise<void> {
   const database = await Database.open(new SimulatedDisk(seededRandom(1)), "/db", { pageSize: 1024 });
   const writing = database.beginWrite();
   const bucket = writing.root.createBucket(name);
   for (const number of numbers) bucket.put(Buffer.from(keyOf(number)), Buffer.alloc(20));
   await writing.commit();
   const reader = database.beginRead();
-  use(reader.bucket(name) as Bucket);
+  await use(reader.bucket(name) as Bucket);
   reader.rollback();
   await database.close();
 }
@@ -42,9 +42,9 @@ describe("cursor", () => {
 
   it("seeks to the first key at or after the target, and can reverse direction anywhere", async () => {
     const numbers = Array.from({ length: 500 }, (_, i) => i * 2 + 1);
-    await withBucket(numbers, (bucket) => {
+    await withBucket(numbers, async (bucket) => {
       const cursor = bucket.cursor();
-      fc.assert(
+      await fc.assert(
         fc.property(fc.integer({ min: 0, max: 1001 }), fc.array(fc.boolean(), { maxLength: 30 }), (target, moves) => {
           let index = numbers.findIndex((number) => number >= target);
           expect(cursor.seek(Buffer.from(keyOf(target)))).toBe(index >= 0);

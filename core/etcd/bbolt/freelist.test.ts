@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeFreelist, encodeFreelist, Freelist, freelistPages, spansOf } from "./freelist.ts";
 
@@ -59,12 +59,12 @@ describe("freelist", () => {
     expect(list.allocate(9, 3)).toBe(4);
   });
 
-  it("never allocates a page twice and never leaks one", () => {
+  it("never allocates a page twice and never leaks one", async () => {
     const step = fc.record({
       kind: fc.constantFrom("allocate", "free", "release"),
       size: fc.integer({ min: 1, max: 5 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 200 }), (steps) => {
         const list = listOf(...Array.from({ length: 40 }, (_, i) => i + 2));
         const held: { start: number; length: number }[] = [];

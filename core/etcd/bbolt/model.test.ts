@@ -2,7 +2,7 @@
  * Compares the database with a plain map across random transactions, readers and reopens. The consistency check must
  * pass after every commit.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
@@ -192,14 +192,14 @@ describe("database and a plain map agree", () => {
 
   it("without a stored freelist, as in etcd, and with a very small cache", { timeout: 60_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(steps, (all) => run(all, { pageCacheBytes: 32768 })),
+      fc.property(steps, (all) => run(all, { pageCacheBytes: 32768 })),
       { numRuns: 15 },
     );
   });
 
   it("with a stored freelist and small pages", { timeout: 60_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(steps, (all) => run(all, { storesFreelist: true, pageSize: 1024 })),
+      fc.property(steps, (all) => run(all, { storesFreelist: true, pageSize: 1024 })),
       { numRuns: 15 },
     );
   });

@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { DueQueue } from "./due-queue.ts";
 
-it("returns the due items, earliest first, and keeps the rest", () => {
-  fc.assert(
+it("returns the due items, earliest first, and keeps the rest", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(50)), fc.nat(50), (times, now) => {
       const queue = new DueQueue<number>();
       for (const time of times) queue.push(time, time);

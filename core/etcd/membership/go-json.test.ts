@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   GoJsonError,
@@ -57,15 +57,15 @@ describe("Go's JSON", () => {
     expect(() => parseGoJson("[".repeat(20_000))).toThrow("exceeded max recursion depth");
   });
 
-  it("agrees with JSON.parse where that is exact", () => {
-    fc.assert(
+  it("agrees with JSON.parse where that is exact", async () => {
+    await fc.assert(
       fc.property(fc.json(), (text) => {
         expect(plain(parseGoJson(text))).toEqual(JSON.parse(text));
       }),
     );
   });
 
-  it("round-trips", () => {
+  it("round-trips", async () => {
     const { value } = fc.letrec((tie) => ({
       value: fc.oneof(
         fc.constant(null),
@@ -76,7 +76,7 @@ describe("Go's JSON", () => {
         fc.dictionary(fc.string(), tie("value"), { maxKeys: 3, noNullPrototype: true }),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(value, (json) => {
         expect(parseGoJson(stringifyGoJson(json as GoJson))).toEqual(json);
       }),

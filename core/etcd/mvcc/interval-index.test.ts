@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { IntervalIndex } from "./interval-index.ts";
 import type { KeyRange } from "./key-range.ts";
@@ -7,8 +7,8 @@ import { isWithin } from "./testing/is-within.ts";
 const key = fc.string({ unit: fc.constantFrom("a", "b", "c"), maxLength: 3 });
 const range = fc.record({ low: key, high: fc.option(key, { nil: undefined }), single: fc.constant(false) });
 
-it("finds exactly the ranges that contain a key, as ranges are added and removed", () => {
-  fc.assert(
+it("finds exactly the ranges that contain a key, as ranges are added and removed", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.record({ range, remove: fc.nat() }), { maxLength: 40 }), fc.array(key), (steps, keys) => {
       const index = new IntervalIndex<number>();
       const known = new Map<number, KeyRange>();

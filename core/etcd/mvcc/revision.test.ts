@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   RevisionSet,
@@ -20,8 +20,8 @@ describe("revision", () => {
     expect(encodeRevision(0x1_0000_0001, 3, true).toString("hex")).toBe("00000001000000015f000000000000000374");
   });
 
-  it("round-trips up to 2^53 - 1", () => {
-    fc.assert(
+  it("round-trips up to 2^53 - 1", async () => {
+    await fc.assert(
       fc.property(count, count, fc.boolean(), (main, sub, dead) => {
         const key = encodeRevision(main, sub, dead);
         expect(isRevision(key)).toBe(true);
@@ -30,8 +30,8 @@ describe("revision", () => {
     );
   });
 
-  it("sorts as bytes the way it sorts as numbers", () => {
-    fc.assert(
+  it("sorts as bytes the way it sorts as numbers", async () => {
+    await fc.assert(
       fc.property(count, count, count, count, (a, b, c, d) => {
         expect(Math.sign(encodeRevision(a, b).compare(encodeRevision(c, d)))).toBe(Math.sign(a - c || b - d));
       }),
@@ -48,8 +48,8 @@ describe("revision", () => {
     expect(isRevision(Buffer.from(hex, "hex"))).toBe(false);
   });
 
-  it("packs into a number while that is exact, and can be stored in a set either way", () => {
-    fc.assert(
+  it("packs into a number while that is exact, and can be stored in a set either way", async () => {
+    await fc.assert(
       fc.property(count, fc.nat(10_000), (main, sub) => {
         const packed = packRevision(main, sub);
         if (packed !== undefined) expect([unpackMain(packed), unpackSub(packed)]).toEqual([main, sub]);

@@ -1,5 +1,5 @@
 /** Compares the store with a naive model that keeps a full map for every revision. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Lessor } from "../lease/lessor.ts";
@@ -157,7 +157,7 @@ function compare(store: MvccStore, model: Model, low: string, end: string): void
 }
 
 it("matches a model with a map per revision, across deletes, compactions and restarts", async () => {
-  const run = fc.asyncProperty(
+  const run = fc.property(
     fc.array(step, { maxLength: 30, size: "max" }),
     key,
     high,

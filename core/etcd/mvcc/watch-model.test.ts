@@ -2,7 +2,7 @@
  * Tests the watch guarantees on random histories: each event arrives once, in order, in complete revisions, and a
  * watcher whose events were compacted is notified.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ManualClock } from "../../base/platform/testing/manual-clock.ts";
 import { Lessor } from "../lease/lessor.ts";
@@ -117,7 +117,7 @@ function check(watch: Watch, history: readonly Fact[]): void {
 }
 
 it("gives every watcher every event once, in order, in whole revisions", async () => {
-  const run = fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 40, size: "max" }), async (steps) => {
+  const run = fc.property(fc.array(step, { minLength: 5, maxLength: 40, size: "max" }), async (steps) => {
     const backend = new MemoryBackend();
     const clock = new ManualClock();
     const store: MvccStore = await openStore({

@@ -1,5 +1,5 @@
 /** Tests the encoders and decoders of both stream formats. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { Entry, Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { encodeMessageFrame, linkHeartbeat, MessageStreamDecoder, type StreamDecoder } from "./message-frames.ts";
@@ -76,7 +76,7 @@ describe("the append stream", () => {
     expect(encoder.encode(append(11, 3, 3, 1))[0]).toBe(1);
   });
 
-  it("round-trips every sequence, in chunks of any size", () => {
+  it("round-trips every sequence, in chunks of any size", async () => {
     const message = fc.record({
       index: fc.nat(6),
       logTerm: fc.integer({ min: 1, max: 2 }),
@@ -85,7 +85,7 @@ describe("the append stream", () => {
       commit: fc.nat(1000),
       beat: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(message, { maxLength: 20 }),
         fc.array(fc.integer({ min: 1, max: 60 }), { maxLength: 5 }),
@@ -111,7 +111,7 @@ describe("the append stream", () => {
 });
 
 describe("the message stream", () => {
-  it("is length-prefixed, and decodes in chunks of any size", () => {
+  it("is length-prefixed, and decodes in chunks of any size", async () => {
     const beat = Message.create({
       type: MessageType.MsgHeartbeat,
       from: remote,
@@ -123,7 +123,7 @@ describe("the message stream", () => {
     expect(encodeMessageFrame(linkHeartbeat).toString("hex")).toBe(
       "0000000000000014" + "0808100018002000280030004000500058006800",
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 50 }), { maxLength: 6 }), fc.nat(5), (pieces, count) => {
         const messages = Array.from({ length: count }, (_, at) => (at % 2 ? beat : append(at, 1, 1, at)));
         expect(feed(new MessageStreamDecoder(), Buffer.concat(messages.map(encodeMessageFrame)), pieces)).toEqual(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ConfChangeType, ConfState, type ConfChangeSingle } from "../../base/proto/gen/raftpb.ts";
 import { changeSimply, enterJoint, leaveJoint, restoreMembership, type ChangeContext } from "./changer.ts";
@@ -56,8 +56,8 @@ function snapshotOf({ configuration, progress }: Membership): unknown {
 }
 
 describe("membership changes", () => {
-  test("always leave a voter, and track each member in exactly its configured role", () => {
-    fc.assert(
+  test("always leave a voter, and track each member in exactly its configured role", async () => {
+    await fc.assert(
       fc.property(memberships, ({ configuration, progress }) => {
         const { voters, outgoing, learners, learnersNext } = configuration;
         expect(voters.size).toBeGreaterThan(0);
@@ -71,8 +71,8 @@ describe("membership changes", () => {
     );
   });
 
-  test("a rejected change has no effect", () => {
-    fc.assert(
+  test("a rejected change has no effect", async () => {
+    await fc.assert(
       fc.property(memberships, changes, (membership, list) => {
         const before = snapshotOf(membership);
         attempt(() => changeSimply(membership, CONTEXT, list));
@@ -82,8 +82,8 @@ describe("membership changes", () => {
     );
   });
 
-  test("a membership restored from its ConfState is the same, in any order of ids", () => {
-    fc.assert(
+  test("a membership restored from its ConfState is the same, in any order of ids", async () => {
+    await fc.assert(
       fc.property(memberships, fc.boolean(), (membership, reversed) => {
         const state = confStateOf(membership.configuration);
         if (reversed)
@@ -96,8 +96,8 @@ describe("membership changes", () => {
     );
   });
 
-  test("a joint change gives the same result as the equivalent simple changes", () => {
-    fc.assert(
+  test("a joint change gives the same result as the equivalent simple changes", async () => {
+    await fc.assert(
       fc.property(memberships, changes, (start, list) => {
         fc.pre(start.configuration.outgoing.size === 0);
         const joint = attempt(() => leaveJoint(enterJoint(start, CONTEXT, true, list), CONTEXT));

@@ -1,16 +1,16 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { InvariantError } from "./errors.ts";
 import { Inflights } from "./inflights.ts";
 
 describe("the window of in-flight messages", () => {
-  test("behaves as a plain queue does, through any mix of sending, acknowledging and clearing", () => {
+  test("behaves as a plain queue does, through any mix of sending, acknowledging and clearing", async () => {
     const operation = fc.oneof(
       { weight: 6, arbitrary: fc.record({ add: fc.nat({ max: 50 }) }) },
       { weight: 3, arbitrary: fc.record({ free: fc.nat({ max: 12 }) }) },
       { weight: 1, arbitrary: fc.constant({ reset: true }) },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 40 }),
         fc.nat({ max: 300 }),

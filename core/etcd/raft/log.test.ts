@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Entry, EntryType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { encodedSize } from "./entry-size.ts";
@@ -92,9 +92,9 @@ describe("appending to a follower's log", () => {
     expect(termsOf(held)).toEqual([1, 2, 3]);
   });
 
-  test("leaves a log equal to the leader's up to the acknowledged index, for any two logs", () => {
+  test("leaves a log equal to the leader's up to the acknowledged index, for any two logs", async () => {
     const terms = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 8 }).map((list) => list.sort());
-    fc.assert(
+    await fc.assert(
       fc.property(
         terms,
         terms,

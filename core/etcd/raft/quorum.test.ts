@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { IdSet } from "./id-set.ts";
 import { committedIndex, jointCommittedIndex, jointVoteResult, voteResult, type VoteOf } from "./quorum.ts";
@@ -26,8 +26,8 @@ function bruteForceVote(voters: IdSet, votes: ReadonlyMap<bigint, boolean>): str
 }
 
 describe("a majority", () => {
-  test("commits the largest index that more than half of the voters have", () => {
-    fc.assert(
+  test("commits the largest index that more than half of the voters have", async () => {
+    await fc.assert(
       fc.property(ids, acks, (voters, acked) => {
         fc.pre(voters.size > 0);
         expect(committedIndex(voters, (id) => acked.get(id))).toBe(bruteForceCommitted(voters, acked));
@@ -36,8 +36,8 @@ describe("a majority", () => {
     );
   });
 
-  test("has an outcome as soon as the missing votes cannot change it", () => {
-    fc.assert(
+  test("has an outcome as soon as the missing votes cannot change it", async () => {
+    await fc.assert(
       fc.property(ids, votes, (voters, given) => {
         fc.pre(voters.size > 0);
         expect(voteResult(voters, (id) => given.get(id))).toBe(bruteForceVote(voters, given));
@@ -53,8 +53,8 @@ describe("a majority", () => {
 });
 
 describe("a joint quorum", () => {
-  test("commits the index that both halves commit, in either order", () => {
-    fc.assert(
+  test("commits the index that both halves commit, in either order", async () => {
+    await fc.assert(
       fc.property(ids, ids, acks, (voters, outgoing, acked) => {
         const lookup = (id: bigint): number | undefined => acked.get(id);
         const index = jointCommittedIndex({ voters, outgoing }, lookup);
@@ -64,8 +64,8 @@ describe("a joint quorum", () => {
     );
   });
 
-  test("wins a vote if both halves win, loses if either loses, and ignores an empty half", () => {
-    fc.assert(
+  test("wins a vote if both halves win, loses if either loses, and ignores an empty half", async () => {
+    await fc.assert(
       fc.property(ids, ids, votes, (voters, outgoing, given) => {
         const voteOf: VoteOf = (id) => given.get(id);
         const halves = [voteResult(voters, voteOf), voteResult(outgoing, voteOf)];

@@ -31,7 +31,7 @@ export interface ClientListenOptions {
   readonly tls?: TlsInfo;
   readonly addressBook?: HostAddressBook;
   readonly log?: Log;
-  /** other processes may listen on the same ports (SO_REUSEPORT); requires Node.js 23.1 */
+  /** other processes may listen on the same ports (SO_REUSEPORT) */
   readonly reusePort?: boolean;
 }
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import { seededRandom } from "../../base/platform/random.ts";
@@ -15,8 +15,8 @@ const bytes = (max: number): fc.Arbitrary<Buffer> =>
   fc.uint8Array({ maxLength: max }).map((array) => Buffer.from(array));
 
 describe("frames", () => {
-  it("keep the length in the low 56 bits and the padding in the top byte", () => {
-    fc.assert(
+  it("keep the length in the low 56 bits and the padding in the top byte", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 50 }), (length) => {
         const word = Buffer.alloc(8);
         writeFrameWord(word, 0, length);
@@ -44,8 +44,8 @@ describe("frames", () => {
     expect(looksTorn(tail, 8)).toBe(true);
   });
 
-  it("match the generated codec and a plain CRC, for any length of the CRC's varint", () => {
-    fc.assert(
+  it("match the generated codec and a plain CRC, for any length of the CRC's varint", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.oneof(bytes(40), bytes(3000)), { maxLength: 30 }), fc.nat(), (datas, seed) => {
         const encoder = new RecordEncoder(seed >>> 0);
         let crc = seed >>> 0;
@@ -105,8 +105,8 @@ describe("frames", () => {
     }
   });
 
-  it("are unchanged until they are released, and their memory is then reused", () => {
-    fc.assert(
+  it("are unchanged until they are released, and their memory is then reused", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 90_000 }), fc.boolean(), fc.nat(4)), {
           minLength: 40,
@@ -146,8 +146,8 @@ describe("frames", () => {
 });
 
 describe("segment names", () => {
-  it("round-trip, and other names are rejected", () => {
-    fc.assert(
+  it("round-trip, and other names are rejected", async () => {
+    await fc.assert(
       fc.property(fc.maxSafeNat(), fc.maxSafeNat(), (sequence, index) => {
         expect(parseSegmentName(segmentName(sequence, index).name)).toEqual(segmentName(sequence, index));
       }),
@@ -174,7 +174,7 @@ describe("a log", () => {
       reopen: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
         const disk = new SimulatedDisk(seededRandom(1));
         await disk.makeDirectory("/d");
         let wal = await Wal.create(disk, "/d/wal", undefined, { segmentBytes: 3000 });

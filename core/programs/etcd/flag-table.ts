@@ -398,16 +398,6 @@ const ineffective: readonly Row[] = [
   ["proxy-read-timeout", "uint", "0", NO_V2_PROXY],
 ];
 
-/** The first Node.js version with the `reusePort` option in net. */
-const REUSE_PORT_SINCE = [23, 1] as const;
-
-/** @param version of Node.js, "20.19.0" */
-export function canReusePort(version: string): boolean {
-  const [major = 0, minor = 0] = version.split(".").map(Number);
-  const [sinceMajor, sinceMinor] = REUSE_PORT_SINCE;
-  return major > sinceMajor || (major === sinceMajor && minor >= sinceMinor);
-}
-
 function flags(): FlagSpec[] {
   const table = [
     ...section("Member", member),
@@ -430,11 +420,6 @@ function flags(): FlagSpec[] {
     initial: "false",
     help: "Let other processes listen on the same ports (SO_REUSEPORT).",
     section: "Member",
-    ...(canReusePort(process.versions.node)
-      ? {}
-      : {
-          refused: `SO_REUSEPORT requires Node.js ${REUSE_PORT_SINCE.join(".")} or later, but this is ${process.versions.node}`,
-        }),
   });
   for (const [name, kind, initial, why] of ineffective)
     table.push({ name, kind, initial, help: why, section: "", noEffect: why });

@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { canReusePort } from "./flag-table.ts";
 import { FlagError, HelpRequested, parseFlags } from "./flag-set.ts";
 import { logSettings } from "./log-settings.ts";
 import { FlagValues, type Settings, SettingsError, settingsOf } from "./settings.ts";
@@ -310,19 +309,8 @@ describe("settings", () => {
       ).service.tracing,
     ).toMatchObject({ address: "h:1", instanceId: "i" });
   });
-  it("enables port reuse if Node.js supports it, and otherwise rejects it with the Node.js version", () => {
-    expect(["20.19.0", "22.21.1", "23.0.0", "23.1.0", "24.0.0"].map(canReusePort)).toEqual([
-      false,
-      false,
-      false,
-      true,
-      true,
-    ]);
-    if (canReusePort(process.versions.node)) expect(settings("--socket-reuse-port").service.reusePort).toBe(true);
-    else
-      expect(() => settings("--socket-reuse-port")).toThrow(
-        `--socket-reuse-port is not supported by this program: SO_REUSEPORT requires Node.js 23.1 or later, but this is ${process.versions.node}`,
-      );
+  it("enables port reuse", () => {
+    expect(settings("--socket-reuse-port").service.reusePort).toBe(true);
   });
   it("uses the configured peer timeouts, with a minimum of five seconds", () => {
     expect(settings("--raft-read-timeout=1m", "--raft-write-timeout=1s").member).toMatchObject({

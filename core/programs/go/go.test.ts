@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { formatDuration, parseDurationNs } from "./duration.ts";
 import { goQuote, goUnquote } from "./quote.ts";
@@ -27,8 +27,8 @@ describe("durations", () => {
 });
 
 describe("quoting", () => {
-  test("round-trips bytes through a quoted literal", () => {
-    fc.assert(
+  test("round-trips bytes through a quoted literal", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         expect(goUnquote(goQuote(bytes)).equals(Buffer.from(bytes))).toBe(true);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeInput, decodeStored } from "./decode-input.ts";
 
@@ -27,10 +27,10 @@ describe("a text file", () => {
     },
   );
 
-  it("in valid UTF-8 is never misread or refused", () => {
+  it("in valid UTF-8 is never misread or refused", async () => {
     const start = fc.constantFrom("", "MZ", "BM", "\x1b[31m", "# coding: cp1251\n", '<meta charset="windows-1252">');
     const rest = fc.oneof(fc.string({ unit: "binary-ascii" }), fc.string({ unit: "binary" }));
-    fc.assert(
+    await fc.assert(
       fc.property(start, rest, (first, second) => {
         const valid = (first + second).replaceAll(/[\0\uFEFF]/g, "");
         expect(decodeInput(Buffer.from(valid), "a.yaml")).toBe(valid);

@@ -23,7 +23,7 @@ export function readlinkSync(path: string): string {
 export function lstatSync(path: string): fs.Stats;
 export function lstatSync(path: string, options: { readonly throwIfNoEntry: false }): fs.Stats | undefined;
 export function lstatSync(path: string, options?: { readonly throwIfNoEntry: false }): fs.Stats | undefined {
-  const stats = fs.lstatSync(path, options);
+  const stats = options === undefined ? fs.lstatSync(path) : fs.lstatSync(path, options);
   if (!linksAreFiles || stats === undefined || targetIn(path, stats) === undefined) return stats;
   return Object.assign(stats, { mode: fs.constants.S_IFLNK | 0o777, size: stats.size - MARK.length });
 }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { KeyIndex } from "./key-index.ts";
 import { KEY_CHANGES_KEPT } from "./recent-key-changes.ts";
@@ -42,7 +42,7 @@ it("counts the keys at every revision, including those older than its change log
   expect(counts.map((_, at) => index.count(bytes("15"), bytes("7"), at))).toEqual(counts);
 });
 
-it("finds each revision of long histories that grow side by side, before and after compactions", () => {
+it("finds each revision of long histories that grow side by side, before and after compactions", async () => {
   const check = (lengths: readonly number[], first: number): void => {
     const index = new KeyIndex();
     const { table } = index;
@@ -69,7 +69,7 @@ it("finds each revision of long histories that grow side by side, before and aft
     }
   };
   const lengths = fc.array(fc.integer({ min: 1, max: 600 }), { minLength: 1, maxLength: 5 });
-  fc.assert(fc.property(lengths, fc.constantFrom(2, 2 ** 31 - 300, 2 ** 52), check), { numRuns: 30 });
+  await fc.assert(fc.property(lengths, fc.constantFrom(2, 2 ** 31 - 300, 2 ** 52), check), { numRuns: 30 });
 });
 
 it("reuses the memory of removed keys", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { keyBytes, keyString } from "../key-range.ts";
 import { NONE } from "./arena.ts";
@@ -56,7 +56,7 @@ class Both {
 }
 
 describe("the key tree", () => {
-  it("keeps keys in byte order, and counts the live ones", () => {
+  it("keeps keys in byte order, and counts the live ones", async () => {
     const key = fc.string({ unit: fc.constantFrom("a", "b", "\u0000", "\u00ff"), maxLength: 6 });
     const command = fc.tuple(fc.constantFrom("put", "put", "delete", "remove"), key);
     const check = (commands: readonly (readonly [string, string])[], bounds: readonly string[]): void => {
@@ -67,14 +67,16 @@ describe("the key tree", () => {
       }
       both.compare(bounds);
     };
-    fc.assert(fc.property(fc.array(command, { maxLength: 400, size: "max" }), fc.array(key, { maxLength: 4 }), check));
+    await fc.assert(
+      fc.property(fc.array(command, { maxLength: 400, size: "max" }), fc.array(key, { maxLength: 4 }), check),
+    );
   });
 
-  it("finds keys with long common prefixes while leaves split and merge", () => {
+  it("finds keys with long common prefixes while leaves split and merge", async () => {
     const part = fc.constantFrom("/registry/pods/", "/registry/", "\u0000".repeat(7), "\u0000", "a", "b", "\u00ff");
     const path = fc.array(part, { maxLength: 8 }).map((parts) => parts.join(""));
-    const check = (seed: number): void => {
-      const names = fc.sample(path, { seed, numRuns: 4000 });
+    const check = async (seed: number): Promise<void> => {
+      const names = await fc.sample(path, { seed, numRuns: 4000 });
       const both = new Both();
       for (const leaving of [(name: string) => name.startsWith("/"), (_: string, at: number) => at % 10 !== 0]) {
         for (const [at, name] of names.entries()) both.set(name, at % 5 !== 0);
@@ -83,7 +85,7 @@ describe("the key tree", () => {
         both.compare(names.slice(0, 40));
       }
     };
-    fc.assert(fc.property(fc.nat(), check), { numRuns: 3 });
+    await fc.assert(fc.property(fc.nat(), check), { numRuns: 3 });
   });
 
   it("counts and iterates correctly while branches split and merge", () => {

@@ -1,5 +1,5 @@
 /** Tests the shared encoding of watch responses. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Event, Event_EventType, KeyValue } from "../../../base/proto/gen/mvccpb.ts";
@@ -31,7 +31,7 @@ function member(): { readonly server: EtcdServer; term: number; looked: number }
 }
 
 describe("encoded watch responses", () => {
-  it("equal the encoding of the whole response, whatever was encoded before", () => {
+  it("equal the encoding of the whole response, whatever was encoded before", async () => {
     const events = [made("a", 5), made("b", 6, 2), made("c", 7), made("d", 8, 1)];
     const lists = [[events[0]!], [events[0]!, events[1]!], [events[1]!], [...events], []];
     const call = fc.record({
@@ -42,7 +42,7 @@ describe("encoded watch responses", () => {
       term: fc.integer({ min: 1, max: 3 }),
       copied: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(call, { maxLength: 30 }), (calls) => {
         const reported = member();
         const bytes = new WatchEncoder(reported.server);

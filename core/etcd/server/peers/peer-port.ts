@@ -22,7 +22,7 @@ interface PeerPortOptions {
   /** for https URLs */
   readonly tls?: TlsInfo;
   readonly log?: Log;
-  /** other processes may listen on the same ports (SO_REUSEPORT); requires Node.js 23.1 */
+  /** other processes may listen on the same ports (SO_REUSEPORT) */
   readonly reusePort?: boolean;
 }
 

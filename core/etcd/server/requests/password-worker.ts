@@ -64,7 +64,7 @@ export class PasswordWorker implements Passwords {
       if (this.waiting.size === 0) worker.unref();
       waiting?.resolve(answer);
     });
-    worker.on("error", (error) => {
+    worker.on("error", (error: Error) => {
       this.worker = undefined;
       this.fail(error);
     });

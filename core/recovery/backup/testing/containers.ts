@@ -73,7 +73,7 @@ export function zip(files: Files, { method = 8, flags = 8, zip64, declaredBytes,
   return Buffer.concat([...parts, ...directory, ...(zip64 ? end64 : []), end]);
 }
 
-/** One frame of uncompressed blocks, because Node 20 has no zstd. */
+/** One frame of uncompressed blocks, so that a test decides the window and knows where each byte is. */
 export function zstd(content: Buffer, windowLog = 17): Buffer {
   const parts = [fields([4, 0xfd2fb528], [1, 0], [1, (windowLog - 10) << 3])];
   for (let at = 0; at < content.length; at += 1 << 17) {

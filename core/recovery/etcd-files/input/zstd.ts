@@ -24,7 +24,7 @@ const ERRORS = { windowTooLarge: -16, checksumWrong: -22 } as const;
 
 /**
  * Replacing `_init` is the only way to the compiled module: the package ships no .wasm file, only a string in a
- * variable that it does not export. `node:zlib` can take over once the oldest supported Node is 22.15.
+ * variable that it does not export. `node:zlib` cannot take over: in Node 26.1, it silently drops further frames.
  * The package calls `_init` once per process, and every `init()` resolves to its result.
  */
 async function compile(): Promise<object> {

@@ -19,8 +19,8 @@ const positive = (bytes: Buffer): Buffer => (bytes[0]! >= 0x80 ? Buffer.concat([
 /** @param key Ed25519 or RSA */
 export function sshKeyFiles(key: KeyObject, comment: string): { readonly secret: string; readonly shown: string } {
   const jwk = key.export({ format: "jwk" });
-  const part = (name: string): Buffer => Buffer.from(String(jwk[name]), "base64url");
-  const numbers = (...names: string[]): Buffer[] => names.map((name) => positive(part(name)));
+  const part = (name: keyof typeof jwk): Buffer => Buffer.from(String(jwk[name]), "base64url");
+  const numbers = (...names: (keyof typeof jwk)[]): Buffer[] => names.map((name) => positive(part(name)));
   const [type, open, secret] =
     jwk.kty === "RSA"
       ? ["ssh-rsa", numbers("e", "n"), numbers("n", "e", "d", "qi", "p", "q")]

@@ -1,5 +1,5 @@
 /** Formats a key for `-text`, on its own or inside a certificate or CSR. */
-import type { JsonWebKey, KeyObject } from "node:crypto";
+import type { KeyObject, webcrypto } from "node:crypto";
 import { createPublicKey } from "node:crypto";
 import { hexRows } from "./hex.ts";
 
@@ -26,7 +26,7 @@ function bytesLines(label: string, bytes: Buffer, indent: number): string[] {
   return [`${" ".repeat(indent)}${label}:`, ...hexRows(bytes, PER_ROW, indent + 4)];
 }
 
-function curveLines(jwk: JsonWebKey, indent: number): string[] {
+function curveLines(jwk: webcrypto.JsonWebKey, indent: number): string[] {
   const pad = " ".repeat(indent);
   const point = Buffer.concat([Buffer.from([4]), bytesOf(jwk.x), bytesOf(jwk.y)]);
   const curve = CURVES[jwk.crv ?? ""];
@@ -37,7 +37,7 @@ function curveLines(jwk: JsonWebKey, indent: number): string[] {
   ];
 }
 
-const bitsOf = (key: KeyObject, jwk: JsonWebKey): number =>
+const bitsOf = (key: KeyObject, jwk: webcrypto.JsonWebKey): number =>
   key.asymmetricKeyDetails?.modulusLength ?? (Number(jwk.crv?.replace(/\D*/, "")) || 0);
 
 export function publicKeyLines(key: KeyObject, indent: number): string[] {

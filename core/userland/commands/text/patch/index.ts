@@ -62,7 +62,7 @@ class Patching {
     if (call.words[0] !== undefined) return call.words[0];
     const strip = call.value("p");
     const names = [patch.oldFileName, patch.newFileName]
-      .flatMap((name) => (name === "" || name === "/dev/null" ? [] : [name]))
+      .flatMap((name) => (name === undefined || name === "" || name === "/dev/null" ? [] : [name]))
       .map((name) => (strip === undefined ? posix.basename(name) : name.split(/\/+/).slice(Number(strip)).join("/")));
     const name = names.find((one) => existsSync(call.io.path(this.directory + one))) ?? names.at(-1);
     if (name === undefined || name === "") throw new ToolError("**** I can't seem to find a patch in there anywhere.");
