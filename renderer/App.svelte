@@ -128,14 +128,20 @@
 {#if keeping.current !== null}
   <Lazy load={keepingPart} />
 {:else}
-  <div class="frame" class:single-view={singleView} class:time-strip={timeStrip} class:past>
+  <div class={["frame", { "single-view": singleView, "time-strip": timeStrip, past }]}>
     {#if !singleView}<Rail />{/if}
     <Boundary kind="bar" subject={showsJob}>
-      {#if inExamTask}<header data-pane="exam"><Lazy load={examBarPart} /></header>
-      {:else if showsJob && lab.state !== null}<JobBar />
-      {:else}<TopBar />{/if}
+      {#if inExamTask}
+        <header data-pane="exam"><Lazy load={examBarPart} /></header>
+      {:else if showsJob && lab.state !== null}
+        <JobBar />
+      {:else}
+        <TopBar />
+      {/if}
     </Boundary>
-    {#if timeStrip}<Boundary kind="bar"><TimeStrip /></Boundary>{/if}
+    {#if timeStrip}
+      <Boundary kind="bar"><TimeStrip /></Boundary>
+    {/if}
     <div
       class="work"
       style:grid-template-columns={panes.columns}
@@ -147,17 +153,23 @@
         <Dock {stale} at="main" size={0} max={0} />
       {:else}
         <!-- A picture grows with its space by itself. Beside an enlarged task, a zoom would only cut it off. -->
-        <main class:stale class:with-offer={offersDeployment} style:zoom={presentsPicture && presentsTask ? 1 : null}>
+        <main class={{ stale, "with-offer": offersDeployment }} style:zoom={presentsPicture && presentsTask ? 1 : null}>
           <Boundary kind="view" subject={view}>
-            {#if offersDeployment}<div><Lazy load={firstDeploymentPart} /></div>{/if}
-            {#if notRecorded}<NotRecorded name={text.views[view]} />
-            {:else if view === "cluster"}<ClusterView />
-            {:else}<Lazy load={viewParts[view]} />{/if}
+            {#if offersDeployment}
+              <div><Lazy load={firstDeploymentPart} /></div>
+            {/if}
+            {#if notRecorded}
+              <NotRecorded name={text.views[view]} />
+            {:else if view === "cluster"}
+              <ClusterView />
+            {:else}
+              <Lazy load={viewParts[view]} />
+            {/if}
           </Boundary>
         </main>
       {/if}
       {#if taskPane !== "hidden"}
-        <section class="drill at-{taskPane}" data-pane="drill" aria-label={paneText.name} class:stale>
+        <section class={[`drill at-${taskPane}`, { stale }]} data-pane="drill" aria-label={paneText.name}>
           <Splitter
             label={paneText.resize}
             axis="x"
@@ -172,34 +184,43 @@
           </div>
         </section>
       {/if}
-      {#if inspector !== "hidden"}<Inspector
+      {#if inspector !== "hidden"}
+        <Inspector
           {stale}
           size={panes.side}
           max={panes.sideMax}
           edge={inspector === "left" ? "end" : "start"}
           {selectionOnly}
-        />{/if}
-      {#if panes.dockAt !== "none"}<Dock
+        />
+      {/if}
+      {#if panes.dockAt !== "none"}
+        <Dock
           {stale}
           at={panes.dockAt}
           size={panes.dock}
           max={panes.dockMax}
           onheight={(value) =>
-            hasPresenterDock ? (presenterDockHeight = value) : preferences.set("dockHeight", value)}
-        />{/if}
+            hasPresenterDock ? (presenterDockHeight = value) : preferences.set("dockHeight", value)
+          }
+        />
+      {/if}
     </div>
   </div>
 {/if}
 
 <Notices />
 <!-- Its own landmark, because the menu is outside all the others. -->
-{#if screen.menu !== null}<section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>{/if}
+{#if screen.menu !== null}
+  <section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>
+{/if}
 {#if screen.dialog !== null}
   <Boundary subject={screen.dialog} onclose={() => (screen.dialog = null)}><Lazy load={dialogPart} /></Boundary>
 {/if}
 <Tooltip />
 <DropFile />
-{#if screen.paletteOpen}<Boundary onclose={() => (screen.paletteOpen = false)}><Palette /></Boundary>{/if}
+{#if screen.paletteOpen}
+  <Boundary onclose={() => (screen.paletteOpen = false)}><Palette /></Boundary>
+{/if}
 {#if screen.presenting}<PresenterLayer />{/if}
 
 <style>

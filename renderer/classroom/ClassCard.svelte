@@ -43,14 +43,15 @@
   {#if one.description !== ""}<p class="muted">{one.description}</p>{/if}
   <ul>
     {#each itemsOf(app, one) as item (keyOf(item))}
-      {@const isStarted = started === keyOf(item)}
-      {@const best = results.bestOf(item.kind, item.name)}
-      {@const action =
-        isStarted && attempt.busy ? t.starting : item.place ? t.resume(item.place) : t.actions[item.kind]}
+      {const isStarted = $derived(started === keyOf(item))}
+      {const best = $derived(results.bestOf(item.kind, item.name))}
+      {const action = $derived(
+        isStarted && attempt.busy ? t.starting : item.place ? t.resume(item.place) : t.actions[item.kind],
+      )}
       <li data-testid="class-{keyOf(item)}">
         <span class="kind muted small">{kindOf(app, item.kind, item.problem ? "" : item.name)}</span>
         <div class="grow">
-          <span class:mono={item.kind === "exam"}>{item.title}</span>
+          <span class={{ mono: item.kind === "exam" }}>{item.title}</span>
           {#if item.minutes}<span class="faint small nowrap">{t.minutes(item.minutes)}</span>{/if}
           {#if item.problem}<p class="warn small">{item.problem}</p>{/if}
           {#if isStarted && attempt.failure !== ""}<p class="bad small" role="alert">{attempt.failure}</p>{/if}

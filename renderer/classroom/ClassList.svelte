@@ -52,7 +52,7 @@
 </Section>
 
 {#if removing !== undefined}
-  {@const one = removing}
+  {const one = $derived(removing)}
   <Dialog title={t.removeNamed(one.title)} onclose={() => (removing = undefined)}>
     <p>{t.removeHint}</p>
     {#if removal.failure !== ""}<p class="bad" role="alert">{removal.failure}</p>{/if}

@@ -72,7 +72,7 @@
     <div class="formats">
       <span class="muted small">{t.export}</span>
       {#each OVERVIEW_FORMATS as format (format)}
-        {@const label = t.exportAs(t.formats[format])}
+        {const label = $derived(t.exportAs(t.formats[format]))}
         <button
           class="btn"
           aria-label={label}

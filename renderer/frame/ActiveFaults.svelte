@@ -18,21 +18,19 @@
     <span class="badge bad">{badge}</span>
     <span class="grow words" title={words}>{words}</span>
     <span class="mono faint age">{span(screen.now - since)}</span>
-    {#if offersUndo(app, since)}<button
-        class="btn quiet"
-        aria-label={text.faults.startOf(words)}
-        disabled={!lab.connected}
-        onclick={start}
-      >
+    {#if offersUndo(app, since)}
+      <button class="btn quiet" aria-label={text.faults.startOf(words)} disabled={!lab.connected} onclick={start}>
         {text.actions.start}
-      </button>{/if}
+      </button>
+    {/if}
   </li>
 {/snippet}
 
 <section aria-label={text.faults.title} data-testid="faults">
   <div class="pane-head">
     <h2>{text.faults.title}</h2>
-    {#if lab.faultCount > 0}<span class="count">{lab.faultCount}</span>{/if}<span class="grow"></span><button
+    {#if lab.faultCount > 0}<span class="count">{lab.faultCount}</span>{/if}<span class="grow"></span
+    ><button
       class="btn quiet"
       aria-haspopup="dialog"
       disabled={injectFaultAction(app).blocked !== ""}
@@ -47,20 +45,22 @@
   {:else}
     <ul class="scroll">
       {#each lab.faultRows as row (row.fault.id)}
-        {@const { fault } = row}
-        {@const words = text.faults.row(row)}
+        {const { fault } = $derived(row)}
+        {const words = $derived(text.faults.row(row))}
         <li>
           <span class="badge {isSevere(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
           <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
-          {#if offersUndo(app, fault.since)}<button
+          {#if offersUndo(app, fault.since)}
+            <button
               class="btn quiet"
               aria-label={text.faults.undoOf(words)}
               disabled={!lab.connected}
               onclick={() => row.faults.forEach((fault) => undoFault(app, fault))}
             >
               {text.faults.undo}
-            </button>{/if}
+            </button>
+          {/if}
         </li>
       {/each}
       {#each lab.downMembers as member (member.host)}

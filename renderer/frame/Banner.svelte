@@ -29,12 +29,13 @@
     </p>
     <span class="grow"></span>
     {#if rewind.busy}<span>{t.reading}</span>{/if}
-    {#if facts === null}<button class="btn main" data-testid="go-live" onclick={() => rewind.goLive()}>
-        {t.goLive} <kbd>R</kbd>
-      </button>
-    {:else if rewind.closable}<button class="btn main" data-testid="close-recording" onclick={() => rewind.goLive()}>
+    {#if facts === null}
+      <button class="btn main" data-testid="go-live" onclick={() => rewind.goLive()}>{t.goLive} <kbd>R</kbd></button>
+    {:else if rewind.closable}
+      <button class="btn main" data-testid="close-recording" onclick={() => rewind.goLive()}>
         {t.close}
-      </button>{/if}
+      </button>
+    {/if}
   </section>
 {:else if !lab.online && lab.state !== null}
   <div class="banner" role="alert" data-testid="disconnected">

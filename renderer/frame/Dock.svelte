@@ -87,9 +87,9 @@
     />
   {/if}
   <div class="head">
-    <div class="tabs" class:stale role="tablist" tabindex="-1" aria-label={t.label} bind:this={tabs} {onkeydown}>
+    <div class={["tabs", { stale }]} role="tablist" tabindex="-1" aria-label={t.label} bind:this={tabs} {onkeydown}>
       {#each lab.members as member (member.host)}
-        {@const { tone, label } = hostHealthOf(member, lab.state!, lab.clusterStatus)}
+        {const { tone, label } = $derived(hostHealthOf(member, lab.state!, lab.clusterStatus))}
         <button
           role="tab"
           id="tab-{member.host}"
@@ -105,18 +105,20 @@
       {/each}
     </div>
     <span class="grow"></span>
-    {#if lab.past !== null}<span class="muted">{text.rewind.terminal(front)}</span>
-    {:else if terminals.searching && terminals.ready && open && front !== ""}<TerminalSearch
-        session={terminals.session(front)}
-      />
-    {:else if open}<button
+    {#if lab.past !== null}
+      <span class="muted">{text.rewind.terminal(front)}</span>
+    {:else if terminals.searching && terminals.ready && open && front !== ""}
+      <TerminalSearch session={terminals.session(front)} />
+    {:else if open}
+      <button
         class="btn quiet icon"
         aria-label={t.search}
         title="{t.search} (Ctrl Shift F)"
         onclick={() => terminals.openSearch()}
       >
         <Icon name="search" size={14} />
-      </button>{/if}
+      </button>
+    {/if}
     {#if where !== "main" && where !== "fill"}
       <button
         class="btn quiet"
@@ -133,18 +135,19 @@
       <p class="none muted small">{t.noHosts}</p>
     {:else}
       <div
-        class="pane"
-        class:stale
+        class={["pane", { stale }]}
         id="terminal-pane"
         role="tabpanel"
         aria-labelledby="tab-{front}"
         data-testid="terminal"
       >
-        {#if lab.past !== null}<PastPane host={front} />{:else if terminals.ready}{#key front}<div
-              class="home"
-              {@attach inFront}
-            ></div>{/key}
-        {:else if terminals.failures > 0}<p class="none warn small" role="status">{t.notLoaded}</p>{/if}
+        {#if lab.past !== null}
+          <PastPane host={front} />
+        {:else if terminals.ready}
+          {#key front}<div class="home" {@attach inFront}></div>{/key}
+        {:else if terminals.failures > 0}
+          <p class="none warn small" role="status">{t.notLoaded}</p>
+        {/if}
       </div>
     {/if}
   {/if}

@@ -40,7 +40,7 @@
   const member = $derived(selection?.kind === "member" ? lab.member(selection.host) : undefined);
 </script>
 
-<aside data-pane="details" aria-label={text.inspector.label} class:stale class:left={edge === "end"}>
+<aside data-pane="details" aria-label={text.inspector.label} class={{ stale, left: edge === "end" }}>
   <Splitter
     label={text.side.resize}
     axis="x"
@@ -50,22 +50,30 @@
     {edge}
     onchange={(value) => preferences.set("sideWidth", value)}
   />
-  {#if hasStory}<Boundary><Lazy load={storyPart} /></Boundary>{/if}
+  {#if hasStory}
+    <Boundary><Lazy load={storyPart} /></Boundary>
+  {/if}
   {#if selection !== null && (selection.kind !== "member" || member !== undefined)}
-    <div class="details scroll" class:tall={tall || selectionOnly} data-testid="details">
+    <div class={["details scroll", { tall: tall || selectionOnly }]} data-testid="details">
       <Boundary subject={selection}><Lazy load={detailsPart} /></Boundary>
     </div>
   {:else if besideTimeline && !selectionOnly}
     <CauseHint />
   {/if}
-  {#if !tall && !hasQueue && !selectionOnly && screen.shows("events")}<Boundary><RecentEvents /></Boundary>{/if}
+  {#if !tall && !hasQueue && !selectionOnly && screen.shows("events")}
+    <Boundary><RecentEvents /></Boundary>
+  {/if}
   <!-- While a drill hides its faults, the list has only the learner's own. -->
-  {#if !selectionOnly && screen.shows("faults") && (!concealed || lab.faults.length > 0)}<Boundary>
+  {#if !selectionOnly && screen.shows("faults") && (!concealed || lab.faults.length > 0)}
+    <Boundary>
       <ActiveFaults />
-    </Boundary>{/if}
-  {#if !selectionOnly && concealed}<p class="concealed muted small" data-testid="faults-hidden">
+    </Boundary>
+  {/if}
+  {#if !selectionOnly && concealed}
+    <p class="concealed muted small" data-testid="faults-hidden">
       {drillFrameText.concealed}
-    </p>{/if}
+    </p>
+  {/if}
 </aside>
 
 <style>

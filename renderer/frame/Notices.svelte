@@ -33,7 +33,7 @@
     </div>
   {/if}
   {#each screen.notices as notice (notice.id)}
-    <div class="notice" class:bad={notice.tone === "bad"}>
+    <div class={["notice", { bad: notice.tone === "bad" }]}>
       <p>{notice.text}</p>
       <button class="btn quiet icon" aria-label={text.notices.dismiss} onclick={() => screen.dismiss(notice.id)}>
         <Icon name="close" size={14} />

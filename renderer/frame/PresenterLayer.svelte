@@ -33,7 +33,8 @@
 <svelte:window
   onkeydowncapture={show}
   onpointermovecapture={(event) =>
-    (pointer = { x: event.clientX / preferences.zoom, y: event.clientY / preferences.zoom })}
+    (pointer = { x: event.clientX / preferences.zoom, y: event.clientY / preferences.zoom })
+  }
 />
 <svelte:document onpointerleave={() => (pointer = null)} />
 

@@ -28,9 +28,9 @@
 
 {#snippet entries(views: readonly View[])}
   {#each views as view (view)}
-    {@const { name, about, shortcut, job } = viewEntries[view]}
+    {const { name, about, shortcut, job } = $derived(viewEntries[view])}
     <button
-      class:job
+      class={{ job }}
       aria-current={current === view ? "page" : undefined}
       aria-keyshortcuts={shortcut}
       title="{about}{shortcut === undefined ? '' : ` (${shortcut})`}. {text.windows.hint}"
@@ -54,9 +54,10 @@
       stroke-width="1.8"
       aria-hidden="true"
     >
-      <circle cx="12" cy="5" r="3" /><circle cx="5" cy="18" r="3" /><circle cx="19" cy="18" r="3" /><path
-        d="M10.6 7.7 6.6 15.4M13.4 7.7l4 7.7M8 18h8"
-      />
+      <circle cx="12" cy="5" r="3" />
+      <circle cx="5" cy="18" r="3" />
+      <circle cx="19" cy="18" r="3" />
+      <path d="M10.6 7.7 6.6 15.4M13.4 7.7l4 7.7M8 18h8" />
     </svg>
   </div>
   {@render entries(jobViews)}

@@ -26,19 +26,23 @@
       {#each recent as { event, also, times, lastAt } (event.id)}
         <li>
           <button
-            class:sel={event.id === selected}
+            class={{ sel: event.id === selected }}
             aria-pressed={event.id === selected}
             onclick={() => (screen.selection = event.id === selected ? null : { kind: "event", event })}
           >
             <span class="when mono faint">{clock(event.at, named)}</span>
             <span class="who">{event.host === "" ? text.timeline.lab : event.host}</span>
-            <span class={event.tone === "plain" ? "muted" : event.tone} class:strong={event.kind === "leader"}>
-              {lab.named(event.text)}{#if also.length > 0}<span class="also faint">
+            <span class={[event.tone === "plain" ? "muted" : event.tone, { strong: event.kind === "leader" }]}>
+              {lab.named(event.text)}{#if also.length > 0}
+                <span class="also faint">
                   {` ${text.happened.also(also)}`}
-                </span>{/if}
-              {#if times > 1}<span class="repeats faint">
+                </span>
+              {/if}
+              {#if times > 1}
+                <span class="repeats faint">
                   {text.happened.repeats(times, clock(lastAt, named))}
-                </span>{/if}
+                </span>
+              {/if}
             </span>
           </button>
         </li>

@@ -177,11 +177,8 @@
 </script>
 
 <section
-  class="strip"
+  class={["strip", { stale: !lab.connected && !past, past, "in-replay": inReplay }]}
   data-pane="time"
-  class:stale={!lab.connected && !past}
-  class:past
-  class:in-replay={inReplay}
   aria-label={t.name}
 >
   <div
@@ -215,20 +212,24 @@
       {/each}
       {#if past}<i class="later" style:left={percent(head)}></i>{/if}
     </span>
-    {#each breaks as period (period.to)}<i
+    {#each breaks as period (period.to)}
+      <i
         class="break"
         style:left={percent(share(period.to))}
         title={t.closed(roughDuration(period.to - period.from))}
         data-testid="time-break"
-      ></i>{/each}
-    {#each ticks as event (event.id)}<i
+      ></i>
+    {/each}
+    {#each ticks as event (event.id)}
+      <i
         class="tick {event.tone}"
         style:left={percent(share(event.at))}
         title="{clock(event.at)} {event.host} {event.text}"
-      ></i>{/each}
-    {#each marks as mark, at (at)}<i
-        class="mark {mark.kind}"
-        class:reached={mark === lastMark}
+      ></i>
+    {/each}
+    {#each marks as mark, at (at)}
+      <i
+        class={["mark", mark.kind, { reached: mark === lastMark }]}
         style:left={percent(mark.left)}
         style:max-width={percent(mark.width)}
         title="{clock(mark.at)} {mark.text}"
@@ -236,12 +237,15 @@
         data-testid="time-mark"
       >
         {mark.width >= NAMED_SHARE ? mark.text : ""}
-      </i>{/each}
-    {#each strokes as span (`${span.id} ${span.since}`)}<i
+      </i>
+    {/each}
+    {#each strokes as span (`${span.id} ${span.since}`)}
+      <i
         class="stroke"
         style:left={percent(span.left)}
         style:width={percent(Math.max(0.002, span.right - span.left))}
-      ></i>{/each}
+      ></i>
+    {/each}
     {#if kept > 0.002 && kept < 1}<i class="unkept" style:width={percent(kept)}></i>{/if}
     <i class="head" style:left={percent(head)}></i>
   </div>

@@ -36,7 +36,9 @@
       >
         <span class="cut">{lab.state.lab.name}</span><Icon name="down" size={14} />
       </button>
-    {:else}<div class="lab cut">{lab.state.lab.name}</div>{/if}
+    {:else}
+      <div class="lab cut">{lab.state.lab.name}</div>
+    {/if}
   {/if}
   <div
     class="state"
@@ -55,8 +57,7 @@
   {#if hasLibrary(app) && givesAdvice(app) && lab.past === null && hasFailedToStart(lab.members)}<SelfTestButton />{/if}
   {#if lab.faultCount > 0 && screen.shows("heal") && offersHeal(app)}
     <button
-      class="btn"
-      class:heal={!lab.isOnlyStepping}
+      class={["btn", { heal: !lab.isOnlyStepping }]}
       data-testid="heal"
       disabled={!lab.connected}
       onclick={() => healAction(app).run()}

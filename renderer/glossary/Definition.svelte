@@ -5,9 +5,15 @@
   const { id }: { id: GlossaryId } = $props();
 </script>
 
-{#each GLOSSARY[id].definition.split("`") as part, at (at)}{#if at % 2 === 1}<code>
+{#each GLOSSARY[id].definition.split("`") as part, at (at)}
+  {#if at % 2 === 1}
+    <code>
       {part}
-    </code>{:else}{part}{/if}{/each}
+    </code>
+  {:else}
+    {part}
+  {/if}
+{/each}
 
 <style>
   code {

@@ -42,7 +42,7 @@
     {:else}
       <dl>
         {#each found as id (id)}
-          {@const { name, topic, aliases } = GLOSSARY[id]}
+          {const { name, topic, aliases } = $derived(GLOSSARY[id])}
           <div data-testid="glossary-{id}">
             <dt><b class="strong">{name}</b> <span class="badge">{topic}</span></dt>
             <dd class="muted"><Definition {id} /></dd>

@@ -40,7 +40,10 @@
 
 <!-- The empty title suppresses the native tooltip of an ancestor. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_static_element_interactions -->
-{#if id === undefined}{label}{:else}<span
+{#if id === undefined}
+  {label}
+{:else}
+  <span
     class="glossary-term"
     title=""
     tabindex={focusable ? 0 : undefined}
@@ -54,7 +57,8 @@
     onblur={(event) => closeFor(event.currentTarget)}
   >
     {label}
-  </span>{/if}
+  </span>
+{/if}
 
 <style>
   span {

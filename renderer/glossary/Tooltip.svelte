@@ -50,7 +50,7 @@
     <div
       id={TOOLTIP_ID}
       role="tooltip"
-      class:large={screen.presenting}
+      class={{ large: screen.presenting }}
       bind:this={box}
       onpointerenter={() => tooltip.keepOpen()}
       onpointerleave={() => tooltip.closeSoon()}

@@ -23,13 +23,23 @@
 </script>
 
 {#if selection !== null}
-  {#if notRecorded}<NotRecordedPanel />
-  {:else if member !== undefined}<MemberPanel {member} />
-  {:else if selection.kind === "entry"}<EntryPanel {selection} />
-  {:else if selection.kind === "key"}{#key selection.key}<KeyPanel name={selection.key} />{/key}
-  {:else if selection.kind === "snapshot"}<SnapshotPanel host={selection.host} path={selection.path} />
-  {:else if selection.kind === "difference"}<DifferencePanel diff={selection.diff} row={selection.row} />
-  {:else if selection.kind === "lease"}<LeasePanel id={selection.id} />
-  {:else if selection.kind === "message"}<MessagePanel mark={selection.mark} />
-  {:else if selection.kind === "event"}<EventPanel event={selection.event} />{/if}
+  {#if notRecorded}
+    <NotRecordedPanel />
+  {:else if member !== undefined}
+    <MemberPanel {member} />
+  {:else if selection.kind === "entry"}
+    <EntryPanel {selection} />
+  {:else if selection.kind === "key"}
+    {#key selection.key}<KeyPanel name={selection.key} />{/key}
+  {:else if selection.kind === "snapshot"}
+    <SnapshotPanel host={selection.host} path={selection.path} />
+  {:else if selection.kind === "difference"}
+    <DifferencePanel diff={selection.diff} row={selection.row} />
+  {:else if selection.kind === "lease"}
+    <LeasePanel id={selection.id} />
+  {:else if selection.kind === "message"}
+    <MessagePanel mark={selection.mark} />
+  {:else if selection.kind === "event"}
+    <EventPanel event={selection.event} />
+  {/if}
 {/if}

@@ -50,13 +50,11 @@
       <span class="faint">{t.of(fate.durableAt.length, lab.members.length)}</span>
     </dd>
   </dl>
-  {#if storeKeyOf(entry) !== "" && screen.shows("toolbar")}<button
-      class="btn"
-      data-testid="entry-to-key"
-      onclick={() => showKey(entry.key)}
-    >
+  {#if storeKeyOf(entry) !== "" && screen.shows("toolbar")}
+    <button class="btn" data-testid="entry-to-key" onclick={() => showKey(entry.key)}>
       {t.toKey}
-    </button>{/if}
+    </button>
+  {/if}
   {#if screen.shows("entry-safety")}
     <h3>{fate.state === "committed" ? t.whySafe : t.whyNotYet}</h3>
     <p class="muted small" data-testid="entry-why">{explainSafety(fate, lab.term)}</p>

@@ -34,7 +34,9 @@
   <dd class="mono">{clockMs(event.at)}</dd>
   <dt>{text.cluster.host}</dt>
   <dd>
-    {#if event.host === ""}{text.timeline.lab}{:else}
+    {#if event.host === ""}
+      {text.timeline.lab}
+    {:else}
       <button class="btn quiet" onclick={() => (screen.selection = { kind: "member", host: event.host })}>
         {event.host}
       </button>

@@ -31,23 +31,28 @@
 <h3>{t.history} <span class="faint small">{revisions.length}</span></h3>
 <ol data-testid="key-history">
   {#each revisions as step, index (step.revision)}
-    {@const before = revisions[index + 1]}
-    {@const change =
+    {const before = $derived(revisions[index + 1])}
+    {const change = $derived(
       before === undefined && step.version !== 1
         ? t.oldestKept(step.revision)
-        : t.diff(step.revision, before?.revision ?? null)}
+        : t.diff(step.revision, before?.revision ?? null),
+    )}
     <li>
       <span class="rail" aria-hidden="true"></span>
       <button
         aria-expanded={at === step.revision}
-        class:sel={at === step.revision}
+        class={{ sel: at === step.revision }}
         onclick={() => onchoose(step.revision)}
       >
         <span class="mono">{step.revision}</span>
-        {#if step.deleted}<span class="badge bad">{t.deleted}</span>{:else}<span class="faint">
+        {#if step.deleted}
+          <span class="badge bad">{t.deleted}</span>
+        {:else}
+          <span class="faint">
             {t.version}
             {step.version}
-          </span>{/if}
+          </span>
+        {/if}
         <span class="grow cut faint mono right">
           {step.deleted ? "" : step.unkept === true ? left : (excerptOf(step.value, EXCERPT_CHARS) ?? t.notText)}
         </span>
@@ -55,17 +60,22 @@
       {#if at === step.revision}
         <div class="diff mono" role="group" aria-label={change}>
           <p class="faint">{change}</p>
-          {#if step.unkept === true || before?.unkept === true}<p class="faint">{left}</p>
-          {:else}<ValueDiff before={valueOf(before)} after={valueOf(step)} />{/if}
+          {#if step.unkept === true || before?.unkept === true}
+            <p class="faint">{left}</p>
+          {:else}
+            <ValueDiff before={valueOf(before)} after={valueOf(step)} />
+          {/if}
         </div>
       {/if}
     </li>
   {/each}
 </ol>
 {#if unsearched}<p class="faint small note">{t.unsearched}</p>{/if}
-{#if compactRevision > 0}<p class="faint small note">
+{#if compactRevision > 0}
+  <p class="faint small note">
     <Term id="compaction" label={t.compacted(compactRevision)} />
-  </p>{/if}
+  </p>
+{/if}
 
 <style>
   h3 {

@@ -114,21 +114,25 @@
   {#if screen.shows("toolbar")}
     <div class="bar">
       <button class="btn" disabled={!lab.connected} onclick={edit}><Icon name="edit" size={14} />{t.edit}</button>
-      {#if found !== null}<button
+      {#if found !== null}
+        <button
           class="btn danger"
           disabled={!lab.connected}
           onclick={() => (screen.dialog = { kind: "delete", key: name })}
         >
           <Icon name="trash" size={14} />{t.remove}
-        </button>{/if}
+        </button>
+      {/if}
       <span class="grow"></span>
       <Segments
         label={t.format}
-        choices={[
-          ["text", t.text],
-          ["json", t.json],
-          ["hex", t.hex],
-        ] as const}
+        choices={
+          [
+            ["text", t.text],
+            ["json", t.json],
+            ["hex", t.hex],
+          ] as const
+        }
         value={format}
         onchange={(one) => (chosenFormat = one)}
       />
@@ -170,12 +174,11 @@
       <p class="bad small">{t.historyFailed} {historyFailure}</p>
       <button class="btn again" onclick={read}>{t.again}</button>
     {/if}
-    {#if history !== null}<KeyHistory
-        {...history}
-        {at}
-        onchoose={(revision) => (at = revision === at ? null : revision)}
-      />
-    {:else if historyFailure === ""}<p class="muted small">{t.loadingHistory}</p>{/if}
+    {#if history !== null}
+      <KeyHistory {...history} {at} onchoose={(revision) => (at = revision === at ? null : revision)} />
+    {:else if historyFailure === ""}
+      <p class="muted small">{t.loadingHistory}</p>
+    {/if}
   {/if}
 {/if}
 

@@ -53,20 +53,24 @@
     </dd>
     <dt><Term id="ttl" label={t.granted} /></dt>
     <dd>{t.seconds(lease.grantedSeconds)}</dd>
-    {#if view?.timesLeases === true}<dt>{t.member}</dt>
-      <dd>{view.host}</dd>{/if}
+    {#if view?.timesLeases === true}
+      <dt>{t.member}</dt>
+      <dd>{view.host}</dd>
+    {/if}
   </dl>
-  <p class="small note" class:warn={lease.keyCount > 0} class:muted={lease.keyCount === 0} data-testid="lease-deletes">
+  <p class={["small note", { warn: lease.keyCount > 0, muted: lease.keyCount === 0 }]} data-testid="lease-deletes">
     {t.willDelete(lease.keyCount)}
   </p>
   {#if lease.keys.length > 0}
     <ul aria-label={t.endingKeys}>
-      {#each lease.keys as key (key)}<li>
+      {#each lease.keys as key (key)}
+        <li>
           <button class="mono cut" title={printableKey(key)} onclick={() => show(key)}>{printableKey(key)}</button>
-        </li>{/each}
-      {#if lease.keyCount > lease.keys.length}<li class="faint small">
-          {t.moreKeys(lease.keyCount - lease.keys.length)} ({count(lease.keyCount)})
-        </li>{/if}
+        </li>
+      {/each}
+      {#if lease.keyCount > lease.keys.length}
+        <li class="faint small">{t.moreKeys(lease.keyCount - lease.keys.length)} ({count(lease.keyCount)})</li>
+      {/if}
     </ul>
   {/if}
 {/if}

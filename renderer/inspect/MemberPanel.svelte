@@ -76,8 +76,7 @@
 <div class="buttons">
   {#each actions.slice(0, 2) as action (action.id)}
     <button
-      class="btn"
-      class:danger={action.tone === "bad"}
+      class={["btn", { danger: action.tone === "bad" }]}
       disabled={(action.blocked ?? "") !== ""}
       title={action.blocked ?? ""}
       data-testid={action.id}
@@ -123,17 +122,22 @@
     <Icon name="members" size={14} />{text.actions.openPage}
   </button>
 </div>
-<dl class="kv" class:faint={!live}>
-  {#each [...facts, ...details] as [name, value, term] (name)}<dt><Term id={term} label={name} /></dt>
-    <dd>{value}</dd>{/each}
+<dl class={["kv", { faint: !live }]}>
+  {#each [...facts, ...details] as [name, value, term] (name)}
+    <dt><Term id={term} label={name} /></dt>
+    <dd>{value}</dd>
+  {/each}
   {#if screen.shows("member-details")}
     <dt><Term id="client-url" label={t.clientUrl} /></dt>
     <dd class="mono">{member.clientUrl}</dd>
     <dt><Term id="member" label={t.id} /></dt>
     <dd class="mono">{member.id === "" ? t.unknown : member.id}</dd>
-    {#if member.pid !== null}<dt>{t.pid}</dt>
-      <dd class="mono">{member.pid}</dd>{/if}
-    {#each services as service (service.name)}<dt>
+    {#if member.pid !== null}
+      <dt>{t.pid}</dt>
+      <dd class="mono">{member.pid}</dd>
+    {/if}
+    {#each services as service (service.name)}
+      <dt>
         <Term id={SERVICE_TERMS[service.name]} label={service.name} />
       </dt>
       <dd
@@ -141,20 +145,28 @@
         title={service.detail}
       >
         {service.detail === LEADS ? `${service.active}, ${text.roles.leader}` : service.active}
-        {#if service.pod === true}<span class="faint">
+        {#if service.pod === true}
+          <span class="faint">
             <Term id="static-pod" label={glossaryText.staticPod} focusable={service === firstPod} />
-          </span>{/if}
-      </dd>{/each}
+          </span>
+        {/if}
+      </dd>
+    {/each}
   {/if}
 </dl>
-{#if raft !== null && raft.alarms.length > 0}<p class="failure bad small">
-    <Term id="alarm" label={t.alarms} />: {raft.alarms.join(", ")}
-  </p>{/if}
+{#if raft !== null && raft.alarms.length > 0}
+  <p class="failure bad small"><Term id="alarm" label={t.alarms} />: {raft.alarms.join(", ")}</p>
+{/if}
 {#if others.length > 0 && screen.shows("member-details")}
   <h3>{t.links}</h3>
   <ul>
     {#each others as other (other.host)}
-      {#each [[member.host, other.host], [other.host, member.host]] as const as [from, to] (`${from} ${to}`)}
+      {#each
+        [
+          [member.host, other.host],
+          [other.host, member.host],
+        ] as const as [from, to] (`${from} ${to}`)
+      }
         <li>
           <button
             class="link"

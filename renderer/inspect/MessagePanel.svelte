@@ -38,8 +38,10 @@
 <dl class="kv">
   <dt>{t.sent}</dt>
   <dd class="mono">{clockMs(mark.at)}</dd>
-  {#if (mark.like ?? 1) > 1}<dt>{t.count}</dt>
-    <dd>{t.like(mark.like ?? 1)}</dd>{/if}
+  {#if (mark.like ?? 1) > 1}
+    <dt>{t.count}</dt>
+    <dd>{t.like(mark.like ?? 1)}</dd>
+  {/if}
   <dt>{text.log.size}</dt>
   <dd>{size(mark.bytes)}</dd>
   {#if carried.length > 0}
@@ -72,7 +74,7 @@
     <li>
       <button
         aria-pressed={one.id === mark.id}
-        class:sel={one.id === mark.id}
+        class={{ sel: one.id === mark.id }}
         onclick={() => (screen.selection = { kind: "message", mark: one })}
       >
         <span class="mono faint when">{one.at < mark.at ? "−" : "+"}{milliseconds(Math.abs(one.at - mark.at))}</span>

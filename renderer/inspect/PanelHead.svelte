@@ -13,7 +13,7 @@
 </script>
 
 <div class="pane-head">
-  <h2 class="cut" class:mono {title}>{title}</h2>
+  <h2 class={["cut", { mono }]} {title}>{title}</h2>
   {@render children?.()}
   <span class="grow"></span>
   <button class="btn quiet icon" aria-label={text.inspector.close} onclick={onclose}>

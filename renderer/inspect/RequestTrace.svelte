@@ -31,14 +31,18 @@
 <h3>{t.title}</h3>
 {#if read !== null}
   <p class="muted small" data-testid="way-summary">
-    {#if read.refused !== ""}{t.failed(read.refused)}{:else if read.answered !== null}{t.answered(
-        milliseconds(read.answered),
-      )}{:else}{t.open}{/if}
+    {#if read.refused !== ""}
+      {t.failed(read.refused)}
+    {:else if read.answered !== null}
+      {t.answered(milliseconds(read.answered))}
+    {:else}
+      {t.open}
+    {/if}
     {#if read.longest !== null}{t.longest(milliseconds(read.longest.gap), read.longest.words)}{/if}
   </p>
   <ol aria-label={t.list} data-testid="way">
     {#each read.rows as row (`${row.step.step} ${row.step.host} ${row.step.peer}`)}
-      <li class={row.step.step} class:longest={row === read.longest}>
+      <li class={[row.step.step, { longest: row === read.longest }]}>
         <span class="when mono faint">{milliseconds(row.after)}</span>
         <span class="track" aria-hidden="true">
           <i

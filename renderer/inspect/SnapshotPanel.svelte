@@ -57,11 +57,11 @@
 </script>
 
 <PanelHead title={path} mono onclose={() => (screen.selection = null)}>
-  {#if snapshot !== undefined}<span
-      class="badge {snapshot.state === 'sound' ? 'good' : snapshot.state === 'damaged' ? 'bad' : ''}"
-    >
+  {#if snapshot !== undefined}
+    <span class="badge {snapshot.state === 'sound' ? 'good' : snapshot.state === 'damaged' ? 'bad' : ''}">
       {t.states[snapshot.state]}
-    </span>{/if}
+    </span>
+  {/if}
 </PanelHead>
 {#if snapshot === undefined}
   <p class="muted small gone">{t.gone}</p>
@@ -103,14 +103,18 @@
     <dd>{host}</dd>
     <dt>{t.kind}</dt>
     <dd><Term id={KIND_TERMS[snapshot.kind]} label={t.kinds[snapshot.kind]} /></dd>
-    {#each facts as [name, value, term] (name)}<dt><Term id={term} label={name} /></dt>
-      <dd class:mono={name === t.columns.hash}>{value}</dd>{/each}
+    {#each facts as [name, value, term] (name)}
+      <dt><Term id={term} label={name} /></dt>
+      <dd class={{ mono: name === t.columns.hash }}>{value}</dd>
+    {/each}
     <dt>{t.bytes}</dt>
     <dd>{count(snapshot.bytes)} B</dd>
     <dt>{t.at}</dt>
     <dd class="mono">{clock(snapshot.at)}</dd>
-    {#if snapshot.kind === "file"}<dt>{t.digest}</dt>
-      <dd class:bad={snapshot.digest === "wrong"}>{t.digests[snapshot.digest]}</dd>{/if}
+    {#if snapshot.kind === "file"}
+      <dt>{t.digest}</dt>
+      <dd class={{ bad: snapshot.digest === "wrong" }}>{t.digests[snapshot.digest]}</dd>
+    {/if}
   </dl>
 {/if}
 

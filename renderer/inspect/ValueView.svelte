@@ -21,13 +21,9 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<pre
-  class="scroll"
-  class:hex
-  tabindex="0"
-  role="region"
-  aria-label={text.keys.value}
-  data-testid="key-value">{body}</pre>
+<pre class={["scroll", { hex }]} tabindex="0" role="region" aria-label={text.keys.value} data-testid="key-value">{
+  body
+}</pre>
 {#if bytes.length > most}<p class="faint small">{text.keys.truncated(most, bytes.length)}</p>{/if}
 
 <style>

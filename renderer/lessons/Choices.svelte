@@ -20,8 +20,8 @@
 <div class="strong" {id}><Markdown text={question.text} /></div>
 <div class="choices" role="group" aria-labelledby={id}>
   {#each question.choices as { text, correct, explanation }, at (at)}
-    {@const marked = assessed && question.answers.includes(at)}
-    <div class="choice" class:correct={marked && correct} class:incorrect={marked && !correct}>
+    {const marked = $derived(assessed && question.answers.includes(at))}
+    <div class={["choice", { correct: marked && correct, incorrect: marked && !correct }]}>
       <button
         aria-disabled={marked || solved}
         data-testid="lesson-choice-{at}"

@@ -40,8 +40,7 @@
 
 {#snippet way(id: string, label: string, detail: string, go: () => Promise<void>)}
   <button
-    class="way"
-    class:recommended={id === recommended}
+    class={["way", { recommended: id === recommended }]}
     data-testid="lesson-{id}"
     aria-disabled={attempt.busy}
     onclick={() => void attempt.run(go)}
@@ -56,7 +55,7 @@
 {#if end.summary !== ""}<Markdown text={end.summary} />{/if}
 <div class="ways">
   {#if following !== undefined}
-    {@const detail = summary ? t.title(summary.number, summary.title) : ""}
+    {const detail = $derived(summary ? t.title(summary.number, summary.title) : "")}
     {@render way("following", t.nextLesson, detail, () => startLesson(app, following, { resume: true }))}
   {/if}
   {#if offersDrill}{@render way("drill", t.drill, drill?.title ?? "", () => leaveForDrill(app, end.drill))}{/if}

@@ -5,6 +5,12 @@
   const { text }: { text: string } = $props();
 </script>
 
-{#each text.split("`") as piece, at (at)}{#if at % 2 === 1}<code>
+{#each text.split("`") as piece, at (at)}
+  {#if at % 2 === 1}
+    <code>
       <CodeText text={piece} />
-    </code>{:else}{piece}{/if}{/each}
+    </code>
+  {:else}
+    {piece}
+  {/if}
+{/each}

@@ -119,7 +119,7 @@
     </button>
   </div>
   <div class="progress" aria-hidden="true">
-    {#each { length: progress.length }, at (at)}<i class:reached={at <= progress.at}></i>{/each}
+    {#each { length: progress.length }, at (at)}<i class={{ reached: at <= progress.at }}></i>{/each}
   </div>
   {#key index}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
@@ -131,9 +131,13 @@
         <h3 {@attach reveal}>{heading}</h3>
         {#if lesson.isEarlier && page.kind === "step"}<p class="small muted">{t.earlier}</p>{/if}
         {#if lesson.isRebuilt}<p class="small muted" data-testid="lesson-rebuilt">{t.rebuilt}</p>{/if}
-        {#if page.kind === "step"}<StepPage step={page} />
-        {:else if page.kind === "question"}<Choices question={page} assessed />
-        {:else}<EndPage end={page} {attempt} />{/if}
+        {#if page.kind === "step"}
+          <StepPage step={page} />
+        {:else if page.kind === "question"}
+          <Choices question={page} assessed />
+        {:else}
+          <EndPage end={page} {attempt} />
+        {/if}
       {/if}
     </div>
   {/key}
@@ -150,9 +154,7 @@
   <!-- Next comes first in the tab order, because it is what follows a page. -->
   <div class="foot">
     <button
-      class="btn"
-      class:main={complete}
-      class:absent={page?.kind === "end"}
+      class={["btn", { main: complete, absent: page?.kind === "end" }]}
       disabled={!complete}
       data-testid="lesson-next"
       onclick={() => live(() => lesson.next())}

@@ -45,8 +45,7 @@
 <div class="buttons">
   {#if interrupted ? step.command !== "" : hasButton}
     <button
-      class="btn"
-      class:main={!interrupted || step.hangs}
+      class={["btn", { main: !interrupted || step.hangs }]}
       aria-disabled={!lab.connected || step.acting}
       data-testid="lesson-act"
       onclick={() => void typing.run(go)}
@@ -70,7 +69,9 @@
 {#if !interrupted}
   <details class="small muted" bind:open={stuck}>
     <summary>{t.stuck}</summary>
-    {#if step.pending !== ""}<div data-testid="lesson-pending"><Markdown text={step.pending} /></div>{/if}
+    {#if step.pending !== ""}
+      <div data-testid="lesson-pending"><Markdown text={step.pending} /></div>
+    {/if}
     <p>{t.resetHint}</p>
   </details>
 {/if}

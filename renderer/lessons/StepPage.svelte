@@ -62,23 +62,33 @@
   </div>
 {:else if step.phase === "done" && (step.why !== "" || hasAction)}
   <div class="part" data-testid="lesson-result" {@attach reveal}>
-    {#if chosen === undefined && step.instruction !== ""}<div class="muted">
+    {#if chosen === undefined && step.instruction !== ""}
+      <div class="muted">
         <Markdown text={step.instruction} />
-      </div>{/if}
-    {#each step.ran as line, at (at)}<p class="muted"><code><CodeText text={line} /></code></p>{/each}
+      </div>
+    {/if}
+    {#each step.ran as line, at (at)}
+      <p class="muted">
+        <code><CodeText text={line} /></code>
+      </p>
+    {/each}
     {#if chosen !== undefined && correct !== undefined}
-      <div class="verdict" class:predicted={chosen.correct}>
+      <div class={["verdict", { predicted: chosen.correct }]}>
         <h4 class={chosen.correct ? "good" : "warn"}>
           <Icon name={chosen.correct ? "check" : "info"} size={14} />{chosen.correct ? t.right : t.wrong}
         </h4>
         <div class="muted"><Markdown text={step.prediction?.text ?? ""} /></div>
         <p>
           <span class="muted">{t.yours}</span>
-          <span class:strong={chosen.correct}><InlineText text={chosen.text} /></span>
+          <span class={{ strong: chosen.correct }}><InlineText text={chosen.text} /></span>
         </p>
-        {#if chosen.explanation !== ""}<div class="muted"><Markdown text={chosen.explanation} /></div>{/if}
+        {#if chosen.explanation !== ""}
+          <div class="muted"><Markdown text={chosen.explanation} /></div>
+        {/if}
         {#if !chosen.correct}
-          <p><span class="muted">{t.answer}</span> <b class="strong"><InlineText text={correct.text} /></b></p>
+          <p>
+            <span class="muted">{t.answer}</span> <b class="strong"><InlineText text={correct.text} /></b>
+          </p>
         {/if}
       </div>
     {/if}

@@ -26,22 +26,41 @@
 </script>
 
 {#if dialog !== null}
-  {#if dialog.kind === "put"}<PutDialog request={dialog} onclose={close} />
-  {:else if dialog.kind === "delete"}<DeleteDialog name={dialog.key} onclose={close} />
-  {:else if dialog.kind === "jump"}<JumpDialog onclose={close} />
-  {:else if dialog.kind === "link" || dialog.kind === "disk"}<FaultDialog request={dialog} onclose={close} />
-  {:else if dialog.kind === "zone-latency"}<ZoneLatencyDialog zone={dialog.zone} onclose={close} />
-  {:else if dialog.kind === "skew"}<SkewDialog host={dialog.host} onclose={close} />
-  {:else if dialog.kind === "flip"}<FlipDialog host={dialog.host} onclose={close} />
-  {:else if dialog.kind === "break"}<InjectFaultDialog host={dialog.host} onclose={close} />
-  {:else if dialog.kind === "save-recording"}<SaveRecordingDialog request={dialog} onclose={close} />
-  {:else if dialog.kind === "save-snapshot"}<SaveSnapshotDialog onclose={close} />
-  {:else if dialog.kind === "user"}<UserDialog onclose={close} />
-  {:else if dialog.kind === "labs"}<LabsDialog page={dialog.page} onclose={close} />
-  {:else if dialog.kind === "glossary"}{#key dialog}<GlossaryDialog term={dialog.term} onclose={close} />{/key}
-  {:else if dialog.kind === "exam"}<ExamDialog code={dialog.code} onclose={close} />
-  {:else if dialog.kind === "settings"}<SettingsDialog onclose={close} />
-  {:else if dialog.kind === "confirm"}<ConfirmDialog request={dialog} onclose={close} />
-  {:else if dialog.kind === "self-test"}<SelfTestDialog onclose={close} />
-  {:else}<ShortcutsDialog onclose={close} />{/if}
+  {#if dialog.kind === "put"}
+    <PutDialog request={dialog} onclose={close} />
+  {:else if dialog.kind === "delete"}
+    <DeleteDialog name={dialog.key} onclose={close} />
+  {:else if dialog.kind === "jump"}
+    <JumpDialog onclose={close} />
+  {:else if dialog.kind === "link" || dialog.kind === "disk"}
+    <FaultDialog request={dialog} onclose={close} />
+  {:else if dialog.kind === "zone-latency"}
+    <ZoneLatencyDialog zone={dialog.zone} onclose={close} />
+  {:else if dialog.kind === "skew"}
+    <SkewDialog host={dialog.host} onclose={close} />
+  {:else if dialog.kind === "flip"}
+    <FlipDialog host={dialog.host} onclose={close} />
+  {:else if dialog.kind === "break"}
+    <InjectFaultDialog host={dialog.host} onclose={close} />
+  {:else if dialog.kind === "save-recording"}
+    <SaveRecordingDialog request={dialog} onclose={close} />
+  {:else if dialog.kind === "save-snapshot"}
+    <SaveSnapshotDialog onclose={close} />
+  {:else if dialog.kind === "user"}
+    <UserDialog onclose={close} />
+  {:else if dialog.kind === "labs"}
+    <LabsDialog page={dialog.page} onclose={close} />
+  {:else if dialog.kind === "glossary"}
+    {#key dialog}<GlossaryDialog term={dialog.term} onclose={close} />{/key}
+  {:else if dialog.kind === "exam"}
+    <ExamDialog code={dialog.code} onclose={close} />
+  {:else if dialog.kind === "settings"}
+    <SettingsDialog onclose={close} />
+  {:else if dialog.kind === "confirm"}
+    <ConfirmDialog request={dialog} onclose={close} />
+  {:else if dialog.kind === "self-test"}
+    <SelfTestDialog onclose={close} />
+  {:else}
+    <ShortcutsDialog onclose={close} />
+  {/if}
 {/if}

@@ -54,9 +54,9 @@
 <Dialog {title} {onclose}>
   <form onsubmit={apply}>
     <AmountField label={words.label!} most={range.most} step={range.step} bind:amount />
-    {#if request.kind === "link"}<label class="both">
-        <input type="checkbox" bind:checked={both} />{text.link.both}
-      </label>{/if}
+    {#if request.kind === "link"}
+      <label class="both"><input type="checkbox" bind:checked={both} />{text.link.both}</label>
+    {/if}
     <p class="muted small">{words.hint}</p>
     <DialogFooter oncancel={onclose}>
       <button class="btn main" disabled={!lab.connected}>{text.link.go}</button>

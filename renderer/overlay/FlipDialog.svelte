@@ -66,9 +66,13 @@
         </select>
       </label>
     </div>
-    {#if failure !== ""}<p class="bad small" role="alert">{failure}</p>
-    {:else if files === null}<p class="muted small" role="status">{t.reading}</p>
-    {:else if files.length === 0}<p class="muted small" role="status">{t.nothing(host)}</p>{/if}
+    {#if failure !== ""}
+      <p class="bad small" role="alert">{failure}</p>
+    {:else if files === null}
+      <p class="muted small" role="status">{t.reading}</p>
+    {:else if files.length === 0}
+      <p class="muted small" role="status">{t.nothing(host)}</p>
+    {/if}
     <div class="row end">
       <div>
         <span class="muted small">{t.where}</span><Segments
@@ -78,7 +82,8 @@
           onchange={(one) => (region = one)}
         />
       </div>
-      {#if region === "offset"}<label>
+      {#if region === "offset"}
+        <label>
           {t.offset}<input
             class="field right"
             type="number"
@@ -87,7 +92,8 @@
             bind:value={offset}
             data-testid="flip-offset"
           />
-        </label>{/if}
+        </label>
+      {/if}
       <label>
         {t.bit}<input class="field right" type="number" min="0" max="7" bind:value={bit} data-testid="flip-bit" />
       </label>

@@ -34,10 +34,10 @@
   {#if member !== undefined}
     <ul class="scroll" data-testid="break-list">
       {#each hostActions(app, member) as action (action.id)}
-        {@const reason = action.blocked ?? ""}
-        <li class:apart={action.separated}>
+        {const reason = $derived(action.blocked ?? "")}
+        <li class={{ apart: action.separated }}>
           <button
-            class:bad={action.tone === "bad"}
+            class={{ bad: action.tone === "bad" }}
             aria-disabled={reason !== ""}
             aria-describedby={reason === "" ? undefined : `why-${action.id}`}
             data-testid="break-{action.id}"

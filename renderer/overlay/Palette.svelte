@@ -151,9 +151,13 @@
           <Icon name={action.icon ?? ""} />
           <span class="cut">{action.label}</span>
           <span class="grow"></span>
-          {#if (action.blocked ?? "") !== ""}<span class="why small">
+          {#if (action.blocked ?? "") !== ""}
+            <span class="why small">
               {action.blocked}
-            </span>{:else if action.keys !== undefined}<kbd>{action.keys}</kbd>{/if}
+            </span>
+          {:else if action.keys !== undefined}
+            <kbd>{action.keys}</kbd>
+          {/if}
         </div>
       {/each}
     </div>

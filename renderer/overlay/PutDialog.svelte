@@ -74,7 +74,12 @@
           {other === null ? t.deletedMeanwhile : found === null ? t.exists : t.changed(other.modRevision)}
         </p>
         {#if other !== null}
-          <textarea class="field" rows="3" readonly aria-label={t.currentValue} value={editableOf(other.value).text}
+          <textarea
+            class="field"
+            rows="3"
+            readonly
+            aria-label={t.currentValue}
+            value={editableOf(other.value).text}
           ></textarea>
         {/if}
         <!-- Not in the footer, where a double click on Put would reach it. -->

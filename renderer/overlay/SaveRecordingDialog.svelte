@@ -109,7 +109,12 @@
       </p>
     </div>
     <label>
-      {t.note}<textarea class="field" rows="2" maxlength={NOTE_CHARS_MAX} bind:value={note} data-testid="recording-note"
+      {t.note}<textarea
+        class="field"
+        rows="2"
+        maxlength={NOTE_CHARS_MAX}
+        bind:value={note}
+        data-testid="recording-note"
       ></textarea>
     </label>
     <fieldset>
@@ -137,7 +142,9 @@
     </fieldset>
     {#if holdsBackup}<p class="small warn">{text.labs.backupCopy.recording}</p>{/if}
     <div class="group small muted" data-testid="save-contents">
-      {#each t.contents[format] as [name, contents] (name)}<p><b class="strong plain">{name}:</b> {contents}</p>{/each}
+      {#each t.contents[format] as [name, contents] (name)}
+        <p><b class="strong plain">{name}:</b> {contents}</p>
+      {/each}
     </div>
     <DialogFooter oncancel={onclose}>
       <button class="btn main" disabled={rewind.saving !== null} data-testid="recording-go">{t.save}</button>

@@ -51,8 +51,10 @@
           <Icon name={ICONS[status]} />
           <span>{SELF_TEST_CHECKS[id]}</span>
           <div>
-            <p><span class:unseen={status === "passed"}>{t.status[status]}</span> {detail}</p>
-            {#if remedy !== undefined}<p class="remedy"><b class="strong">{t.fix}</b> {remedy}</p>{/if}
+            <p><span class={{ unseen: status === "passed" }}>{t.status[status]}</span> {detail}</p>
+            {#if remedy !== undefined}
+              <p class="remedy"><b class="strong">{t.fix}</b> {remedy}</p>
+            {/if}
           </div>
         </li>
       {/each}
@@ -67,15 +69,17 @@
   {/if}
   <footer>
     <p
-      class="grow strong"
-      class:bad={attempt.failure !== "" || report?.result === "failed"}
+      class={["grow strong", { bad: attempt.failure !== "" || report?.result === "failed" }]}
       role="status"
       data-testid="self-test-verdict"
     >
-      {#if attempt.failure !== ""}{attempt.failure}
+      {#if attempt.failure !== ""}
+        {attempt.failure}
       {:else if report !== null && running}
         {t.progress(report.checks.length, report.checks.length + report.pending.length)}
-      {:else if report !== null}{reportVerdict(report)}{/if}
+      {:else if report !== null}
+        {reportVerdict(report)}
+      {/if}
     </p>
     <!-- One button, so that it keeps the focus when the test ends. -->
     <button class="btn" data-testid="self-test-run" onclick={() => (running ? cancel() : void start())}>

@@ -23,31 +23,37 @@
     <span class="muted">{t.theme}</span>
     <Segments
       label={t.theme}
-      choices={[
-        ["system", t.system],
-        ["light", t.light],
-        ["dark", t.dark],
-      ] as const}
+      choices={
+        [
+          ["system", t.system],
+          ["light", t.light],
+          ["dark", t.dark],
+        ] as const
+      }
       value={preferences.get("theme")}
       onchange={(one) => preferences.set("theme", one)}
     />
     <span class="muted">{t.contrast}</span>
     <Segments
       label={t.contrast}
-      choices={[
-        ["system", t.system],
-        ["more", t.more],
-      ] as const}
+      choices={
+        [
+          ["system", t.system],
+          ["more", t.more],
+        ] as const
+      }
       value={preferences.get("contrast")}
       onchange={(one) => preferences.set("contrast", one)}
     />
     <span class="muted">{t.motion}</span>
     <Segments
       label={t.motion}
-      choices={[
-        ["on", t.motionOn],
-        ["off", t.motionOff],
-      ] as const}
+      choices={
+        [
+          ["on", t.motionOn],
+          ["off", t.motionOff],
+        ] as const
+      }
       value={preferences.get("moving") ? "on" : "off"}
       onchange={(one) => preferences.set("moving", one === "on")}
     />
@@ -68,21 +74,25 @@
     <span class="muted">{t.inspector}</span>
     <Segments
       label={t.inspector}
-      choices={[
-        ["right", t.right],
-        ["left", t.left],
-        ["hidden", t.hidden],
-      ] as const}
+      choices={
+        [
+          ["right", t.right],
+          ["left", t.left],
+          ["hidden", t.hidden],
+        ] as const
+      }
       value={preferences.get("inspector")}
       onchange={(one) => preferences.set("inspector", one)}
     />
     <span class="muted">{t.dock}</span>
     <Segments
       label={t.dock}
-      choices={[
-        ["bottom", t.below],
-        ["right", t.right],
-      ] as const}
+      choices={
+        [
+          ["bottom", t.below],
+          ["right", t.right],
+        ] as const
+      }
       value={preferences.get("dockSide")}
       onchange={(one) => preferences.set("dockSide", one)}
     />

@@ -12,8 +12,10 @@
 
 <Dialog title={text.shortcuts.title} wide {onclose}>
   <dl>
-    {#each rows as [keys, what] (keys)}<dt><kbd>{keys}</kbd></dt>
-      <dd class="muted">{what}</dd>{/each}
+    {#each rows as [keys, what] (keys)}
+      <dt><kbd>{keys}</kbd></dt>
+      <dd class="muted">{what}</dd>
+    {/each}
   </dl>
 </Dialog>
 

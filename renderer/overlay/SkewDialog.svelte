@@ -43,10 +43,12 @@
       </label>
       <Segments
         label={t.way}
-        choices={[
-          ["ahead", t.ahead],
-          ["behind", t.behind],
-        ] as const}
+        choices={
+          [
+            ["ahead", t.ahead],
+            ["behind", t.behind],
+          ] as const
+        }
         value={way}
         onchange={(one) => (way = one)}
       />

@@ -40,7 +40,9 @@
 <Dialog title={t.title} {onclose}>
   <form onsubmit={apply}>
     <fieldset>
-      <legend>{t.zone}<b class="strong plain cut"><LongName text={zone} /></b>{t.other}</legend>
+      <legend>
+        {t.zone}<b class="strong plain cut"><LongName text={zone} /></b>{t.other}
+      </legend>
       {#each others as name (name)}
         <label>
           <input type="radio" name="other" aria-label={name} checked={name === other} onchange={() => choose(name)} />

@@ -7,8 +7,7 @@
 </script>
 
 <button
-  class="btn quiet icon"
-  class:danger={action.tone === "bad"}
+  class={["btn quiet icon", { danger: action.tone === "bad" }]}
   aria-label={action.label}
   title={action.blocked || action.label}
   disabled={(action.blocked ?? "") !== ""}

@@ -39,7 +39,7 @@
 
 {#snippet details(error: unknown)}
   <p class="muted">{t.hint}</p>
-  <code class="small" class:cut={kind === "bar"}>{String(error)}</code>
+  <code class={["small", { cut: kind === "bar" }]}>{String(error)}</code>
   <button class="btn" onclick={({ currentTarget }) => (focusPaneOf(currentTarget), retry())}>{t.retry}</button>
 {/snippet}
 
@@ -47,7 +47,7 @@
   {@render children()}
   {#snippet failed(error)}
     {#if onclose === undefined}
-      <div class="failed" class:bar={kind === "bar"} role="alert" data-testid="failed-part">
+      <div class={["failed", { bar: kind === "bar" }]} role="alert" data-testid="failed-part">
         <svelte:element this={kind === "view" ? "h1" : "p"} class="title strong">{t.title}</svelte:element>
         {@render details(error)}
       </div>

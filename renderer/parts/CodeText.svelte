@@ -8,6 +8,12 @@
   const isUnbroken = (piece: string): boolean => piece.includes("-") && piece.length <= UNBROKEN_MAX;
 </script>
 
-{#each text.split(WORDS) as piece, at (at)}{#if isUnbroken(piece)}<span class="nowrap">
+{#each text.split(WORDS) as piece, at (at)}
+  {#if isUnbroken(piece)}
+    <span class="nowrap">
       {piece}
-    </span>{:else}{piece}{/if}{#if /\w\/$/.test(piece)}<wbr />{/if}{/each}
+    </span>
+  {:else}
+    {piece}
+  {/if}{#if /\w\/$/.test(piece)}<wbr />{/if}
+{/each}

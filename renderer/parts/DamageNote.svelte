@@ -19,10 +19,14 @@
   <dl class="small">
     <dt>{t.columns.file}</dt>
     <dd class="mono">{damage.file}{damage.offset === null ? "" : ` ${t.damageAt} ${count(damage.offset)}`}</dd>
-    {#if damage.expected !== ""}<dt>{t.expected}</dt>
-      <dd class="mono">{damage.expected}</dd>{/if}
-    {#if damage.found !== ""}<dt>{t.found}</dt>
-      <dd class="mono">{damage.found}</dd>{/if}
+    {#if damage.expected !== ""}
+      <dt>{t.expected}</dt>
+      <dd class="mono">{damage.expected}</dd>
+    {/if}
+    {#if damage.found !== ""}
+      <dt>{t.found}</dt>
+      <dd class="mono">{damage.found}</dd>
+    {/if}
   </dl>
 </div>
 

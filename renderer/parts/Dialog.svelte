@@ -33,8 +33,7 @@
 
 <dialog
   {@attach modal}
-  class:wide
-  class:broad
+  class={{ wide, broad }}
   aria-labelledby="{id}-title"
   oncancel={(event) => {
     event.preventDefault();

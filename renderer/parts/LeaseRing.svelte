@@ -8,8 +8,7 @@
 <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
   <circle class="track" cx="8" cy="8" r="6" />
   <circle
-    class="rest"
-    class:still
+    class={["rest", { still }]}
     cx="8"
     cy="8"
     r="6"

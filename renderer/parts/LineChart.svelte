@@ -59,9 +59,11 @@
 <figure data-testid={testid}>
   <figcaption>
     <span class="muted cut"><Term id={term} label={name} /></span>
-    {#if measured.length > 0}<b class="strong nowrap">
+    {#if measured.length > 0}
+      <b class="strong nowrap">
         {print(Math.max(0, latest(lines[0] ?? { name: "", points: [] })))}
-      </b>{/if}
+      </b>
+    {/if}
   </figcaption>
   {#if measured.length === 0}
     <p class="faint small none">{none}</p>
@@ -77,14 +79,21 @@
     </svg>
     <p class="micro faint foot">
       {#if lines.length === 1}<span>{t.span(span(to - from))}</span>{/if}
-      {#each lines as line, at (line.name)}{#if line.name !== "" && latest(line) >= 0}<span class="key k{at % 4}">
+      {#each lines as line, at (line.name)}
+        {#if line.name !== "" && latest(line) >= 0}
+          <span class="key k{at % 4}">
             {line.name}
             {print(latest(line))}
-          </span>{/if}{/each}
+          </span>
+        {/if}
+      {/each}
       <!-- With several named lines there is no space for the maximum. -->
-      {#if lines.filter((line) => line.name !== "").length < 2}<span class="grow"></span><span class="nowrap">
+      {#if lines.filter((line) => line.name !== "").length < 2}
+        <span class="grow"></span
+        ><span class="nowrap">
           {t.most(print(most))}
-        </span>{/if}
+        </span>
+      {/if}
     </p>
   {/if}
 </figure>

@@ -65,7 +65,7 @@
         {#if action.separated === true && at > 0}<hr />{/if}
         <button
           role="menuitem"
-          class:bad={action.tone === "bad"}
+          class={{ bad: action.tone === "bad" }}
           aria-disabled={(action.blocked ?? "") !== ""}
           title={action.blocked ?? ""}
           onclick={() => choose(action)}

@@ -47,11 +47,12 @@
   onvisible={(first, last) => (visible = [first, last])}
 >
   {#snippet row(at)}
-    {@const found = paged.row(at)}
-    {#if found === undefined}<span class="wait faint small">{text.snapshots.rowLoading}</span>{:else}{@render shown(
-        found,
-        at,
-      )}{/if}
+    {const found = $derived(paged.row(at))}
+    {#if found === undefined}
+      <span class="wait faint small">{text.snapshots.rowLoading}</span>
+    {:else}
+      {@render shown(found, at)}
+    {/if}
   {/snippet}
 </VirtualList>
 

@@ -9,8 +9,8 @@
 <div role="status">
   <ol data-testid="stages">
     {#each stages as stage, at (stage)}
-      {@const now = at === stages.length - 1}
-      <li class:now>
+      {const now = $derived(at === stages.length - 1)}
+      <li class={{ now }}>
         <Icon name={now ? "clock" : "check"} />{stage}<span class="unseen">
           : {now ? text.stages.now : text.stages.done}
         </span>

@@ -5,7 +5,7 @@
   const { done, invalid, label }: { done: boolean; invalid: boolean; label: string } = $props();
 </script>
 
-<span class="tick" class:done={done && !invalid} class:invalid role="img" aria-label={label}>
+<span class={["tick", { done: done && !invalid, invalid }]} role="img" aria-label={label}>
   {#if invalid}<Icon name="alarm" />{:else if done}<Icon name="heal" size={12} />{/if}
 </span>
 

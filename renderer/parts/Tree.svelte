@@ -90,7 +90,9 @@
       onclick={() => choose(row)}
       onkeydown={() => undefined}
     >
-      {#if row.leaf}<span class="twist"></span>{:else}
+      {#if row.leaf}
+        <span class="twist"></span>
+      {:else}
         <button
           class="twist"
           tabindex="-1"

@@ -3,7 +3,9 @@
   const { text }: { text: string } = $props();
 </script>
 
-{#each text.split(/`([^`]+)`/) as piece, at (at)}{#if at % 2 === 1}<code>{piece}</code>{:else}{piece}{/if}{/each}
+{#each text.split(/`([^`]+)`/) as piece, at (at)}
+  {#if at % 2 === 1}<code>{piece}</code>{:else}{piece}{/if}
+{/each}
 
 <style>
   code {

@@ -78,7 +78,9 @@
   }
 </script>
 
-<svelte:head><title>{facts === null ? t.heading : t.title(facts.lab)}</title></svelte:head>
+<svelte:head>
+  <title>{facts === null ? t.heading : t.title(facts.lab)}</title>
+</svelte:head>
 <svelte:window {onkeydown} bind:innerWidth={width} bind:innerHeight={height} />
 
 {#if failed}
@@ -113,18 +115,22 @@
         </SavedPicture>
         {#if lab.mail.stepping}<StepQueue />{/if}
       </main>
-      {#if panes.dockAt !== "none"}<Dock
+      {#if panes.dockAt !== "none"}
+        <Dock
           stale={false}
           at={panes.dockAt}
           size={panes.dock}
           max={panes.dockMax}
           onheight={(value) => (dockHeight = value)}
-        />{/if}
+        />
+      {/if}
     </div>
   </div>
 {/if}
 <Notices />
-{#if screen.menu !== null}<section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>{/if}
+{#if screen.menu !== null}
+  <section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>
+{/if}
 <Tooltip />
 
 <style>

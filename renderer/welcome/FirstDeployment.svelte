@@ -63,10 +63,15 @@
 
 <section class="small" aria-label={t.label} data-testid="first-deployment">
   <!-- One button for both offers, so that it keeps the focus. -->
-  <button class="btn" class:main={!isPlayed} data-testid="first-deployment-go" onclick={proceed} {@attach focusIfFree}>
+  <button
+    class={["btn", { main: !isPlayed }]}
+    data-testid="first-deployment-go"
+    onclick={proceed}
+    {@attach focusIfFree}
+  >
     <Icon name={isPlayed ? "learn" : "play"} size={14} />{isPlayed ? t.lesson : t.play}
   </button>
-  <p class="grow" class:bad={attempt.failure !== ""} role="status">
+  <p class={["grow", { bad: attempt.failure !== "" }]} role="status">
     {attempt.failure === "" ? status : t.failed(attempt.failure)}
   </p>
   <button class="btn quiet icon" aria-label={t.close} title={t.close} onclick={close}>

@@ -51,8 +51,7 @@
       {#each offers as [offer, icon], at (offer)}
         <li>
           <button
-            class="offer"
-            class:first={at === 0 && blocked === ""}
+            class={["offer", { first: at === 0 && blocked === "" }]}
             aria-disabled={isBlocked(offer)}
             data-testid="offer-{offer}"
             onclick={() => take(offer)}
@@ -62,9 +61,11 @@
             <span class="small muted">{t.offers[offer].about}</span>
             <span class="micro faint">{attempt.busy && taken === offer ? t.preparing : t.offers[offer].takes}</span>
           </button>
-          {#if taken === offer && attempt.failure !== ""}<p class="small bad" role="alert">
+          {#if taken === offer && attempt.failure !== ""}
+            <p class="small bad" role="alert">
               {t.failed(attempt.failure)}
-            </p>{/if}
+            </p>
+          {/if}
         </li>
       {/each}
     </ul>

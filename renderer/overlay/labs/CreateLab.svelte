@@ -70,7 +70,7 @@
     <legend>{t.template}</legend>
     <div class="cards">
       {#each LAB_TEMPLATES as one (one.id)}
-        <label class="card" class:chosen={template === one.id}>
+        <label class={["card", { chosen: template === one.id }]}>
           <input
             type="radio"
             name="template"
@@ -109,7 +109,8 @@
         data-testid="lab-learners"
       />
     </label>
-    {#if shape.flavour === "kubeadm"}<label>
+    {#if shape.flavour === "kubeadm"}
+      <label>
         {t.workers}<input
           class="field"
           type="number"
@@ -119,7 +120,8 @@
           oninput={(event) => (shape = { ...shape, workers: amount(event) })}
           data-testid="lab-workers"
         />
-      </label>{/if}
+      </label>
+    {/if}
     <label>
       {t.spare}<input
         class="field"
@@ -131,24 +133,30 @@
         data-testid="lab-spare"
       />
     </label>
-    {#if !real.on}<div class="over">
+    {#if !real.on}
+      <div class="over">
         {t.etcd}<Segments
           label={t.etcd}
-          choices={[
-            ["3.7", "3.7"],
-            ["3.6", "3.6"],
-          ] as const}
+          choices={
+            [
+              ["3.7", "3.7"],
+              ["3.6", "3.6"],
+            ] as const
+          }
           value={shape.etcd}
           onchange={(etcd) => (shape = { ...shape, etcd })}
         />
-      </div>{/if}
+      </div>
+    {/if}
     <div class="over">
       {t.flags}<Segments
         label={t.flags}
-        choices={[
-          ["3.6", t.flagsOf["3.6"]],
-          ["3.4", t.flagsOf["3.4"]],
-        ] as const}
+        choices={
+          [
+            ["3.6", t.flagsOf["3.6"]],
+            ["3.4", t.flagsOf["3.4"]],
+          ] as const
+        }
         value={shape.flags}
         onchange={(flags) => (shape = { ...shape, flags })}
       />
@@ -156,10 +164,12 @@
     <div class="over">
       {t.flavour}<Segments
         label={t.flavour}
-        choices={[
-          ["systemd", t.flavourOf.systemd],
-          ["kubeadm", t.flavourOf.kubeadm],
-        ] as const}
+        choices={
+          [
+            ["systemd", t.flavourOf.systemd],
+            ["kubeadm", t.flavourOf.kubeadm],
+          ] as const
+        }
         value={shape.flavour}
         onchange={(flavour) =>
           (shape = normalizeShape({
@@ -167,17 +177,20 @@
             flavour,
             workers: flavour === "kubeadm" ? (shape.workers ?? 0) : 0,
             etcd: flavour === "kubeadm" ? defaultEtcd(flavour) : shape.etcd,
-          }))}
+          }))
+        }
       />
     </div>
-    {#if shape.kubernetes}<div class="over">
+    {#if shape.kubernetes}
+      <div class="over">
         {t.kubernetes}<Segments
           label={t.kubernetesVersion}
           choices={LAB_KUBERNETES.map((version) => [version, version] as const)}
           value={shape.kubernetesVersion}
           onchange={(kubernetesVersion) => (shape = { ...shape, kubernetesVersion })}
         />
-      </div>{/if}
+      </div>
+    {/if}
   </div>
   {#if hostCount > 0}<ZoneFields {zones} onchange={setZones} />{/if}
   <div class="ticks">

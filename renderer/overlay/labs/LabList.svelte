@@ -88,22 +88,35 @@
       {#snippet row(item)}
         <span class="name strong cut" title={item.folder}>{item.name}</span>
         <span class="shape">
-          {#if item.shape === null}<span class="bad cut" title={item.problem}>{t.unreadable}</span>
+          {#if item.shape === null}
+            <span class="bad cut" title={item.problem}>{t.unreadable}</span>
           {:else}
             <span class="muted cut" title={t.shapeOf(item.shape)}>{t.shapeOf(item.shape)}</span>
-            {#if item.shape.rehearsal}<span class="badge warn" title={t.backupCopy.about(item.name)}>
+            {#if item.shape.rehearsal}
+              <span class="badge warn" title={t.backupCopy.about(item.name)}>
                 {t.backupCopy.badge}
-              </span>{:else if item.shape.tls}<span class="badge">{t.tls}</span>{/if}
+              </span>
+            {:else if item.shape.tls}
+              <span class="badge">{t.tls}</span>
+            {/if}
             {#if item.shape.auth}<span class="badge">{t.auth}</span>{/if}
-            {#if item.realEtcd?.[0] !== undefined}<span class="badge" title={item.realEtcd[0].directory}>
+            {#if item.realEtcd?.[0] !== undefined}
+              <span class="badge" title={item.realEtcd[0].directory}>
                 {t.real.badge(item.realEtcd[0].version)}
-              </span>{:else if item.shape.etcd === "3.6"}<span class="badge">{t.oldEtcd}</span>{/if}
+              </span>
+            {:else if item.shape.etcd === "3.6"}
+              <span class="badge">{t.oldEtcd}</span>
+            {/if}
             {#if item.shape.flags === "3.4"}<span class="badge">{t.oldFlags}</span>{/if}
-            {#if item.shape.flavour === "kubeadm"}<span class="badge">
+            {#if item.shape.flavour === "kubeadm"}
+              <span class="badge">
                 {t.kubeadm}
-              </span>{:else if item.shape.kubernetes}<span class="badge">
+              </span>
+            {:else if item.shape.kubernetes}
+              <span class="badge">
                 {t.kubernetes}
-              </span>{/if}
+              </span>
+            {/if}
           {/if}
         </span>
         <span class="size muted">{size(item.bytes)}</span>
@@ -111,7 +124,9 @@
         <span class="state"><span class="badge {tone(item)}">{t.stateOf(item)}</span></span>
       {/snippet}
     </VirtualList>
-  {:else if labs.failure === ""}<p class="muted none" role="status">{t.loading}</p>{/if}
+  {:else if labs.failure === ""}
+    <p class="muted none" role="status">{t.loading}</p>
+  {/if}
 </div>
 {#if selected?.shape?.rehearsal}<p class="small warn where">{t.backupCopy.about(selected.name)}</p>{/if}
 <p class="small muted where">{t.where(labs.directory)}</p>

@@ -54,13 +54,22 @@
 <!-- Recreate the dialog for each page, so that the page's first field gets the focus. -->
 {#key page.name}
   <Dialog {title} broad={page.name === "list" || page.name === "create"} wide {onclose}>
-    {#if page.name === "list"}<LabList />
-    {:else if page.name === "create"}<CreateLab first={page.template} onback={list} />
-    {:else if page.name === "import"}<ImportLab file={page.file} onback={list} />
-    {:else if about === undefined}<p class="muted" role="status">{labs.failure === "" ? t.loading : labs.failure}</p>
-    {:else if page.name === "open"}<OpenLab {about} onback={list} />
-    {:else if page.name === "save"}<SaveLab {about} onback={list} />
-    {:else if page.name === "delete"}<DeleteLab {about} onback={list} />
-    {:else}<NameLab kind={page.name} {about} onback={list} />{/if}
+    {#if page.name === "list"}
+      <LabList />
+    {:else if page.name === "create"}
+      <CreateLab first={page.template} onback={list} />
+    {:else if page.name === "import"}
+      <ImportLab file={page.file} onback={list} />
+    {:else if about === undefined}
+      <p class="muted" role="status">{labs.failure === "" ? t.loading : labs.failure}</p>
+    {:else if page.name === "open"}
+      <OpenLab {about} onback={list} />
+    {:else if page.name === "save"}
+      <SaveLab {about} onback={list} />
+    {:else if page.name === "delete"}
+      <DeleteLab {about} onback={list} />
+    {:else}
+      <NameLab kind={page.name} {about} onback={list} />
+    {/if}
   </Dialog>
 {/key}

@@ -41,10 +41,12 @@
       <span class="small muted">{t.leaves(shown.name)}</span>
       <Segments
         label={t.leaves(shown.name)}
-        choices={[
-          ["runs", t.left.runs],
-          ["stops", t.left.stops],
-        ] as const}
+        choices={
+          [
+            ["runs", t.left.runs],
+            ["stops", t.left.stops],
+          ] as const
+        }
         value={left}
         onchange={(one) => (left = one)}
       />

@@ -12,7 +12,7 @@
   }
 </script>
 
-<div class="fields small" use:reveal>
+<div class="fields small" {@attach reveal}>
   <label>
     {t.directory}<input
       class="field"

@@ -59,17 +59,23 @@
     <Icon name="restart" size={14} />{t.restore.open}
   </button>
 </div>
-{#if backups.tab !== "check" && (check.value ?? size.value)?.backup.damaged === true}<p class="damaged small">
+{#if backups.tab !== "check" && (check.value ?? size.value)?.backup.damaged === true}
+  <p class="damaged small">
     {t.damaged}
-  </p>{/if}
+  </p>
+{/if}
 {#if backups.tab === "check"}
   {#if check.value === null}
     <Pending query={check} title={t.check.running} ids={[id]} onretry={() => inspection.verify()} />
-  {:else}<CheckTab report={check.value} {inspection} onkeys={showKeys} />{/if}
+  {:else}
+    <CheckTab report={check.value} {inspection} onkeys={showKeys} />
+  {/if}
 {:else if backups.tab === "size"}
   {#if size.value === null}
     <Pending query={size} title={t.size.running} ids={[id]} onretry={() => inspection.measure()} />
-  {:else}<SizeTab report={size.value} />{/if}
+  {:else}
+    <SizeTab report={size.value} />
+  {/if}
 {:else if backups.tab === "objects"}
   <ObjectsTab {backup} {inspection} onkeys={showKeys} />
 {:else if backups.tab === "history"}

@@ -87,10 +87,11 @@
   {:else if refused !== null}
     <NotOpened {...refused} onclose={() => (backups.refused = null)} />
   {:else if all === null}
-    {#if backups.failure === ""}<Loading title={t.loading} />{:else}<Empty
-        title={t.listFailed}
-        hint={backups.failure}
-      />{/if}
+    {#if backups.failure === ""}
+      <Loading title={t.loading} />
+    {:else}
+      <Empty title={t.listFailed} hint={backups.failure} />
+    {/if}
   {:else if shown === undefined}
     <DropZone />
   {:else if shown.state === "ready"}
@@ -99,10 +100,9 @@
     <Opening backup={shown} />
   {/if}
 </section>
-{#if closing !== null}<CloseBackupDialog
-    onconfirm={() => backups.close(closing)}
-    onclose={() => (backups.closing = null)}
-  />{/if}
+{#if closing !== null}
+  <CloseBackupDialog onconfirm={() => backups.close(closing)} onclose={() => (backups.closing = null)} />
+{/if}
 
 <style>
   .view {

@@ -39,8 +39,8 @@
 
 <section aria-label={t.label} data-testid="check-inputs">
   {#each purposes as purpose (purpose)}
-    {@const { title, about, directory, files, remove: removeLabel } = t[purpose]}
-    {@const { busy, failure } = attempts[purpose]}
+    {const { title, about, directory, files, remove: removeLabel } = $derived(t[purpose])}
+    {const { busy, failure } = $derived(attempts[purpose])}
     <div class="input" aria-busy={busy}>
       <div class="grow">
         <h3>{title}</h3>
@@ -82,8 +82,10 @@
           <summary class="muted">{t.pkiFiles(report.pki.files.length)}</summary>
           <ul>
             {#each report.pki.files as { name, result, detail }, at (at)}
-              {@const [label, tone] = t.pkiResults[result]}
-              <li><span class="badge {tone}">{label}</span><span><span class="mono">{name}</span> {detail}</span></li>
+              {const [label, tone] = $derived(t.pkiResults[result])}
+              <li>
+                <span class="badge {tone}">{label}</span><span><span class="mono">{name}</span> {detail}</span>
+              </li>
             {/each}
           </ul>
         </details>

@@ -43,7 +43,7 @@
       <CheckInputs {report} {inspection} />
       {#if problems.length > 0}<Findings findings={problems} />{:else}<p class="muted">{t.noProblems}</p>{/if}
       {#each ["not-checked", "passed"] as const as status (status)}
-        {@const findings = having(status)}
+        {const findings = $derived(having(status))}
         {#if findings.length > 0}
           <details data-testid="backup-{status}">
             <summary class="muted">{t.folded[status](findings.length)}</summary>
@@ -57,14 +57,16 @@
       <dl class="kv">
         <dt>{t.facts.form}</dt>
         <dd>{t.form(backup.file)}</dd>
-        {#if backup.file.entry !== ""}<dt>{t.facts.entry}</dt>
-          <dd class="mono">{backup.file.entry}</dd>{/if}
+        {#if backup.file.entry !== ""}
+          <dt>{t.facts.entry}</dt>
+          <dd class="mono">{backup.file.entry}</dd>
+        {/if}
         <dt>{t.facts.size}</dt>
         <dd>{sizeOf(backup.file.bytes)}</dd>
         <dt>{t.facts.modified}</dt>
         <dd>{t.time(backup.file.modifiedAt)}</dd>
         <dt>{t.facts.digest}</dt>
-        <dd class:bad={backup.digest === "invalid"}>{t.digests[backup.digest]}</dd>
+        <dd class={{ bad: backup.digest === "invalid" }}>{t.digests[backup.digest]}</dd>
         <dt>{t.facts.etcd}</dt>
         <dd>{backup.etcdVersion || t.unknown}</dd>
         <dt><Term id="revision" label={t.facts.revision} /></dt>

@@ -12,7 +12,7 @@
 
 <div class="command">
   <code class="grow">
-    {#each command.split(/(\s+)/) as part, at (at)}<span class:word={at % 2 === 0}>{part}</span>{/each}
+    {#each command.split(/(\s+)/) as part, at (at)}<span class={{ word: at % 2 === 0 }}>{part}</span>{/each}
   </code>
   <button
     type="button"

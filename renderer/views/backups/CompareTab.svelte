@@ -47,8 +47,8 @@
 </script>
 
 {#snippet side(role: "old" | "new")}
-  {@const name = nameOf(comparison!.pair[role])}
-  {@const revision = comparison!.result.value?.report[role].revision}
+  {const name = $derived(nameOf(comparison!.pair[role]))}
+  {const revision = $derived(comparison!.result.value?.report[role].revision)}
   <p class="side">
     <span class="faint small">{t.sides[role]}</span>
     <b class="strong cut" title={name}>{name}</b>
@@ -77,7 +77,7 @@
 {:else if comparison === null}
   <Progress title={t.running} progress={other.progress} oncancel={() => choose("")} />
 {:else}
-  {@const { pair, result } = comparison}
+  {const { pair, result } = $derived(comparison)}
   <div class="bar" data-testid="backup-sides">
     {@render side("old")}
     <span class="faint"><Icon name="arrow" size={14} /></span>

@@ -26,9 +26,13 @@
   aria-label={backupsText.compare.diff}
   data-testid="backup-diff"
 >
-  {#if failure !== ""}<p class="bad" role="alert">{failure}</p>
-  {:else if lines.length > 0}<DiffLines {lines} />
-  {:else if diff !== null && notes.length === 0}<p class="muted">{empty}</p>{/if}
+  {#if failure !== ""}
+    <p class="bad" role="alert">{failure}</p>
+  {:else if lines.length > 0}
+    <DiffLines {lines} />
+  {:else if diff !== null && notes.length === 0}
+    <p class="muted">{empty}</p>
+  {/if}
 </div>
 
 <style>

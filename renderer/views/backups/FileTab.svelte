@@ -17,10 +17,9 @@
   const TAIL = 14;
 </script>
 
-<li class:current>
+<li class={{ current }}>
   <button
-    class="name"
-    class:bad={failed}
+    class={["name", { bad: failed }]}
     aria-label={name}
     aria-current={current ? "true" : undefined}
     data-testid={testid}

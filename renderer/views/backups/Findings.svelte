@@ -20,24 +20,34 @@
 
 <ul>
   {#each findings as { rule, status, message, evidence, threshold, fix }, at (at)}
-    {@const [prose, command] = splitCommand(fix)}
+    {const [prose, command] = $derived(splitCommand(fix))}
     <li data-testid="finding-{rule}">
       <span class="badge {TONES[status]}">{t.statuses[status]}</span>
-      <p class:strong={status === "error" || status === "warning"}><CodeText text={withLocalTimes(message)} /></p>
+      <p class={{ strong: status === "error" || status === "warning" }}><CodeText text={withLocalTimes(message)} /></p>
       {#if evidence.length > 0 || threshold !== "" || fix !== ""}
         <dl class="small">
-          {#if evidence.length > 0}<dt>{t.evidence}</dt>
+          {#if evidence.length > 0}
+            <dt>{t.evidence}</dt>
             <dd>
-              {#each evidence as line, at (at)}<p><CodeText text={line} /></p>{/each}
-            </dd>{/if}
-          {#if threshold !== ""}<dt>{t.threshold}</dt>
-            <dd>{threshold}</dd>{/if}
-          {#if fix !== ""}<dt>{status === "info" ? t.next : t.fix}</dt>
+              {#each evidence as line, at (at)}
+                <p><CodeText text={line} /></p>
+              {/each}
+            </dd>
+          {/if}
+          {#if threshold !== ""}
+            <dt>{t.threshold}</dt>
+            <dd>{threshold}</dd>
+          {/if}
+          {#if fix !== ""}
+            <dt>{status === "info" ? t.next : t.fix}</dt>
             <dd class="plain">
-              <Prose text={prose} />{#if command !== ""}<code>
+              <Prose text={prose} />{#if command !== ""}
+                <code>
                   {#each command.split(/(?<= )/) as word, index (index)}<span>{word}</span>{/each}
-                </code>{/if}
-            </dd>{/if}
+                </code>
+              {/if}
+            </dd>
+          {/if}
         </dl>
       {/if}
     </li>

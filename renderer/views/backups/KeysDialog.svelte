@@ -41,9 +41,9 @@
 
 <Dialog title={t.title} wide {onclose}>
   {#each inputs as input (input.which)}
-    {@const { title, about, choose: label } = t[input.which]}
-    {@const report = backup[input.has] ? inspection.check.value : null}
-    {@const finding = report?.findings.find(({ rule }) => rule === input.rule)}
+    {const { title, about, choose: label } = $derived(t[input.which])}
+    {const report = $derived(backup[input.has] ? inspection.check.value : null)}
+    {const finding = $derived(report?.findings.find(({ rule }) => rule === input.rule))}
     <div class="input">
       <h3>
         {title}
@@ -55,7 +55,8 @@
         {backupsText.choose}
       </button>
       <p class="small muted">{about}</p>
-      {#if input.attempt.failure !== ""}<p class="small bad" role="alert">{capitalized(input.attempt.failure)}</p>
+      {#if input.attempt.failure !== ""}
+        <p class="small bad" role="alert">{capitalized(input.attempt.failure)}</p>
       {:else if report !== null}
         <p class="small {TONES[finding?.status ?? 'info']}" role="status">{finding?.message ?? t.notNeeded}</p>
       {/if}

@@ -11,8 +11,8 @@
 
 <span class="name"><span class="cut" title={name}>{name}</span>{@render children?.()}</span>
 {#if resource !== ""}
-  <span class="namespace cut" class:value={object !== undefined} title={namespace}>{namespace}</span>
-  <span class="resource cut" class:value={object !== undefined} title={resource}>{resource}</span>
+  <span class={["namespace cut", { value: object !== undefined }]} title={namespace}>{namespace}</span>
+  <span class={["resource cut", { value: object !== undefined }]} title={resource}>{resource}</span>
 {/if}
 
 <style>

@@ -69,10 +69,12 @@
     <div class="controls">
       <Segments
         label={t.modesLabel}
-        choices={[
-          ["text", row.resource === "" ? t.value : t.modes.text],
-          ["changes", t.modes.changes],
-        ] as const}
+        choices={
+          [
+            ["text", row.resource === "" ? t.value : t.modes.text],
+            ["changes", t.modes.changes],
+          ] as const
+        }
         value={mode}
         onchange={(one) => (mode = one)}
       />
@@ -100,11 +102,15 @@
       {#each detail.problems as problem, at (at)}<p class="note small">{problem}</p>{/each}
       {#if detail.text === "" && detail.problems.some((problem) => /crypt/i.test(problem))}
         <p class="hint"><button class="btn" aria-haspopup="dialog" onclick={onkeys}>{backupsText.keys.open}</button></p>
-      {:else if mode === "text" || (detail.text === "" && detail.problems.length > 0)}<pre>{text}</pre>
-      {:else if before === null}<p class="hint small muted">{query.busy ? "" : whyNoDiff}</p>
+      {:else if mode === "text" || (detail.text === "" && detail.problems.length > 0)}
+        <pre>{text}</pre>
+      {:else if before === null}
+        <p class="hint small muted">{query.busy ? "" : whyNoDiff}</p>
       {:else if changes.some(({ kind }) => kind === "new" || kind === "gone")}
         <div class="diff mono"><DiffLines lines={changes} /></div>
-      {:else}<p class="hint small muted">{detail.masked ? t.noVisibleChange : t.noChange}</p>{/if}
+      {:else}
+        <p class="hint small muted">{detail.masked ? t.noVisibleChange : t.noChange}</p>
+      {/if}
     {/if}
   </div>
   {#if history.length > 0}

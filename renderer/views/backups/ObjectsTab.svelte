@@ -66,7 +66,8 @@
             selected={opened?.at ?? null}
             testid="backup-rows"
             onchoose={(row, at) =>
-              (inspection.opened = { row, at, revision: row.key === opened?.row.key ? opened.revision : undefined })}
+              (inspection.opened = { row, at, revision: row.key === opened?.row.key ? opened.revision : undefined })
+            }
           >
             {#snippet row(object)}
               <RowCheck
@@ -85,8 +86,10 @@
     {/if}
     <div class="foot small muted">
       <span class="grow" role="status" data-testid="backup-matches">{rows === null ? "" : t.count(rows.total)}</span>
-      {#if rows?.status === "failed"}<span class="bad cut" role="alert">{rows.failure}</span>
-        <button class="btn" onclick={() => void inspection.find()}>{backupsText.retry}</button>{/if}
+      {#if rows?.status === "failed"}
+        <span class="bad cut" role="alert">{rows.failure}</span>
+        <button class="btn" onclick={() => void inspection.find()}>{backupsText.retry}</button>
+      {/if}
       <span role="status">{selected.size > 0 ? t.selected(selected.size) : t.howToSelect}</span>
       {#if selected.size > 0}<button class="btn" onclick={() => selected.clear()}>{t.clear}</button>{/if}
     </div>

@@ -6,9 +6,15 @@
   const { text }: { text: string } = $props();
 </script>
 
-{#each withLocalTimes(text).split(/`([^`]+)`/) as part, at (at)}{#if at % 2 === 1}<code>
+{#each withLocalTimes(text).split(/`([^`]+)`/) as part, at (at)}
+  {#if at % 2 === 1}
+    <code>
       <CodeText text={part} />
-    </code>{:else}<CodeText text={part} />{/if}{/each}
+    </code>
+  {:else}
+    <CodeText text={part} />
+  {/if}
+{/each}
 
 <style>
   code {

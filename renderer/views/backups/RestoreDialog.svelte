@@ -46,7 +46,7 @@
     <p>{t.about(backup.name)}</p>
     <p class="small muted">{t.copy}</p>
     {#if report?.restores === false}<p class="small warn">{headlineOf(report)}</p>{/if}
-    <p class="small" class:bad={attempt.failure !== ""} role="status">
+    <p class={["small", { bad: attempt.failure !== "" }]} role="status">
       {attempt.busy ? t.running(backup.progress) : attempt.failure || (created === null ? "" : t.created(created.note))}
     </p>
     <DialogFooter oncancel={close}>

@@ -13,7 +13,7 @@
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <span class="check" data-testid="backup-select" onclick={ontoggle}>
-  <i class:on={checked}>
+  <i class={{ on: checked }}>
     {#if checked}<Icon name="heal" size={12} /><span class="unseen">{label}</span>{/if}
   </i>
 </span>

@@ -21,8 +21,7 @@
         <Term id="defragmentation" label={t.defragmentation} />: {t.about}
         <b class="strong plain">{size(report.afterDefragBytes)}</b>. {t.after}
         <Term id="compaction" label={t.compaction} />
-        {t.andDefragmentation}: {t.about}
-        <b class="strong plain">{size(report.afterCompactAndDefragBytes)}</b>.
+        {t.andDefragmentation}: {t.about} <b class="strong plain">{size(report.afterCompactAndDefragBytes)}</b>.
       </p>
     </div>
     <UsageBar {report} explained />

@@ -83,7 +83,7 @@
         {#each rows.slice(0, limit) as { label, usage, number, search, expandable, nested }, at (at)}
           <tr>
             <th scope="row">
-              <div class="name" class:nested class:indented={grouping === "kinds" && expandable !== true}>
+              <div class={["name", { nested, indented: grouping === "kinds" && expandable !== true }]}>
                 {#if expandable}
                   <button
                     class="expand faint"
@@ -99,7 +99,9 @@
                   title={label}
                   onclick={() => backups.showObjects(search)}
                 >
-                  {#each label.split(/(?<=\/)/) as segment, at (at)}{#if at > 0}<wbr />{/if}{segment}{/each}
+                  {#each label.split(/(?<=\/)/) as segment, at (at)}
+                    {#if at > 0}<wbr />{/if}{segment}
+                  {/each}
                 </button>
                 {#if usage.keys === 0}<span class="badge warn">{backupsText.objects.deleted}</span>{/if}
               </div>
@@ -112,9 +114,11 @@
       </tbody>
     </table>
     {#if rows.length === 0}<p class="small muted">{t.noRows}</p>{/if}
-    {#if rows.length > limit}<p>
+    {#if rows.length > limit}
+      <p>
         <button class="btn" onclick={() => (limit += STEP)}>{t.showMore(rows.length - limit)}</button>
-      </p>{/if}
+      </p>
+    {/if}
   </div>
 </div>
 

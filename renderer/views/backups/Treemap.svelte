@@ -64,10 +64,9 @@
     onpointerleave={() => (pointed = null)}
   >
     {#each cells as cell, at (at)}
-      {@const { subject } = cell}
+      {const { subject } = $derived(cell)}
       <button
-        class="{cell.width < LABEL.small ? 'micro' : 'small'} {subject.type}"
-        class:heading={cell.heading}
+        class={[cell.width < LABEL.small ? "micro" : "small", subject.type, { heading: cell.heading }]}
         tabindex={at === Math.min(cursor, cells.length - 1) ? 0 : -1}
         aria-label={describe(cell)}
         aria-disabled={!("kind" in subject)}
@@ -82,7 +81,7 @@
         onpointerenter={() => (pointed = cell)}
       >
         {#if cell.width >= LABEL.width && cell.height >= LABEL.oneLine}
-          <span class="cut" class:strong={subject.type === "kind"}>{shortName(subject)}</span>
+          <span class={["cut", { strong: subject.type === "kind" }]}>{shortName(subject)}</span>
           {#if cell.heading ? cell.width >= 4 * LABEL.width : cell.height >= LABEL.twoLines}
             <span class="bytes cut micro">{size(cell.bytes)}</span>
           {/if}
@@ -90,7 +89,7 @@
       </button>
     {/each}
   </div>
-  <p class="small cut" class:faint={pointed === null} data-testid="backup-cell">
+  <p class={["small cut", { faint: pointed === null }]} data-testid="backup-cell">
     {pointed === null ? groups.treemapHint : describe(pointed)}
   </p>
 </div>

@@ -11,7 +11,7 @@
   );
 </script>
 
-<div class="usage" class:explained>
+<div class={["usage", { explained }]}>
   <div class="bar" aria-hidden="true">
     {#each parts as { part, bytes } (part)}
       {#if bytes > 0}<i style:flex-grow={bytes} style:background="var(--usage-{part})"></i>{/if}

@@ -56,13 +56,15 @@
 </script>
 
 <section class="view" aria-label={text.views.cluster} data-testid="cluster">
-  <div class="pane-head" class:crowded={isKubernetes}>
+  <div class={["pane-head", { crowded: isKubernetes }]}>
     <h1>{text.views.cluster}</h1>
-    {#if lab.state !== null}<span class="count">
+    {#if lab.state !== null}
+      <span class="count">
         {showsPicture || showsSurvival || clusterMembersOf(lab.state).length < lab.members.length
           ? t.hosts(lab.members.length)
           : t.members(lab.members.length)}
-      </span>{/if}
+      </span>
+    {/if}
     <span class="grow"></span>
     {#if screen.shows("toolbar")}
       <button

@@ -20,12 +20,18 @@
         <i class="good"></i>{t.serving}<i class="warn"></i>{t.impaired}<i class="bad"></i>{t.down}
       </span>
     {/if}
-    {#if screen.shows("legend-leader")}<span><Term id="leader" label={t.leader} /></span>{/if}
-    {#if lab.zones.length > 0 && screen.shows("zone-buttons")}<span>
+    {#if screen.shows("legend-leader")}
+      <span><Term id="leader" label={t.leader} /></span>
+    {/if}
+    {#if lab.zones.length > 0 && screen.shows("zone-buttons")}
+      <span>
         <Term id="zone" label={zonesText.legend} />
-      </span>{/if}
+      </span>
+    {/if}
     {#if lab.members.length > 1 && builtIn > 0}
-      {#if screen.shows("election-timer")}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
+      {#if screen.shows("election-timer")}
+        <span><Term id="election-timeout" label={t.arc} /></span>
+      {/if}
       {#if screen.shows("legend-messages")}
         <span><i class="filled"></i>{t.request}</span>
         <span><i></i>{t.reply}</span>

@@ -114,9 +114,11 @@
 {#each marks as mark (mark.key)}
   <g class="mark" transform="translate({mark.at.x} {mark.at.y})">
     {#if mark.cut}<path class="cross" d="M-6 -6l12 12M-6 6l12 -12" />{/if}
-    {#if mark.label !== ""}<text class:warn={!mark.cut} y={mark.cut ? -13 : 4} text-anchor="middle">
+    {#if mark.label !== ""}
+      <text class={{ warn: !mark.cut }} y={mark.cut ? -13 : 4} text-anchor="middle">
         {mark.label}
-      </text>{/if}
+      </text>
+    {/if}
   </g>
 {/each}
 

@@ -44,31 +44,30 @@
 
 {#if tight && !usual}
   <p
-    class="tight"
-    class:leftward={place.side === "left"}
-    class:faint={!live}
+    class={["tight", { leftward: place.side === "left", faint: !live }]}
     style:left="{left}px"
     style:top="{place.y - 18}px"
     style:width="{cardWidth}px"
   >
-    <span data-testid="role-{member.host}" class:lead={roleOf(member) === "leader"}>
+    <span data-testid="role-{member.host}" class={{ lead: roleOf(member) === "leader" }}>
       <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
     </span>
-    {#if raft !== null && screen.shows("commit")}<span>
+    {#if raft !== null && screen.shows("commit")}
+      <span>
         {count(raft.commit)}{#if live && behind > 0}<span class="lag warn">−{count(behind)}</span>{/if}
-      </span>{/if}
+      </span>
+    {/if}
   </p>
 {:else if !tight}
   <div
-    class="facts"
-    class:sparse
+    class={["facts", { sparse }]}
     style:left="{left}px"
     style:top="{sparse ? place.y : factsTop(place, height, short)}px"
     style:width="{cardWidth}px"
   >
-    <dl class:faint={!live}>
+    <dl class={{ faint: !live }}>
       <dt>{t.role}</dt>
-      <dd data-testid="role-{member.host}" class:faint={!live}>
+      <dd data-testid="role-{member.host}" class={{ faint: !live }}>
         <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
       </dd>
       {#if raft !== null && live}
@@ -89,9 +88,11 @@
           <dd>{size(raft.dbSize)}</dd>
           {#if member.real === undefined}
             <dt><Term id="fsync" label={t.fsync} {focusable} /></dt>
-            <dd class:warn={raft.fsyncMs >= SLOW_FSYNC_MS}>{milliseconds(raft.fsyncMs)}</dd>
-          {:else}<dt>{t.realEtcd}</dt>
-            <dd data-testid="real-{member.host}">{member.real}</dd>{/if}
+            <dd class={{ warn: raft.fsyncMs >= SLOW_FSYNC_MS }}>{milliseconds(raft.fsyncMs)}</dd>
+          {:else}
+            <dt>{t.realEtcd}</dt>
+            <dd data-testid="real-{member.host}">{member.real}</dd>
+          {/if}
         {/if}
       {:else if raft !== null}
         {#if screen.shows("terms")}
@@ -101,8 +102,10 @@
         {#if screen.shows("commit")}
           <dt><Term id="commit-index" label={t.commit} {focusable} /></dt>
           <dd>{count(raft.commit)}</dd>
-          {#if behind > 0}<dt>{t.behind}</dt>
-            <dd>{t.entries(behind)}</dd>{/if}
+          {#if behind > 0}
+            <dt>{t.behind}</dt>
+            <dd>{t.entries(behind)}</dd>
+          {/if}
         {/if}
       {:else if !hasNoEtcd(member)}
         <dt>{t.state}</dt>

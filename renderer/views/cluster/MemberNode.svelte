@@ -111,9 +111,8 @@
 </script>
 
 <button
-  class="member-node"
+  class={["member-node", { selected }]}
   data-health={health.tone}
-  class:selected
   style:left="{place.x - 40}px"
   style:top="{place.y - 40}px"
   aria-label={name}
@@ -131,14 +130,22 @@
 >
   <svg width="80" height="80" viewBox="0 0 80 80" aria-hidden="true">
     {#if hollow}
-      <circle class="hollow" class:dashed={shape !== "down"} cx="40" cy="40" r="30" />
-      {#if shape === "down"}<path class="hollow" d="M30 30l20 20M30 50l20 -20" />
-      {:else}<text class="name open" x="40" y="44">{member.host}</text>{/if}
+      <circle class={["hollow", { dashed: shape !== "down" }]} cx="40" cy="40" r="30" />
+      {#if shape === "down"}
+        <path class="hollow" d="M30 30l20 20M30 50l20 -20" />
+      {:else}
+        <text class="name open" x="40" y="44">{member.host}</text>
+      {/if}
     {:else if raft !== null}
-      {#if shape === "learner"}<rect class="body" x="13" y="13" width="54" height="54" rx="8" />
-      {:else}<circle class="body" class:faded={shape === "paused"} cx="40" cy="40" r="30" />{/if}
-      {#if shape === "leader"}<circle class="rim lead" cx="40" cy="40" r="35" />
-      {:else if shape === "candidate"}<circle class="rim stand" cx="40" cy="40" r="35" />
+      {#if shape === "learner"}
+        <rect class="body" x="13" y="13" width="54" height="54" rx="8" />
+      {:else}
+        <circle class={["body", { faded: shape === "paused" }]} cx="40" cy="40" r="30" />
+      {/if}
+      {#if shape === "leader"}
+        <circle class="rim lead" cx="40" cy="40" r="35" />
+      {:else if shape === "candidate"}
+        <circle class="rim stand" cx="40" cy="40" r="35" />
       {:else if shape === "follower" && screen.shows("election-timer")}
         <circle class="rim" cx="40" cy="40" r="35" />
         <path class="rim elapsed" d={arc(CENTER, 35, elapsed)} />
@@ -148,19 +155,17 @@
       <text class="name" x="40" y={screen.shows("terms") || shape === "paused" || votes.length > 0 ? 38 : 45}>
         {member.host}
       </text>
-      {#if shape === "paused"}<path class="bars" d="M36.5 44v9M43.5 44v9" />
+      {#if shape === "paused"}
+        <path class="bars" d="M36.5 44v9M43.5 44v9" />
       {:else if votes.length > 0}
         <g transform="translate({40 - (votes.length - 1) * 4} 49)">
-          {#each votes as vote, at (at)}<circle
-              class="vote"
-              class:have={vote === true}
-              class:no={vote === false}
-              cx={at * 8}
-              cy="0"
-              r="2.6"
-            />{/each}
+          {#each votes as vote, at (at)}
+            <circle class={["vote", { have: vote === true, no: vote === false }]} cx={at * 8} cy="0" r="2.6" />
+          {/each}
         </g>
-      {:else if screen.shows("terms")}<text class="tm" x="40" y="53">{text.cluster.termOf(raft.term)}</text>{/if}
+      {:else if screen.shows("terms")}
+        <text class="tm" x="40" y="53">{text.cluster.termOf(raft.term)}</text>
+      {/if}
     {/if}
   </svg>
 </button>

@@ -21,18 +21,28 @@
   <table>
     <thead>
       <tr>
-        <th><Term id="member" label={t.host} /></th><th>{t.role}</th>{#if screen.shows("terms")}<th>
+        <th><Term id="member" label={t.host} /></th>
+        <th>{t.role}</th>
+        {#if screen.shows("terms")}
+          <th>
             <Term id="term" label={t.term} />
-          </th>{/if}<th class="right">
+          </th>
+        {/if}
+        <th class="right">
           <Term id="commit-index" label={t.commit} />
-        </th><th class="right">
+        </th>
+        <th class="right">
           <Term id="applied-index" label={t.applied} />
-        </th><th class="right">
+        </th>
+        <th class="right">
           <Term id="revision" label={t.revision} />
         </th>
-        <th class="right">{t.keys}</th><th class="right"><Term id="db-size" label={t.db} /></th><th class="right">
+        <th class="right">{t.keys}</th>
+        <th class="right"><Term id="db-size" label={t.db} /></th>
+        <th class="right">
           <Term id="fsync" label={t.fsync} />
-        </th><th>
+        </th>
+        <th>
           <span class="unseen">{t.more("")}</span>
         </th>
       </tr>
@@ -40,14 +50,15 @@
     {#each lab.hostGroups as group (group.name)}
       <tbody data-testid={group.name === "" ? undefined : `zone-${group.name}`}>
         {#if lab.zones.length > 0}
-          <tr class="zone"><th scope="rowgroup" colspan={screen.shows("terms") ? 10 : 9}><ZoneLabel {group} /></th></tr>
+          <tr class="zone">
+            <th scope="rowgroup" colspan={screen.shows("terms") ? 10 : 9}><ZoneLabel {group} /></th>
+          </tr>
         {/if}
         {#each lab.members.filter(({ host }) => group.hosts.includes(host)) as member (member.host)}
-          {@const raft = member.raft}
-          {@const health = healthOf(member, lab.clusterStatus)}
+          {const raft = $derived(member.raft)}
+          {const health = $derived(healthOf(member, lab.clusterStatus))}
           <tr
-            class:sel={member.host === selected}
-            class:faint={!isLive(member)}
+            class={{ sel: member.host === selected, faint: !isLive(member) }}
             data-testid="member-{member.host}"
             data-role={roleOf(member) ?? ""}
             data-process={member.process}
@@ -63,7 +74,7 @@
               </button>
               {#if health.problem !== ""}<span class="badge {health.tone}">{health.problem}</span>{/if}
             </th>
-            <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>
+            <td data-testid="role-{member.host}" class={{ strong: roleOf(member) === "leader" }}>
               <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
             </td>
             {#if screen.shows("terms")}
@@ -76,7 +87,7 @@
             <td class="right">{raft === null ? "" : count(raft.revision)}</td>
             <td class="right">{raft === null ? "" : count(raft.keys)}</td>
             <td class="right">{raft === null ? "" : size(raft.dbSize)}</td>
-            <td class="right" class:warn={raft !== null && raft.fsyncMs >= 10}>
+            <td class={["right", { warn: raft !== null && raft.fsyncMs >= 10 }]}>
               {raft === null ? "" : milliseconds(raft.fsyncMs)}
             </td>
             <td class="actions">

@@ -35,7 +35,7 @@
   }
 </script>
 
-<label class:slow={shown > 1} title={realEtcdReason(app, "slow-motion") || t.pace}>
+<label class={{ slow: shown > 1 }} title={realEtcdReason(app, "slow-motion") || t.pace}>
   <span class="small muted">{t.paceOf(shown)}</span>
   <input
     type="range"

@@ -105,7 +105,7 @@
       <div class="flights" aria-hidden="true" {@attach fly}></div>
       <ul aria-label={text.cluster.members(lab.members.length)}>
         {#each places as [host, place] (host)}
-          {@const member = lab.member(host)}
+          {const member = $derived(lab.member(host))}
           {#if member !== undefined}
             <li data-testid="member-{member.host}" data-role={roleOf(member) ?? ""} data-process={member.process}>
               <MemberNode
@@ -115,19 +115,21 @@
                 separated={sides.length > 1 && (apart.isAway(member.host) || sides[0]?.includes(member.host) !== true)}
                 ondrop={dropped}
               />
-              {#if apart.carried?.host !== member.host && layout.cards !== "none"}<MemberFacts
+              {#if apart.carried?.host !== member.host && layout.cards !== "none"}
+                <MemberFacts
                   {member}
                   {place}
                   tight={layout.cards === "tight"}
                   height={layout.height}
                   short={isCrossed(place, all) && (isLive(member) || layout.frames.length === 0)}
-                />{/if}
+                />
+              {/if}
             </li>
           {/if}
         {/each}
       </ul>
     </div>
-    <p class="carry" role="status" class:shown={apart.carried !== null} data-testid="carry">
+    <p class={["carry", { shown: apart.carried !== null }]} role="status" data-testid="carry">
       {apart.carried === null ? "" : text.cluster.carry(apart.carried.host, apart.carried.home, apart.carried.side)}
     </p>
   </div>

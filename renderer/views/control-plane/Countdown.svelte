@@ -9,8 +9,10 @@
   const seconds = $derived(Math.ceil(remainingMs(lease, now) / 1000));
 </script>
 
-<span class="countdown" class:expired={seconds === 0}>
-  {#if seconds === 0}{t.expired}{:else}
+<span class={["countdown", { expired: seconds === 0 }]}>
+  {#if seconds === 0}
+    {t.expired}
+  {:else}
     <LeaseRing share={(seconds * 1000) / lease.durationMs} still={false} />{t.seconds(seconds)}
   {/if}
 </span>

@@ -16,7 +16,9 @@
     {#each leases as lease (`${lease.namespace}/${lease.name}`)}
       <li data-testid="lease-{lease.name}" title={t.leaseHint(lease)}>
         <span class="muted name"><LongName text={lease.name} /></span>
-        {#if lease.holder === ""}<span class="warn">{t.released}</span>{:else}
+        {#if lease.holder === ""}
+          <span class="warn">{t.released}</span>
+        {:else}
           <span class="muted">{remainingMs(lease, now) > 0 ? t.heldBy : t.lastHeldBy}</span>
           <span class="strong name"><LongName text={lease.holderAt?.host ?? lease.holder} /></span>
           <Countdown {lease} {now} />

@@ -31,34 +31,35 @@
 
 <svg width={layout.width} height={layout.height} aria-hidden="true">
   {#each layout.hosts as { host, x, y, width, height } (host)}
-    <rect class="host" class:off={off.includes(host)} {x} y={y + 0.5} {width} {height} rx="10" />
+    <rect class={["host", { off: off.includes(host) }]} {x} y={y + 0.5} {width} {height} rx="10" />
     <text class="name" x={x + 9} y={y + 16}>
       {host}{#if off.includes(host)}<tspan dx="4">{t.off}</tspan>{/if}
     </text>
   {/each}
   {#each peers as { hosts, kind } (hosts.join())}
-    {@const route = peerRouteOf(layout, ...hosts)}
+    {const route = $derived(peerRouteOf(layout, ...hosts))}
     {#if route !== undefined}
-      {@const half = crossOf(route, hosts)}
-      {@const { x, y } = route[half]!}
+      {const half = $derived(crossOf(route, hosts))}
+      {const { x, y } = $derived(route[half]!)}
       <g class="peer {kind}" data-peers={hosts.join(" ")} data-kind={kind}>
         {#if kind === "cut"}
           <path class="course" d={pathOf(route.slice(0, half - GAP + 1)) + pathOf(route.slice(half + GAP))} />
           <circle cx={x} cy={y} r="7" />
           <path class="cross" d="M{x - 5} {y - 5}l10 10m0 -10l-10 10" />
-        {:else}<path class="course" d={pathOf(route)} />{/if}
+        {:else}
+          <path class="course" d={pathOf(route)} />
+        {/if}
       </g>
     {/if}
   {/each}
   {#each links as { from, to, kind } (linkKey(from, to))}
-    {@const route = routeOf(layout, from, to)}
+    {const route = $derived(routeOf(layout, from, to))}
     {#if route !== undefined}
-      {@const end = route.at(-1)!}
+      {const end = $derived(route.at(-1)!)}
       <!-- Above etcd, the middle has the API server's note. -->
-      {@const middle = to.name === "etcd" ? { x: end.x, y: end.y - 8 } : middleOf(route)}
+      {const middle = $derived(to.name === "etcd" ? { x: end.x, y: end.y - 8 } : middleOf(route))}
       <g
-        class="line {kind}"
-        class:pointed={pointed === keyOf(from) || pointed === keyOf(to)}
+        class={["line", kind, { pointed: pointed === keyOf(from) || pointed === keyOf(to) }]}
         data-link={linkKey(from, to)}
         data-kind={kind}
       >

@@ -71,15 +71,11 @@
 </script>
 
 <div class="room" data-testid="control-plane" bind:clientWidth={width} bind:clientHeight={height}>
-  <div class="zoomed" class:beside style:zoom>
+  <div class={["zoomed", { beside }]} style:zoom>
     <div class="picture">
-      {#if lab.state !== null}<Diagram
-          labState={lab.state}
-          {columns}
-          {now}
-          {hasPods}
-          onshown={(mark) => (shown = mark)}
-        />{/if}
+      {#if lab.state !== null}
+        <Diagram labState={lab.state} {columns} {now} {hasPods} onshown={(mark) => (shown = mark)} />
+      {/if}
       <!-- A queue below the picture needs this room. -->
       {#if step === undefined || beside}
         {#if elections.length > 0 && screen.shows("leases")}<Elections leases={elections} {now} />{/if}
@@ -91,8 +87,11 @@
         {#if step !== undefined}<WatchQueue {step} beside />{/if}
         {#if hasStory}<Story place="column" />{/if}
       </div>
-    {:else if step !== undefined}<WatchQueue {step} beside={false} />
-    {:else if hasStory && story !== null}<Story place="strip" />{/if}
+    {:else if step !== undefined}
+      <WatchQueue {step} beside={false} />
+    {:else if hasStory && story !== null}
+      <Story place="strip" />
+    {/if}
   </div>
 </div>
 

@@ -25,7 +25,9 @@
     <span><i class="beat"></i><Term id="kubernetes-lease" label={t.renewal} /></span>
     <span><b class="bad" aria-hidden="true">✕</b>{t.cut}</span>
     <span><i class="failing"></i>{t.failing}</span>
-    {#if controlPlane.embedded.length > 0}<span><i class="embedded"></i>{t.embedded}</span>{/if}
+    {#if controlPlane.embedded.length > 0}
+      <span><i class="embedded"></i>{t.embedded}</span>
+    {/if}
   {/if}
   <span><i class="leader"></i><Term id="leader-election" label={t.leader} /></span>
   {#if storyPlayer.current !== undefined}
@@ -36,13 +38,11 @@
     <span class="aside {shown.outcome === 'done' ? 'accent' : 'bad'}" data-testid="moving">
       {pictureText.mark(shown)}
     </span>
-  {:else if screen.shows("component-buttons") && lab.past === null}<span
-      class="aside"
-      data-testid="component-buttons"
-      data-not-in-picture
-    >
+  {:else if screen.shows("component-buttons") && lab.past === null}
+    <span class="aside" data-testid="component-buttons" data-not-in-picture>
       {t.click}
-    </span>{/if}
+    </span>
+  {/if}
 </div>
 
 <style>

@@ -52,7 +52,7 @@
 </script>
 
 {#each layout.hosts as { host, x, y, width, podArea } (host)}
-  {@const node = nodes.find((one) => one.host === host)}
+  {const node = $derived(nodes.find((one) => one.host === host))}
   {#if node !== undefined}
     <div
       class="node"
@@ -65,13 +65,18 @@
       style:height="{podArea.y + podArea.height - y}px"
     >
       {#if !isStale && !(node.ready && off.includes(host))}
-        <span class="state" class:bad={!node.ready} class:warn={node.ready && node.cordoned} title={t.nodeHint(node)}>
+        <span class={["state", { bad: !node.ready, warn: node.ready && node.cordoned }]} title={t.nodeHint(node)}>
           {t.nodeState(node, width > 150)}
         </span>
       {/if}
       {#if !isStale && !off.includes(host)}
         <div class="requests" title={t.requestsHint}>
-          {#each [["cpu", node.cpu], ["memory", node.memory]] as const as [resource, percent] (resource)}
+          {#each
+            [
+              ["cpu", node.cpu],
+              ["memory", node.memory],
+            ] as const as [resource, percent] (resource)
+          }
             <span class="bar" data-testid="requested-{resource}-{host}">
               <i style:width="{Math.max(0, Math.min(100, percent))}%"></i>
               <span>{t.requested(resource, percent, width > 190)}</span>
@@ -98,7 +103,7 @@
 {#if chips.length > 0}
   <ul aria-label={t.pods}>
     {#each chips as chip (chip.key)}
-      {@const [first] = chip.pods}
+      {const [first] = $derived(chip.pods)}
       <li
         class={chip.kind === "rest" ? "rest" : first!.state}
         title={t.podHint(chip.pods)}

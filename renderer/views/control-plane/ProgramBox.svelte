@@ -102,10 +102,7 @@
 
 <li style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px" style:height="{box.height}px">
   <button
-    class="box {name}"
-    class:leads={status.leads}
-    class:marked={woke || isSelected}
-    class:operable={hasMenu || name === "etcd"}
+    class={["box", name, { leads: status.leads, marked: woke || isSelected, operable: hasMenu || name === "etcd" }]}
     data-tone={status.tone}
     data-testid="component-{keyOf(endpoint)}"
     tabindex={isTabStop ? 0 : -1}

@@ -24,7 +24,9 @@
   tabindex="0"
   data-testid="reconciliation"
 >
-  {#if delivery === undefined}<p class="muted">{t.nothingDelivered}</p>{:else}
+  {#if delivery === undefined}
+    <p class="muted">{t.nothingDelivered}</p>
+  {:else}
     {#if changes.length > 0}<p class="change" data-testid="step-change">{t.changed(delivery.event.to, changes)}</p>{/if}
     <p class="muted">{t.delivered(delivery.event)}</p>
     {#each changesFirst(delivery.reconciliations, hasChange) as { controller, object, compared, writes }, at (at)}
@@ -36,7 +38,9 @@
         {#if compared.length > 0}<dt>{t.compared}</dt>{/if}
         {#each compared as { what, desired, actual }, row (row)}
           <dd>
-            {what}: {t.desired}&nbsp;<b>{desired}</b>, {t.actual}&nbsp;<b class:warn={desired !== actual}>{actual}</b>
+            {what}: {t.desired}&nbsp;<b>{desired}</b>, {t.actual}&nbsp;<b class={{ warn: desired !== actual }}>
+              {actual}
+            </b>
           </dd>
         {/each}
         <dt>{t.wrote}</dt>
@@ -44,9 +48,13 @@
           <dd>
             {t.write(write)}{#if write.error !== ""}<span class="bad">: {write.error}</span>{/if}
           </dd>
-        {:else}<dd class="muted">{t.nothing}</dd>{/each}
+        {:else}
+          <dd class="muted">{t.nothing}</dd>
+        {/each}
       </dl>
-    {:else}<p>{delivery.done ? t.nobodyWoke : t.reacting}</p>{/each}
+    {:else}
+      <p>{delivery.done ? t.nobodyWoke : t.reacting}</p>
+    {/each}
   {/if}
 </div>
 

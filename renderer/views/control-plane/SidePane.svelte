@@ -9,7 +9,7 @@
   const isStepping = $derived(step?.stepping === true && screen.shows("watch-queue"));
 </script>
 
-<div class:isStepping>
+<div class={{ isStepping }}>
   {#if isStepping}<WatchQueue step={step!} beside />{/if}
   <Story />
 </div>

@@ -57,7 +57,7 @@
 
 <section
   aria-label={title}
-  class:stale={isStale}
+  class={{ stale: isStale }}
   data-testid="stored"
   style:left="{area.x}px"
   style:top="{area.y}px"
@@ -68,11 +68,13 @@
     {title}{#if isFrozen}<span class="bad">{isStale ? t.stale : t.frozen}</span>{/if}
   </h2>
   {#if stored.isPartial === true}<p class="warn nowrap">{t.partial}</p>{/if}
-  {#if rows.length === 0}<p class="muted">{t.empty}</p>{:else}
+  {#if rows.length === 0}
+    <p class="muted">{t.empty}</p>
+  {:else}
     <ul>
       {#each rows as row (row.key)}
-        {@const { kind, name, value, tone, hint } = cellsOf(row)}
-        {@const room = area.width - 2 * PADDING - row.depth * INDENT - widthOf(kind + value) - 6}
+        {const { kind, name, value, tone, hint } = $derived(cellsOf(row))}
+        {const room = $derived(area.width - 2 * PADDING - row.depth * INDENT - widthOf(kind + value) - 6)}
         <li style:padding-left="{row.depth * INDENT}px" title={hint || undefined}>
           <span class="muted">{kind}</span>
           <span class="name">{fitted(name, room)}</span>

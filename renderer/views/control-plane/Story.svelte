@@ -57,7 +57,8 @@
         title={t.speedHint}
         aria-label={t.speedName(player.speed)}
         onclick={() =>
-          (player.speed = SPEEDS[(SPEEDS.findIndex((speed) => speed === player.speed) + 1) % SPEEDS.length]!)}
+          (player.speed = SPEEDS[(SPEEDS.findIndex((speed) => speed === player.speed) + 1) % SPEEDS.length]!)
+        }
       >
         {t.speed(player.speed)}
       </button>
@@ -76,9 +77,9 @@
   {:else}
     <ol class="scroll" bind:this={list}>
       {#each story.steps as step, at (at)}
-        {@const [actor, deed] = t.step(step, step.command ?? story.command)}
-        {@const isApart = step.beginsChain === true && at > 0}
-        <li class:ahead={at > (player.current ?? Infinity)} class:apart={isApart}>
+        {const [actor, deed] = $derived(t.step(step, step.command ?? story.command))}
+        {const isApart = $derived(step.beginsChain === true && at > 0)}
+        <li class={{ ahead: at > (player.current ?? Infinity), apart: isApart }}>
           {#if isApart}<span class="unseen">{t.apart}</span>{/if}
           <button
             class="step"
@@ -86,11 +87,12 @@
             title={t.hint(step) || undefined}
             onclick={() => player.show(at)}
           >
-            <span class="number" class:bad={isBad(step)} class:warn={step.outcome === "waiting"}>{at + 1}</span>
+            <span class={["number", { bad: isBad(step), warn: step.outcome === "waiting" }]}>{at + 1}</span>
             <span>
               <b>{actor}</b>
               {deed}
-              {#if step.outcome !== "done"}<b class={isBad(step) ? "bad" : "warn"}>{t.outcome(step)}</b>
+              {#if step.outcome !== "done"}
+                <b class={isBad(step) ? "bad" : "warn"}>{t.outcome(step)}</b>
               {:else if step.path[0]?.name === "client" && step.replication !== undefined}
                 <span class="muted">{t.stored(step.replication.copies.length, members)}</span>
               {/if}

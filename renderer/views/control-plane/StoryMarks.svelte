@@ -82,8 +82,11 @@
     <div class="marks" aria-hidden="true">
       {#if isWoken}<i class="event" {@attach travel(() => hopsOf(step.path.toReversed()), 0, EVENT)}></i>{/if}
       <span
-        class="number {toneOf(step)}"
-        class:moving={player.current !== undefined && !player.isPaused && !preferences.still && step.outcome === "done"}
+        class={[
+          "number",
+          toneOf(step),
+          { moving: player.current !== undefined && !player.isPaused && !preferences.still && step.outcome === "done" },
+        ]}
         data-testid="story-mark"
         data-outcome={step.outcome}
         style:transform={at(resting)}

@@ -96,7 +96,7 @@
 <svg width={layout.width} height={layout.height} aria-hidden="true">
   <g class="trails" bind:this={trails}></g>
   {#each beats as [key, { path }] (key)}
-    {@const route = routeOf(layout, path[0]!, path[1]!)}
+    {const route = $derived(routeOf(layout, path[0]!, path[1]!))}
     {#if route !== undefined}<circle class="beat" cx={middleOf(route).x} cy={middleOf(route).y} r="2.5" />{/if}
   {/each}
 </svg>

@@ -29,8 +29,7 @@
 
 {#each labels as { key, address, host, owners, x, y } (key)}
   <span
-    class="address"
-    class:contested={owners.length > 1}
+    class={["address", { contested: owners.length > 1 }]}
     style:left="{x}px"
     style:top="{y}px"
     role="img"

@@ -44,12 +44,11 @@
   }
 </script>
 
-<section class:beside aria-label={t.title} data-testid="watch-queue" data-repeatable>
+<section class={{ beside }} aria-label={t.title} data-testid="watch-queue" data-repeatable>
   <div class="buttons">
     <!-- Not `disabled`, so that the keyboard focus stays here until the next event is held. -->
     <button
-      class="btn"
-      class:main={canDeliver}
+      class={["btn", { main: canDeliver }]}
       aria-disabled={!canDeliver}
       title={t.nextChangeHint}
       data-testid="next-change"

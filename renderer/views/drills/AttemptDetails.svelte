@@ -21,32 +21,39 @@
   {#each report.account as line, at (at)}<li>{line}</li>{/each}
 </ul>
 {#each [true, false] as counts (counts)}
-  {@const dangers = report.dangers.filter((one) => one.counts === counts)}
+  {const dangers = $derived(report.dangers.filter((one) => one.counts === counts))}
   {#if dangers.length > 0}
     <h3>{counts ? t.dangers : t.expectedRisks}</h3>
     <ul class="dots">
-      {#each dangers as one, at (at)}<li>
+      {#each dangers as one, at (at)}
+        <li>
           <b>{one.text}.</b>
           {counts ? "" : t.belongs}
           <WithCode text={one.words} />
-        </li>{/each}
+        </li>
+      {/each}
     </ul>
   {/if}
 {/each}
-{#if rto === null}<p class="muted">{t.noWorkload}</p>
+{#if rto === null}
+  <p class="muted">{t.noWorkload}</p>
 {:else}
   <div class="two">
-    {#if rpo !== null}<div>
+    {#if rpo !== null}
+      <div>
         <h3><Term id="rpo" label={t.rpo} /></h3>
         <p><b>{rpo.known ? count(rpo.lost) : "?"}</b> {t.rpoWords(rpo.lost, rpo.acknowledged)}</p>
         <p class="small muted">
           {rpo.known ? (rpo.lost === 0 ? t.rpoNone : rpo.expected ? t.rpoExpected : t.rpoSome) : t.rpoUnknown}
         </p>
-        {#if rpo.names.length > 0}<p class="small">
+        {#if rpo.names.length > 0}
+          <p class="small">
             {t.lost}: <span class="mono">{rpo.names.slice(0, 20).join(", ")}</span>
             {rpo.lost > 20 ? t.more(rpo.lost - 20) : ""}
-          </p>{/if}
-      </div>{/if}
+          </p>
+        {/if}
+      </div>
+    {/if}
     <div>
       <h3><Term id="rto" label={t.rto} /></h3>
       <p><b>{milliseconds(rto.longestMs)}</b> {t.rtoWords(rto.service)}</p>
@@ -63,9 +70,10 @@
   <table class="small" data-testid="debrief-faults">
     <thead>
       <tr>
-        <th scope="col">{t.fault.text}</th><th scope="col">{t.fault.at}</th><th scope="col">{t.fault.found}</th><th
-          scope="col"
-        >
+        <th scope="col">{t.fault.text}</th>
+        <th scope="col">{t.fault.at}</th>
+        <th scope="col">{t.fault.found}</th>
+        <th scope="col">
           {t.fault.fixed}
         </th>
       </tr>
@@ -73,12 +81,12 @@
     <tbody>
       {#each report.faults as { text: words, at, foundAt, mendedAt }, index (index)}
         <tr>
-          <td>{words}</td><td class="mono">+{span(at - report.startedAt)}</td><td
-            class="mono"
-            class:bad={foundAt === null}
-          >
+          <td>{words}</td>
+          <td class="mono">+{span(at - report.startedAt)}</td>
+          <td class={["mono", { bad: foundAt === null }]}>
             {foundAt === null ? t.fault.never : span(foundAt - at)}
-          </td><td class="mono" class:bad={mendedAt === null}>
+          </td>
+          <td class={["mono", { bad: mendedAt === null }]}>
             {mendedAt === null ? t.fault.never : span(mendedAt - at)}
           </td>
         </tr>
@@ -89,31 +97,38 @@
 {#if report.wrongWays.length > 0}
   <h3>{t.ways}</h3>
   <ul class="dots">
-    {#each report.wrongWays as way, at (at)}<li>
+    {#each report.wrongWays as way, at (at)}
+      <li>
         <b>{t.misconception}</b> <q><WithCode text={way.title} />.</q>
         <WithCode text={way.costs} />
-      </li>{/each}
+      </li>
+    {/each}
   </ul>
 {/if}
 {#if report.links.length > 0}
   <h3>{t.links}</h3>
   <ul class="dots">
-    {#each report.links as url (url)}<li><Link {url} text={url} /></li>{/each}
+    {#each report.links as url (url)}
+      <li><Link {url} text={url} /></li>
+    {/each}
   </ul>
 {/if}
 <h3>{t.timeline} <span class="small faint">{t.lines(report.timeline.length)}</span></h3>
 <TimeBar {report} />
 <table data-testid="debrief-timeline">
   <tbody>
-    {#each report.timeline as line, at (at)}<tr class={line.kind}>
-        <td class="mono">+{span(line.at - report.startedAt)}</td><td class="small muted">{t.kinds[line.kind]}</td><td
-          class="small"
-        >
+    {#each report.timeline as line, at (at)}
+      <tr class={line.kind}>
+        <td class="mono">+{span(line.at - report.startedAt)}</td>
+        <td class="small muted">{t.kinds[line.kind]}</td>
+        <td class="small">
           {line.host}
-        </td><td class="what" class:mono={line.kind === "command"} class:small={line.kind !== "command"}>
+        </td>
+        <td class={["what", { mono: line.kind === "command", small: line.kind !== "command" }]}>
           {#if line.kind === "command"}{line.text}{:else}<WithCode text={line.text} />{/if}
         </td>
-      </tr>{/each}
+      </tr>
+    {/each}
   </tbody>
 </table>
 

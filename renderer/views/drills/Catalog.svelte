@@ -72,24 +72,28 @@
   <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} />
   <Segments
     label={t.level}
-    choices={[
-      ["*", t.allLevels],
-      ["1", "1"],
-      ["2", "2"],
-      ["3", "3"],
-      ["4", "4"],
-      ["5", "5"],
-    ] as const}
+    choices={
+      [
+        ["*", t.allLevels],
+        ["1", "1"],
+        ["2", "2"],
+        ["3", "3"],
+        ["4", "4"],
+        ["5", "5"],
+      ] as const
+    }
     value={level}
     onchange={(one) => (level = one)}
   />
   <Segments
     label={t.flavour}
-    choices={[
-      ["*", t.allFlavours],
-      ["systemd", "systemd"],
-      ["kubeadm", "kubeadm"],
-    ] as const}
+    choices={
+      [
+        ["*", t.allFlavours],
+        ["systemd", "systemd"],
+        ["kubeadm", "kubeadm"],
+      ] as const
+    }
     value={flavour}
     onchange={(one) => (flavour = one)}
   />
@@ -109,13 +113,12 @@
   <Empty title={t.failed} hint={drills.failure}>
     <button class="btn" onclick={() => void drills.load()}>{t.again}</button>
   </Empty>
-{:else if !drills.loaded}<Loading title={t.loading} />
-{:else if drills.all.length === 0}<Empty
-    title={t.emptyDirectory}
-    hint={t.emptyDirectoryHint}
-    command={t.emptyDirectoryCommand}
-  />
-{:else if chosen === undefined}<Empty title={t.nothing}><button class="btn" onclick={clear}>{t.clear}</button></Empty>
+{:else if !drills.loaded}
+  <Loading title={t.loading} />
+{:else if drills.all.length === 0}
+  <Empty title={t.emptyDirectory} hint={t.emptyDirectoryHint} command={t.emptyDirectoryCommand} />
+{:else if chosen === undefined}
+  <Empty title={t.nothing}><button class="btn" onclick={clear}>{t.clear}</button></Empty>
 {:else}
   <div class="panes">
     <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
@@ -142,14 +145,15 @@
                   {#if one.best !== null}<span class="small muted nowrap">{t.points(one.best.points)}</span>{/if}
                   <span class="badge">{one.flavour}</span>
                   <span class="level" title={t.levelOf(one.level)} aria-hidden="true">
-                    {#each [1, 2, 3, 4, 5] as step (step)}<i class:on={step <= one.level}></i>{/each}
+                    {#each [1, 2, 3, 4, 5] as step (step)}<i class={{ on: step <= one.level }}></i>{/each}
                   </span><span class="unseen">{t.levelOf(one.level)}</span>
                   <span class="small muted minutes">{t.minutes(one.minutes)}</span>
                 </button>
               </li>
             {/each}
           </ul>
-        </section>{/each}
+        </section>
+      {/each}
     </div>
     <CatalogDetails drill={chosen} />
   </div>

@@ -35,15 +35,15 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll about" role="region" tabindex="0" aria-label={t.why}>
-  {#if drill.problem !== ""}<h2>{drill.title}</h2>
+  {#if drill.problem !== ""}
+    <h2>{drill.title}</h2>
     <p class="bad">{t.problem}</p>
     <pre>{drill.problem}</pre>
   {:else}
     <h2>{drill.title}</h2>
     <p class="small muted">
-      {t.levelOf(drill.level)}, {t.about(drill.minutes)}, {t.made(drill)}, {t.checksOf(drill.checks)}, {t.hintsOf(
-        drill.hints,
-      )}
+      {t.levelOf(drill.level)}, {t.about(drill.minutes)}, {t.made(drill)}, {t.checksOf(drill.checks)},
+      {t.hintsOf(drill.hints)}
     </p>
     <div>
       <button class="btn main" disabled={blocked} data-testid="drill-start" onclick={() => start(drill.name)}>
@@ -70,7 +70,7 @@
           onkeydown={({ key }) => key === "Enter" && !blocked && start(drill.name)}
         />
       </label>
-      <p class="small muted" class:bad={seedWrong}>{seedWrong ? t.seedWrong : t.seedHint}</p>
+      <p class={["small muted", { bad: seedWrong }]}>{seedWrong ? t.seedWrong : t.seedHint}</p>
     </details>
   {/if}
   {#if attempts.length > 0}

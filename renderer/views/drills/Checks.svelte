@@ -18,17 +18,23 @@
 
 <ul data-testid="drill-checks">
   {#each checks as check (check.id)}
-    {@const failed = final && !check.passed}
-    <li class:passed={check.passed} class:failed data-testid="check-{check.id}" data-passed={check.passed}>
+    {const failed = $derived(final && !check.passed)}
+    <li class={{ passed: check.passed, failed }} data-testid="check-{check.id}" data-passed={check.passed}>
       <Icon name={check.passed ? "check" : failed ? "close" : check.hidden || check.deferred ? "more" : "circle"} />
       <div>
         <div class="name">
           <WithCode text={check.name} /><span class="unseen">
-            : {#if check.passed}{t.greenAt(check.greenAt === null ? "" : span(check.greenAt - from))}
-            {:else}{failed ? t.failed : check.hidden ? t.hidden : check.deferred ? t.deferred : t.open}{/if}
+            :
+            {#if check.passed}
+              {t.greenAt(check.greenAt === null ? "" : span(check.greenAt - from))}
+            {:else}
+              {failed ? t.failed : check.hidden ? t.hidden : check.deferred ? t.deferred : t.open}
+            {/if}
           </span>
         </div>
-        {#if check.reason !== ""}<div class="small muted"><WithCode text={check.reason} /></div>{/if}
+        {#if check.reason !== ""}
+          <div class="small muted"><WithCode text={check.reason} /></div>
+        {/if}
       </div>
     </li>
   {/each}

@@ -39,9 +39,7 @@
     {over ? t.stayOver : t.stay}
   </button>
   <button
-    class="btn"
-    class:danger={!over}
-    class:main={over}
+    class={["btn", { danger: !over, main: over }]}
     disabled={busy || !lab.online}
     data-testid="drill-leave-go"
     onclick={() => go(over)}

@@ -27,8 +27,8 @@
 <Page label={t.title} testid="debrief">
   <h2 class={report.passed ? "good" : "bad"}>{t.result(report.passed)}: {report.points} {t.of}</h2>
   <p class="muted">
-    {drill.title}, {drillsText.pane.seed(drill.seed)}, {span(report.submittedAt - report.startedAt)}
-    {t.time}. {t.ended(dateTime(report.endedAt))}
+    {drill.title}, {drillsText.pane.seed(drill.seed)}, {span(report.submittedAt - report.startedAt)} {t.time}.
+    {t.ended(dateTime(report.endedAt))}
     {report.gaveUp ? t.gaveUp : ""}
     {failed > 0 ? t.failedChecks(failed) : ""}
   </p>

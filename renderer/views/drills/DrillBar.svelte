@@ -15,16 +15,18 @@
 
 <div class="bar">
   <div class="figures grow small" role="group" aria-label={t.label} data-testid="drill-figures">
-    {#if drill.writes}<span><b>{count(acknowledged)}</b> <span class="muted">{t.writes(acknowledged)}</span></span>{/if}
+    {#if drill.writes}
+      <span><b>{count(acknowledged)}</b> <span class="muted">{t.writes(acknowledged)}</span></span>
+    {/if}
     {#if drill.service !== null}
       <span>
-        <b class:bad={downSince !== null}>{span(downSince === null ? longestMs : screen.now - downSince)}</b>
+        <b class={{ bad: downSince !== null }}>{span(downSince === null ? longestMs : screen.now - downSince)}</b>
         <span class="muted">
           {(downSince !== null ? t.down : longestMs > 0 ? t.downLongest : t.served)(drill.service)}
         </span>
       </span>
     {/if}
-    <span><b class:bad={dangers > 0}>{dangers}</b> <span class="muted">{t.dangers(dangers)}</span></span>
+    <span><b class={{ bad: dangers > 0 }}>{dangers}</b> <span class="muted">{t.dangers(dangers)}</span></span>
   </div>
   {#if drills.isWorking}
     <button class="btn" aria-keyshortcuts="F2" data-testid="drill-cluster" onclick={() => toggleDrillCluster(app)}>

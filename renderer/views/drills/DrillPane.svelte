@@ -76,11 +76,12 @@
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll body" role="region" tabindex="0" aria-label={t.task}>
-      {#if !inExam}<p class="small muted">
-          {t.time(span((drill.report?.submittedAt ?? screen.now) - drill.startedAt), drill.minutes)}, {t.seed(
-            drill.seed,
-          )}
-        </p>{/if}
+      {#if !inExam}
+        <p class="small muted">
+          {t.time(span((drill.report?.submittedAt ?? screen.now) - drill.startedAt), drill.minutes)},
+          {t.seed(drill.seed)}
+        </p>
+      {/if}
       <Markdown text={drill.task} />
       {#if inExam}
         <h3>{examText.marked}</h3>
@@ -93,13 +94,17 @@
         {#if drill.concealed}<p class="small muted" data-testid="drill-concealed">{t.concealed}</p>{/if}
         <span class="unseen" role="status">{passing}</span>
       {/if}
-      {#if drill.phase === "open" && green === all}<p class="good small">
+      {#if drill.phase === "open" && green === all}
+        <p class="good small">
           {all < drill.checks.length ? t.finalLeft : t.allGreen}
-        </p>{/if}
+        </p>
+      {/if}
       {#if drill.hints.length > 0}
         <h3>{t.hints}</h3>
         <ol class="hints" data-testid="drill-hints" bind:this={hints}>
-          {#each drill.hints as hint, at (at)}<li><Markdown text={hint} /></li>{/each}
+          {#each drill.hints as hint, at (at)}
+            <li><Markdown text={hint} /></li>
+          {/each}
         </ol>
       {/if}
       {#if drill.revealed !== null}
@@ -109,20 +114,26 @@
         </div>
       {/if}
       <!-- The Practice view already shows these figures. -->
-      {#if !inDrillsView}<p class="small muted">
-          {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(
-              drill.figures.acknowledged,
-            )}
-            {f.writes(drill.figures.acknowledged)}{/if}{#if drill.service !== null}; {drill.figures.downSince === null
+      {#if !inDrillsView}
+        <p class="small muted">
+          {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}
+            ; {count(drill.figures.acknowledged)} {f.writes(drill.figures.acknowledged)}
+          {/if}{#if drill.service !== null}
+            ;
+            {drill.figures.downSince === null
               ? drill.figures.longestMs > 0
                 ? f.briefWas(drill.service, span(drill.figures.longestMs))
                 : f.briefServed(drill.service)
-              : f.briefDown(drill.service, span(screen.now - drill.figures.downSince))}{/if}
-        </p>{/if}
+              : f.briefDown(drill.service, span(screen.now - drill.figures.downSince))}
+          {/if}
+        </p>
+      {/if}
     </div>
     <footer>
-      {#if drills.leaving}<ConfirmLeave />
-      {:else if drill.phase === "ending"}<p class="small" role="status">
+      {#if drills.leaving}
+        <ConfirmLeave />
+      {:else if drill.phase === "ending"}
+        <p class="small" role="status">
           {step === undefined ? t.ending : t.endingAt(step)}
         </p>
       {:else if inExam}
@@ -147,11 +158,12 @@
           data-testid="drill-hint"
           onclick={() => act(app, t.hints, "drill.hint", {})}
         >
-          {#if drill.hintsLeft === 0}{t.noHints}{:else}{t.hint(
-              drill.hints.length + 1,
-              drill.hints.length + drill.hintsLeft,
-            )}
-            <span class="muted">{t.costs(drill.hintCosts)}</span>{/if}
+          {#if drill.hintsLeft === 0}
+            {t.noHints}
+          {:else}
+            {t.hint(drill.hints.length + 1, drill.hints.length + drill.hintsLeft)}
+            <span class="muted">{t.costs(drill.hintCosts)}</span>
+          {/if}
         </button>
         {#if drill.concealed}
           <button

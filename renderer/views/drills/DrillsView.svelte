@@ -28,7 +28,9 @@
 </script>
 
 {#snippet leaveDrill()}
-  {#if drills.leaving}<ConfirmLeave />{:else}
+  {#if drills.leaving}
+    <ConfirmLeave />
+  {:else}
     <button class="btn" data-testid="drill-leave" onclick={() => (drills.leaving = true)}>{t.debrief.leave}</button>
   {/if}
 {/snippet}
@@ -44,37 +46,54 @@
 {/snippet}
 
 <section class="view" aria-label={t.title} data-testid="drills">
-  {#if drills.isWorking}<h1 class="unseen">{drill?.title}</h1>
+  {#if drills.isWorking}
+    <h1 class="unseen">{drill?.title}</h1>
   {:else}
     <div class="pane-head">
       <h1>{t.title}</h1>
       <!-- During an exam, the count would tell whether a task has passed. -->
-      {#if drills.loaded && drills.exam === null}<span class="count">
+      {#if drills.loaded && drills.exam === null}
+        <span class="count">
           {t.passedOf(drills.all.filter((one) => one.best?.passed).length, drills.all.length)}
-        </span>{/if}
+        </span>
+      {/if}
     </div>
   {/if}
-  {#if drills.absent}<Empty title={t.none} hint={t.noneHint} />
-  {:else if lab.state === null}<Empty title={lab.sentence.first} hint={lab.sentence.rest} />
-  {:else if drill === undefined && drills.failure === ""}<Loading title={t.loading} />
-  {:else if drills.resultId !== "" && !drills.isBusy}{#key drills.resultId}<StoredResult id={drills.resultId} />{/key}
+  {#if drills.absent}
+    <Empty title={t.none} hint={t.noneHint} />
+  {:else if lab.state === null}
+    <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
+  {:else if drill === undefined && drills.failure === ""}
+    <Loading title={t.loading} />
+  {:else if drills.resultId !== "" && !drills.isBusy}
+    {#key drills.resultId}<StoredResult id={drills.resultId} />{/key}
   {:else if (drill === null || drill === undefined) && drills.exam !== null}
-    {#if drills.exam.result === null}<ExamSheet exam={drills.exam} />
-    {:else}<ExamResult exam={drills.exam} result={drills.exam.result} leave={closeExam} />{/if}
+    {#if drills.exam.result === null}
+      <ExamSheet exam={drills.exam} />
+    {:else}
+      <ExamResult exam={drills.exam} result={drills.exam.result} leave={closeExam} />
+    {/if}
   {:else if drill === null || drill === undefined}
     {#if drills.showsResults}<ResultsPage />{:else}<Catalog />{/if}
-  {:else if drill.phase === "set-up" || drill.phase === "failed"}<SetupPage {drill} />
-  {:else if drill.report !== null}<Debrief {drill} report={drill.report} leave={leaveDrill} />
+  {:else if drill.phase === "set-up" || drill.phase === "failed"}
+    <SetupPage {drill} />
+  {:else if drill.report !== null}
+    <Debrief {drill} report={drill.report} leave={leaveDrill} />
   {:else if !drills.shown}
     <Empty title={t.pane.elsewhere} hint={t.pane.elsewhereHint(drill.title)}>
-      {#if drills.leaving}<ConfirmLeave />
-      {:else}<button class="btn main" disabled={!lab.online} onclick={() => void drills.enter(drill.id)}>
+      {#if drills.leaving}
+        <ConfirmLeave />
+      {:else}
+        <button class="btn main" disabled={!lab.online} onclick={() => void drills.enter(drill.id)}>
           {t.pane.show}
-        </button>{/if}
+        </button>
+      {/if}
     </Empty>
   {:else if !drills.inExamTask}
     <DrillBar {drill} />
-    {#if !drills.showsTerminal}<div class="cluster"><ClusterView /></div>{/if}
+    {#if !drills.showsTerminal}
+      <div class="cluster"><ClusterView /></div>
+    {/if}
   {/if}
 </section>
 

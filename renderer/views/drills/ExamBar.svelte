@@ -19,7 +19,7 @@
   <b>{t.title}</b>
   {#if task !== undefined}
     <span class="muted grow">{t.position(at + 1, tasks.length, task.weight)}</span>
-    <b class="clock" class:bad={leftMs < WARNING_MS} role="timer">{t.left(span(leftMs))}</b>
+    <b class={["clock", { bad: leftMs < WARNING_MS }]} role="timer">{t.left(span(leftMs))}</b>
     <FlagButton {task} />
   {/if}
   <button

@@ -100,7 +100,7 @@
         aria-describedby="exam-code-hint"
         bind:value={typed}
       />
-      <p id="exam-code-hint" class="small" class:muted={!wrong} class:bad={wrong}>
+      <p id="exam-code-hint" class={["small", { muted: !wrong, bad: wrong }]}>
         {wrong ? t.codeWrong : fromCode === undefined ? t.codeHint : t.fromCode}
       </p>
     </div>

@@ -36,7 +36,7 @@
 </script>
 
 {#if opened !== null}
-  {@const { task, debrief } = opened}
+  {const { task, debrief } = $derived(opened)}
   <Page label={t.debrief} testid="debrief">
     <h2>{task.title}: {t.points(task.mark?.points ?? 0)}</h2>
     {#if task.state === "grading"}<p>{t.gradingInterrupted}</p>{/if}
@@ -61,8 +61,8 @@
     {#if exam.notKept !== undefined}<p class="bad" role="alert">{t.notKept(exam.notKept)}</p>{/if}
     <ol>
       {#each exam.tasks as task (task.name)}
-        {@const missed = task.mark?.missed ?? []}
-        {@const isGraded = task.state !== "grading"}
+        {const missed = $derived(task.mark?.missed ?? [])}
+        {const isGraded = $derived(task.state !== "grading")}
         <li>
           <span class="mark {missed.length > 0 ? 'bad' : isGraded ? 'good' : 'muted'}">
             <Icon name={missed.length > 0 ? "close" : isGraded ? "check" : "more"} />
@@ -70,10 +70,12 @@
           <span class="grow">
             {task.title} <span class="weight small muted nowrap">{t.weight(task.weight, task.minutes)}</span>
             {#if !isGraded}<span class="missed small muted">{t.gradingInterrupted}</span>{/if}
-            {#each missed as line, at (at)}<span class="missed small">
+            {#each missed as line, at (at)}
+              <span class="missed small">
                 <b class="bad">{t.failed}</b>
                 <WithCode text={line} />
-              </span>{/each}
+              </span>
+            {/each}
           </span>
           <b class="nowrap">{t.points(task.mark?.points ?? 0)}</b>
           <button

@@ -23,7 +23,7 @@
   <p>{t.codeIs}: <b class="mono" data-testid="exam-code">{exam.code}</b> <span class="muted">{t.codeUse}</span></p>
   <ol>
     {#each exam.tasks as task, at (task.name)}
-      {@const verb = task.state === "new" ? t.begin : t.resume}
+      {const verb = $derived(task.state === "new" ? t.begin : t.resume)}
       <li>
         <span class="muted">{at + 1}.</span>
         <span class="grow">
@@ -48,8 +48,7 @@
   <div class="buttons">
     {#if !exam.closed}
       <button
-        class="btn"
-        class:danger={asking}
+        class={["btn", { danger: asking }]}
         disabled={!lab.online}
         data-testid="exam-hand-in"
         onclick={() => (asking ? act(app, t.handIn, "drill.exam.end", {}) : (asking = true))}
@@ -58,8 +57,13 @@
       </button>
     {/if}
     <span role="status">
-      {#if exam.closed}{t.grading}{:else if asking}{t.handInAnyway(unopened)}
-      {:else if isFull && unopened > 0}{t.full(EXAM_LABS_MAX)}{/if}
+      {#if exam.closed}
+        {t.grading}
+      {:else if asking}
+        {t.handInAnyway(unopened)}
+      {:else if isFull && unopened > 0}
+        {t.full(EXAM_LABS_MAX)}
+      {/if}
     </span>
   </div>
 </Page>

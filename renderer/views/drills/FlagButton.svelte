@@ -18,7 +18,7 @@
   data-testid="exam-flag-{task.name}"
   onclick={() => act(app, t.flag, "drill.exam.flag", { name: task.name, flagged: !task.flagged })}
 >
-  <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true" class:flagged={task.flagged}>
+  <svg width="14" height="14" viewBox="0 0 16 16" aria-hidden="true" class={{ flagged: task.flagged }}>
     <path d="M3.5 14V2.5h9l-2 3 2 3h-9" />
   </svg>
   {t.flag}

@@ -17,13 +17,13 @@
   }
 </script>
 
-{#if inApp}<button aria-label={t.copyLink(url)} onclick={copy}>{text}</button>{:else}<a
-    href={url}
-    target="_blank"
-    rel="noopener noreferrer"
-  >
+{#if inApp}
+  <button aria-label={t.copyLink(url)} onclick={copy}>{text}</button>
+{:else}
+  <a href={url} target="_blank" rel="noopener noreferrer">
     {text}
-  </a>{/if}
+  </a>
+{/if}
 
 <style>
   a,

@@ -13,17 +13,27 @@
 </script>
 
 {#snippet inline(tokens: readonly Token[] = [])}
-  {#each tokens as token, at (at)}{#if token.type === "codespan"}<code>
+  {#each tokens as token, at (at)}
+    {#if token.type === "codespan"}
+      <code>
         <CodeText text={of<Tokens.Codespan>(token).text} />
-      </code>{:else if token.type === "strong"}<strong>
+      </code>
+    {:else if token.type === "strong"}
+      <strong>
         {@render inline(token.tokens)}
-      </strong>{:else if token.type === "em"}<em>
+      </strong>
+    {:else if token.type === "em"}
+      <em>
         {@render inline(token.tokens)}
-      </em>{:else if token.type === "link" && of<Tokens.Link>(token).href.startsWith("https://")}<Link
-        url={of<Tokens.Link>(token).href}
-        text={of<Tokens.Link>(token).text}
-      />{:else if token.type === "text" || token.type === "escape" || isAnchor(token)}{of<Tokens.Text>(token)
-        .text}{:else}{token.raw}{/if}{/each}
+      </em>
+    {:else if token.type === "link" && of<Tokens.Link>(token).href.startsWith("https://")}
+      <Link url={of<Tokens.Link>(token).href} text={of<Tokens.Link>(token).text} />
+    {:else if token.type === "text" || token.type === "escape" || isAnchor(token)}
+      {of<Tokens.Text>(token).text}
+    {:else}
+      {token.raw}
+    {/if}
+  {/each}
 {/snippet}
 {#snippet table({ header, rows }: Tokens.Table)}
   <table>
@@ -33,29 +43,42 @@
       </tr>
     </thead>
     <tbody>
-      {#each rows as row, index (index)}<tr>
+      {#each rows as row, index (index)}
+        <tr>
           {#each row as cell, column (column)}<td>{@render inline(cell.tokens)}</td>{/each}
-        </tr>{/each}
+        </tr>
+      {/each}
     </tbody>
   </table>
 {/snippet}
 {#snippet list({ ordered, start, items }: Tokens.List)}
-  {#if ordered}<ol start={Number(start)}>
+  {#if ordered}
+    <ol start={Number(start)}>
       {#each items as item, index (index)}<li>{@render all(item.tokens)}</li>{/each}
     </ol>
-  {:else}<ul>
+  {:else}
+    <ul>
       {#each items as item, index (index)}<li>{@render all(item.tokens)}</li>{/each}
-    </ul>{/if}
+    </ul>
+  {/if}
 {/snippet}
 {#snippet all(tokens: readonly Token[])}
   {#each tokens as token, at (at)}
-    {#if token.type === "paragraph" || token.type === "text"}<p>{@render inline(token.tokens)}</p>
-    {:else if token.type === "heading"}<p class="strong">{@render inline(token.tokens)}</p>
-    {:else if token.type === "code"}<pre><CodeText text={of<Tokens.Code>(token).text} /></pre>
-    {:else if token.type === "blockquote"}<blockquote>{@render all(of<Tokens.Blockquote>(token).tokens)}</blockquote>
-    {:else if token.type === "table"}{@render table(of<Tokens.Table>(token))}
-    {:else if token.type === "list"}{@render list(of<Tokens.List>(token))}
-    {:else if token.type !== "space"}<p>{token.raw}</p>{/if}
+    {#if token.type === "paragraph" || token.type === "text"}
+      <p>{@render inline(token.tokens)}</p>
+    {:else if token.type === "heading"}
+      <p class="strong">{@render inline(token.tokens)}</p>
+    {:else if token.type === "code"}
+      <pre><CodeText text={of<Tokens.Code>(token).text} /></pre>
+    {:else if token.type === "blockquote"}
+      <blockquote>{@render all(of<Tokens.Blockquote>(token).tokens)}</blockquote>
+    {:else if token.type === "table"}
+      {@render table(of<Tokens.Table>(token))}
+    {:else if token.type === "list"}
+      {@render list(of<Tokens.List>(token))}
+    {:else if token.type !== "space"}
+      <p>{token.raw}</p>
+    {/if}
   {/each}
 {/snippet}
 

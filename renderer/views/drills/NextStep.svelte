@@ -75,8 +75,7 @@
   {/if}
   {#if lesson !== undefined}
     <button
-      class="btn"
-      class:main={learn}
+      class={["btn", { main: learn }]}
       {disabled}
       data-testid="drill-lesson"
       onclick={() => go(t.next, takeLesson(lesson.name))}
@@ -94,7 +93,7 @@
       {t.toRunbook}
     </button>
   {:else if !isGone}
-    <button class="btn" class:main={!passed && !learn} {disabled} onclick={() => go(t.newSeed, start(name))}>
+    <button class={["btn", { main: !passed && !learn }]} {disabled} onclick={() => go(t.newSeed, start(name))}>
       {t.newSeed}
     </button>
   {/if}

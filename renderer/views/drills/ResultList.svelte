@@ -26,10 +26,13 @@
         <span class="score nowrap">{t.score(result)}</span>
         <span class="grow">
           {unnamed ? "" : t.name(result)}
-          {#if result.kind === "exam" && result.interrupted}<span class="badge warn">{t.interrupted}</span>
-          {:else if result.kind === "attempt" && !unnamed}<span class="small muted nowrap">
+          {#if result.kind === "exam" && result.interrupted}
+            <span class="badge warn">{t.interrupted}</span>
+          {:else if result.kind === "attempt" && !unnamed}
+            <span class="small muted nowrap">
               {drillsText.pane.seed(result.seed)}
-            </span>{/if}
+            </span>
+          {/if}
         </span>
         <span class="small muted nowrap">{dateTime(result.at)}</span>
       </button>

@@ -32,7 +32,12 @@
   <div class="buttons">{@render leave()}</div>
   <table>
     <tbody>
-      {#each rows as [name, value], at (at)}<tr><th scope="row">{name}</th><td>{value}</td></tr>{/each}
+      {#each rows as [name, value], at (at)}
+        <tr>
+          <th scope="row">{name}</th>
+          <td>{value}</td>
+        </tr>
+      {/each}
     </tbody>
   </table>
 </Page>

@@ -17,8 +17,11 @@
   <div class="buttons">
     <button class="btn" data-testid="results-back" onclick={() => (drills.showsResults = false)}>{t.back}</button>
   </div>
-  {#if results.list.failure !== ""}<Empty title={t.failed} hint={results.list.failure} />
-  {:else if results.list.value?.length === 0}<Empty title={t.none} hint={t.noneHint} />{/if}
+  {#if results.list.failure !== ""}
+    <Empty title={t.failed} hint={results.list.failure} />
+  {:else if results.list.value?.length === 0}
+    <Empty title={t.none} hint={t.noneHint} />
+  {/if}
   {#if results.exams.length > 0}
     <h3>{t.exams}</h3>
     <ResultList label={t.exams} results={results.exams} />

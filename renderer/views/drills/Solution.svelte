@@ -31,8 +31,10 @@
   {/if}
   <div data-testid="debrief-typed">
     <h3>{t.typed}</h3>
-    {#if typed === undefined}<p class="muted">{t.notGraded}</p>
-    {:else if typed.length === 0}<p class="muted">{t.noneTyped}</p>
+    {#if typed === undefined}
+      <p class="muted">{t.notGraded}</p>
+    {:else if typed.length === 0}
+      <p class="muted">{t.noneTyped}</p>
     {:else}
       <ol class="typed mono">
         {#each typed as { host, line, status }, at (at)}

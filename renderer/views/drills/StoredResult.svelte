@@ -22,12 +22,16 @@
   <button class="btn" data-testid="result-back" onclick={() => (drills.resultId = "")}>{t.back}</button>
 {/snippet}
 
-{#if query.failure !== ""}<Empty title={t.failed} hint={query.failure}>{@render back()}</Empty>
-{:else if result === null}<Loading title={t.loading} />
+{#if query.failure !== ""}
+  <Empty title={t.failed} hint={query.failure}>{@render back()}</Empty>
+{:else if result === null}
+  <Loading title={t.loading} />
 {:else if result.kind === "attempt" && result.details !== null}
-  {@const { task, report } = result.details}
+  {const { task, report } = $derived(result.details)}
   <Debrief drill={{ name: result.drill, title: result.title, seed: result.seed, task }} {report} {id} leave={back} />
 {:else if result.kind === "exam" && result.details !== null}
-  {@const { exam, debriefs } = result.details}
+  {const { exam, debriefs } = $derived(result.details)}
   <ExamResult {exam} {result} stored={{ id, at: result.at, debriefs }} leave={back} />
-{:else}<ResultWithoutDebrief {result} problem={result.problem} leave={back} />{/if}
+{:else}
+  <ResultWithoutDebrief {result} problem={result.problem} leave={back} />
+{/if}

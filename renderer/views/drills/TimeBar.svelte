@@ -17,7 +17,7 @@
 <figure aria-label={t.bar} data-testid="debrief-bar">
   <div class="track">
     {#each report.rto?.outages ?? [] as one, index (index)}
-      {@const from = at(one.from)}
+      {const from = $derived(at(one.from))}
       <i
         class="outage"
         style:left="{from}%"
@@ -25,19 +25,21 @@
         title="{t.kinds.outage}: {one.error}"
       ></i>
     {/each}
-    {#each marks as line, index (index)}<i
-        class={line.kind}
-        style:left="{at(line.at)}%"
-        title="+{span(line.at - report.startedAt)} {line.text}"
-      ></i>{/each}
+    {#each marks as line, index (index)}
+      <i class={line.kind} style:left="{at(line.at)}%" title="+{span(line.at - report.startedAt)} {line.text}"></i>
+    {/each}
   </div>
   <figcaption class="micro faint">
     <span>00:00</span>
-    {#each MARKED.filter((kind) => marks.some((line) => line.kind === kind)) as kind (kind)}<span>
+    {#each MARKED.filter((kind) => marks.some((line) => line.kind === kind)) as kind (kind)}
+      <span>
         <i class={kind}></i>
         {t.kinds[kind]}
-      </span>{/each}
-    {#if (report.rto?.outages.length ?? 0) > 0}<span><i class="outage"></i> {t.kinds.outage}</span>{/if}
+      </span>
+    {/each}
+    {#if (report.rto?.outages.length ?? 0) > 0}
+      <span><i class="outage"></i> {t.kinds.outage}</span>
+    {/if}
     <span>{t.gradedAt(span(all))}</span>
   </figcaption>
 </figure>

@@ -45,15 +45,19 @@
 <section class="view" aria-label={text.views.keys} data-testid="keys">
   <div class="pane-head">
     <h1>{text.views.keys}</h1>
-    {#if keys.status === "ready"}<span class="count">
-        {t.count(keys.count)}{keys.then === 0 ? `, ${t.revision(keys.revision)}` : ""}
-      </span>{/if}
-    {#if keys.asOf !== 0}<span class="badge accent" data-testid="keys-at">
+    {#if keys.status === "ready"}
+      <span class="count">{t.count(keys.count)}{keys.then === 0 ? `, ${t.revision(keys.revision)}` : ""}</span>
+    {/if}
+    {#if keys.asOf !== 0}
+      <span class="badge accent" data-testid="keys-at">
         {t.asOf(keys.then === 0 ? keys.at : Math.max(keys.then, keys.recordedRevision))}
-      </span>{/if}
-    {#if keys.at !== 0 && keys.then === 0}<button class="btn quiet" onclick={() => keys.lookAt(0)}>
+      </span>
+    {/if}
+    {#if keys.at !== 0 && keys.then === 0}
+      <button class="btn quiet" onclick={() => keys.lookAt(0)}>
         {t.toNow}
-      </button>{/if}
+      </button>
+    {/if}
     <span class="grow"></span>
     {#if screen.shows("toolbar") || keys.filter !== ""}
       <input
@@ -69,15 +73,19 @@
       </button>
     {/if}
   </div>
-  {#if lab.bare}<NoEtcd />{:else}
-    <div class="panes" class:single={!showsTree}>
+  {#if lab.bare}
+    <NoEtcd />
+  {:else}
+    <div class={["panes", { single: !showsTree }]}>
       {#if showsTree}<PrefixTree {tree} />{/if}
       <KeyTable />
     </div>
   {/if}
-  {#if keys.then > 0}<p class="note muted small" data-testid="keys-recorded">
+  {#if keys.then > 0}
+    <p class="note muted small" data-testid="keys-recorded">
       {t.recorded}{keys.late > 0 ? ` ${t.late(span(keys.late))}` : ""}
-    </p>{/if}
+    </p>
+  {/if}
 </section>
 
 <style>

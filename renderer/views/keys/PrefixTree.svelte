@@ -35,7 +35,7 @@
   onchoose={({ id }) => choose(id)}
   ontoggle={({ id }) => tree.toggle(id)}
 >
-  {#snippet content({ id, label })}<span class="cut" class:mono={id !== ""}>{label}</span>{/snippet}
+  {#snippet content({ id, label })}<span class={["cut", { mono: id !== "" }]}>{label}</span>{/snippet}
   {#snippet note({ id })}
     {#if tree.open.has(id) && !tree.isWhole(id)}<p class="faint micro">{t.moreHere}</p>{/if}
   {/snippet}

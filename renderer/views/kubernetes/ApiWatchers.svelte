@@ -31,7 +31,7 @@
     </thead>
     <tbody>
       {#each rows as row (row.id)}
-        {@const { command, agent, user, resource, namespace } = "watch" in row ? row.watch : row.list}
+        {const { command, agent, user, resource, namespace } = $derived("watch" in row ? row.watch : row.list)}
         <tr>
           {#if hasClient}
             <td title="{user} {t.via([row.host])}">
@@ -41,14 +41,18 @@
           {/if}
           <td>{resource}{namespace === "" || namespace === "default" ? "" : ` in ${namespace}`}</td>
           {#if "watch" in row}
-            {@const { asked, revision, events, endedAt, ended, expired } = row.watch}
+            {const { asked, revision, events, endedAt, ended, expired } = $derived(row.watch)}
             <td class="n">{t.from(asked)}</td>
             <td class="n">{revision || ""}</td>
             <td class="n">{count(events)}</td>
             <td>
-              {#if endedAt === null}<span class="badge good">{t.open}</span>
-              {:else if expired}<span class="badge bad">{t.expired}</span> {ended}
-              {:else}<span class="muted">{t.closed(ended)}</span>{/if}
+              {#if endedAt === null}
+                <span class="badge good">{t.open}</span>
+              {:else if expired}
+                <span class="badge bad">{t.expired}</span> {ended}
+              {:else}
+                <span class="muted">{t.closed(ended)}</span>
+              {/if}
             </td>
           {:else}
             <td></td>
@@ -66,7 +70,9 @@
   <h2>{t.own}</h2>
   {#if own.length === 0}
     <p class="faint small">{t.noOwn} {givesAdvice(app) ? t.noOwnHint : ""}</p>
-  {:else}{@render table(own, t.own, true)}{/if}
+  {:else}
+    {@render table(own, t.own, true)}
+  {/if}
 </section>
 <section data-testid="component-watches">
   <h2>{t.components}</h2>

@@ -77,9 +77,11 @@
     {:else}
       <div class="head" aria-hidden="true">
         <div class="cells micro faint">
-          {#each Object.entries(t.columns) as [column, name] (column)}<span class={column}>
+          {#each Object.entries(t.columns) as [column, name] (column)}
+            <span class={column}>
               {column === "time" ? named : name}
-            </span>{/each}
+            </span>
+          {/each}
         </div>
       </div>
       <VirtualList
@@ -97,7 +99,7 @@
             <LongName text={t.user(event)} tail={ACCOUNT_CHARS} />
             <span class="cut">{event.verb}</span>
             <LongName text={event.object} tail={14} />
-            <span class:bad={event.code >= 400} class:strong={event.code >= 400}>{event.code || ""}</span>
+            <span class={{ bad: event.code >= 400, strong: event.code >= 400 }}>{event.code || ""}</span>
             <span class="level muted cut">{event.level}</span>
             <span class="source muted cut">{event.source}</span>
           </span>
@@ -108,9 +110,8 @@
       {#if selected !== undefined}
         <p><b class="strong">{t.user(selected)}</b> {selected.verb} {selected.object}</p>
         <p class="muted">
-          {t.client}: {selected.agent} ({selected.source}); {t.server}: {selected.host}; {t.decision}: {t.decided(
-            selected,
-          )}
+          {t.client}: {selected.agent} ({selected.source}); {t.server}: {selected.host}; {t.decision}:
+          {t.decided(selected)}
         </p>
       {/if}
       <p class="faint micro">{log.files.map(t.file).join(", ")}</p>

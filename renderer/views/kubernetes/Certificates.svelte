@@ -32,8 +32,8 @@
 </script>
 
 {#snippet end({ endsAt }: HostCertificate)}
-  {@const days = endsAt === null ? -1 : (endsAt - screen.now) / DAY_MS}
-  <span class="nowrap" class:bad={days < 0} class:warn={days >= 0 && days < SOON_DAYS}>
+  {const days = $derived(endsAt === null ? -1 : (endsAt - screen.now) / DAY_MS)}
+  <span class={["nowrap", { bad: days < 0, warn: days >= 0 && days < SOON_DAYS }]}>
     {endsAt === null ? t.unreadable : t.ends(new Date(endsAt).toISOString().slice(0, 10), days)}
   </span>
 {/snippet}
@@ -46,17 +46,23 @@
     onchange={(one) => (chosen = one)}
   />
 </div>
-{#if failure !== ""}<Empty title={t.failed} hint={failure} />
-{:else if held?.length === 0}<Empty title={t.none(host)} />
+{#if failure !== ""}
+  <Empty title={t.failed} hint={failure} />
+{:else if held?.length === 0}
+  <Empty title={t.none(host)} />
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll all" role="region" tabindex="0" aria-label={t.title} data-testid="certificates">
     {#each groups as { authority, all }, at (authority)}
-      {@const head = all.find(({ use }) => use === "authority")}
+      {const head = $derived(all.find(({ use }) => use === "authority"))}
       <h2>
-        {#if head === undefined}{t.others}{:else}<Term id="ca" label={t.signedBy(head.subject)} focusable={at === 0} />
+        {#if head === undefined}
+          {t.others}
+        {:else}
+          <Term id="ca" label={t.signedBy(head.subject)} focusable={at === 0} />
           <span class="mono small muted">{head.path}</span>
-          <span class="small muted">{@render end(head)}</span>{/if}
+          <span class="small muted">{@render end(head)}</span>
+        {/if}
       </h2>
       <ul>
         {#each all.filter((one) => one !== head) as one (one.path)}

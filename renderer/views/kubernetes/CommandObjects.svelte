@@ -30,7 +30,9 @@
   const commandId = $derived(kubernetes.commandShown?.id);
 </script>
 
-{#if deletes.length > 0}{#key commandId}<DeleteTree requests={deletes} />{/key}{/if}
+{#if deletes.length > 0}
+  {#key commandId}<DeleteTree requests={deletes} />{/key}
+{/if}
 {#if pods.length > 0 && screen.shows("scheduling")}
   <p class="small" data-testid="scheduling-links">
     {t.links}

@@ -57,26 +57,24 @@
     <details data-testid="followed-request" ontoggle={() => opened.add(requestName(one.request))}>
       <summary>
         <TreeLines {lines} />
-        {#each one.written as { revision } (revision)}<span class="badge accent" title={t.revisionTitle}>
-            r{revision}
-          </span>{/each}
+        {#each one.written as { revision } (revision)}
+          <span class="badge accent" title={t.revisionTitle}>r{revision}</span>
+        {/each}
         <span class="nowrap">
           {#if one.depth > 0}<b class="strong">{who(one)}</b>{/if}
           {one.request.verb}
         </span>
         <span class="mono target"><RequestTarget request={one.request} /></span>
-        {#if one.request.code >= 400 || one.request.message !== ""}<span
-            class="badge"
-            class:bad={isFailure(one.request)}
-          >
+        {#if one.request.code >= 400 || one.request.message !== ""}
+          <span class={["badge", { bad: isFailure(one.request) }]}>
             {t.answered(one.request)}
-          </span>{/if}
-        {#if one.request.agent === "kubelet" && one.request.from === "controller"}<span
-            class="badge"
-            title={t.simulatedKubelet}
-          >
+          </span>
+        {/if}
+        {#if one.request.agent === "kubelet" && one.request.from === "controller"}
+          <span class="badge" title={t.simulatedKubelet}>
             {t.simulated}
-          </span>{/if}
+          </span>
+        {/if}
         <span class="grow"></span>
         <span class="mono faint micro nowrap">+{t.after(one.request.at - begin)}</span>
       </summary>
@@ -89,11 +87,11 @@
 
 <div class="bar">
   <h2 class="cut">{command === undefined ? t.followTitle : command.words}</h2>
-  {#if command !== undefined}<span class="mono target"><RequestTarget request={command.main} /></span><span
-      class="faint small mono nowrap"
-    >
+  {#if command !== undefined}
+    <span class="mono target"><RequestTarget request={command.main} /></span><span class="faint small mono nowrap">
       {clockMs(command.at)}
-    </span>{/if}
+    </span>
+  {/if}
 </div>
 {#if kubernetes.followed === null}
   <Empty title={t.following} />
@@ -120,9 +118,11 @@
       {#if wrote}
         <div class="between">
           <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - eventCount)}</h3>
-          {#if eventCount > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
+          {#if eventCount > 0}
+            <button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
               {t.events(eventCount)}
-            </button>{/if}
+            </button>
+          {/if}
         </div>
         <ol data-testid="followed-tree">
           {#each branches as { one, lines } (requestName(one.request))}{@render request(one, lines)}{/each}

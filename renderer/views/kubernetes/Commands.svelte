@@ -23,7 +23,7 @@
   });
 </script>
 
-<div class="panes" class:single={kubernetes.commands.length === 0 || !screen.shows("command-list")}>
+<div class={["panes", { single: kubernetes.commands.length === 0 || !screen.shows("command-list") }]}>
   {#if screen.shows("command-list") || kubernetes.commands.length === 0}
     <div class="list">
       {#if screen.shows("toolbar")}

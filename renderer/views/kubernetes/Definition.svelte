@@ -18,11 +18,15 @@
       {definition.established ? t.established : t.notEstablished}
     </span>
     {#each definition.versions as version, at (at)}<span class="badge">{t.version(version)}</span>{/each}
-    {#if objects === 0}<span class="muted">{t.noObjects}</span>{:else}
+    {#if objects === 0}
+      <span class="muted">{t.noObjects}</span>
+    {:else}
       <button class="btn" onclick={() => kubernetes.open(definition.resource, "")}>{t.objects(objects)}</button>
     {/if}
   </p>
-  {#if definition.fields.length === 0}<p class="muted">{t.noFields}</p>{:else}
+  {#if definition.fields.length === 0}
+    <p class="muted">{t.noFields}</p>
+  {:else}
     <table aria-label={t.table}>
       <thead class="micro faint">
         <tr>

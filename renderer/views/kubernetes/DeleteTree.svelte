@@ -36,25 +36,27 @@
 </script>
 
 {#if answer.value !== undefined && rows.length > 0}
-  {@const { more, coverage } = answer.value}
+  {const { more, coverage } = $derived(answer.value)}
   <section class="small" aria-label={t.deletion} data-testid="delete-tree">
     <h3>{t.deletion}</h3>
     <ol>
       {#each rows as row, at (at)}
-        {@const causes = row.waits.flatMap(causeOf)}
+        {const causes = $derived(row.waits.flatMap(causeOf))}
         <li aria-level={row.depth + 1} data-state={row.state}>
           <div class="object">
             <TreeLines lines={lines[at] ?? []} />
             <span class="label">
               <ObjectLabel object={row} />
-              <span class="badge" class:warn={row.state === "terminating"}>{stateOf(row)}</span>
+              <span class={["badge", { warn: row.state === "terminating" }]}>{stateOf(row)}</span>
             </span>
           </div>
           <div class="steps">
             {#each row.steps as step (step.revision)}
-              {@const order = revisions.indexOf(step.revision) + 1}
+              {const order = $derived(revisions.indexOf(step.revision) + 1)}
               <span class="step">
-                <span class="order micro" class:own={step.own} title={t.stepTitle(order, step.revision)}>{order}</span>
+                <span class={["order micro", { own: step.own }]} title={t.stepTitle(order, step.revision)}>
+                  {order}
+                </span>
                 <span><span class="muted">{t.actor(step.by)}</span> {t.step(step)}</span>
               </span>
             {/each}

@@ -26,8 +26,11 @@
       {#if found}
         <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
         <pre class="scroll" tabindex="0">{withoutMetadata(found.yaml)}</pre>
-      {:else if failure !== ""}<p class="bad small" role="alert">{t.failed} {failure}</p>
-      {:else}<p class="muted">{found === null ? t.states.missing : t.loading}</p>{/if}
+      {:else if failure !== ""}
+        <p class="bad small" role="alert">{t.failed} {failure}</p>
+      {:else}
+        <p class="muted">{found === null ? t.states.missing : t.loading}</p>
+      {/if}
     </section>
   {/each}
 </div>

@@ -19,7 +19,7 @@
 
 <div class="cards" data-testid="experiments">
   {#each all as { name, lines } (name)}
-    {@const [title, words] = t.all[name]}
+    {const [title, words] = $derived(t.all[name])}
     <section aria-label={title}>
       <h3>{title}</h3>
       <p class="small muted">{words}</p>
@@ -33,14 +33,16 @@
           {line}
         </button>
       {/each}
-      {#if name === "past"}<div class="ways">
+      {#if name === "past"}
+        <div class="ways">
           <button class="btn" onclick={() => preferences.set("view", "snapshots")}>{t.toSnapshots}</button><button
             class="btn"
             onclick={() => showDrill(app, STALE_CACHES)}
           >
             {t.toDrills}
           </button>
-        </div>{/if}
+        </div>
+      {/if}
     </section>
   {/each}
 </div>

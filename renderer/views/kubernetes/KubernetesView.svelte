@@ -42,16 +42,20 @@
 <section class="view" aria-label={t.title} data-testid="kubernetes">
   <div class="pane-head">
     <h1>{t.title}</h1>
-    {#if kubernetes.status === "ready" && kubernetes.total > 0}<span class="count cut">
+    {#if kubernetes.status === "ready" && kubernetes.total > 0}
+      <span class="count cut">
         {t.count(kubernetes.total)}
-      </span>{/if}
+      </span>
+    {/if}
     <span class="grow"></span>
-    {#if !nothing}<Segments
+    {#if !nothing}
+      <Segments
         label={t.tabsLabel}
         choices={tabs}
         value={kubernetes.tab}
         onchange={(tab) => Object.assign(kubernetes, { tab, actual: "" })}
-      />{/if}
+      />
+    {/if}
   </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -59,7 +63,8 @@
     <Empty title={text.cluster.empty} hint={text.cluster.emptyHint} command={text.cluster.emptyCommand} />
   {:else if nothing}
     <Empty title={t.none} hint={t.noneHint}>
-      {#if whyNoOffer(app) === ""}<div class="ways">
+      {#if whyNoOffer(app) === ""}
+        <div class="ways">
           <button
             class="btn main"
             aria-disabled={attempt.busy}
@@ -73,19 +78,27 @@
           >
             {t.newLab}
           </button>
-        </div>{/if}
+        </div>
+      {/if}
       {#if attempt.failure !== ""}<p class="small bad" role="alert">{t.notStarted(attempt.failure)}</p>{/if}
     </Empty>
   {:else}
     <ServerStrip />
     {#if kubernetes.tab === "objects" && kubernetes.actual !== "" && kubernetes.key !== ""}
-      {#key kubernetes.key + kubernetes.actual}<DesiredAndActual
-          desired={kubernetes.key}
-          actual={kubernetes.actual}
-        />{/key}
-    {:else if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands
-      />{:else if kubernetes.tab === "servers"}<Servers />{:else if kubernetes.tab === "audit"}<Audit
-      />{:else}<Certificates />{/if}
+      {#key kubernetes.key + kubernetes.actual}
+        <DesiredAndActual desired={kubernetes.key} actual={kubernetes.actual} />
+      {/key}
+    {:else if kubernetes.tab === "objects"}
+      <Objects />
+    {:else if kubernetes.tab === "commands"}
+      <Commands />
+    {:else if kubernetes.tab === "servers"}
+      <Servers />
+    {:else if kubernetes.tab === "audit"}
+      <Audit />
+    {:else}
+      <Certificates />
+    {/if}
   {/if}
 </section>
 

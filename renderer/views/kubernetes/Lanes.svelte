@@ -13,35 +13,42 @@
 
 <div class="lanes">
   <div class="head micro faint" aria-hidden="true">
-    <span></span><span class="names">
+    <span></span
+    ><span class="names">
       {#each LANES as lane (lane)}<i>{t.lanes[lane]}</i>{/each}
     </span><span></span>
   </div>
   <ol aria-label={t.details}>
     {#each steps as step (step.id)}
-      {@const left = Math.min(x(step.from), x(step.to))}
-      {@const width = Math.abs(x(step.to) - x(step.from))}
+      {const left = $derived(Math.min(x(step.from), x(step.to)))}
+      {const width = $derived(Math.abs(x(step.to) - x(step.from)))}
       <li class={step.tone}>
         <span class="when mono faint micro">+{t.after(step.after)}</span>
         <span class="track" aria-hidden="true">
           {#each LANES as lane (lane)}<i class="line" style:left="{x(lane)}%"></i>{/each}
           {#if width > 0}
-            <i class="arrow" class:back={x(step.to) < x(step.from)} style:left="{left}%" style:width="{width}%"></i>
-          {:else}<i class="spot" style:left="{x(step.to)}%"></i>{/if}
+            <i class={["arrow", { back: x(step.to) < x(step.from) }]} style:left="{left}%" style:width="{width}%"></i>
+          {:else}
+            <i class="spot" style:left="{x(step.to)}%"></i>
+          {/if}
         </span>
         <span class="words small">
           <span class="unseen">{t.lanes[step.from]} {t.lanes[step.to]}:</span>
           {step.words}{#if step.result !== ""}: <span class="result">{step.result}</span>{/if}
-          {#if step.index > 0}<button
+          {#if step.index > 0}
+            <button
               class="link"
               data-testid="step-to-log"
               onclick={() => (preferences.set("view", "log"), screen.jumpTo(step.index))}
             >
               {t.toEntry(step.index)}
-            </button>{/if}
-          {#if step.key !== "" && step.to === "caches"}<button class="link" onclick={() => onobject(step.key)}>
+            </button>
+          {/if}
+          {#if step.key !== "" && step.to === "caches"}
+            <button class="link" onclick={() => onobject(step.key)}>
               {t.toObject}
-            </button>{/if}
+            </button>
+          {/if}
         </span>
       </li>
     {/each}

@@ -72,12 +72,9 @@
       {#if found}<span class="kind cut">{found.kind || found.resource}</span>{/if}
       <LongName text={found?.name ?? printableKey(key).split("/").at(-1)!} />
     </h2>
-    {#if tab !== undefined && tabs.length > 1}<Segments
-        label={t.looks}
-        choices={tabs}
-        value={tab}
-        onchange={choose}
-      />{/if}
+    {#if tab !== undefined && tabs.length > 1}
+      <Segments label={t.looks} choices={tabs} value={tab} onchange={choose} />
+    {/if}
     <button
       class="btn quiet icon"
       aria-label={t.close}
@@ -97,9 +94,13 @@
   {:else}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll grow page" role="region" tabindex="0" aria-label={tabs.find(([one]) => one === tab)?.[1]}>
-      {#if tab === "owners"}<OwnerTree object={found} />
-      {:else if found.pod !== undefined}<Scheduling uid={found.uid} pod={found.pod} />
-      {:else if found.definition !== undefined}<Definition definition={found.definition} />{/if}
+      {#if tab === "owners"}
+        <OwnerTree object={found} />
+      {:else if found.pod !== undefined}
+        <Scheduling uid={found.uid} pod={found.pod} />
+      {:else if found.definition !== undefined}
+        <Definition definition={found.definition} />
+      {/if}
     </div>
   {/if}
 </section>

@@ -25,7 +25,7 @@
   const showsTree = $derived(screen.shows("resource-tree") || kubernetes.resource === "");
 </script>
 
-<div class="panes" class:with-tree={showsTree} class:open={kubernetes.key !== ""}>
+<div class={["panes", { "with-tree": showsTree, open: kubernetes.key !== "" }]}>
   {#if showsTree}<ResourceTree />{/if}
   <div class="table">
     <div class="bar small">
@@ -65,9 +65,11 @@
       />
     {:else}
       <div class="head micro faint">
-        <span class="name">{t.columns.name}</span>{#if namespaced}<span class="ns">
+        <span class="name">{t.columns.name}</span>{#if namespaced}
+          <span class="ns">
             {t.columns.namespace}
-          </span>{/if}<span class="age">
+          </span>
+        {/if}<span class="age">
           {t.columns.age}
         </span><span class="rv"><Term id="resource-version" label={t.columns.version} /></span><span class="size">
           {t.columns.size}
@@ -90,11 +92,16 @@
           {#snippet row(item)}
             <span class="name">
               <LongName text={item.name} />{#if item.deleting}
-                <span class="badge warn">{t.deleting}</span>{:else if item.form === "encrypted"}
-                <span class="badge accent">{item.provider}</span>{:else if item.problem !== ""}
-                <span class="badge bad">{t.unreadable}</span>{/if}
+                <span class="badge warn">{t.deleting}</span>
+              {:else if item.form === "encrypted"}
+                <span class="badge accent">{item.provider}</span>
+              {:else if item.problem !== ""}
+                <span class="badge bad">{t.unreadable}</span>
+              {/if}
             </span>
-            {#if namespaced}<span class="ns muted"><LongName text={item.namespace} /></span>{/if}
+            {#if namespaced}
+              <span class="ns muted"><LongName text={item.namespace} /></span>
+            {/if}
             <span class="age muted">{item.created === "" ? "" : age(item.created, screen.now)}</span>
             <span class="rv" title={t.versionTitle(item.modRevision)}>{item.modRevision}</span>
             <span class="size muted">{size(item.valueBytes)}</span>
@@ -112,7 +119,9 @@
       {/if}
     {/if}
   </div>
-  {#if kubernetes.key !== ""}{#key kubernetes.key}<ObjectDetail name={kubernetes.key} />{/key}{/if}
+  {#if kubernetes.key !== ""}
+    {#key kubernetes.key}<ObjectDetail name={kubernetes.key} />{/key}
+  {/if}
 </div>
 
 <style>

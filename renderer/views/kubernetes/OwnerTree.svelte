@@ -18,34 +18,42 @@
   const isForeground = $derived(relations?.rows.some(({ finalizers }) => finalizers.includes("foregroundDeletion")));
 </script>
 
-{#if answer.failure !== ""}<p class="bad small" role="alert"><b class="strong">{t.failed}</b> {answer.failure}</p>{/if}
+{#if answer.failure !== ""}
+  <p class="bad small" role="alert"><b class="strong">{t.failed}</b> {answer.failure}</p>
+{/if}
 {#if relations === undefined}
   {#if answer.failure === ""}<p class="muted small">{t.loading}</p>{/if}
 {:else if relations === null}
   <p class="muted small" data-testid="owner-tree">{t.unreadable}</p>
 {:else}
-  {@const { rows, waits, more, coverage } = relations}
-  {#if waits.length > 0 || rows.some(({ key, state }) => key === object.key && state === "terminating")}<WaitingFor
-      {waits}
-    />{/if}
+  {const { rows, waits, more, coverage } = $derived(relations)}
+  {#if waits.length > 0 || rows.some(({ key, state }) => key === object.key && state === "terminating")}
+    <WaitingFor {waits} />
+  {/if}
   <div class="small" data-testid="owner-tree">
     <ol aria-label={t.tree}>
       {#each rows as row, at (at)}
-        {@const isSelf = row.key === object.key && row.state !== "replaced"}
-        <li aria-level={row.depth + 1} class:self={isSelf} data-state={row.state}>
+        {const isSelf = $derived(row.key === object.key && row.state !== "replaced")}
+        <li aria-level={row.depth + 1} class={{ self: isSelf }} data-state={row.state}>
           <TreeLines lines={lines[at] ?? []} />
           <div class="row">
             <ObjectLabel object={isSelf || row.state === "replaced" ? { ...row, key: "" } : row} />
             {#if isSelf}<span class="muted">{t.self}</span>{/if}
-            {#if row.repeated}<span class="badge">{t.repeated}</span>{:else}
-              {#if row.state !== "live"}<span class="badge" class:warn={row.state !== "unchecked"}>
+            {#if row.repeated}
+              <span class="badge">{t.repeated}</span>
+            {:else}
+              {#if row.state !== "live"}
+                <span class={["badge", { warn: row.state !== "unchecked" }]}>
                   {t.ownerState[row.state]}
-                </span>{/if}
+                </span>
+              {/if}
               {#each row.finalizers as name, index (index)}<span class="badge">{t.finalizer(name)}</span>{/each}
             {/if}
-            {#if row.blocksOwner && isForeground}<span class="badge" title={t.blocksOwnerTitle}>
+            {#if row.blocksOwner && isForeground}
+              <span class="badge" title={t.blocksOwnerTitle}>
                 {t.blocksOwner}
-              </span>{/if}
+              </span>
+            {/if}
           </div>
         </li>
       {/each}

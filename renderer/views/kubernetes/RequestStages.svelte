@@ -32,8 +32,7 @@
 {#if rows.length > 0}
   <ol
     bind:this={list}
-    class="stages small"
-    class:compact
+    class={["stages small", { compact }]}
     aria-label={t.title}
     data-testid={isMain ? "request-stages" : undefined}
   >
@@ -41,7 +40,8 @@
       <li class={state} data-testid={isMain ? `stage-${stage}` : undefined} data-state={state}>
         <span class="name">
           <svg class="i" viewBox="0 0 16 16" role="img" aria-label={t.states[state]}>
-            <circle cx="8" cy="8" r="7" /><path d={MARKS[state]} />
+            <circle cx="8" cy="8" r="7" />
+            <path d={MARKS[state]} />
           </svg>
           {(compact && t.shortNames[stage]) || t.names[stage]}
         </span>
@@ -52,8 +52,11 @@
               <ul class="changes">
                 {#each step.changes as { op, path, value }, index (index)}
                   <li class="code">
-                    <span aria-hidden="true">{t.signs[op]}</span><span class="unseen">{op}</span>
-                    {path}{#if value !== undefined}: <span class="accent">{value}</span>{/if}
+                    <span aria-hidden="true">{t.signs[op]}</span><span class="unseen">{op}</span> {path}{#if
+                      value !== undefined
+                    }
+                      : <span class="accent">{value}</span>
+                    {/if}
                   </li>
                 {/each}
                 {#if step.moreChanges > 0}<li class="note">{t.moreChanges(step.moreChanges)}</li>{/if}

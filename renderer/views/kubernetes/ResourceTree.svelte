@@ -58,9 +58,11 @@
 >
   {#snippet content(row)}
     <span class="name grow">
-      {#if row.namespace === ""}<span class="cut">{labelOf(row.resource)}</span>{:else}<LongName
-          text={row.namespace}
-        />{/if}
+      {#if row.namespace === ""}
+        <span class="cut">{labelOf(row.resource)}</span>
+      {:else}
+        <LongName text={row.namespace} />
+      {/if}
     </span><span class="faint n">
       {count(row.objects)}
     </span>

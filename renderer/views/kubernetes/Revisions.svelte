@@ -22,7 +22,7 @@
     <span class="track" aria-hidden="true">
       <i style:width={share(seen - beyond)}></i>{#if beyond > 0}<i class="beyond" style:width={share(beyond)}></i>{/if}
     </span>
-    <span class="mono">{seen === 0 ? "" : seen}</span><span class="muted" class:bad={beyond > 0}>{words}</span>
+    <span class="mono">{seen === 0 ? "" : seen}</span><span class={["muted", { bad: beyond > 0 }]}>{words}</span>
   </li>
 {/snippet}
 

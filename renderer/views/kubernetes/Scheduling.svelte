@@ -24,15 +24,15 @@
 </script>
 
 {#if decision === undefined}
-  <p class="small" class:bad={answer.failure !== ""}>{answer.failure || objectsText.loading}</p>
+  <p class={["small", { bad: answer.failure !== "" }]}>{answer.failure || objectsText.loading}</p>
 {:else if decision === null}
   <p class="small" data-testid="scheduling"><b class="strong">{t.none}.</b> {whyNoDecision(pod, lab.state)}</p>
 {:else}
-  {@const [outcome, why] = t.outcome(decision)}
-  {@const isScored = decision.outcome === "bound"}
+  {const [outcome, why] = $derived(t.outcome(decision))}
+  {const isScored = $derived(decision.outcome === "bound")}
   <div class="all small" data-testid="scheduling" data-outcome={decision.outcome}>
     <p>
-      <b class="strong" class:warn={!isScored}>{outcome}</b>
+      <b class={["strong", { warn: !isScored }]}>{outcome}</b>
       {why}
       {#if !isScored && pod.node !== ""}{t.boundByOther(pod.node)}{/if}
       <span class="faint nowrap">{t.by(decision.host, clock(decision.at))}</span>
@@ -51,25 +51,27 @@
             <th scope="col">{t.columns.verdict}</th>
             {#if isScored}
               {#each t.criteria as [name, label, title] (name)}<th scope="col" {title}>{label}</th>{/each}
-            {:else}<th scope="col" colspan={t.criteria.length}>{t.columns.reason}</th>{/if}
+            {:else}
+              <th scope="col" colspan={t.criteria.length}>{t.columns.reason}</th>
+            {/if}
           </tr>
         </thead>
         <tbody>
           {#each decision.nodes as verdict (verdict.node)}
-            {@const isChosen = isScored && verdict.node === decision.node}
-            <tr class:chosen={isChosen} data-testid="scheduling-{verdict.node}">
+            {const isChosen = $derived(isScored && verdict.node === decision.node)}
+            <tr class={{ chosen: isChosen }} data-testid="scheduling-{verdict.node}">
               <th scope="row" class="strong">{verdict.node}</th>
               {#if "score" in verdict}
                 <td class="verdict">
-                  <span class="badge" class:good={isChosen}>{isChosen ? t.verdict.chosen : t.verdict.fits}</span>
+                  <span class={["badge", { good: isChosen }]}>{isChosen ? t.verdict.chosen : t.verdict.fits}</span>
                 </td>
                 {#each t.criteria as [name] (name)}
-                  <td class:decisive={name === decision.decidedBy}>
+                  <td class={{ decisive: name === decision.decidedBy }}>
                     {t.value(name, { ...verdict.score, ...verdict.unrequested }[name])}
                   </td>
                 {/each}
               {:else}
-                {@const { plugin, reasons, detail } = verdict.rejection}
+                {const { plugin, reasons, detail } = $derived(verdict.rejection)}
                 <td class="verdict"><span class="badge bad">{t.verdict.rejected}</span></td>
                 <td colspan={t.criteria.length}>
                   <b class="strong">{plugin}:</b>

@@ -53,7 +53,7 @@
 
 {#if kubernetes.servers.length > 0 && screen.shows("server-status")}
   <div class="strip" role="group" aria-label={t.strip} data-testid="kubernetes-strip">
-    <span class="small muted nowrap" class:bad={revision === 0}>
+    <span class={["small muted nowrap", { bad: revision === 0 }]}>
       {revision === 0 ? t.noMembers : t.members(revision)}
     </span>
     <span class="small muted nowrap servers">{t.stripServers(assessed.length)}</span>

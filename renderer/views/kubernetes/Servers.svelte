@@ -33,16 +33,20 @@
 </script>
 
 {#snippet answer(request: KubeRequest | undefined)}
-  {#if request === undefined}<span class="faint">{t.noReads}</span>{:else}
+  {#if request === undefined}
+    <span class="faint">{t.noReads}</span>
+  {:else}
     <span class="faint mono micro">{clock(request.at)}</span>
     {request.verb}
     {t.what(request)}
     <span class="badge {request.message === '' ? 'good' : 'bad'}">{t.answered(request)}</span>
-    {#if request.message !== ""}<span class="bad">{request.message}</span>{:else if request.resourceVersion !== ""}<span
-        class="muted"
-      >
+    {#if request.message !== ""}
+      <span class="bad">{request.message}</span>
+    {:else if request.resourceVersion !== ""}
+      <span class="muted">
         {t.rv(request.resourceVersion)}{request.items >= 0 ? `, ${t.items(request.items)}` : ""}
-      </span>{/if}
+      </span>
+    {/if}
   {/if}
 {/snippet}
 
@@ -61,24 +65,32 @@
       <table class="small" data-testid="last-reads">
         <thead>
           <tr>
-            <th scope="col"><Term id="api-server" label={t.server} /></th><th scope="col">
+            <th scope="col"><Term id="api-server" label={t.server} /></th>
+            <th scope="col">
               {t.readFrom.etcd}
-            </th><th scope="col">
+            </th>
+            <th scope="col">
               {t.readFrom.cache}
-            </th><th scope="col">
+            </th>
+            <th scope="col">
               {t.readFrom.write}
             </th>
           </tr>
         </thead>
         <tbody>
           {#each servers as server (server.host)}
-            {@const last = lastAnswers(kubernetes.requests, server.host)}
+            {const last = $derived(lastAnswers(kubernetes.requests, server.host))}
             <tr>
               <th scope="row">
-                {server.host}{#if server.missed > 0}<span class="faint micro block">
+                {server.host}{#if server.missed > 0}
+                  <span class="faint micro block">
                     {t.missed(server.missed)}
-                  </span>{/if}
-              </th><td>{@render answer(last.etcd)}</td><td>{@render answer(last.cache)}</td><td>
+                  </span>
+                {/if}
+              </th>
+              <td>{@render answer(last.etcd)}</td>
+              <td>{@render answer(last.cache)}</td>
+              <td>
                 {@render answer(last.write)}
               </td>
             </tr>
@@ -96,16 +108,18 @@
     {#if screen.shows("server-caches")}
       <h2><Term id="watch-cache" label={t.caches} /></h2>
       {#if screen.shows("server-notes")}<p class="muted small">{t.cachesHint}</p>{/if}
-      {#if resources.length === 0}<p class="faint small">{t.noCaches}</p>{:else}
+      {#if resources.length === 0}
+        <p class="faint small">{t.noCaches}</p>
+      {:else}
         <table class="small numbers" data-testid="caches">
           <thead>
             <tr>
-              <th scope="col">{t.cacheColumns.resource}</th>{#each servers as server (server.host)}<th
-                  scope="col"
-                  class="n"
-                >
+              <th scope="col">{t.cacheColumns.resource}</th>
+              {#each servers as server (server.host)}
+                <th scope="col" class="n">
                   {server.host}
-                </th>{/each}
+                </th>
+              {/each}
             </tr>
           </thead>
           <tbody>
@@ -113,10 +127,11 @@
               <tr>
                 <th scope="row">{resource}</th>
                 {#each servers as server (server.host)}
-                  {@const cache = cacheOf(server.host, resource)}
-                  {@const past =
-                    cache !== undefined && revision > 0 && cache.revision > revision && ahead.has(server.host)}
-                  <td class="n" class:bad={past} title={cache?.failure ?? ""}>
+                  {const cache = $derived(cacheOf(server.host, resource))}
+                  {const past = $derived(
+                    cache !== undefined && revision > 0 && cache.revision > revision && ahead.has(server.host),
+                  )}
+                  <td class={["n", { bad: past }]} title={cache?.failure ?? ""}>
                     {#if cache !== undefined}
                       {#if cache.state !== "watching"}<span class="badge warn">{t.cacheState[cache.state]}</span>{/if}
                       {#if past}<span class="badge bad">{t.cacheAhead}</span>{/if}

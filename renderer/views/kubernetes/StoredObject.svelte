@@ -100,21 +100,28 @@
   <dd>{found.createRevision}, <span class="muted">{t.writes(found.version)}</span></dd>
   <dt>{t.facts.bytes}</dt>
   <dd>{count(found.valueBytes)} B, <span class="muted">{t.form(found.form)}</span></dd>
-  {#if found.lease !== ""}<dt><Term id="lease" label={t.facts.lease} /></dt>
-    <dd class="mono">{found.lease}</dd>{/if}
+  {#if found.lease !== ""}
+    <dt><Term id="lease" label={t.facts.lease} /></dt>
+    <dd class="mono">{found.lease}</dd>
+  {/if}
   <dt>{t.whoWrote}</dt>
   <dd>
-    {#if writer === undefined}<span class="faint">{t.noWriter}</span>{:else}
+    {#if writer === undefined}
+      <span class="faint">{t.noWriter}</span>
+    {:else}
       <button class="link" data-testid="object-writer" onclick={() => toWriter(writer)}>
         {writer.command !== "" ? writer.command : agentName(writer.agent)}, {t.onHost(writer.host)}
-      </button>{/if}
+      </button>
+    {/if}
   </dd>
 </dl>
 <div class="links">
   <button class="btn" data-testid="object-to-keys" onclick={toKeys}>{t.toKey}</button>
-  {#if entry !== null}<button class="btn" onclick={() => (preferences.set("view", "log"), screen.jumpTo(entry.index))}>
+  {#if entry !== null}
+    <button class="btn" onclick={() => (preferences.set("view", "log"), screen.jumpTo(entry.index))}>
       {t.toEntry(entry.index)}
-    </button>{/if}
+    </button>
+  {/if}
 </div>
 {#if found.managed !== ""}
   <details class="small">

@@ -23,7 +23,7 @@
 </script>
 
 {#each lines as goesOn, level (level)}
-  <i class:corner={level === lines.length - 1} class:ends={!goesOn} aria-hidden="true"></i>
+  <i class={{ corner: level === lines.length - 1, ends: !goesOn }} aria-hidden="true"></i>
 {/each}
 
 <style>

@@ -22,9 +22,11 @@
             {#each wait.blockers as blocker (blocker.key)}
               <span class="objects">
                 <ObjectLabel object={blocker} />
-                {#each blocker.finalizers as name, index (index)}<span class="badge">
+                {#each blocker.finalizers as name, index (index)}
+                  <span class="badge">
                     {objectsText.finalizer(name)}
-                  </span>{/each}
+                  </span>
+                {/each}
               </span>
             {/each}
             {#if wait.count > wait.blockers.length}{t.moreBlockers(wait.count - wait.blockers.length)}{/if}

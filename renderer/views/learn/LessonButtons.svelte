@@ -18,7 +18,7 @@
 
 {#snippet startOver()}
   {#if step.place !== ""}
-    {@const over = startOverAction(app, step)}
+    {const over = $derived(startOverAction(app, step))}
     <button class="btn quiet" aria-label={over.label} {disabled} data-not-in-palette onclick={() => over.run()}>
       {t.startOver}
     </button>
@@ -29,8 +29,7 @@
 {#if !main}{@render startOver()}{/if}
 <!-- Not disabled while its lesson starts, because the button would lose the focus. -->
 <button
-  class="btn"
-  class:main
+  class={["btn", { main }]}
   aria-label={action.label}
   {disabled}
   data-testid={main ? "learn-start" : undefined}

@@ -21,7 +21,8 @@
       <h2>{next.kind === "lesson" ? `${lessonLabel(next.number)}: ${next.title}` : next.title}</h2>
       <p class="muted">{next.question} {t.about[next.kind](next.minutes)}</p>
     </div>
-    {#if next.kind === "lesson"}<LessonButtons step={next} main />
+    {#if next.kind === "lesson"}
+      <LessonButtons step={next} main />
     {:else}
       <button class="btn main" disabled={!lab.online} data-testid="learn-start" onclick={() => startDrill(app, next)}>
         {t.startNext.drill}

@@ -30,9 +30,12 @@
   ]);
 </script>
 
-{#if drills.absent && learn.lessons.length === 0}<Empty title={t.absent} hint={t.absentHint} />
-{:else if !learn.loaded && !lab.online}<Empty title={lab.sentence.first} hint={lab.sentence.rest} />
-{:else if !learn.loaded}<Loading title={t.loading} />
+{#if drills.absent && learn.lessons.length === 0}
+  <Empty title={t.absent} hint={t.absentHint} />
+{:else if !learn.loaded && !lab.online}
+  <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
+{:else if !learn.loaded}
+  <Loading title={t.loading} />
 {:else}
   <div class="scroll">
     <div class="page">

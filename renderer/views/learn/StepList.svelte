@@ -22,8 +22,8 @@
   </div>
   <ol aria-label={title}>
     {#each steps as step (keyOf(step))}
-      {@const invalid = step.problem !== ""}
-      <li class:next={step === next} data-testid="step-{keyOf(step)}">
+      {const invalid = $derived(step.problem !== "")}
+      <li class={{ next: step === next }} data-testid="step-{keyOf(step)}">
         <Tick done={step.done} {invalid} label={invalid ? t.invalid : step.done ? t.done : t.open} />
         <span class="kind small muted">
           <Icon name={step.kind === "lesson" ? "learn" : "drills"} size={14} />{step.kind === "lesson"
@@ -31,17 +31,22 @@
             : t.drill}
         </span>
         <div class="grow words">
-          <p class:strong={step === next}>{step.title}</p>
+          <p class={{ strong: step === next }}>{step.title}</p>
           {#if invalid}
             <p class="small bad">{t.problem[step.kind]}</p>
             <pre>{step.problem}</pre>
-          {:else if step.question !== ""}<p class="small muted">{step.question}</p>{/if}
+          {:else if step.question !== ""}
+            <p class="small muted">{step.question}</p>
+          {/if}
         </div>
         {#if !invalid}
           {#if step === next}<span class="badge accent">{t.next}</span>{/if}
           {#if step.points !== null}<span class="small muted nowrap">{t.points(step.points)}</span>{/if}
-          {#if step.place === ""}<span class="minutes small muted">{t.minutes(step.minutes)}</span>
-          {:else}<span class="small muted nowrap">{t.at(step.place)}</span>{/if}
+          {#if step.place === ""}
+            <span class="minutes small muted">{t.minutes(step.minutes)}</span>
+          {:else}
+            <span class="small muted nowrap">{t.at(step.place)}</span>
+          {/if}
           {#if step.kind === "lesson"}
             <LessonButtons {step} />
           {:else}

@@ -29,8 +29,8 @@
 
 <div class="tracks" role="radiogroup" aria-label={t.track} tabindex="-1" {onkeydown}>
   {#each TRACK_IDS as track (track)}
-    {@const path = pathOf(TRACKS[track], installed)}
-    {@const { done, total, minutesLeft } = path.progress}
+    {const path = $derived(pathOf(TRACKS[track], installed))}
+    {const { done, total, minutesLeft } = $derived(path.progress)}
     <button
       role="radio"
       aria-checked={track === chosen}

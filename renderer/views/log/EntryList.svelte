@@ -53,7 +53,9 @@
 >
   {#snippet row(entry)}
     <span class="index">{count(entry.index)}</span>
-    {#if screen.shows("terms")}<span class="term-column"><TermChip term={entry.term} /></span>{/if}
+    {#if screen.shows("terms")}
+      <span class="term-column"><TermChip term={entry.term} /></span>
+    {/if}
     <span class="kind cut">{entry.operation}</span>
     <span class="key mono cut" title={entry.key.length > SHORT_KEY ? entry.key : undefined}>{entry.key}</span>
     <span class="n muted">{size(entry.bytes)}</span>

@@ -50,7 +50,7 @@
 <div class="lane" role="row" aria-label={member.host} data-testid="lane-{member.host}">
   <div class="head" role="rowheader">
     <b class="strong">{member.host}</b>
-    <span class="faint" class:lead={roleOf(member) === "leader"}>
+    <span class={["faint", { lead: roleOf(member) === "leader" }]}>
       <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
     </span>
   </div>
@@ -80,10 +80,15 @@
           aria-label="{t.cell(member.host, cell.index, cell.entry.term, t.states[cell.state])}{cell.overwrote > 0
             ? t.overwrote(cell.overwrote)
             : ''}"
-          class="{termClass(terms ? cell.entry.term : PLAIN_TERM)} {cell.state}"
-          class:long={cell.entry.term > 99}
-          class:applied={screen.shows("applied") && cell.state === "committed" && cell.index <= applied}
-          class:instead={cell.overwrote > 0}
+          class={[
+            termClass(terms ? cell.entry.term : PLAIN_TERM),
+            cell.state,
+            {
+              long: cell.entry.term > 99,
+              applied: screen.shows("applied") && cell.state === "committed" && cell.index <= applied,
+              instead: cell.overwrote > 0,
+            },
+          ]}
           style:left="{(cell.index - from) * CELL_PITCH}px"
           title="{t.entryOfTerm(cell.index, cell.entry.term)}: {cell.entry.operation} {cell.entry.key}{cell.overwrote >
           0
@@ -95,11 +100,9 @@
         </i>
       {/each}
     </div>
-    {#if selected !== null && inSight(selected.index)}<u
-        class="sel"
-        class:own={selected.host === member.host}
-        style:left="{x(selected.index) - 2}px"
-      ></u>{/if}
+    {#if selected !== null && inSight(selected.index)}
+      <u class={["sel", { own: selected.host === member.host }]} style:left="{x(selected.index) - 2}px"></u>
+    {/if}
     {#if commit >= from && screen.shows("commit")}
       <u
         class="commit"
@@ -108,16 +111,20 @@
       ></u>
     {/if}
     {#if progress !== undefined && screen.shows("progress")}
-      {#if progress.match > 0 && inSight(progress.match)}<b
+      {#if progress.match > 0 && inSight(progress.match)}
+        <b
           class="match"
           title="{t.legend.match} {progress.match}"
           style:left="{x(progress.match) + CELL_WIDTH / 2 - 3}px"
-        ></b>{/if}
-      {#if inSight(progress.next)}<b
+        ></b>
+      {/if}
+      {#if inSight(progress.next)}
+        <b
           class="next"
           title="{t.legend.next} {progress.next}"
           style:left="{x(progress.next) + CELL_WIDTH / 2 - 4}px"
-        ></b>{/if}
+        ></b>
+      {/if}
     {/if}
   </div>
 </div>

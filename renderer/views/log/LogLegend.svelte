@@ -19,9 +19,15 @@
   {#if screen.shows("legend-committed")}
     <span><i class="solid"></i><Term id="commit-index" label={t.solid} focusable={false} /></span>
   {/if}
-  {#if screen.shows("legend-uncommitted")}<span><i class="dashed"></i><Term id="wal" label={t.dashed} /></span>{/if}
-  {#if screen.shows("legend-unwritten")}<span><i class="open"></i>{t.open}</span>{/if}
-  {#if screen.shows("legend-overwritten")}<span><i class="hatched"></i>{t.hatched}</span>{/if}
+  {#if screen.shows("legend-uncommitted")}
+    <span><i class="dashed"></i><Term id="wal" label={t.dashed} /></span>
+  {/if}
+  {#if screen.shows("legend-unwritten")}
+    <span><i class="open"></i>{t.open}</span>
+  {/if}
+  {#if screen.shows("legend-overwritten")}
+    <span><i class="hatched"></i>{t.hatched}</span>
+  {/if}
   {#if screen.shows("progress")}
     <span><b class="match"></b><Term id="match-index" label={t.match} /></span>
     <span><b class="next"></b><Term id="next-index" label={t.next} /></span>

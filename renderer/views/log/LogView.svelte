@@ -174,22 +174,29 @@
   </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
-  {:else if lab.bare}<NoEtcd />
+  {:else if lab.bare}
+    <NoEtcd />
   {:else if empty}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}
     <div
-      class="scroll lanes"
-      class:large={!screen.shows("entry-list") && lanes.length <= LARGE_LANES_MAX}
-      class:chosen={entrySelection !== null && entrySelection.index >= from && entrySelection.index <= to}
+      class={[
+        "scroll lanes",
+        {
+          large: !screen.shows("entry-list") && lanes.length <= LARGE_LANES_MAX,
+          chosen: entrySelection !== null && entrySelection.index >= from && entrySelection.index <= to,
+        },
+      ]}
       role="grid"
       tabindex="0"
       aria-label={t.grid}
       aria-colcount={columns.last - columns.first + 2}
       aria-rowcount={lanes.length}
-      aria-activedescendant={entrySelection !== null && entrySelection.index >= from && entrySelection.index <= to
-        ? `${id}-${entrySelection.host}-${entrySelection.index}`
-        : undefined}
+      aria-activedescendant={
+        entrySelection !== null && entrySelection.index >= from && entrySelection.index <= to
+          ? `${id}-${entrySelection.host}-${entrySelection.index}`
+          : undefined
+      }
       bind:this={scroller}
       bind:clientWidth={width}
       {onscroll}
@@ -197,9 +204,11 @@
     >
       <div class="all" role="presentation" style:width="{total + HEAD_WIDTH}px">
         <div class="heads" aria-hidden="true" data-label={t.columns.index}>
-          {#each heads as index (index)}<i style:left="{HEAD_WIDTH + (index - columns.first) * CELL_PITCH}px">
+          {#each heads as index (index)}
+            <i style:left="{HEAD_WIDTH + (index - columns.first) * CELL_PITCH}px">
               {count(index)}
-            </i>{/each}
+            </i>
+          {/each}
         </div>
         {#each lanes as { member, log, progress, cells } (member.host)}
           <Lane
@@ -219,9 +228,11 @@
     </div>
     <LogLegend />
     <!-- In step mode, show the held messages, so that the effect of each on the logs is visible. -->
-    {#if lab.mail.stepping && screen.shows("step-queue")}<StepQueue />{:else if screen.shows("entry-list")}<EntryList
-        onselect={select}
-      />{/if}
+    {#if lab.mail.stepping && screen.shows("step-queue")}
+      <StepQueue />
+    {:else if screen.shows("entry-list")}
+      <EntryList onselect={select} />
+    {/if}
   {/if}
 </section>
 

@@ -43,18 +43,20 @@
   <table data-testid="buckets">
     <thead>
       <tr>
-        <th><Term id="bucket" label={t.bucketColumns.name} /></th><th class="n">{t.bucketColumns.keys}</th><th
-          class="n"
-        >
+        <th><Term id="bucket" label={t.bucketColumns.name} /></th>
+        <th class="n">{t.bucketColumns.keys}</th>
+        <th class="n">
           {t.bucketColumns.leaves}
-        </th><th class="n">
+        </th>
+        <th class="n">
           {t.bucketColumns.branches}
-        </th><th class="n">{t.bucketColumns.depth}</th>
+        </th>
+        <th class="n">{t.bucketColumns.depth}</th>
       </tr>
     </thead>
     <tbody>
       {#each buckets as one (one.name)}
-        <tr class:sel={one.name === bucket}>
+        <tr class={{ sel: one.name === bucket }}>
           <th scope="row">
             <button
               class="mono"
@@ -66,26 +68,37 @@
             </button>
           </th>
           <td class="n">{count(one.keys)}</td>
-          {#if one.inline}<td class="n faint" colspan="3">{t.inline}</td>{:else}<td class="n">
+          {#if one.inline}
+            <td class="n faint" colspan="3">{t.inline}</td>
+          {:else}
+            <td class="n">
               {count(one.leafPages)}
-            </td><td class="n">
+            </td>
+            <td class="n">
               {count(one.branchPages)}
-            </td><td class="n">{one.depth}</td>{/if}
+            </td>
+            <td class="n">{one.depth}</td>
+          {/if}
         </tr>
       {/each}
     </tbody>
   </table>
 </div>
-{#if failure !== ""}<p class="bad small note" role="alert"><b class="strong">{text.member.failed}</b> {failure}</p>{/if}
+{#if failure !== ""}
+  <p class="bad small note" role="alert"><b class="strong">{text.member.failed}</b> {failure}</p>
+{/if}
 {#if damage !== null}<DamageNote {damage} />{/if}
 {#if bucket !== ""}
   <div class="pairs">
-    {#if pairs.length === 0 && damage === null}<p class="muted small note">{t.pairsNone}</p>
-    {:else}<PairList
+    {#if pairs.length === 0 && damage === null}
+      <p class="muted small note">{t.pairsNone}</p>
+    {:else}
+      <PairList
         {pairs}
         label={t.pairs(bucket)}
         onnearend={() => more && void read(bucket, pairs.at(-1)?.rawKey ?? "")}
-      />{/if}
+      />
+    {/if}
   </div>
 {/if}
 

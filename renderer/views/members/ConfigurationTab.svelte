@@ -31,19 +31,33 @@
     <dl class="kv">
       <dt>{t.command}</dt>
       <dd class="mono">{found.command}</dd>
-      {#if found.configFile !== ""}<dt>{t.configFile}</dt>
-        <dd class="mono">{found.configFile}</dd>{/if}
+      {#if found.configFile !== ""}
+        <dt>{t.configFile}</dt>
+        <dd class="mono">{found.configFile}</dd>
+      {/if}
     </dl>
     <h2>{t.given}</h2>
-    {#if found.given.length === 0}<p class="muted small">{t.noneGiven}</p>{:else}
+    {#if found.given.length === 0}
+      <p class="muted small">{t.noneGiven}</p>
+    {:else}
       <table>
-        <thead><tr><th>{t.setting}</th><th>{t.value}</th><th>{t.source}</th></tr></thead>
+        <thead>
+          <tr>
+            <th>{t.setting}</th>
+            <th>{t.value}</th>
+            <th>{t.source}</th>
+          </tr>
+        </thead>
         <tbody>
-          {#each found.given as one, at (at)}<tr>
-              <th scope="row" class="mono">{one.name}</th><td class="mono">{one.value}</td><td>
+          {#each found.given as one, at (at)}
+            <tr>
+              <th scope="row" class="mono">{one.name}</th>
+              <td class="mono">{one.value}</td>
+              <td>
                 <span class="badge">{t.sources[one.source]}</span>
               </td>
-            </tr>{/each}
+            </tr>
+          {/each}
         </tbody>
       </table>
     {/if}
@@ -51,13 +65,23 @@
       {t.effective}
       {#if found.effectiveAt > 0}<span class="faint small">{t.asOf(clock(found.effectiveAt))}</span>{/if}
     </h2>
-    {#if found.effective.length === 0}<p class="muted small">{t.neverStarted}</p>{:else}
+    {#if found.effective.length === 0}
+      <p class="muted small">{t.neverStarted}</p>
+    {:else}
       <table>
-        <thead><tr><th>{t.setting}</th><th>{t.value}</th></tr></thead>
+        <thead>
+          <tr>
+            <th>{t.setting}</th>
+            <th>{t.value}</th>
+          </tr>
+        </thead>
         <tbody>
-          {#each found.effective as [name, value] (name)}<tr>
-              <th scope="row" class="mono">{name}</th><td class="mono">{value}</td>
-            </tr>{/each}
+          {#each found.effective as [name, value] (name)}
+            <tr>
+              <th scope="row" class="mono">{name}</th>
+              <td class="mono">{value}</td>
+            </tr>
+          {/each}
         </tbody>
       </table>
     {/if}

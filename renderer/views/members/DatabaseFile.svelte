@@ -26,38 +26,43 @@
 <div class="head">
   <Segments
     label={t.parts}
-    choices={[
-      ["buckets", t.buckets],
-      ["pages", t.pages],
-    ] as const}
+    choices={
+      [
+        ["buckets", t.buckets],
+        ["pages", t.pages],
+      ] as const
+    }
     value={part}
     onchange={(one) => (part = one)}
   />
   <span class="grow"></span>
   <button class="btn quiet" disabled={!lab.connected} onclick={load}>{text.member.again}</button>
 </div>
-{#if failure !== ""}<Empty title={text.member.failed} hint={failure}>
+{#if failure !== ""}
+  <Empty title={text.member.failed} hint={failure}>
     <button class="btn" onclick={load}>{text.member.again}</button>
   </Empty>
-{:else if answer === null}<Empty title={text.member.loading} />
+{:else if answer === null}
+  <Empty title={text.member.loading} />
 {:else}
   {#if answer.damage !== null}<DamageNote damage={answer.damage} />{/if}
   {#if answer.database !== null}
-    {@const database = answer.database}
+    {const database = $derived(answer.database)}
     <p class="facts small muted" data-testid="database-facts">
       {count(database.pages)}
-      {t.dbFacts.used}, {count(database.freePages)}
-      {t.dbFacts.free}, {t.dbFacts.page}
-      {count(database.pageSize)} B, {t.dbFacts.file}
+      {t.dbFacts.used}, {count(database.freePages)} {t.dbFacts.free}, {t.dbFacts.page} {count(database.pageSize)} B,
+      {t.dbFacts.file}
       {size(database.bytes)}
       {#each database.metas as meta (meta.page)}
         <span class="meta">
           <b class="strong">{t.dbFacts.meta(meta.page)}</b>
-          {#if meta.problem !== ""}<span class="bad">{meta.problem}</span>{:else}{t.metaWords(
-              meta.txid,
-              meta.root,
-              meta.freelist,
-            )}{#if meta.txid === database.txid}<span class="badge accent">{t.current}</span>{/if}{/if}
+          {#if meta.problem !== ""}
+            <span class="bad">{meta.problem}</span>
+          {:else}
+            {t.metaWords(meta.txid, meta.root, meta.freelist)}{#if meta.txid === database.txid}
+              <span class="badge accent">{t.current}</span>
+            {/if}
+          {/if}
         </span>
       {/each}
     </p>

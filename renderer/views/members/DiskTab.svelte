@@ -43,11 +43,8 @@
   <div class="panes">
     <div class="files">
       <p class="head small">
-        <b class="mono cut" title={t.of(directory)}>{directory}</b><span class="grow"></span><button
-          class="btn quiet"
-          disabled={!lab.connected}
-          onclick={load}
-        >
+        <b class="mono cut" title={t.of(directory)}>{directory}</b><span class="grow"></span
+        ><button class="btn quiet" disabled={!lab.connected} onclick={load}>
           {text.member.again}
         </button>
       </p>
@@ -69,19 +66,20 @@
       {#if more > 0}<p class="faint micro more">{t.more(more)}</p>{/if}
     </div>
     <div class="content">
-      {#if file === undefined}<Empty title={t.choose} />
+      {#if file === undefined}
+        <Empty title={t.choose} />
       {:else}
         {#key file.name}
-          {#if file.kind === "wal"}<WalFile {host} file={file.name} />
+          {#if file.kind === "wal"}
+            <WalFile {host} file={file.name} />
           {:else if file.kind === "database"}
             {#if usage !== null}<DatabaseUsage {host} raft={usage} />{/if}
             {#if usage === null || screen.shows("database-internals")}<DatabaseFile {host} file={file.name} />{/if}
-          {:else if file.kind === "snap"}<SnapFile {host} file={file.name} />
-          {:else}<Empty
-              title={shortName(file.name)}
-              hint={t.other}
-              command={t.hexdump(`${directory}/${file.name}`)}
-            />{/if}
+          {:else if file.kind === "snap"}
+            <SnapFile {host} file={file.name} />
+          {:else}
+            <Empty title={shortName(file.name)} hint={t.other} command={t.hexdump(`${directory}/${file.name}`)} />
+          {/if}
         {/key}
       {/if}
     </div>

@@ -28,15 +28,19 @@
 <section class="view" aria-label={text.views.members} data-testid="members">
   <div class="pane-head">
     <h1>{host === "" ? text.views.members : host}</h1>
-    {#if member !== undefined}<span class="count"><Term id={roleTerm(member)} label={memberLabel(member)} /></span>{/if}
+    {#if member !== undefined}
+      <span class="count"><Term id={roleTerm(member)} label={memberLabel(member)} /></span>
+    {/if}
     <Segments label={t.tabsLabel} choices={tabs} value={tab} onchange={(one) => preferences.set("memberTab", one)} />
     <span class="grow"></span>
-    {#if hosts.length > 1}<Segments
+    {#if hosts.length > 1}
+      <Segments
         label={t.hosts}
         choices={hosts.map((one) => [one, one] as const)}
         value={host}
         onchange={(one) => preferences.set("memberHost", one)}
-      />{/if}
+      />
+    {/if}
   </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -47,14 +51,17 @@
   {:else}
     {#if lab.past === null && down && tab === "metrics"}<p class="down small warn" role="status">{t.notLive}</p>{/if}
     {#key host}
-      {#if tab === "metrics"}<MetricsTab {host} />
-      {:else if lab.past !== null}<Empty
-          title={text.rewind.unavailable(t.tabs[tab])}
-          hint={text.rewind.unavailableHint}
-        />
-      {:else if tab === "configuration"}<ConfigurationTab {host} />
-      {:else if tab === "log"}<LogTab {host} />
-      {:else}<DiskTab {host} />{/if}
+      {#if tab === "metrics"}
+        <MetricsTab {host} />
+      {:else if lab.past !== null}
+        <Empty title={text.rewind.unavailable(t.tabs[tab])} hint={text.rewind.unavailableHint} />
+      {:else if tab === "configuration"}
+        <ConfigurationTab {host} />
+      {:else if tab === "log"}
+        <LogTab {host} />
+      {:else}
+        <DiskTab {host} />
+      {/if}
     {/key}
   {/if}
 </section>

@@ -59,26 +59,32 @@
       >
         {#snippet row(one)}
           <span class="id mono">{count(one.id)}</span>
-          <span class="kind" class:faint={one.kind === "free" || one.kind === "overflow"}>{t.pageKinds[one.kind]}</span>
+          <span class={["kind", { faint: one.kind === "free" || one.kind === "overflow" }]}>
+            {t.pageKinds[one.kind]}
+          </span>
           <span class="bucket mono muted cut">{one.bucket}</span>
           <span class="items muted">{one.count > 0 ? count(one.count) : ""}</span>
           <span class="fill">
-            {#if one.kind === "leaf" || one.kind === "branch"}<i style:width="{Math.round(one.fill * 100)}%"></i><span
-                class="unseen"
-              >
+            {#if one.kind === "leaf" || one.kind === "branch"}
+              <i style:width="{Math.round(one.fill * 100)}%"></i
+              ><span class="unseen">
                 {t.fill(one.fill)}
-              </span>{/if}
+              </span>
+            {/if}
           </span>
         {/snippet}
       </PagedRows>
     </div>
     <div class="page scroll">
-      {#if failure !== ""}<p class="bad small note" role="alert">
+      {#if failure !== ""}
+        <p class="bad small note" role="alert">
           <b class="strong">{text.member.failed}</b>
           {failure}
         </p>
-      {:else if damage !== null}<DamageNote {damage} />
-      {:else if page === null}<p class="muted small note">{t.choosePage}</p>
+      {:else if damage !== null}
+        <DamageNote {damage} />
+      {:else if page === null}
+        <p class="muted small note">{t.choosePage}</p>
       {:else}
         <h2>
           {t.page(page.id)}
@@ -87,8 +93,10 @@
           </span>
         </h2>
         <dl class="kv" data-testid="page-facts">
-          {#each page.facts as [name, value] (name)}<dt>{name}</dt>
-            <dd class="mono">{value}</dd>{/each}
+          {#each page.facts as [name, value] (name)}
+            <dt>{name}</dt>
+            <dd class="mono">{value}</dd>
+          {/each}
         </dl>
         {#if page.pairs.length > 0}
           <div class="pairs">

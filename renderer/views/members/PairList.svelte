@@ -39,9 +39,11 @@
 {#if detail !== undefined}
   <p class="detail small">
     <b class="strong mono">{detail.key}</b>&ensp;<span class="mono">{detail.words}</span>
-    {#if detail.child > 0 && onchild !== undefined}<button class="btn" onclick={() => onchild(detail.child)}>
+    {#if detail.child > 0 && onchild !== undefined}
+      <button class="btn" onclick={() => onchild(detail.child)}>
         {t.toChild(detail.child)}
-      </button>{/if}
+      </button>
+    {/if}
   </p>
 {/if}
 

@@ -25,12 +25,14 @@
   );
 </script>
 
-{#if failure !== ""}<Empty title={text.member.failed} hint={failure} />
-{:else if answer === null}<Empty title={text.member.loading} />
+{#if failure !== ""}
+  <Empty title={text.member.failed} hint={failure} />
+{:else if answer === null}
+  <Empty title={text.member.loading} />
 {:else}
   {#if answer.damage !== null}<DamageNote damage={answer.damage} />{/if}
   {#if answer.snap !== null}
-    {@const snap = answer.snap}
+    {const snap = $derived(answer.snap)}
     <dl class="kv" data-testid="snap-file">
       <dt><Term id="raft-snapshot" label={t.snapFacts.index} /></dt>
       <dd>{count(snap.index)}</dd>

@@ -60,7 +60,8 @@
       </span>
       <span class="index">{one.index > 0 ? count(one.index) : ""}</span>
       <span class="what cut">
-        {#if one.operation !== ""}<b class="strong">{one.operation}</b>
+        {#if one.operation !== ""}
+          <b class="strong">{one.operation}</b>
         {/if}<span class="mono muted">{one.words}</span>
       </span>
     {/snippet}

@@ -81,7 +81,7 @@
   {:else if snapshots.diff === null}
     <p class="note muted small">{t.compareHint}</p>
   {:else}
-    {@const diff = snapshots.diff}
+    {const diff = $derived(snapshots.diff)}
     <div class="sum small" data-testid="diff-sum">
       {#each kinds as kind (kind)}
         <button
@@ -99,9 +99,11 @@
         {t.revisions(diff.fromRevision, diff.toRevision)}, {t.compareStale(clock(diff.at))}
       </span>
     </div>
-    {#if diff.added + diff.changed + diff.removed > DIFF_ROWS_MAX}<p class="note warn small">
+    {#if diff.added + diff.changed + diff.removed > DIFF_ROWS_MAX}
+      <p class="note warn small">
         {t.cut(DIFF_ROWS_MAX)}
-      </p>{/if}
+      </p>
+    {/if}
     {#if rows.status === "failed"}
       <p class="note bad small" role="alert"><b class="strong">{t.compareFailed}</b> {rows.failure}</p>
     {:else if diff.added + diff.changed + diff.removed === 0}

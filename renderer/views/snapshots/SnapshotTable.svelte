@@ -26,8 +26,9 @@
       <Term id="revision" label={t.columns.revision} />
     </span><span class="n">
       {t.columns.keys}
-    </span><span class="n">{t.columns.size}</span>
-    <span class="hash">{t.columns.hash}</span><span class="state">{t.columns.state}</span><span class="age">
+    </span><span class="n">{t.columns.size}</span> <span class="hash">{t.columns.hash}</span><span class="state">
+      {t.columns.state}
+    </span><span class="age">
       {t.columns.age}
     </span>
   </div>

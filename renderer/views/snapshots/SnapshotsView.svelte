@@ -23,9 +23,11 @@
 <section class="view" aria-label={text.views.snapshots} data-testid="snapshots">
   <div class="pane-head">
     <h1>{text.views.snapshots}</h1>
-    {#if snapshots.searched}<span class="count">
+    {#if snapshots.searched}
+      <span class="count">
         <Term id="snapshot" label={t.count(snapshots.shown.length)} />
-      </span>{/if}
+      </span>
+    {/if}
     <span class="grow"></span>
     {#if screen.shows("toolbar")}
       <button
@@ -67,17 +69,21 @@
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if !snapshots.searched}
-    {#if lab.past !== null}<Empty
-        title={t.notRecorded}
-        hint={text.rewind.laterHint}
-      />{:else if snapshots.failure === ""}<Loading title={t.searching} />{/if}
+    {#if lab.past !== null}
+      <Empty title={t.notRecorded} hint={text.rewind.laterHint} />
+    {:else if snapshots.failure === ""}
+      <Loading title={t.searching} />
+    {/if}
   {:else if snapshots.shown.length === 0}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}
-    <div class="panes" class:single={lab.past !== null || !screen.shows("snapshot-compare")}>
+    <div class={["panes", { single: lab.past !== null || !screen.shows("snapshot-compare") }]}>
       <SnapshotTable />
-      {#if lab.past !== null}<p class="note muted small">{t.pastHint}</p>
-      {:else if screen.shows("snapshot-compare")}<Compare />{/if}
+      {#if lab.past !== null}
+        <p class="note muted small">{t.pastHint}</p>
+      {:else if screen.shows("snapshot-compare")}
+        <Compare />
+      {/if}
     </div>
   {/if}
 </section>

@@ -84,7 +84,7 @@
     <div class="clocks small">
       <span class="muted">{t.clocks}</span>
       {#each live as member (member.host)}
-        {@const leads = member.raft?.role === "leader"}
+        {const leads = $derived(member.raft?.role === "leader")}
         <button
           class="btn"
           title={t.fireHint(leads)}
@@ -119,8 +119,8 @@
       onchoose={(letter) => (chosen = letter.id)}
     >
       {#snippet row(letter)}
-        {@const words = heldMessageText(letter, screen.shows("terms"))}
-        {@const loss = lossOf(letter)}
+        {const words = $derived(heldMessageText(letter, screen.shows("terms")))}
+        {const loss = $derived(lossOf(letter))}
         <span class="way mono">{wayOf(letter)}</span>
         {#if screen.shows("terms")}
           <span class="term-of">
@@ -130,9 +130,11 @@
         <span class="words cut" title="{letter.type}: {words}">{words}</span>
         {#if loss !== ""}<span class="loss small">{loss}</span>{/if}
         <!-- For the pointer only: an option cannot contain buttons, and Enter and Delete do the same. -->
-        {#if loss === ""}<span class="btn" aria-hidden="true" onclick={() => settle(letter, "delivered")}>
+        {#if loss === ""}
+          <span class="btn" aria-hidden="true" onclick={() => settle(letter, "delivered")}>
             {t.go}
-          </span>{/if}
+          </span>
+        {/if}
         <span class="btn quiet" aria-hidden="true" onclick={() => settle(letter, "dropped")}>{t.lose}</span>
       {/snippet}
     </VirtualList>

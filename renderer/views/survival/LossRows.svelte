@@ -35,7 +35,7 @@
 
 {#snippet cells(effects: Effects | null, kind: "predicted" | "observed")}
   {#each columns as column (column)}
-    {@const effect = effects?.[column]}
+    {const effect = $derived(effects?.[column])}
     <td data-testid="{kind}-{column}" data-outcome={effect?.outcome}>
       {#if effect === undefined}
         <span class="muted">{t.probing}</span>
@@ -47,7 +47,7 @@
   {/each}
 {/snippet}
 
-<tbody data-testid="survival-{row.kind}-{row.name}" class:tried={isObserved}>
+<tbody data-testid="survival-{row.kind}-{row.name}" class={{ tried: isObserved }}>
   <tr>
     <th scope="row">
       <span class="name strong">
@@ -60,8 +60,7 @@
     {#if screen.shows("survival-buttons")}
       <td rowspan={isObserved ? 2 : 1}>
         <button
-          class="btn"
-          class:main={fault !== undefined}
+          class={["btn", { main: fault !== undefined }]}
           aria-label={label}
           title={offlineOr(app, blocked) || label}
           disabled={offlineOr(app, blocked) !== ""}

@@ -102,11 +102,13 @@
         <span class="when mono faint">{clockMs(event.at, named)}</span>
         {#each hosts as one (one)}
           <span class="lane">
-            {#if one === event.host}<span class="mark {event.tone}"><Icon name={event.kind} size={14} /></span>{/if}
+            {#if one === event.host}
+              <span class="mark {event.tone}"><Icon name={event.kind} size={14} /></span>
+            {/if}
           </span>
         {/each}
         <span class="who small strong">{event.host === "" ? t.lab : event.host}</span>
-        <span class="words cut {event.tone}" class:strong={event.kind === "leader"} title={event.text}>
+        <span class={["words cut", event.tone, { strong: event.kind === "leader" }]} title={event.text}>
           {lab.named(event.text)}
         </span>
         {#if times > 1}<span class="repeats badge">{text.happened.repeats(times, clock(lastAt, named))}</span>{/if}

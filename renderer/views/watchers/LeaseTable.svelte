@@ -41,9 +41,11 @@
 <div class="table" {onkeydown}>
   <div class="bar small">
     <h2><Term id="lease" label={t.leases} /></h2>
-    {#if view !== undefined}<span class="faint" data-testid="lease-count">
+    {#if view !== undefined}
+      <span class="faint" data-testid="lease-count">
         {t.leaseCount(view.leaseCount, leases.length)}
-      </span>{/if}
+      </span>
+    {/if}
     <span class="grow"></span>
     {#if !counts && leases.length > 0}<span class="warn" role="status">{t.noClock}</span>{/if}
     <button
@@ -75,7 +77,7 @@
       onchoose={(one) => (screen.selection = { kind: "lease", id: one.id })}
     >
       {#snippet row(one)}
-        {@const left = counts && view !== undefined ? remainingTtlMs(one, view.at, now) : -1}
+        {const left = $derived(counts && view !== undefined ? remainingTtlMs(one, view.at, now) : -1)}
         <span class="left">
           <LeaseRing share={left < 0 ? 1 : left / (one.grantedSeconds * 1000)} still={left < 0} />{left < 0
             ? t.noClockLeft

@@ -53,12 +53,9 @@
     <h2><Term id="watch" label={t.watchers} /></h2>
     <span class="faint" data-testid="watcher-count">{t.watcherCount(all, rows.length)}</span>
     <span class="grow"></span>
-    {#if lab.members.length > 1}<Segments
-        label={t.columns.member}
-        {choices}
-        value={host}
-        onchange={(one) => (host = one)}
-      />{/if}
+    {#if lab.members.length > 1}
+      <Segments label={t.columns.member} {choices} value={host} onchange={(one) => (host = one)} />
+    {/if}
   </div>
   {#if rows.length === 0}
     <Empty title={t.noWatchers} hint={t.noWatchersHint} command={t.noWatchersCommand} />
@@ -95,9 +92,13 @@
         <span class="n muted">{count(one.nextRevision)}</span>
         <span class="n muted">{count(one.eventsSent)}</span>
         <span class="state">
-          {#if one.synced}<span class="badge good">{t.synced}</span>{:else}<span class="badge warn">
+          {#if one.synced}
+            <span class="badge good">{t.synced}</span>
+          {:else}
+            <span class="badge warn">
               {one.behind > 0 ? t.behind(one.behind) : t.lagging}
-            </span>{/if}
+            </span>
+          {/if}
         </span>
       {/snippet}
     </VirtualList>

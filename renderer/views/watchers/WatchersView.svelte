@@ -48,14 +48,16 @@
     <div class="scroll api" role="region" tabindex="0" aria-label={apiWatchersText.title} data-testid="api-watchers">
       <ApiWatchers />
     </div>
-  {:else if lab.bare}<NoEtcd />
+  {:else if lab.bare}
+    <NoEtcd />
   {:else if lab.members.every(({ real }) => real !== undefined)}
     <Empty title={t.real} hint={t.realHint} command="etcdctl lease list" />
   {:else if watching.views.length === 0}
-    {#if lab.past === null}<Loading title={t.waiting} />{:else}<Empty
-        title={t.notRecorded}
-        hint={text.rewind.laterHint}
-      />{/if}
+    {#if lab.past === null}
+      <Loading title={t.waiting} />
+    {:else}
+      <Empty title={t.notRecorded} hint={text.rewind.laterHint} />
+    {/if}
   {:else}
     <div class="panes">
       {#if screen.shows("watcher-list")}<WatcherTable />{/if}

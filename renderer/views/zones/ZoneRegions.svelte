@@ -21,13 +21,10 @@
 </script>
 
 {#each frames as { zone, x, y, width, height } (zone)}
-  {@const group = lab.hostGroups.find(({ name }) => name === zone) ?? { name: zone, hosts: [] }}
-  {@const states = statesOf(group, lab.faults)}
+  {const group = $derived(lab.hostGroups.find(({ name }) => name === zone) ?? { name: zone, hosts: [] })}
+  {const states = $derived(statesOf(group, lab.faults))}
   <div
-    class="region"
-    class:framed={zone !== ""}
-    class:off={states.includes("off")}
-    class:isolated={states.includes("isolated")}
+    class={["region", { framed: zone !== "", off: states.includes("off"), isolated: states.includes("isolated") }]}
     role="group"
     aria-label={t.region(zone, group.hosts)}
     data-testid={zone === "" ? undefined : `zone-${zone}`}
@@ -41,8 +38,8 @@
 {/each}
 <!-- The longest lines come first, so that they do not cross out the text of shorter lines. -->
 {#each drawn.toReversed() as { zones, ms, lane } (zones.join(" "))}
-  {@const left = endOf(zones[0], lane, 1)}
-  {@const width = endOf(zones[1], lane, -1) - left}
+  {const left = $derived(endOf(zones[0], lane, 1))}
+  {const width = $derived(endOf(zones[1], lane, -1) - left)}
   <div
     class="latency"
     role="img"

@@ -11,8 +11,7 @@
 
 <div>
   <button
-    class="btn"
-    class:main={diagnosis.isEmpty}
+    class={["btn", { main: diagnosis.isEmpty }]}
     aria-haspopup="dialog"
     disabled={!lab.online}
     onclick={() => (diagnosis.dialog = "paste")}

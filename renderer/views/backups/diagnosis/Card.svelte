@@ -17,9 +17,13 @@
   <div role="group" aria-label={title}>
     <h3 class={tone}>{title}</h3>
     {@render children?.()}
-    {#if sentences.length > 0}<ul>
-        {#each sentences as sentence, at (at)}<li><Prose text={inDiagnosisTerms(sentence)} /></li>{/each}
-      </ul>{/if}
+    {#if sentences.length > 0}
+      <ul>
+        {#each sentences as sentence, at (at)}
+          <li><Prose text={inDiagnosisTerms(sentence)} /></li>
+        {/each}
+      </ul>
+    {/if}
   </div>
 {/if}
 

@@ -47,9 +47,8 @@
   <EvidenceList evidence={cause.evidence.slice(0, EVIDENCE_SHOWN)} />
   {#if cause.evidence.length > EVIDENCE_SHOWN}
     <details>
-      <summary class="small muted">{t.moreEvidence(cause.evidence.length - EVIDENCE_SHOWN)}</summary><EvidenceList
-        evidence={cause.evidence.slice(EVIDENCE_SHOWN)}
-      />
+      <summary class="small muted">{t.moreEvidence(cause.evidence.length - EVIDENCE_SHOWN)}</summary>
+      <EvidenceList evidence={cause.evidence.slice(EVIDENCE_SHOWN)} />
     </details>
   {/if}
 </Card>

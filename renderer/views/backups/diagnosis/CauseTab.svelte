@@ -31,8 +31,7 @@
 {#snippet salvage()}
   {#if directories.length > 0}
     <button
-      class="btn"
-      class:main={advised && causes[0]?.dataAtRisk === "yes"}
+      class={["btn", { main: advised && causes[0]?.dataAtRisk === "yes" }]}
       title={t.salvage.hint}
       disabled={!lab.online}
       onclick={() => void diagnosis.salvage()}

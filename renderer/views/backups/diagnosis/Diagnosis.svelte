@@ -48,8 +48,11 @@
 {:else if reports.failure !== ""}
   <Empty title={backupsText.failed(t.running.diagnosis)} hint={reports.failure} />
 {:else if diagnosis.tab === "salvage" && status.salvage !== null}
-  {#if status.salvage.state === "done" && salvaged !== null}<SalvageTab {...salvaged} causes={report?.causes} />
-  {:else}<PendingJob job="salvage" onretry={() => diagnosis.salvage()} />{/if}
+  {#if status.salvage.state === "done" && salvaged !== null}
+    <SalvageTab {...salvaged} causes={report?.causes} />
+  {:else}
+    <PendingJob job="salvage" onretry={() => diagnosis.salvage()} />
+  {/if}
 {:else if status.inputs.length === 0}
   <StartPage />
 {:else if status.diagnosis?.state === "done" && report !== null}

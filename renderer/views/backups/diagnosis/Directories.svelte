@@ -27,8 +27,8 @@
 
 <Card title={t.title}>
   {#each directories as directory, at (at)}
-    {@const { path, starts, reason, revision } = directory}
-    {@const input = single.find((name) => isInInput(path, name))}
+    {const { path, starts, reason, revision } = $derived(directory)}
+    {const input = $derived(single.find((name) => isInInput(path, name)))}
     <div class="small">
       <p>
         <b class="strong">{path}</b>
@@ -40,8 +40,7 @@
       {#if input !== undefined && revision !== undefined}
         <p class="buttons">
           <button
-            class="btn"
-            class:main={report.causes.length === 0}
+            class={["btn", { main: report.causes.length === 0 }]}
             aria-label="{historyText.open}: {path}"
             disabled={!lab.online || opening.busy}
             onclick={() => void opening.run(() => diagnosis.openAsBackup(input, "history"))}
@@ -60,9 +59,11 @@
       {/if}
     </div>
   {/each}
-  {#if comparison !== undefined}<div class="small">
+  {#if comparison !== undefined}
+    <div class="small">
       {#each comparison.details as detail, at (at)}<p>{detail}</p>{/each}
-    </div>{/if}
+    </div>
+  {/if}
 </Card>
 
 <style>

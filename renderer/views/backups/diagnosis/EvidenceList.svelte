@@ -10,7 +10,7 @@
   {#each evidence as one, at (at)}
     <li>
       <p class="micro muted">{t.place(one)}</p>
-      <p class="small" class:mono={one.line !== undefined}>{one.text}</p>
+      <p class={["small", { mono: one.line !== undefined }]}>{one.text}</p>
     </li>
   {/each}
 </ul>

@@ -34,19 +34,26 @@
         {#each rows as row, at (at)}
           {#if row.lane === lane}
             <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
-            <i class={row.mark} style:left="{100 * row.position}%" title={row.event.text} onclick={() => reveal(at)}
+            <i
+              class={row.mark}
+              style:left="{100 * row.position}%"
+              title={row.event.text}
+              onclick={() => reveal(at)}
             ></i>
           {/if}
         {/each}
       </div>
     {/each}
-    {#if span !== undefined}<p><span class="grow">{t.time(span[0])}</span>{t.time(span[1])} {t.zone}</p>{/if}
+    {#if span !== undefined}
+      <p><span class="grow">{t.time(span[0])}</span>{t.time(span[1])} {t.zone}</p>
+    {/if}
     <p>
       {#each legend as [mark, label] (mark)}<i class={mark}></i><span class="key">{label}</span>{/each}
     </p>
   </div>
   {#if lacksTimes}<p class="micro muted">{t.noTimes}</p>{/if}
-  {#if rows.length === 0}<p class="small muted">{t.none}</p>
+  {#if rows.length === 0}
+    <p class="small muted">{t.none}</p>
   {:else}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ol class="scroll" tabindex="0" aria-label={t.events} bind:this={list}>
@@ -57,9 +64,11 @@
             {#if event.time !== undefined}<span class="nowrap">{t.time(event.time)}</span>{/if}
             <span class="nowrap" title={logs[lane]!.file}>{t.line(event.line)}</span>
             <span class="nowrap">{diagnosisText.times(event.count)}</span>
-            {#if mark !== "context"}<b class="mark nowrap {mark === 'evidence' ? 'bad' : 'warn'}">
+            {#if mark !== "context"}
+              <b class="mark nowrap {mark === 'evidence' ? 'bad' : 'warn'}">
                 {t.marks[mark]}
-              </b>{/if}
+              </b>
+            {/if}
           </p>
           <p class="small">{event.text}</p>
         </li>

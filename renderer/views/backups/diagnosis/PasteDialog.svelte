@@ -19,7 +19,8 @@
     placeholder={t.paste.label}
     autocomplete="off"
     spellcheck="false"
-    bind:value={log}></textarea>
+    bind:value={log}
+  ></textarea>
   <DialogFooter oncancel={onclose}>
     <button class="btn main" disabled={log.trim() === ""} onclick={() => void diagnosis.paste(log)}>
       {t.paste.go}

@@ -81,10 +81,15 @@
   <div class="content" data-testid="backup-export-dialog">
     <ExportScope {choice} {inspection} />
     <div class="preview">
-      {#if selection === null}<p class="muted">{t.incomplete[choice.scope as keyof typeof t.incomplete]}</p>
-      {:else if !isRevisionValid}<p class="bad" role="alert">{t.invalidRevision}</p>
-      {:else if query.value === null}<Pending {query} title={t.running} ids={[id]} onretry={extract} />
-      {:else}<ExportPreview report={query.value} {onkeys} />{/if}
+      {#if selection === null}
+        <p class="muted">{t.incomplete[choice.scope as keyof typeof t.incomplete]}</p>
+      {:else if !isRevisionValid}
+        <p class="bad" role="alert">{t.invalidRevision}</p>
+      {:else if query.value === null}
+        <Pending {query} title={t.running} ids={[id]} onretry={extract} />
+      {:else}
+        <ExportPreview report={query.value} {onkeys} />
+      {/if}
     </div>
     <div class="small" role="status">
       {#if saved !== ""}<p class="strong">{t.saved(saved)}</p>{/if}
@@ -93,9 +98,9 @@
   </div>
   <footer class="small">
     <label><input type="checkbox" bind:checked={secrets} />{t.formats[format].secrets}</label>
-    {#if format === "yaml"}<label title={t.ownedHint}>
-        <input type="checkbox" bind:checked={owned} />{t.owned}
-      </label>{/if}
+    {#if format === "yaml"}
+      <label title={t.ownedHint}><input type="checkbox" bind:checked={owned} />{t.owned}</label>
+    {/if}
     <label class="grow">
       {t.revision}<input
         class="field"

@@ -39,13 +39,17 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="report scroll" tabindex="0" role="region" aria-label={t.preview}>
-  {#if report.unreadable > 0}<div class="unreadable small">
+  {#if report.unreadable > 0}
+    <div class="unreadable small">
       <p class="grow" role="alert">{t.unreadable(report.unreadable)}</p>
       <KeysButton problems={report.leftOut.map(({ reason }) => reason)} {onkeys} />
-    </div>{/if}
+    </div>
+  {/if}
   {#if report.notes.length > 0}
     <ul class="notes small" aria-label={t.notes}>
-      {#each report.notes as note, at (at)}<li><Prose text={note} /></li>{/each}
+      {#each report.notes as note, at (at)}
+        <li><Prose text={note} /></li>
+      {/each}
     </ul>
   {/if}
   {#if report.objects.length > 0}

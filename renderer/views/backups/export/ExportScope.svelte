@@ -67,9 +67,9 @@
     <option value={null} disabled>
       {releases.failure || (releases.value?.length === 0 ? t.noReleases : t.chooseRelease)}
     </option>
-    {#each releases.value ?? [] as release (release)}<option value={release}>
-        {release.namespace}/{release.name}
-      </option>{/each}
+    {#each releases.value ?? [] as release (release)}
+      <option value={release}>{release.namespace}/{release.name}</option>
+    {/each}
   </select>
 {:else if scope === "prefix"}
   <div>{@render field("prefix")}</div>

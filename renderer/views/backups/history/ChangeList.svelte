@@ -41,7 +41,7 @@
 
 <ListHead>
   <span class="check"></span>
-  <span class="when" class:timed>{timed ? t.columns.time(named) : t.columns.revision}</span>
+  <span class={["when", { timed }]}>{timed ? t.columns.time(named) : t.columns.revision}</span>
   <span class="type">{t.columns.change}</span><NameColumns />
 </ListHead>
 <!-- svelte-ignore a11y_no_static_element_interactions -->
@@ -54,13 +54,13 @@
     onchoose={(row, at) => (history.opened = { row, at })}
   >
     {#snippet row(change, at)}
-      {@const isOpen = expanded.includes(change.id)}
+      {const isOpen = $derived(expanded.includes(change.id))}
       <RowCheck
         checked={checked.has(change.revision)}
         label={t.isChecked}
         ontoggle={() => history.toggleChecked(change.revision)}
       />
-      <span class="when small muted cut" class:timed class:follows={change.parent !== null}>
+      <span class={["when small muted cut", { timed, follows: change.parent !== null }]}>
         {t.point(change, named)}
       </span>
       <span class="type"><span class="badge {TONES[change.change]}">{change.change}</span></span>

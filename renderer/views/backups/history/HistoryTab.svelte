@@ -35,17 +35,21 @@
   });
 </script>
 
-{#snippet pending()}<Pending query={result} title={t.running} ids={[id]} onretry={() => history.find()}>
-    {#if search.routine}<button class="btn" onclick={() => void history.find({ routine: false })}>
+{#snippet pending()}
+  <Pending query={result} title={t.running} ids={[id]} onretry={() => history.find()}>
+    {#if search.routine}
+      <button class="btn" onclick={() => void history.find({ routine: false })}>
         {t.withoutRoutine}
-      </button>{/if}
-  </Pending>{/snippet}
+      </button>
+    {/if}
+  </Pending>
+{/snippet}
 
 {#if result.value === null}
   {@render pending()}
 {:else}
-  {@const { overview, rows } = result.value}
-  {@const { reach, namespaces } = overview}
+  {const { overview, rows } = $derived(result.value)}
+  {const { reach, namespaces } = $derived(overview)}
   <div class="tab scroll">
     <Reach {reach}>
       {#if hasWal && (reach.unknownObjects > 0 || backup.olderSnapshot !== null)}<OlderSnapshot {backup} />{/if}
@@ -69,9 +73,11 @@
           bind:value={() => search.namespace, (namespace) => void history.find({ namespace })}
         >
           <option value={null}>{groups.allNamespaces}</option>
-          {#if search.namespace !== null && !namespaces.includes(search.namespace)}<option>
+          {#if search.namespace !== null && !namespaces.includes(search.namespace)}
+            <option>
               {search.namespace}
-            </option>{/if}
+            </option>
+          {/if}
           {#each namespaces as name (name)}<option value={name}>{name}</option>{/each}
         </select>
         <label class="small">
@@ -91,13 +97,18 @@
             <Empty title={t.noMatches}>
               <button class="btn" onclick={() => (focusView(), void history.find(ALL_CHANGES))}>{t.showAll}</button>
             </Empty>
-          {:else}<Empty title={t.none} />{/if}
+          {:else}
+            <Empty title={t.none} />
+          {/if}
           <div class="foot small muted">
             <span role="status" data-testid="history-count">{t.count(rows.total)}</span>
-            {#if rows.status === "failed"}<span class="bad cut" role="alert">{rows.failure}</span>
-            {:else if !isNarrowed}<span class="faint cut" title={t.counted(overview.counted)}>
+            {#if rows.status === "failed"}
+              <span class="bad cut" role="alert">{rows.failure}</span>
+            {:else if !isNarrowed}
+              <span class="faint cut" title={t.counted(overview.counted)}>
                 {t.counted(overview.counted)}
-              </span>{/if}
+              </span>
+            {/if}
             <span class="grow"></span>
             {#if checked.size > 0}
               <button class="btn" onclick={() => (focusView(), checked.clear())}>{backupsText.objects.clear}</button>
@@ -113,26 +124,25 @@
           </div>
         {/snippet}
         {#snippet detail()}
-          {#if opened !== null}<ChangeDetail
+          {#if opened !== null}
+            <ChangeDetail
               {id}
               row={opened.row}
               {onkeys}
               onundo={() => (undoing = [opened.row.revision])}
               onexport={() => (exporting = opened.row)}
             />
-          {:else if rows.total > 0}<Empty title={t.select} hint={t.selectHint} />{/if}
+          {:else if rows.total > 0}
+            <Empty title={t.select} hint={t.selectHint} />
+          {/if}
         {/snippet}
       </ListAndDetail>
     </div>
   </div>
 {/if}
-{#if exporting !== null}<ExportDialog
-    {backup}
-    {inspection}
-    before={exporting}
-    {onkeys}
-    onclose={() => (exporting = null)}
-  />{/if}
+{#if exporting !== null}
+  <ExportDialog {backup} {inspection} before={exporting} {onkeys} onclose={() => (exporting = null)} />
+{/if}
 {#if undoing !== null}<UndoDialog {inspection} selected={undoing} {onkeys} onclose={() => (undoing = null)} />{/if}
 
 <style>

@@ -28,7 +28,8 @@
 </script>
 
 <div class="older small" data-testid="history-older">
-  {#if candidates.length === 0}<span class="muted">{t.hint}</span>
+  {#if candidates.length === 0}
+    <span class="muted">{t.hint}</span>
   {:else}
     <label>
       {t.label}
@@ -42,9 +43,12 @@
       </select>
     </label>
   {/if}
-  {#if attempt.busy}<span class="muted" role="status">{t.reading}</span>
+  {#if attempt.busy}
+    <span class="muted" role="status">{t.reading}</span>
     <button class="btn" onclick={() => backups.cancel(backup.id)}>{t.cancel}</button>
-  {:else if attempt.failure !== ""}<span class="bad" role="alert">{attempt.failure}</span>{/if}
+  {:else if attempt.failure !== ""}
+    <span class="bad" role="alert">{attempt.failure}</span>
+  {/if}
 </div>
 
 <style>

@@ -69,13 +69,16 @@
 <Dialog title={t.title(revisions)} broad {onclose}>
   <div class="content" data-testid="undo-dialog">
     <div class="plan" aria-busy={query.busy}>
-      {#if query.value === null}<Pending {query} title={t.running} ids={[id]} onretry={plan} />
-      {:else}<UndoPlan
+      {#if query.value === null}
+        <Pending {query} title={t.running} ids={[id]} onretry={plan} />
+      {:else}
+        <UndoPlan
           plan={query.value.plan}
           onchoose={choose}
           onadd={(more) => (revisions = inOrder([...revisions, ...more]))}
           {onkeys}
-        />{/if}
+        />
+      {/if}
     </div>
     {#if script !== null}
       <div class="commands small" data-testid="undo-commands">
@@ -89,7 +92,7 @@
     {/if}
   </div>
   <footer class="small">
-    <p class="grow" class:muted={saved === ""} role="status">{saved === "" ? t.hint : t.saved(saved)}</p>
+    <p class={["grow", { muted: saved === "" }]} role="status">{saved === "" ? t.hint : t.saved(saved)}</p>
     <button class="btn" onclick={onclose}>{backupsText.close}</button>
     <button class="btn main" disabled={script === null || query.busy} data-testid="undo-save" onclick={save}>
       {t.save}

@@ -29,17 +29,23 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="plan scroll" tabindex="0" role="region" aria-label={t.plan}>
-  {#each plan.warnings as warning, at (at)}<p class="warning small"><Prose text={warning} /></p>{/each}
+  {#each plan.warnings as warning, at (at)}
+    <p class="warning small"><Prose text={warning} /></p>
+  {/each}
   {#if plan.notes.length > 0}
     <ul class="notes small">
-      {#each plan.notes as note, at (at)}<li><Prose text={note} /></li>{/each}
+      {#each plan.notes as note, at (at)}
+        <li><Prose text={note} /></li>
+      {/each}
     </ul>
   {/if}
   {#if plan.related.length > 0 || plan.unreadable > 0}
     <div class="actions">
-      {#if plan.related.length > 0}<button class="btn" onclick={() => onadd(plan.related)}>
+      {#if plan.related.length > 0}
+        <button class="btn" onclick={() => onadd(plan.related)}>
           {t.add(plan.related)}
-        </button>{/if}
+        </button>
+      {/if}
       <KeysButton problems={plan.leftAlone.slice(0, plan.unreadable).map(({ reason }) => reason)} {onkeys} />
     </div>
   {/if}
@@ -78,9 +84,11 @@
       <div class="diff mono"><DiffLines lines={unifiedDiffLines(step.diff)} /></div>
     </details>
   {:else}
-    {#if plan.choices.length > 0 || plan.leftAlone.length === 0}<p class="muted">
+    {#if plan.choices.length > 0 || plan.leftAlone.length === 0}
+      <p class="muted">
         {t.nothing(plan.choices.length === 0)}
-      </p>{/if}
+      </p>
+    {/if}
   {/each}
   {#if plan.steps.length > LISTED_MAX}<p class="small muted">{t.andMore(plan.steps.length - LISTED_MAX)}</p>{/if}
   {#if plan.leftAlone.length > 0}
@@ -88,7 +96,7 @@
       <summary>{t.leftAlone(plan.leftAlone.length)}</summary>
       <ul class="small">
         {#each plan.leftAlone.slice(0, LISTED_MAX) as one, at (at)}
-          <li class:bad={at < plan.unreadable}>{@render object(one)} &ndash; <Prose text={one.reason} /></li>
+          <li class={{ bad: at < plan.unreadable }}>{@render object(one)} &ndash; <Prose text={one.reason} /></li>
         {/each}
       </ul>
     </details>

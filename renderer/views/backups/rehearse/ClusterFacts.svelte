@@ -39,7 +39,12 @@
     {@render sentences(cluster.assumptions)}
   </div>
 {/if}
-{#each [[t.differences(labDifferences.length), labDifferences], [t.sources, cluster.sources]] as const as [title, items], at (at)}
+{#each
+  [
+    [t.differences(labDifferences.length), labDifferences],
+    [t.sources, cluster.sources],
+  ] as const as [title, items], at (at)
+}
   {#if items.length > 0}
     <details>
       <summary class="small muted">{title}</summary>

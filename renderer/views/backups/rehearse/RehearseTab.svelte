@@ -66,7 +66,8 @@
       attempt(
         t.settings.title,
         rehearsal.settings().then((settings) => (edited = settings)),
-      )}
+      )
+    }
   >
     {t.cluster.change}
   </button>
@@ -84,12 +85,12 @@
         <div class="head">
           <h2>{t.title}</h2>
           <button
-            class="btn"
-            class:main={!isRunning}
+            class={["btn", { main: !isRunning }]}
             data-testid="rehearsal-all"
             disabled={!lab.online}
             onclick={() =>
-              isRunning ? attempt(t.cancel, rehearsal.cancel()) : attempt(t.runAll, rehearsal.run(possible))}
+              isRunning ? attempt(t.cancel, rehearsal.cancel()) : attempt(t.runAll, rehearsal.run(possible))
+            }
           >
             <Icon name={isRunning ? "stop" : "play"} size={14} />{isRunning ? t.cancel : t.runAll}
           </button>

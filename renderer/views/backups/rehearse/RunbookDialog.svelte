@@ -18,9 +18,13 @@
 <Dialog title={t.title} broad {onclose}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
   <div class="text scroll small" role="region" aria-label={t.preview} tabindex="0" data-testid="runbook-text">
-    {#if runbook.value !== null}<Markdown text={runbook.value} />{:else}<p class="bad" role="alert">
+    {#if runbook.value !== null}
+      <Markdown text={runbook.value} />
+    {:else}
+      <p class="bad" role="alert">
         {runbook.failure}
-      </p>{/if}
+      </p>
+    {/if}
   </div>
   <DialogFooter oncancel={onclose}><button class="btn main" onclick={onsave}>{t.save}</button></DialogFooter>
 </Dialog>

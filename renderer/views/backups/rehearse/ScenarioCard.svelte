@@ -32,9 +32,11 @@
   <ol class="small">
     {#each all as step, at (at)}
       <li>
-        {#if step.result === null}<span class="accent"><Icon name="arrow" size={14} /></span>{:else}{@render mark(
-            step.result.problem === "",
-          )}{/if}
+        {#if step.result === null}
+          <span class="accent"><Icon name="arrow" size={14} /></span>
+        {:else}
+          {@render mark(step.result.problem === "")}
+        {/if}
         <span>
           {step.title}{#if step.result?.problem}<span class="reason bad">{step.result.problem}</span>{/if}
         </span>
@@ -48,10 +50,13 @@
   <div class="head">
     <h3>{title}</h3>
     <span class="grow" role="status">
-      {#if phase !== "idle"}<span class="badge accent">{t.states[phase]}</span>
-      {:else if deciding !== undefined}<span class="badge {deciding.passed ? 'good' : 'bad'}">
+      {#if phase !== "idle"}
+        <span class="badge accent">{t.states[phase]}</span>
+      {:else if deciding !== undefined}
+        <span class="badge {deciding.passed ? 'good' : 'bad'}">
           {t.badge(deciding)}
-        </span>{/if}
+        </span>
+      {/if}
     </span>
     {#if whyNot === ""}
       <!-- Not disabled while it runs, because the pressed button would lose the focus. -->
@@ -73,12 +78,14 @@
       <summary class="small muted">
         {t.details(result)}{#if result.outdated}<span class="reason warn">{t.outdated}</span>{/if}
       </summary>
-      {#if result.steps.length > 0}{@render stepList(
-          result.steps.map((one) => ({ title: one.title, result: one })),
-        )}{/if}
+      {#if result.steps.length > 0}
+        {@render stepList(result.steps.map((one) => ({ title: one.title, result: one })))}
+      {/if}
       <ul class="small">
         {#each result.checks as { id, name, passed, reason } (id)}
-          <li>{@render mark(passed)}<span>{name}<span class="reason muted">{reason}</span></span></li>
+          <li>
+            {@render mark(passed)}<span>{name}<span class="reason muted">{reason}</span></span>
+          </li>
         {/each}
       </ul>
     </details>

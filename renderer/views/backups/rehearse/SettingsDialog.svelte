@@ -103,7 +103,8 @@
           bind:value={overrideLines}
           placeholder={t.overridesExample}
           spellcheck="false"
-          data-testid="rehearsal-overrides"></textarea>
+          data-testid="rehearsal-overrides"
+        ></textarea>
         <span class="muted">{t.overridesHint}</span>
       </label>
     </div>
