@@ -128,7 +128,7 @@ describe("import directions", () => {
         `core/drills/${from}/types.ts`,
         `import type { T as Other } from "../${to}/types.ts";\nexport type T = Other[];\n`,
       );
-    const program = join(project, "node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
+    const program = join(project, "node_modules/dependency-cruiser/bin/dependency-cruiser.mjs");
     try {
       report = execFileSync(
         process.execPath,
