@@ -10,9 +10,10 @@ const UNUSED = [
   "@mongodb-js/zstd",
   "fast-xml-parser",
   "file-type",
+  "guarded-fetch",
   "node-liblzma",
-  "quickjs-emscripten",
   "re2js",
+  "run",
   "sql.js",
   "undici",
 ];

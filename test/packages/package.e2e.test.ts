@@ -59,7 +59,7 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
     const line =
       "mkdir t; cd t; printf 'n\\n1\\n2\\n' > d.csv; tree | sed -n 2p; rg -l 2 .; xan count d.csv; yq -p csv '.[1].n' d.csv; echo '<li><b>a' | html-to-markdown";
     expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", line], directory, home)).toBe(
-      "`-- d.csv\nd.csv\n2\n2\n-   **a**\n",
+      "`-- d.csv\n./d.csv\n2\n2\n-   **a**\n",
     );
   });
 
