@@ -120,12 +120,7 @@
       </button>
     {/if}
     {#if where !== "main" && where !== "fill"}
-      <button
-        class="btn quiet"
-        aria-expanded={open}
-        aria-label={open ? t.hide : t.show}
-        onclick={() => terminals.toggle()}
-      >
+      <button class="btn quiet" aria-expanded={open} title={open ? t.hide : t.show} onclick={() => terminals.toggle()}>
         {t.title} <kbd>Ctrl `</kbd>
       </button>
     {/if}

@@ -115,7 +115,7 @@
   </button>
   <button
     class="btn"
-    aria-label={text.actions.page(member.host)}
+    aria-label="{text.actions.openPage}: {text.actions.page(member.host)}"
     data-testid="page-{member.host}"
     onclick={() => openMemberPage(app, member.host)}
   >
@@ -171,11 +171,11 @@
           <button
             class="link"
             aria-haspopup="menu"
-            aria-label={t.linkHint(from, to)}
+            title={t.linkHint(from, to)}
             data-testid="link-{from}-{to}"
             onclick={(event) => openLinkMenu(event, from, to)}
           >
-            <b>{from}</b><Icon name="arrow" size={14} /><b>{to}</b>
+            <b>{from}</b><Icon name="arrow" size={14} /><span class="unseen">{t.to}</span><b>{to}</b>
             <span class="grow bad cut">{marksOn(from, to)}</span>
             <Icon name="more" />
           </button>

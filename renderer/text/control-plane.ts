@@ -23,6 +23,9 @@ function connection({ to, watches, kind }: { to: Endpoint; watches: number; kind
 export const pictureText = {
   names,
   program,
+  /** The visible words stay together, for people who operate the UI by voice. */
+  box: ({ host, name }: Endpoint, states: readonly string[]) =>
+    (name === "client" ? "" : `${host}: `) + [names[name], ...states].filter((words) => words !== "").join(", "),
   programs: "Components of the control plane. The arrow keys move between them.",
   connections: (links: readonly Parameters<typeof connection>[0][]) => links.map(connection).join("\n"),
   states: {

@@ -24,7 +24,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("welcome-close").click();
       // It is the first view of a Kubernetes lab.
       await page.getByTestId("control-plane").waitFor();
-      for (const name of ["controller manager on m1, leader", "scheduler on m1, leader", "kubelet on m1, running"])
+      for (const name of ["m1: controller manager, leader", "m1: scheduler, leader", "m1: kubelet, running"])
         await box(name).waitFor();
     }, 240_000);
     afterEach((context) => window?.closeAfter(context), 60_000);
@@ -119,18 +119,18 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await press("ArrowLeft");
       await focused("component-m1-kubelet");
       await press("i");
-      await box("kubelet on m1, isolated").waitFor();
+      await box("m1: kubelet, isolated").waitFor();
       await press("i");
-      await box("kubelet on m1, running").waitFor();
+      await box("m1: kubelet, running").waitFor();
       await press("Enter");
       await page.getByRole("menuitem", { name: "Pause the kubelet on m1" }).press("Enter");
-      await box("kubelet on m1, paused").waitFor();
+      await box("m1: kubelet, paused").waitFor();
 
       const then = page.getByTestId("then");
       await press("r");
       await then.waitFor();
       await page.getByTestId("scrub").press("Home");
-      await box("kubelet on m1, paused").waitFor({ state: "detached" });
+      await box("m1: kubelet, paused").waitFor({ state: "detached" });
       // The countdown runs by the rewound time, so the first Lease has not expired.
       const nextSecond = async (): Promise<string[]> => {
         // A step beyond the end returns to the present.
@@ -142,9 +142,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByRole("menuitem", { name: "Pause the scheduler on m1", disabled: true }).waitFor();
       expect(await page.getByRole("menuitem", { disabled: false }).count()).toBe(0);
       await press("Escape", "r");
-      await box("kubelet on m1, paused").waitFor();
+      await box("m1: kubelet, paused").waitFor();
       await palette("resume the kubelet");
-      await box("kubelet on m1, running").waitFor();
+      await box("m1: kubelet, running").waitFor();
     });
 
     test("Heal starts what was stopped in the picture, but not what was stopped in a terminal", async () => {
@@ -152,12 +152,12 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("sentence").getByText("No API server is running.").waitFor();
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type("mv /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes\n");
-      await box("scheduler on m1, stopped").waitFor();
+      await box("m1: scheduler, stopped").waitFor();
       await palette("stop the kubelet on m1");
       await page.getByTestId("heal").filter({ hasText: "Heal 2 faults" }).click();
-      await box("API server on m1, running").waitFor();
+      await box("m1: API server, running").waitFor();
       await page.getByTestId("heal").waitFor({ state: "detached" });
-      await box("scheduler on m1, stopped").waitFor();
+      await box("m1: scheduler, stopped").waitFor();
     });
 
     test('"What does this survive?" keeps its prediction while a row is tried, and shows the observation', async () => {

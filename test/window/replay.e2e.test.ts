@@ -63,7 +63,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(await scrub.getAttribute("aria-valuetext")).toMatch(/^kubectl create deployment web/);
       await scrub.press("End");
       await page.getByRole("radio", { name: "etcd ring" }).click();
-      await page.getByRole("button", { name: "m3, pre-candidate" }).waitFor();
+      await page.getByRole("button", { name: /^m3\b.*pre-candidate/ }).waitFor();
     });
 
     test("starts by itself unless motion is reduced, and has only its range", async () => {

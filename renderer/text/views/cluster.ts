@@ -66,13 +66,14 @@ export const clusterText = {
   emptyHint: "A lab has one to nine members. To start one with three:",
   emptyCommand: "quorum-lab start --members 3",
   node: (host: string, what: string, term: number | null, problem: string) =>
-    [host, what, term === null ? "" : `term ${term}`, problem].filter((part) => part !== "").join(", "),
+    [host, term === null ? "" : `term ${term}`, what, problem].filter((part) => part !== "").join(", "),
   problems: {
     noLeader: "no leader",
     noMajority: "no majority",
     alarm: (alarms: readonly string[]) => `${list(alarms)} ${alarms.length === 1 ? "alarm" : "alarms"}`,
   },
   more: (host: string) => `More actions for ${host}`,
+  to: " to ",
   linkHint: (from: string, to: string) => `${from} to ${to}: cut the link, or add latency or packet loss`,
   linkLabel: (from: string, to: string) => `cut, ${from} to ${to}`,
   dragAway: "Drag away from the others to isolate, or press I",

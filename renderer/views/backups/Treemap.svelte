@@ -68,7 +68,7 @@
       <button
         class={[cell.width < LABEL.small ? "micro" : "small", subject.type, { heading: cell.heading }]}
         tabindex={at === Math.min(cursor, cells.length - 1) ? 0 : -1}
-        aria-label={describe(cell)}
+        aria-label="{shortName(subject)}, {size(cell.bytes)}. {describe(cell)}"
         aria-disabled={!("kind" in subject)}
         style:left="{cell.x}px"
         style:top="{cell.y}px"

@@ -10,7 +10,7 @@ const members = (ui: Ui): string[] => ui.names("[data-testid^=node-]");
 test("a healthy cluster has one leader, and no broken link", async () => {
   const ui = await Ui.open("cluster", etcdLab());
   expect(ui.text("sentence")).toBe("3 of 3 members serving. m1 is leader in term 2. Tolerates 1 more failure.");
-  expect(members(ui)).toEqual(["m1, leader, term 2", "m2, follower, term 2", "m3, follower, term 2"]);
+  expect(members(ui)).toEqual(["m1, term 2, leader", "m2, term 2, follower", "m3, term 2, follower"]);
   expect(ui.text("member-m2")).toContain("role follower commit 1,180 applied 1,180");
   expect(ui.names(".link.led")).toEqual(["m1, m2", "m1, m3"]);
   expect(ui.names(".link.cut, .link.down")).toEqual([]);
@@ -29,7 +29,7 @@ test("in a recording, the member of an isolated zone has no leader", async () =>
   const ui = await Ui.mount(ClusterView, etcdLab());
   await ui.showRecording(TWO_SITES, 28_000);
   await ui.click("etcd ring");
-  expect(members(ui)).toEqual(["m1, leader, term 2", "m2, follower, term 2", "m3, pre-candidate, term 2, no leader"]);
+  expect(members(ui)).toEqual(["m1, term 2, leader", "m2, term 2, follower", "m3, term 2, pre-candidate, no leader"]);
   expect(ui.names(".link.cut")).toEqual(["m1, m3", "m2, m3"]);
 });
 
@@ -40,7 +40,7 @@ test("a member that is killed with its button is down, and falls behind", async 
   lab.step(15);
   await ui.advance();
   expect(ui.text("sentence")).toMatch(/^2 of 3 members serving\..* One more failure loses quorum\.$/);
-  expect(members(ui)).toEqual(["m1, leader, term 2", "m2, follower, term 2", "m3, killed"]);
+  expect(members(ui)).toEqual(["m1, term 2, leader", "m2, term 2, follower", "m3, killed"]);
   expect(ui.text("member-m3")).toContain("behind 2 entries");
   expect(ui.names(".link.down")).toEqual(["m1, m3", "m2, m3"]);
 });
@@ -50,7 +50,7 @@ test("without quorum there is no leader, and the status bar says what stops", as
   expect(ui.text("sentence")).toBe(
     "Quorum lost: 1 of 3 members running. Writes and linearizable reads need 2 members.",
   );
-  expect(members(ui)).toEqual(["m1, pre-candidate, term 2, no leader", "m2, killed", "m3, killed"]);
+  expect(members(ui)).toEqual(["m1, term 2, pre-candidate, no leader", "m2, killed", "m3, killed"]);
 });
 
 test("a write is seen on its way to each follower and back, and then disappears", async () => {

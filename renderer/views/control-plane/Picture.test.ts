@@ -31,11 +31,11 @@ async function sent(outcome: TrafficMark["outcome"]): Promise<Ui> {
 test("a healthy control plane has one active scheduler, and each program names its connection", async () => {
   const ui = await recordingAt(6);
   expect(programs(ui, "kube-scheduler")).toEqual([
-    "scheduler on m1, standby",
-    "scheduler on m2, leader",
-    "scheduler on m3, standby",
+    "m1: scheduler, standby",
+    "m2: scheduler, leader",
+    "m3: scheduler, standby",
   ]);
-  expect(programs(ui, "etcd")).toEqual(["etcd on m1, leader", "etcd on m2, follower", "etcd on m3, follower"]);
+  expect(programs(ui, "etcd")).toEqual(["m1: etcd, leader", "m2: etcd, follower", "m3: etcd, follower"]);
   expect(ui.element("component-m2-kube-scheduler").title).toBe("Connected to the API server on m2, with 5 watches.");
   expect(ui.text("lease-kube-scheduler")).toBe("kube-scheduler held by m2 14 s");
   expect(ui.text("control-plane")).not.toMatch(/Cannot reach|requests fail\./);
@@ -46,11 +46,11 @@ test("in a partition, only the API server of the isolated zone waits for etcd", 
   expect(ui.text("sentence")).toContain("2 of 3 members serving.");
   expect(ui.text("control-plane")).toContain("dc2 isolated");
   expect(programs(ui, "kube-apiserver")).toEqual([
-    "API server on m1, running",
-    "API server on m2, running",
-    "API server on m3, waiting for etcd",
+    "m1: API server, running",
+    "m2: API server, running",
+    "m3: API server, waiting for etcd",
   ]);
-  expect(programs(ui, "etcd").at(-1)).toBe("etcd on m3, pre-candidate, no leader");
+  expect(programs(ui, "etcd").at(-1)).toBe("m3: etcd, pre-candidate, no leader");
   expect(ui.element("component-m3-kubelet").title).toBe("Can reach the API server on m3, but its requests fail.");
   expect(ui.element("component-m3-etcd").title).toBe("The link to etcd on m1 is cut.\nThe link to etcd on m2 is cut.");
   expect(document.querySelectorAll("[data-link][data-kind=cut]")).toHaveLength(0);
@@ -65,11 +65,11 @@ test("step mode shows which controller woke for a delivered event", async () => 
 
 test("a member that is down affects only its own API server", async () => {
   const ui = await Ui.open("cluster", new StoredLab(controlPlaneState(HOSTS, NOW, await etcdLabWithout(["m2"]))));
-  expect(programs(ui, "etcd")).toEqual(["etcd on m1, leader", "etcd on m2, killed", "etcd on m3, follower"]);
+  expect(programs(ui, "etcd")).toEqual(["m1: etcd, leader", "m2: etcd, killed", "m3: etcd, follower"]);
   expect(programs(ui, "kube-apiserver")).toEqual([
-    "API server on m1, running",
-    "API server on m2, waiting for etcd",
-    "API server on m3, running",
+    "m1: API server, running",
+    "m2: API server, waiting for etcd",
+    "m3: API server, running",
   ]);
 });
 
@@ -77,7 +77,7 @@ test("without quorum, every API server waits for etcd, and the Leases run out", 
   const ui = await Ui.open("cluster", new StoredLab(controlPlaneState(HOSTS, NOW, await etcdLabWithout(["m2", "m3"]))));
   expect(ui.text("sentence")).toMatch(/^Quorum lost: 1 of 3 etcd members running\./);
   expect(programs(ui, "kube-apiserver")).toEqual(
-    ["m1", "m2", "m3"].map((host) => `API server on ${host}, waiting for etcd`),
+    ["m1", "m2", "m3"].map((host) => `${host}: API server, waiting for etcd`),
   );
   expect(ui.text("lease-kube-scheduler")).toBe("kube-scheduler held by m3 15 s");
   await ui.advance(17_000);

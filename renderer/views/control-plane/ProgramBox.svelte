@@ -106,7 +106,7 @@
     data-tone={status.tone}
     data-testid="component-{keyOf(endpoint)}"
     tabindex={isTabStop ? 0 : -1}
-    aria-label={[t.program(endpoint), status.state, status.faults].filter((words) => words !== "").join(", ")}
+    aria-label={t.box(endpoint, [status.state, status.faults])}
     aria-describedby={id}
     aria-haspopup={hasMenu ? "menu" : undefined}
     aria-pressed={name === "etcd" && !hasMenu ? isSelected : undefined}

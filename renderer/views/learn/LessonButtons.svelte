@@ -30,7 +30,7 @@
 <!-- Not disabled while its lesson starts, because the button would lose the focus. -->
 <button
   class={["btn", { main }]}
-  aria-label={action.label}
+  aria-label={learn.starting === step.name ? undefined : action.label}
   {disabled}
   data-testid={main ? "learn-start" : undefined}
   onclick={() => action.run()}

@@ -7,7 +7,6 @@
 
   const { installed }: { installed: readonly Step[] } = $props();
   const { preferences } = useApp();
-  const id = $props.id();
   const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
   const chosen = $derived(preferences.get("track"));
 
@@ -34,16 +33,14 @@
     <button
       role="radio"
       aria-checked={track === chosen}
-      aria-label={TRACKS[track].name}
-      aria-describedby="{id}-{track}-goal {id}-{track}-progress"
       tabindex={track === chosen ? 0 : -1}
       data-testid="track-{track}"
       onclick={() => preferences.set("track", track)}
     >
       <b class="strong">{TRACKS[track].name}</b>
-      <span class="goal small muted" id="{id}-{track}-goal">{TRACKS[track].goal}</span>
+      <span class="goal small muted">{TRACKS[track].goal}</span>
       <span class="bar"><i style:width="{(100 * done) / Math.max(1, total)}%"></i></span>
-      <span class="small muted" id="{id}-{track}-progress">
+      <span class="small muted">
         {countOf(path, "lesson")}, {countOf(path, "drill")}{minutesLeft > 0 ? `, ${t.left(minutesLeft)}` : ""}
       </span>
     </button>
