@@ -18,7 +18,8 @@ function build(programs: GoPrograms): string | undefined {
     const { status, error } = spawnSync("go", ["build", "-trimpath", ...flags, "-o", `${unfinished}/`, "tool"], {
       cwd: modules,
       // The compiler is a Go program too, and fewer garbage collections make it faster.
-      env: { GOGC: "400", ...process.env, CGO_ENABLED: "0" },
+      // The published builds have the encoding/json of Go 1.26 or earlier, whose error messages differ from those of 1.27.
+      env: { GOGC: "400", ...process.env, CGO_ENABLED: "0", GOEXPERIMENT: "nojsonv2" },
       stdio: ["ignore", "inherit", "inherit"],
     });
     if (error !== undefined) return error.message;

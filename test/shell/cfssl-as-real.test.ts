@@ -540,6 +540,7 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
         expect(wanted).toMatchObject(came!);
         expect(Object.keys(wanted!).filter((name) => !(name in came!))).toEqual([
           "RawTBSCertificateRequest",
+          "RawSignatureAlgorithm",
           "PublicKey",
           "Attributes",
           "URIs",
