@@ -85,7 +85,7 @@ it("leaves restored data as it is, calls no webhook, and serves nobody without a
   await expectUnchanged(backup);
 
   await lab.close();
-  expect(JSON.parse(readFileSync(join(directory, "lab.json"), "utf8"))).toMatchObject({ version: 6 });
+  expect(JSON.parse(readFileSync(join(directory, "lab.json"), "utf8"))).toMatchObject({ version: 7 });
   if (process.platform !== "win32") expect(statSync(directory).mode & 0o777).toBe(0o700);
   lab = await openLab(directory);
   await startAndWait(lab, true);
