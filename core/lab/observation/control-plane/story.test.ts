@@ -236,3 +236,12 @@ it("replaces a read with a kubectl that cannot connect", () => {
   for (let tries = 0; tries < 3; tries++) send("client", "get", { id: "", session: "get", outcome: "failed", code: 0 });
   expect(steps()).toEqual(["read 1  failed"]);
 });
+
+it("keeps a failed command if the read before it is reported later", () => {
+  const { send, steps } = newStories();
+  send("client", "get nodes", { id: "", session: "second", outcome: "failed", code: 0, at: 500 });
+  send("client", "list nodes", { session: "first", at: 450 });
+  expect(steps()).toEqual(["read 1 Node failed"]);
+  send("client", "list nodes", { session: "third", at: 550 });
+  expect(steps()).toEqual(["read 1 Node"]);
+});

@@ -214,7 +214,10 @@ export class Stories {
       // People look at the result with kubectl get, and the story must stay meanwhile.
       const list = lastList(this.entries);
       const hasWrite = [...(list?.chains ?? [])].flat().some((link) => link.request.revision > 0);
-      if (continues || (hasWrite && !hasFailed(list!))) return false;
+      // An API server reports in batches, so its read can arrive after the failure of the next command.
+      const lag = (last?.request.at ?? -Infinity) - request.at;
+      const isOvertaken = lag > 0 && lag < SAME_COMMAND_MS;
+      if (continues || isOvertaken || (hasWrite && !hasFailed(list!))) return false;
     }
     // The reads of a command that goes on to write are not worth a step, and an earlier read has caused nothing.
     this.entries = this.entries.filter((entry) => !isRead(entry.request));
