@@ -196,6 +196,23 @@ for n in 1 2 3; do ssh m$n "systemctl is-active etcd; grep -o 'listen-client-url
       expect(listening()).not.toContain(at);
     });
 
+    it("a TLS client works with an IP address as the server's name", async () => {
+      const lab = await make("tls");
+      lab.start();
+      expect(await lab.waitForLeader(60_000)).toBe(true);
+      const output = await shell(
+        lab,
+        `# The proxy refuses a certificate with a common name.
+openssl req -new -newkey rsa:2048 -nodes -subj /O=proxy -keyout proxy.key -out proxy.csr
+openssl x509 -req -in proxy.csr -CA $ETCDCTL_CACERT -CAkey /etc/etcd/pki/ca.key -out proxy.crt
+etcd grpc-proxy start --endpoints=https://127.0.0.1:2379 --cacert $ETCDCTL_CACERT --cert proxy.crt --key proxy.key &
+until curl -s -o /dev/null http://127.0.0.1:23790/proxy/metrics || ! kill -0 $!; do sleep 0.2; done
+curl -s http://127.0.0.1:23790/metrics | grep ^etcd_server_has_leader
+openssl s_client -connect m1:2379 -servername 127.0.0.1 -cert $ETCDCTL_CERT -key $ETCDCTL_KEY < /dev/null 2>&1 | grep -c 'BEGIN CERT'`,
+      );
+      expect(output).toContain("etcd_server_has_leader 1\n1\n");
+    });
+
     it("proxies listen on the host's address, and cannot bind to an address that it does not have", async () => {
       const lab = await make("single");
       lab.start();

@@ -4,6 +4,7 @@
  */
 import type { IncomingMessage } from "node:http";
 import type { AgentOptions } from "node:https";
+import { isIP } from "node:net";
 import { parseEndpoint } from "../client/endpoint.ts";
 import type { CallOptions, Channel } from "../client/index.ts";
 import { Code, EtcdError, goErrorText, StatusError } from "../../base/proto/errors.ts";
@@ -111,7 +112,11 @@ export function addMemberMetrics(http: Http1Server, endpoint: string, tls: Agent
     const at =
       "path" in target
         ? overSocket(target.path, book)
-        : { ...destination(book, target), headers: { host: `${target.host}:${target.port}` }, servername: target.host };
+        : {
+            ...destination(book, target),
+            headers: { host: `${target.host}:${target.port}` },
+            servername: isIP(target.host) === 0 ? target.host : "",
+          };
     const options = { ...at, path: "/metrics", timeout: METRICS_MS, signal: exchange.signal };
     return new Promise<void>((resolve) => {
       const asked = httpRequest(secure ? { ...options, agent: new SecureAgent(tls) } : options);

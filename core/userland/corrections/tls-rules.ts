@@ -97,6 +97,8 @@ export const memberCertificates: Rule = {
   apply(command, facts) {
     const files = facts.etcdFiles;
     if (files === undefined || programOf(command) !== "etcd" || !asksForTls(command)) return undefined;
+    // A proxy is not a member, and has other flags.
+    if (command.words.some((word) => word === "grpc-proxy" || word === "gateway")) return undefined;
     const flags = {
       ...{
         "cert-file": files.serverCert,

@@ -42,11 +42,12 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
       throw new OpensslError(`Could not open file or uri for loading ${name} from ${path}: ${fileError(error)}`);
     }
   };
-  const servername = options.value("servername") ?? (isIP(host) === 0 ? host : "");
+  const servername = options.value("servername") ?? host;
   const [ca, cert, key] = ["CAfile", "cert", "key"].map(file);
   const socket = connectTls({
     ...place,
-    servername,
+    // Node refuses to send an address as a name.
+    servername: isIP(servername) === 0 ? servername : "",
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
     ...(ca && { ca }),
