@@ -105,7 +105,7 @@ export const labsText = {
   withAuth: "Auth: users root and app, password quorum",
   withKubernetes: "Kubernetes: kube-apiserver on every member host, and /root/.kube/config",
   flavour: "Control plane",
-  flavourOf: { systemd: "systemd units", kubeadm: "kubeadm static pods" } satisfies Record<Flavour, string>,
+  flavourOf: { systemd: "systemd units", kubeadm: "kubeadm" } satisfies Record<Flavour, string>,
   etcd: "etcd",
   kubernetesVersion: "Kubernetes version",
   real: {
