@@ -41,6 +41,9 @@
 - id: verification
   name: Every kubeconfig verifies the API server
   kubeconfigs-verify: {host: m1}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}
 - id: failover
   name: kubectl and the workers recover in time when HAProxy or its host fails
   endpoint-failover:
@@ -52,4 +55,4 @@
     checks: [balancer-m4, balancer-m5, owner, name, clients]
 - id: reboot
   name: The result survives a reboot
-  reboot: {hosts: all, within: 1m, checks: [balancer-m4, balancer-m5, owner, clients]}
+  reboot: {hosts: all, within: 1m, checks: [balancer-m4, balancer-m5, owner, clients, access-control]}
