@@ -52,7 +52,7 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
           "m7: continues continues partial: for clients on m4, m5 and m6, the load balancer is on m7",
         ]);
       await hosts.lab.faults.powerOff("m7");
-      expect(await kubectl("get namespace default")).toContain("refused");
+      expect(await kubectl("get namespace default")).toContain("no route to host");
       // The kubelets of control-plane nodes use their own API servers.
       await expect
         .poll(() => typed("kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node m5 -o name", "m5"), WAIT)

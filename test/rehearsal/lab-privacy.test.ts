@@ -80,7 +80,7 @@ it("warns on the command line, writes owner-only files, and keeps the marker in 
   const copies = ["clone", "production-2"].map((id) => catalog.directoryOf(id));
   for (const directory of copies)
     expect(JSON.parse(readFileSync(join(directory, "lab.json"), "utf8"))).toMatchObject({
-      version: 6,
+      version: 7,
       shape: { rehearsal: true },
     });
   const exported = readdirSync(at("export")).map((name) => join(at("export"), name));

@@ -44,14 +44,17 @@ export function expectFieldsOf(set: StoredSet, example: string, actual: unknown)
 
 const COMMA_OUTSIDE_QUOTES = /,(?=(?:[^"]*"[^"]*")*[^"]*$)/;
 
-/** Further columns may follow those of the example. @param actual a CSV file in the set */
-export function expectColumnsOf(set: StoredSet, example: string, actual: string): void {
+/**
+ * Further columns may follow those of the example.
+ * @param actual a CSV file in the set @param ofOtherAttempt a cell that the example's release took from another attempt
+ */
+export function expectColumnsOf(set: StoredSet, example: string, actual: string, ofOtherAttempt?: string): void {
   const rows = (path: string): string[][] =>
     set
       .text(path)
       .split(/\r?\n/)
       .map((line) => line.split(COMMA_OUTSIDE_QUOTES));
-  const expected = rows(`examples/${example}`);
+  const expected = rows(`examples/${example}`).map((row) => row.map((cell) => (cell === ofOtherAttempt ? "" : cell)));
   expect(rows(actual).map((row) => row.slice(0, expected[0]!.length))).toEqual(expected);
 }
 

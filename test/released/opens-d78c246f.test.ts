@@ -171,7 +171,7 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
 
   it("the exported results", async () => {
     await set.output("drill overview results.json --report new.csv");
-    expectColumnsOf(set, "overview.csv", "files/new.csv");
+    expectColumnsOf(set, "overview.csv", "files/new.csv", "The shop has its replicas again | The prices are unchanged");
   });
 
   it("the backup, and the fields of backup check and backup size", async () => {
