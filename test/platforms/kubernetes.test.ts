@@ -60,9 +60,9 @@ describe.skipIf(skipReason !== "").each(systems)("on $name", ({ platform }) => {
     onTestFinished(() => lab.kill());
     await lab.connect();
     await lab.until("kubectl get node m4", " Ready");
-    await lab.until("hostname -I", /\.100 /);
+    await lab.until("hostname -I", /\.100\b/);
     await lab.type("systemctl stop haproxy");
-    await lab.until("ssh m2 hostname -I", /\.100 /);
+    await lab.until("ssh m2 hostname -I", /\.100\b/);
     await lab.until("kubectl create deployment web --image nginx; kubectl get pods -o wide", /Running.* m4 /);
   });
 
