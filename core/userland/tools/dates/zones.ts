@@ -62,10 +62,14 @@ function make(written: string): Zone {
     return fixed(name!.replace(/[<>]/g, ""), (sign === "-" ? 1 : -1) * (Number(hours) * 3600 + Number(minutes) * 60));
   }
   // CET-1CEST,M3.5.0,M10.5.0/3 and EST5EDT have daylight saving time, whose rules are looked up by name
-  const [summer, winter] = /^([A-Z]{3,4})-?\d+[A-Z]{3,4}(?=,|$)/.exec(written) ?? [written];
-  const name = ["CET", "EET", "MET", "WET"].find((one) => one === winter) ?? summer;
+  const [pair = written, winter, hours, summer] = /^([A-Z]{3,4})(-?\d+)([A-Z]{3,4})(?=,|$)/.exec(written) ?? [];
+  const name = ["CET", "EET", "MET", "WET"].find((one) => one === winter) ?? pair;
   // the C library treats an unknown zone as UTC, named by its leading letters
-  return isZone(name) ? byRules(name) : fixed(/^[A-Za-z]{3,}/.exec(written)?.[0] ?? "UTC", 0);
+  if (!isZone(name)) return fixed(/^[A-Za-z]{3,}/.exec(written)?.[0] ?? "UTC", 0);
+  const { offset, name: abbreviation } = byRules(name);
+  if (winter === undefined) return { offset, name: abbreviation };
+  // Intl has no abbreviations for EST5EDT and its like.
+  return { offset, name: (ms) => (offset(ms) === -Number(hours) * 3600 ? winter : summer!) };
 }
 
 /** @param variable the value of TZ; without it, a lab host uses UTC */
