@@ -146,4 +146,11 @@ install_real_hosts() {
   node tools/run-ts.mjs test/real-hosts/programs.ts
 }
 
-install_everything() { needs debian browser kubectl kubernetes promtool electron project etcd; }
+# The Node.js that the command-line archive contains. That of nodejs.org needs libatomic, which many hosts lack.
+install_archive_node() {
+  [ -z "${ARCHIVE_NODE:-}" ] || return 0
+  from_conda node nodejs=26
+  export ARCHIVE_NODE=$prefix/bin/node
+}
+
+install_everything() { needs debian browser kubectl kubernetes promtool electron archive_node project etcd; }

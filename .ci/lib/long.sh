@@ -224,7 +224,8 @@ test_installers() {
   needs everything buildah
   INSTALLERS=$(mktemp -d -p "${stage_records:?}")
   export INSTALLERS
-  npm run installers -- cli deb tar.gz --fast --out "$INSTALLERS"
+  npm run installers -- deb tar.gz --fast --out "$INSTALLERS"
+  "$ARCHIVE_NODE" --single-threaded tools/installers/make.mjs cli --fast --out "$INSTALLERS"
   npm pack --silent --pack-destination "$INSTALLERS"
   npm run test:installers
 }

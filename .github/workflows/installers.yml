@@ -96,9 +96,11 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
-        with:
-          node-version: 26
+      # The Node.js of nodejs.org needs libatomic, which many hosts lack.
+      - uses: mamba-org/setup-micromamba@v3
+      - run: |
+          micromamba create -y -c conda-forge --override-channels -p "$RUNNER_TEMP/node" nodejs=26
+          echo "$RUNNER_TEMP/node/bin" >>"$GITHUB_PATH"
       - run: echo "VERSION=$(node -p 'require("./package.json").version')" >>"$GITHUB_ENV"
       - run: npm ci
       - run: npm run installers -- cli

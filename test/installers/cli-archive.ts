@@ -7,6 +7,9 @@ import { makeBareHost } from "./bare-host.ts";
 
 export const SNAPSHOT = join(project, "test/backup/fixtures/plain.db.gz");
 
+/** conda-forge's Node.js, which brings its own libraries. */
+export const { ARCHIVE_NODE } = process.env;
+
 export const isCliArchive = (name: string): boolean => /^quorum-lab-cli-.*\.tar\.gz$/.test(name);
 
 export function cliArchiveIn(directory: string): string {
@@ -17,11 +20,7 @@ export function cliArchiveIn(directory: string): string {
 
 /** Packs the existing build with minimal compression. @returns the archive's path */
 export function buildCliArchive(directory: string): string {
-  run(
-    process.execPath,
-    ["--single-threaded", "tools/installers/make.mjs", "cli", "--fast", "--out", directory],
-    project,
-  );
+  run(ARCHIVE_NODE!, ["--single-threaded", "tools/installers/make.mjs", "cli", "--fast", "--out", directory], project);
   return cliArchiveIn(directory);
 }
 

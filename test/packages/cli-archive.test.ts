@@ -5,10 +5,12 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { canEnterBareHost, makeBareHost, runOnBareHost } from "../installers/bare-host.ts";
-import { buildCliArchive, SNAPSHOT } from "../installers/cli-archive.ts";
+import { ARCHIVE_NODE, buildCliArchive, SNAPSHOT } from "../installers/cli-archive.ts";
 import { isBuilt, needs, project, run } from "./npm.ts";
 
-describe.skipIf(!isBuilt || !canEnterBareHost)(`the command-line archive (needs Linux namespaces)${needs}`, () => {
+const canRun = isBuilt && canEnterBareHost && ARCHIVE_NODE !== undefined;
+
+describe.skipIf(!canRun)(`the command-line archive (needs Linux namespaces, ARCHIVE_NODE)${needs}`, () => {
   const home = mkdtempSync(join(tmpdir(), "quorum-lab-cli-"));
   const root = join(home, "host");
   const unpacked = join(root, "opt/my tools/quorum-lab-cli");

@@ -1,7 +1,7 @@
 /**
  * Copies a Linux build of Node.js so that it runs on other computers, and reads from its binaries what those must have.
- * Node's own releases are one file. conda-forge's load libraries from the directory beside the program, and these are
- * copied too. A distribution's Node.js depends on other packages of that distribution, and is refused.
+ * conda-forge's builds load libraries from the directory beside the program, and these are copied too. A Node.js that
+ * depends on further packages of a distribution is refused. That includes the builds of nodejs.org, which need libatomic.
  */
 import { execFileSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -18,7 +18,7 @@ export const ARCHITECTURES = {
 
 /** The parts of glibc and of GCC's runtime. The builder's copies would need the builder's release of glibc. */
 const ON_EVERY_HOST = /^(ld-linux-[\w-]+|lib(c|m|dl|rt|pthread|gcc_s|stdc\+\+))\.so\.\d+$/;
-const ADVICE = "Build the archive with Node.js 26 from nodejs.org or conda-forge.";
+const ADVICE = "Build the archive with Node.js 26 from conda-forge.";
 
 function run(program, ...args) {
   try {
