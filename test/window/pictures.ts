@@ -82,7 +82,7 @@ async function backupSize(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Namespaces of pods" }).click();
   await page
     .getByTestId("backup-treemap")
-    .getByRole("button", { name: /^events, staging/ })
+    .getByRole("button", { name: /events, staging:/ })
     .hover();
 }
 
