@@ -43,7 +43,7 @@ export async function untilUserQuits(served: UiServer, signal: AbortSignal, hasD
   };
   const stopAnswering = replacesWindow && hasDefaultLab ? answerSecondStarts(userDataDirectory(), openTab) : undefined;
   while (!signal.aborted && pollsLeft-- > 0) {
-    if (replacesWindow && served.windowCount() > 0) pollsLeft = POLLS_WITHOUT_TAB;
+    if (replacesWindow && served.hasHadWindow()) pollsLeft = POLLS_WITHOUT_TAB;
     await sleep(POLL_MS, undefined, { signal }).catch(() => undefined);
   }
   stopAnswering?.();

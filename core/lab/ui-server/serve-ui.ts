@@ -54,8 +54,8 @@ export interface UiServer {
   readonly url: string;
   readonly port: number;
   readonly token: string;
-  /** how many windows are connected */
-  windowCount(): number;
+  /** Whether a window is connected, or has connected since the last call. */
+  hasHadWindow(): boolean;
   /** closes every window's connection and the port */
   close(): Promise<void>;
 }
@@ -72,6 +72,7 @@ export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
   const token = options.token ?? newToken();
   const windowsMax = options.windowsMax ?? 16;
   const windows = new Set<SocketWindow>();
+  let hasNewWindow = false;
   const notices = new ProxyNotices(options.onNotice ?? (() => undefined));
   let own = ownAddresses(options.port, options.origin);
 
@@ -142,6 +143,7 @@ export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
       }
       const window = new SocketWindow(webSocket, options, () => windows.delete(window));
       windows.add(window);
+      hasNewWindow = true;
       window.start();
     });
   });
@@ -161,7 +163,11 @@ export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
     url: `${options.origin ?? `http://127.0.0.1:${port}`}/#${token}`,
     port,
     token,
-    windowCount: () => windows.size,
+    hasHadWindow() {
+      const result = hasNewWindow || windows.size > 0;
+      hasNewWindow = false;
+      return result;
+    },
     async close() {
       clearInterval(heartbeat);
       for (const window of windows) window.close();
