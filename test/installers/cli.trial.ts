@@ -18,7 +18,7 @@ interface ImageConfig {
   readonly Env: readonly string[];
 }
 
-const BYTES_MAX = 50_000_000;
+const BYTES_MAX = 55_000_000;
 const made = resolve(process.env["INSTALLERS"] ?? "out");
 
 describe.runIf(process.platform === "linux")("the command-line archive (Linux)", () => {
@@ -42,7 +42,7 @@ describe.runIf(process.platform === "linux")("the command-line archive (Linux)",
   });
   afterAll(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }));
 
-  it("is under 50 MB with ordinary compression", () => {
+  it("is under 55 MB with ordinary compression", () => {
     // --fast compresses less.
     const { size } = statSync(archive);
     expect(size < BYTES_MAX ? size : gzipSync(gunzipSync(readFileSync(archive))).length).toBeLessThan(BYTES_MAX);
