@@ -1,7 +1,8 @@
 /** A teacher's overview of many learners' records, as a file. Records are untrusted, so every format escapes them. */
 import { plain } from "../base/text/markdown.ts";
 import type { ClassOutline, Overview, OverviewFormat, ResultKind } from "../contract/classroom/state.ts";
-import { type IncidentSummary, LINK_TITLES, type MapLink } from "../contract/drills/incidents.ts";
+import { LINK_TITLES } from "../contract/diagnosis/chain.ts";
+import type { IncidentSummary, MapLink } from "../contract/drills/incidents.ts";
 import { practiceMap } from "../drills/practice-map.ts";
 import type { Progress } from "../drills/progress.ts";
 import { escapeHtml, htmlPage } from "../drills/run/html.ts";

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { CHAIN, type IncidentSummary, type MapLink } from "../contract/drills/incidents.ts";
+import { CHAIN } from "../contract/diagnosis/chain.ts";
+import type { IncidentSummary, MapLink } from "../contract/drills/incidents.ts";
 import { practiceMap } from "./practice-map.ts";
 import type { Attempt } from "./progress.ts";
 

@@ -1,6 +1,7 @@
 /** The map of the chain: which incidents a learner or a class has met and solved. Pure. */
 import { plainLine } from "../base/text/plain-line.ts";
-import { CHAIN, type IncidentSummary, type MapLink } from "../contract/drills/incidents.ts";
+import { CHAIN } from "../contract/diagnosis/chain.ts";
+import type { IncidentSummary, MapLink } from "../contract/drills/incidents.ts";
 import { hasSolved, type Progress } from "./progress.ts";
 
 /** What one learner has done about an incident. */

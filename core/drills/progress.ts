@@ -11,7 +11,7 @@ import { listUpTo, matching, textUpTo } from "../base/schema/fields.ts";
 import { type Infer, SchemaError, validate } from "../base/schema/validate.ts";
 import { laterFormat } from "../base/schema/later-format.ts";
 import { MATERIAL_NAME } from "../contract/classroom/state.ts";
-import { CHAIN } from "../contract/drills/incidents.ts";
+import { CHAIN } from "../contract/diagnosis/chain.ts";
 import { byRank, type Ranked } from "../contract/drills/results.ts";
 import { writeDurably } from "./results/write-durably.ts";
 import type { Report } from "./run/report.ts";

@@ -1,6 +1,7 @@
 <!-- The chain of a control plane, with a mark for each incident. A link opens the titles of those that were met. -->
 <script lang="ts">
-  import { type ChainLink, LINK_TITLES, type MapLink } from "../../core/contract/drills/incidents.ts";
+  import { type ChainLink, LINK_TITLES } from "../../core/contract/diagnosis/chain.ts";
+  import type { MapLink } from "../../core/contract/drills/incidents.ts";
   import { type MapCounts, mapText as t } from "../text/practice-map.ts";
   import IncidentMark from "./IncidentMark.svelte";
 

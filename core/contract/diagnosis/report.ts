@@ -2,6 +2,7 @@
  * The reports of `quorum-lab diagnose` and `quorum-lab salvage`. `--json` prints them and the Your cluster view shows
  * them, so their field names are a public interface. None of them contains a stored value, a password or a token.
  */
+import type { ChainLink, ChainReport } from "./chain.ts";
 import type { DetectedPlatform } from "./platforms.ts";
 
 /** A line of a log, or a place in a file of a data directory. */
@@ -13,6 +14,8 @@ export interface Evidence {
   /** in a binary file, in bytes */
   readonly offset?: number;
   readonly text: string;
+  /** only with a chain: how many seconds before the observation the line was logged, or the file was changed */
+  readonly ageSeconds?: number;
 }
 
 export interface FixStep {
@@ -43,6 +46,11 @@ export interface Cause {
   readonly fix: readonly FixStep[];
   /** the drill that practices the fix; "" if there is none */
   readonly drill: string;
+  /** only with a chain: the broken link, and the `host` of that chain */
+  readonly link?: ChainLink;
+  readonly host?: string;
+  /** only with a chain: the file, with its line if that is known, or the unit, object or setting that is wrong */
+  readonly place?: string;
 }
 
 /** A message that a cause explains, or that shows no cause by itself. */
@@ -121,6 +129,8 @@ export interface HostReport {
 export interface DiagnosisReport {
   /** one line: the most likely cause, or that none was found */
   readonly verdict: string;
+  /** One for each host that was examined or collected. The first cause is then the first broken link. */
+  readonly chains?: readonly ChainReport[];
   /** most likely first */
   readonly causes: readonly Cause[];
   readonly symptoms: readonly Symptom[];

@@ -1,33 +1,7 @@
-/** The chain of a control plane, and what the practice map says about incidents. */
+/** What the practice map says about incidents. */
+import type { ChainLink } from "../diagnosis/chain.ts";
 
 export const ON_CALL_DRILLS = { normal: "on-call", hard: "on-call-hard" } as const;
-
-/** Each link needs the links before it. */
-export const CHAIN = [
-  "host",
-  "runtime",
-  "kubelet",
-  "manifests",
-  "certificates",
-  "etcd",
-  "api-server",
-  "controllers",
-  "endpoint",
-] as const;
-
-export type ChainLink = (typeof CHAIN)[number];
-
-export const LINK_TITLES: Readonly<Record<ChainLink, string>> = {
-  host: "Host",
-  runtime: "Container runtime",
-  kubelet: "Kubelet",
-  manifests: "Static pod manifests",
-  certificates: "Certificates and kubeconfigs",
-  etcd: "etcd",
-  "api-server": "API server",
-  controllers: "Scheduler and controller manager",
-  endpoint: "Load balancer and virtual IP",
-};
 
 /** One link on the map of a learner, or of a class. */
 export interface MapLink {

@@ -1,7 +1,7 @@
 /** The report of a finished attempt: the data behind the debrief, its JSON format, and what is stored of it. */
 import * as v from "valibot";
 import type { Infer } from "../../base/schema/validate.ts";
-import { CHAIN } from "../../contract/drills/incidents.ts";
+import { CHAIN } from "../../contract/diagnosis/chain.ts";
 import { DANGERS } from "../records/dangers.ts";
 
 const [text, number, flag] = [v.string(), v.number(), v.boolean()];

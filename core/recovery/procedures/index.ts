@@ -5,6 +5,7 @@ export { proceduresFor } from "./catalog.ts";
 export type { MemberFacts, Situation } from "./situation.ts";
 export { evidenceStep, type Need, quorumStep, requestStep } from "./evidence.ts";
 export { directoriesOf, replaceSteps, restoreSteps, salvageCommand, salvageSteps } from "./recovery.ts";
+export { examineStep } from "./examine.ts";
 export { notRunOn } from "./not-run.ts";
 export { asFix, renewalFix } from "./as-finding.ts";
 export { stepLines, TEXT_WIDTH, wrapped } from "./step-text.ts";

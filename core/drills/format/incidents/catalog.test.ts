@@ -1,7 +1,7 @@
 /** Tests the built-in catalog, the draw, and the errors of the incident format. test/incidents runs the incidents. */
 import { parse } from "unbash";
 import { describe, expect, it } from "vitest";
-import { CHAIN } from "../../../contract/drills/incidents.ts";
+import { CHAIN } from "../../../contract/diagnosis/chain.ts";
 import { DrillLibrary } from "../library.ts";
 import { solutionSteps } from "../solution-steps.ts";
 import { sampleLayout } from "./catalog.ts";

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { integer, listUpTo, textUpTo } from "../../../base/schema/fields.ts";
 import { type Infer, validate } from "../../../base/schema/validate.ts";
-import { CHAIN } from "../../../contract/drills/incidents.ts";
+import { CHAIN } from "../../../contract/diagnosis/chain.ts";
 import { ALERTS } from "./alerts.ts";
 import { HOST_ROLES, LAYOUTS } from "./incident.ts";
 
